@@ -41,27 +41,38 @@ test("a history that catches up goes on", async () => {
   expect((await take(51))()).toBe(true);
 });
 
-test("one that falls behind rests for ten seconds, then for twenty", async () => {
+test("one that falls behind rests for half a minute", async () => {
   comes = 50;
-  const first = await take(49);
-  await pass(9_900);
-  expect(first()).toBe(false);
+  const mayGoOn = await take(49);
+  await pass(29_900);
+  expect(mayGoOn()).toBe(false);
   await pass(200);
-  expect(first()).toBe(true);
-  const second = await take(49);
-  await pass(19_900);
-  expect(second()).toBe(false);
-  await pass(200);
-  expect(second()).toBe(true);
+  expect(mayGoOn()).toBe(true);
 });
 
-test("it goes on when less comes than it can take", async () => {
+test("it goes on when less comes for a second than it can take", async () => {
   comes = 50;
   const mayGoOn = await take(30);
   expect(mayGoOn()).toBe(false);
   comes = 29;
-  await pass(200);
+  await pass(1_100);
   expect(mayGoOn()).toBe(true);
+});
+
+test("a short stall of a node under full load does not end its rest", async () => {
+  comes = 50;
+  const mayGoOn = await take(30);
+  await pass(2_000);
+  comes = 0;
+  await pass(300);
+  comes = 50;
+  await pass(2_000);
+  expect(mayGoOn()).toBe(false);
+});
+
+test("it does not rest while it replays the log up to its own place", async () => {
+  comes = 1;
+  expect((await take(0))()).toBe(true);
 });
 
 test("it goes on when rows are awaited", async () => {

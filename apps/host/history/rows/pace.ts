@@ -1,53 +1,61 @@
 /** Distance from the log's end below which nothing is measured. */
 const NEAR_POSITIONS = 50_000;
-const TRY_MS = 1_000;
-const REST_MS_MIN = 10_000;
-const REST_MS_MAX = 60_000;
+/** Time over which rates are compared: a node under full load applies nothing for a tenth of a second now and then. */
+const MEASURE_MS = 1_000;
+const REST_MS_MAX = 30_000;
 const LOOK_MS = 100;
 
-interface Measure {
-  readonly startMs: number;
-  readonly position: number;
+/** End of the log at a moment. */
+interface Look {
+  readonly ms: number;
   readonly end: number;
 }
 
 /**
  * Pauses the history so that commands get its processor time: when it has been behind for a while and takes events more
- * slowly than new ones come. It continues when the load falls, when a query waits, and after pauses of growing length.
+ * slowly than new ones come. It continues when the load falls, when a query waits, and after half a minute.
  */
 export class Pace {
-  private measure: Measure | undefined;
-  private restMs = REST_MS_MIN;
+  private measure: (Look & { readonly position: number }) | undefined;
+  private lastPosition = -1;
 
   /** @param end returns the end position of the log, as the node reports it */
   constructor(private readonly end: () => number) {}
 
   /** Waits if the history should pause; call it after each piece of work. @param position taken so far */
   async keep(position: number, isAwaited: () => boolean): Promise<void> {
-    const end = this.end();
-    if (end - position < NEAR_POSITIONS) {
+    const now = this.look();
+    // While the history replays the log up to its own place, it takes no event, and its rate is unknown.
+    const isReplaying = position === this.lastPosition;
+    this.lastPosition = position;
+    if (isReplaying || now.end - position < NEAR_POSITIONS) {
       this.measure = undefined;
-      this.restMs = REST_MS_MIN;
       return;
     }
-    const startMs = performance.now();
-    this.measure ??= { startMs, position, end };
-    const { measure } = this;
-    const ms = startMs - measure.startMs;
-    if (ms < TRY_MS) return;
+    const measure = (this.measure ??= { ...now, position });
+    if (now.ms - measure.ms < MEASURE_MS) return;
     this.measure = undefined;
-    const takenRate = (position - measure.position) / ms;
-    if (takenRate < (end - measure.end) / ms) await this.rest(takenRate, isAwaited);
+    const takenRate = (position - measure.position) / (now.ms - measure.ms);
+    if (takenRate < rateBetween(measure, now)) await this.rest(takenRate, isAwaited);
   }
 
   private async rest(takenRate: number, isAwaited: () => boolean): Promise<void> {
-    const endMs = performance.now() + this.restMs;
-    this.restMs = Math.min(2 * this.restMs, REST_MS_MAX);
-    let comes = Infinity;
-    while (comes > takenRate && performance.now() < endMs && !isAwaited()) {
-      const before = { ms: performance.now(), end: this.end() };
+    const endMs = performance.now() + REST_MS_MAX;
+    const looks = [this.look()];
+    while (performance.now() < endMs && !isAwaited()) {
       await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
-      comes = (this.end() - before.end) / (performance.now() - before.ms);
+      const now = this.look();
+      looks.push(now);
+      if (looks.length > MEASURE_MS / LOOK_MS && rateBetween(looks.shift()!, now) <= takenRate) return;
     }
   }
+
+  private look(): Look {
+    return { ms: performance.now(), end: this.end() };
+  }
+}
+
+/** Returns the positions that the log gained in a millisecond. */
+function rateBetween(from: Look, to: Look): number {
+  return (to.end - from.end) / (to.ms - from.ms);
 }
