@@ -135,6 +135,14 @@ test("the core changes nothing of what commands do with the least and largest va
   }
 });
 
+test("the core refuses an operator's order for each account that does not exist", () => {
+  const hosts = [opened(1_000_000, false), opened(1_000_000, true)];
+  const order = anyPlainOrder(new Random(seed));
+  for (let accountId = 0; accountId < 1_100; accountId++) {
+    expectSameOutcome(hosts, "PlaceOrder", { ...order, accountId }, OPERATOR);
+  }
+});
+
 /** Lists the ends of a field's range, and those of the signed words in which the core keeps it. */
 function boundariesOf(definition: FieldDefinition): unknown[] {
   const { kind, optional = false } = definition;

@@ -97,7 +97,7 @@ export class Core implements CompiledPart {
     this.isCopied = false;
   }
 
-  /** Executes plain orders and cancellations by the owners of their accounts. */
+  /** Executes plain orders and cancellations by the owners of their accounts, and by operators. */
   run(offset: number, count: number, context: Context, outputs: CompiledOutputs): number {
     if (context.version < ORDER_TIMES || !this.memory.hasRoom) return offset;
     if (!this.isCopied) this.copyBatch();
@@ -133,7 +133,7 @@ export class Core implements CompiledPart {
     turn[EVENTS_MAX] = endOf(events) - outputBytes;
     turn[POSITION_LOW] = stamp.positionLow;
     turn[POSITION_HIGH] = stamp.positionHigh;
-    turn[ACCOUNTS_END] = trading.orders.accountsEnd;
+    turn[ACCOUNTS_END] = Math.min(trading.orders.accountsEnd, (trading.accounts as Ledger).accountsCount);
     turn[HAS_FEES] = trading.terms.hasFees ? 1 : 0;
     turn[TELLS_BALANCES] = trading.terms.hasToldBalances ? 1 : 0;
     turn[HAS_GROUPS] = trading.terms.hasGroups ? 1 : 0;

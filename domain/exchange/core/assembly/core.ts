@@ -12,9 +12,10 @@ import {
   balanceOf,
   hasHadOrders,
   isMarket,
+  isSuspended,
   marketAt,
-  mayTrade,
   orderAt,
+  ownerOf,
   places,
   pool,
   setPlacedAt,
@@ -24,6 +25,8 @@ import { flagsOf, hasSlot, hasTerms, idOf, marketOf, slotIn, takeSlot } from "./
 import { Command, Market } from "./records";
 
 const HEADER_BYTES = 8;
+/** Bit of `Role.Operator`. */
+const OPERATOR = 4;
 
 /**
  * Executes commands that follow each other, until one needs TypeScript.
@@ -77,16 +80,16 @@ function execute(command: Command): bool {
   const message = changetype<usize>(command) + HEADER_BYTES;
   if (command.flags != 0) return false;
   const roles = command.roles;
-  if (PlaceOrder.isAt(message, roles)) return place(changetype<PlaceOrder>(message), command.principal);
-  if (CancelOrder.isAt(message, roles)) return cancel(changetype<CancelOrder>(message), command.principal);
+  if (PlaceOrder.isAt(message, roles)) return place(changetype<PlaceOrder>(message), command);
+  if (CancelOrder.isAt(message, roles)) return cancel(changetype<CancelOrder>(message), command);
   return false;
 }
 
 /** Places a plain limit order. It trades, and the rest enters the book or is cancelled. */
-function place(message: PlaceOrder, principal: i32): bool {
+function place(message: PlaceOrder, command: Command): bool {
   const marketId = message.marketId;
   const account = message.accountId;
-  if (!isMarket(marketId) || !hasHadOrders(account) || !mayTrade(principal, account)) return false;
+  if (!isMarket(marketId) || !hasHadOrders(account) || !mayTrade(command, account)) return false;
   const market = marketAt(marketId);
   const isBuyOrder = message.side == Side.Buy;
   const isImmediate = message.timeInForce == TimeInForce.ImmediateOrCancel;
@@ -127,6 +130,14 @@ function place(message: PlaceOrder, principal: i32): bool {
   return true;
 }
 
+/** True if the account's owner or an operator sent the command, and the account is not suspended. */
+function mayTrade(command: Command, account: i32): bool {
+  const owner = ownerOf(account);
+  return (
+    owner != 0 && (owner == command.principal || (command.roles & OPERATOR) != 0) && !isSuspended(account)
+  );
+}
+
 /** True if each trade only changes the two orders, their accounts and the last price. */
 function tradesPlainly(market: Market): bool {
   const isBandSet = market.bandMiddle != 0 || market.hasBand == 0;
@@ -147,7 +158,7 @@ function mayRest(account: i32, market: Market, price: i32): bool {
 }
 
 /** Cancels a plain order. */
-function cancel(message: CancelOrder, principal: i32): bool {
+function cancel(message: CancelOrder, command: Command): bool {
   const account = message.accountId;
   const isById = message.hasOrderId;
   if (isById == message.hasClientOrderId || !hasHadOrders(account)) return false;
@@ -157,14 +168,17 @@ function cancel(message: CancelOrder, principal: i32): bool {
   const marketId = marketOf(order);
   const market = marketAt(marketId);
   if (marketId == 0 || order.account != account || (isById && idOf(order) != message.orderId)) return false;
-  if (!mayTrade(principal, account) || market.isPlain == 0 || hasTerms(order)) return false;
+  if (!mayTrade(command, account) || market.isPlain == 0 || hasTerms(order)) return false;
   const price = order.price;
   const side = order.flags & 1;
   fetchLevel(market, price);
   replyCancelled(order);
   removeFromBook(order, market);
   forgetOpen(order);
-  publishCancelled(order, CancelReason.Requested);
+  publishCancelled(
+    order,
+    ownerOf(account) == command.principal ? CancelReason.Requested : CancelReason.Operator,
+  );
   close(order, market, OrderStatus.Cancelled);
   publishLevel(market, marketId, side, price);
   publishTop(market, marketId);

@@ -72,15 +72,18 @@ export function marketAt(id: i32): Market {
   return changetype<Market>(places.markets + (id << 8));
 }
 
-/** True if the account, whose id may be any number, has memory for its orders. The first one of a new account adds it. */
+/** True if the account, whose id may be any number, exists and has memory for its orders. Its first order adds that. */
 export function hasHadOrders(id: i32): bool {
   return <u32>id < <u32>turn().accountsEnd;
 }
 
-/** True if the principal owns the account, and the account is not suspended. */
-export function mayTrade(principal: i32, account: i32): bool {
-  const isOwner = load<i32>(places.owners + (account << 2)) == principal;
-  return isOwner && principal != 0 && load<u8>(places.accountFlags + account) == 0;
+/** Principal that owns an account; 0 for account 0. */
+export function ownerOf(account: i32): i32 {
+  return load<i32>(places.owners + (account << 2));
+}
+
+export function isSuspended(account: i32): bool {
+  return load<u8>(places.accountFlags + account) != 0;
 }
 
 /** Orders of an account. */

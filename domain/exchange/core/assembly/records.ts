@@ -234,7 +234,7 @@ export class Turn {
   matchesMax: i32;
   /** Number of open orders that the exchange may have. */
   ordersMax: i32;
-  /** Upper bound of the accounts that have had orders, exclusive. */
+  /** Upper bound of the accounts that exist and have memory for orders, exclusive. */
   accountsEnd: i32;
   /** Not 0 if accounts have fees of their own. */
   hasFees: i32;
