@@ -1,4 +1,5 @@
 import type { CommandDefinition, FieldDefinition } from "@lockstep/domain/contract/contract";
+import { type UsualJson, Words } from "@lockstep/domain/contract/json/usual-json";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol } from "@lockstep/domain/contract/protocol";
 import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";
@@ -39,6 +40,8 @@ export interface RequestEntry {
    * @throws ContractError naming the field
    */
   encode(json: unknown): Uint8Array;
+  /** Encodes like `encode`, from the bytes of usual JSON. @returns `undefined` if the request needs `encode` */
+  encodeUsual(json: UsualJson): Uint8Array | undefined;
   /** Encodes the request from text: the parameters of a URL, or a channel's key. */
   encodeParameters(parameters: Readonly<Record<string, unknown>>): Uint8Array;
 }
@@ -85,6 +88,8 @@ export class Catalog {
   readonly requests: readonly RequestEntry[];
   readonly services: readonly { readonly name: string; readonly doc: string }[];
   readonly channelPaths: readonly string[];
+  /** Commands by the bytes of their paths. */
+  readonly commandWords: Words<RequestEntry>;
   readonly #protocols = new Map<number, Protocol>();
   readonly #replyNames = new Map<MessageProtocol, string>();
   /** Commands by path, such as `exchange.place-order`. */
@@ -119,6 +124,7 @@ export class Catalog {
       .filter(({ contract }, at) => names.indexOf(contract.name) === at)
       .map(({ contract }) => ({ name: contract.name, doc: contract.doc }));
     this.channelPaths = [...this.#channels.keys()];
+    this.commandWords = new Words(this.#commands);
   }
 
   /**
@@ -247,6 +253,8 @@ export class Catalog {
         example: (definition as Partial<CommandDefinition>).example ?? exampleOf(message.jsonSchema),
         replies: replyNames.flatMap((reply) => protocol.named(reply) ?? []),
         encode,
+        encodeUsual: (json) =>
+          message.fromUsualJson(json, this.#buffer) ? this.#buffer.message() : undefined,
         encodeParameters: (parameters) => encode(parametersToJson(message.jsonSchema, parameters)),
         whenGone: () =>
           whenGone === undefined ? undefined : this.request("command", `${contract.name}.${kebab(whenGone)}`),

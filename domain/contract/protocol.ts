@@ -9,6 +9,8 @@ import type { JsonForm, JsonObject } from "./json/json.ts";
 import { jsonForm } from "./json/json.ts";
 import type { JsonSchema } from "./json/json-schema.ts";
 import { jsonSchema } from "./json/json-schema.ts";
+import type { UsualJson } from "./json/usual-json.ts";
+import { usualValues } from "./json/usual-values.ts";
 
 /** Codec of a message without its types, for code that serves any contract. */
 export interface MessageCodec {
@@ -66,6 +68,11 @@ export interface MessageProtocol extends MessageCodec {
    * @throws ContractError naming the field; the output may then have an incomplete message
    */
   fromJson(json: unknown, output: Output): void;
+  /**
+   * Encodes the object that comes next in the bytes of a client, as `fromJson` would.
+   * @returns false if it needs `fromJson`: it has unusual JSON or a fault, or the message has lists
+   */
+  fromUsualJson(json: UsualJson, output: Output): boolean;
 }
 
 /** A contract with its codecs, for gateways and tools that serve any service. */
@@ -128,6 +135,7 @@ function messageProtocol(
   // Made when they are first needed: most messages are never sent.
   let text: ReturnType<typeof messageText> | undefined;
   let encodeJson: MessageProtocol["fromJson"] | undefined;
+  let encodeUsual: MessageProtocol["fromUsualJson"] | undefined;
   return {
     ...codec,
     kind,
@@ -148,6 +156,10 @@ function messageProtocol(
       encodeJson ??= jsonEncoder(codec, form);
       encodeJson(json, output);
     },
+    fromUsualJson(json, output) {
+      encodeUsual ??= usualJsonEncoder(contract, codec, form);
+      return encodeUsual(json, output);
+    },
   };
 }
 
@@ -155,4 +167,19 @@ function jsonEncoder(codec: MessageCodec, form: JsonForm): MessageProtocol["from
   const encode = codec.valuesEncoder?.();
   if (encode === undefined) return (json, output) => codec.encode(form.fromJson(json), output);
   return (json, output) => encode(form.valuesOf(json), output);
+}
+
+function usualJsonEncoder(
+  contract: Contract,
+  codec: MessageCodec,
+  form: JsonForm,
+): MessageProtocol["fromUsualJson"] {
+  const encode = codec.valuesEncoder?.();
+  if (encode === undefined) return () => false;
+  const valuesOf = usualValues(contract, form.members);
+  return (json, output) => {
+    const values = valuesOf(json);
+    if (values !== undefined) encode(values, output);
+    return values !== undefined;
+  };
 }

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { Problem } from "../problem.ts";
 
 /** Hashes by which the cluster answers a command once: 16 bytes each. */
@@ -14,12 +14,8 @@ export interface IdempotencyHashes {
  */
 export function idempotencyHashes(principalId: number, key: string, message: Uint8Array): IdempotencyHashes {
   return {
-    keyHash: hash128(
-      createHash("sha256")
-        .update(`${principalId}\n${unquoted(key)}`)
-        .digest(),
-    ),
-    contentHash: hash128(createHash("sha256").update(message).digest()),
+    keyHash: hash128(`${principalId}\n${unquoted(key)}`),
+    contentHash: hash128(message),
   };
 }
 
@@ -43,6 +39,6 @@ function unquoted(key: string): string {
   return quoted === null ? key : quoted[1].replaceAll(/\\(["\\])/g, "$1");
 }
 
-function hash128(digest: Uint8Array): Uint8Array {
-  return digest.subarray(0, 16);
+function hash128(content: string | Uint8Array): Uint8Array {
+  return hash("sha256", content, "buffer").subarray(0, 16);
 }

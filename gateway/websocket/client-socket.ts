@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import type { WebSocket } from "@fastify/websocket";
 import type { GatewayLimits } from "../limits.ts";
-import { textFrame } from "./text-frame.ts";
+import { textFrames } from "./text-frames.ts";
 
 /** Reason why the gateway closes a WebSocket: codes of its own in the range for applications. */
 export const CloseCode = {
@@ -52,6 +52,9 @@ export class ClientSocket implements AtTurnEnd {
   readonly #socket: Socket;
   readonly #turnEnd: TurnEnd;
   readonly #limits: GatewayLimits;
+  /** Texts of this turn that the socket does not have yet, and their length. */
+  #texts: string[] = [];
+  #textsLength = 0;
   #isCorked = false;
   #isClosed = false;
   #isPaused = false;
@@ -102,9 +105,13 @@ export class ClientSocket implements AtTurnEnd {
       this.#socket.cork();
       this.#turnEnd.add(this);
     }
+    if (typeof message === "string") {
+      this.#texts.push(message);
+      this.#textsLength += message.length;
+      if (this.#textsLength < TEXTS_LENGTH_MAX) return;
+    }
+    this.#writeTexts();
     if (typeof message !== "string") this.#webSocket.send(message, TEXT);
-    // Nothing may follow the answer to a client's close, which `ws` sends by itself.
-    else if (this.#webSocket.readyState === this.#webSocket.OPEN) this.#socket.write(textFrame(message));
     this.#checkQueue();
   }
 
@@ -115,6 +122,7 @@ export class ClientSocket implements AtTurnEnd {
    */
   sendBinary(message: Uint8Array): void {
     if (this.#isClosed) return;
+    this.#writeTexts();
     this.#webSocket.send(message, BINARY);
     this.#checkQueue();
   }
@@ -152,6 +160,7 @@ export class ClientSocket implements AtTurnEnd {
     if (this.#isClosed) return;
     this.#isClosed = true;
     clearTimeout(this.#redirected);
+    this.#writeTexts();
     this.#webSocket.close(code, reason);
     this.endTurn();
     // A client that does not read does not see the close either.
@@ -165,8 +174,18 @@ export class ClientSocket implements AtTurnEnd {
 
   endTurn(): void {
     if (!this.#isCorked) return;
+    this.#writeTexts();
     this.#isCorked = false;
     this.#socket.uncork();
+    if (!this.#isClosed) this.#checkQueue();
+  }
+
+  #writeTexts(): void {
+    if (this.#texts.length === 0) return;
+    // Nothing may follow the answer to a client's close, which `ws` sends by itself.
+    if (this.#webSocket.readyState === this.#webSocket.OPEN) this.#socket.write(textFrames(this.#texts));
+    this.#texts = [];
+    this.#textsLength = 0;
   }
 
   #checkQueue(): void {
@@ -187,6 +206,8 @@ export class ClientSocket implements AtTurnEnd {
   }
 }
 
+/** Length of texts from which they go to the socket before the end of the turn, and count for its queue. */
+const TEXTS_LENGTH_MAX = 16_384;
 const TERMINATE_AFTER_MS = 2_000;
 /**
  * Time for the last answers: a new leader is found within some tens of milliseconds, and answers the requests to the

@@ -30,13 +30,15 @@ export function parseMessage(frame: Buffer): ClientMessage {
     throw new Problem("MALFORMED_FRAME", "A message is a JSON object.");
   }
   const { id } = message as { id?: unknown };
-  if (Number.isSafeInteger(id) || (typeof id === "string" && id.length <= ID_LENGTH_MAX)) {
-    return message as ClientMessage;
-  }
+  if (isRequestId(id)) return message as ClientMessage;
   throw new Problem(
     "MALFORMED_FRAME",
     `A message has an id: an integer, or text of at most ${ID_LENGTH_MAX} characters.`,
   );
+}
+
+export function isRequestId(id: unknown): id is RequestId {
+  return Number.isSafeInteger(id) || (typeof id === "string" && id.length <= ID_LENGTH_MAX);
 }
 
 /** @throws Problem when the message has no kind, or several, or a member that its kind does not take */

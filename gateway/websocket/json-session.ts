@@ -20,6 +20,7 @@ import {
   parseSubscription,
   verbOf,
 } from "./json-message.ts";
+import { readUsualCommand, type UsualCommand } from "./usual-command.ts";
 import { ClientSession, type WebSocketSession } from "./websocket-session.ts";
 
 type Subscriber = ChannelSubscription | JointSubscription;
@@ -42,6 +43,11 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       }
       if (data.byteLength > this.services.limits.frameBytesMax) {
         throw tooLarge(data.byteLength, this.services.limits.frameBytesMax);
+      }
+      const usual = this.#sending === undefined ? readUsualCommand(data, this.services.catalog) : undefined;
+      if (usual !== undefined) {
+        id = usual.id;
+        return this.#sendUsual(usual);
       }
       const message = parseMessage(data);
       id = message.id;
@@ -98,6 +104,14 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     }
   }
 
+  #sendUsual({ id, entry, bytes, idempotencyKey }: UsualCommand): void {
+    const { principal } = this.login;
+    if (this.#redirects(id, false)) return;
+    this.admit();
+    const handler = this.#handler(id, entry, principal, idempotencyKey !== undefined);
+    this.#submit(principal, bytes, idempotencyKey, handler);
+  }
+
   /**
    * Sends a request after those before it, one of which may still be translated: a cancel must not overtake its order.
    */
@@ -136,11 +150,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     if (kind === "command") {
       const { forward = false } = message;
       if (typeof forward !== "boolean") throw invalidParameter("forward", forward, "true or false");
-      const url = requests.redirectUrl(forward);
-      if (url !== undefined) {
-        this.#redirect(message.id, url);
-        return undefined;
-      }
+      if (this.#redirects(message.id, forward)) return undefined;
     }
     this.admit();
     const fields = message.body ?? {};
@@ -158,7 +168,11 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       requests.query(principal, bytes, read, handler);
       return undefined;
     }
-    const { idempotencyKey } = message;
+    this.#submit(principal, bytes, message.idempotencyKey, handler);
+    return undefined;
+  }
+
+  #submit(principal: Principal, bytes: Uint8Array, idempotencyKey: unknown, handler: AnswerHandler): void {
     if (idempotencyKey !== undefined) {
       if (typeof idempotencyKey !== "string") {
         throw new Problem("INVALID_IDEMPOTENCY_KEY", "idempotencyKey must be text.");
@@ -166,8 +180,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       checkIdempotencyKey(idempotencyKey);
     }
     this.inFlight++;
-    requests.submit(principal, bytes, idempotencyKey, handler);
-    return undefined;
+    this.services.requests.submit(principal, bytes, idempotencyKey, handler);
   }
 
   async #translate(
@@ -296,10 +309,17 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     );
   }
 
-  /** Redirects the client to the leader, with the last message of this connection. */
-  #redirect(id: RequestId, url: string): void {
+  /**
+   * Redirects the client to the leader, with the last message of this connection.
+   *
+   * @returns false if this gateway takes the command
+   */
+  #redirects(id: RequestId, forward: boolean): boolean {
+    const url = this.services.requests.redirectUrl(forward);
+    if (url === undefined) return false;
     this.#send({ type: "redirect", id, url: webSocketUrl(url) });
     this.socket.close(CloseCode.NotLeader, "NOT_LEADER");
+    return true;
   }
 
   #sendAnswer(id: RequestId, position: number, answer: Answer<string>): void {
@@ -309,7 +329,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     }
     // Most messages are replies, and their bodies are text already.
     const { name, body } = answer;
-    const head = `{"type":"reply","id":${JSON.stringify(id)},"position":${position}`;
+    const head = `{"type":"reply","id":${typeof id === "number" ? id : JSON.stringify(id)},"position":${position}`;
     this.socket.sendText(`${head},"name":"${name}","reply":${body}}`);
   }
 

@@ -2,27 +2,41 @@
 const WHOLE_TEXT = 0x81;
 const LENGTH_IN_2_BYTES = 126;
 const LENGTH_IN_8_BYTES = 127;
+const USUAL_HEADER_BYTES = 4;
+const HEADER_BYTES_MAX = 10;
+/** Most bytes of UTF-8 for one unit of a string. */
+const UNIT_BYTES_MAX = 3;
+
+/** Memory in which frames are made while their size is not known yet. */
+const workspace = Buffer.allocUnsafeSlow(131_072);
 
 /**
- * Makes the WebSocket frame of a text message (RFC 6455, section 5.2) in one piece. `ws` writes header and payload
- * separately, and the cost of a second piece in a stream is higher than that of copying a short message.
+ * Makes the WebSocket frames of text messages (RFC 6455, section 5.2) in one piece. `ws` writes each header and each
+ * payload by itself, and a further piece in a stream costs more than the copy of a short message.
  */
-export function textFrame(text: string): Buffer {
-  const length = Buffer.byteLength(text);
-  if (length < LENGTH_IN_2_BYTES) {
-    const frame = Buffer.allocUnsafe(2 + length);
-    frame[0] = WHOLE_TEXT;
-    frame[1] = length;
-    frame.write(text, 2);
-    return frame;
-  }
-  const isShort = length <= 0xffff;
-  const header = isShort ? 4 : 10;
-  const frame = Buffer.allocUnsafe(header + length);
-  frame[0] = WHOLE_TEXT;
-  frame[1] = isShort ? LENGTH_IN_2_BYTES : LENGTH_IN_8_BYTES;
-  if (isShort) frame.writeUInt16BE(length, 2);
-  else frame.writeBigUInt64BE(BigInt(length), 2);
-  frame.write(text, header);
-  return frame;
+export function textFrames(texts: readonly string[]): Buffer {
+  let bytesMax = 0;
+  for (const text of texts) bytesMax += HEADER_BYTES_MAX + UNIT_BYTES_MAX * text.length;
+  const memory = bytesMax <= workspace.length ? workspace : Buffer.allocUnsafe(bytesMax);
+  let end = 0;
+  for (const text of texts) end = writeFrame(memory, end, text);
+  return Buffer.from(memory.subarray(0, end));
+}
+
+/** Writes the text first and the header then, because measuring a text costs as much. @returns the end of the frame */
+function writeFrame(memory: Buffer, at: number, text: string): number {
+  const payload = at + USUAL_HEADER_BYTES;
+  const length = memory.write(text, payload);
+  const headerBytes =
+    length < LENGTH_IN_2_BYTES ? 2 : length <= 0xffff ? USUAL_HEADER_BYTES : HEADER_BYTES_MAX;
+  if (headerBytes !== USUAL_HEADER_BYTES) memory.copyWithin(at + headerBytes, payload, payload + length);
+  memory[at] = WHOLE_TEXT;
+  if (headerBytes === USUAL_HEADER_BYTES) {
+    memory[at + 1] = LENGTH_IN_2_BYTES;
+    memory.writeUInt16BE(length, at + 2);
+  } else if (headerBytes === HEADER_BYTES_MAX) {
+    memory[at + 1] = LENGTH_IN_8_BYTES;
+    memory.writeBigUInt64BE(BigInt(length), at + 2);
+  } else memory[at + 1] = length;
+  return at + headerBytes + length;
 }

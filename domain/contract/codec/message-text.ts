@@ -49,15 +49,19 @@ function objectText(contract: Contract, shape: Shape, fields: Fields): (block: B
     const field = shape.fields.find((candidate) => candidate.name === name);
     const text = field === undefined ? undefined : fixedText(shape, field, form);
     const part = shape.parts.find((candidate) => candidate.plainName === name);
-    return { label: `"${name}":`, text: text ?? partText(contract, shape, part!, definition, form) };
+    return {
+      first: `{"${name}":`,
+      further: `,"${name}":`,
+      text: text ?? partText(contract, shape, part!, definition, form),
+    };
   });
   return (block) => {
     let text = "";
-    for (const { label, text: textOf } of members) {
+    for (const { first, further, text: textOf } of members) {
       const value = textOf(block);
-      if (value !== "") text += text === "" ? label + value : `,${label}${value}`;
+      if (value !== "") text += (text === "" ? first : further) + value;
     }
-    return `{${text}}`;
+    return text === "" ? "{}" : `${text}}`;
   };
 }
 

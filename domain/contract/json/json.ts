@@ -33,6 +33,30 @@ export interface JsonForm {
    * one.
    */
   valuesOf(json: unknown): readonly unknown[];
+  readonly members: readonly Member[];
+}
+
+/** Field of a message as a member of its JSON object. */
+export interface Member {
+  readonly name: string;
+  /** Name in error messages: `PlaceOrder.side`. */
+  readonly path: string;
+  readonly field: FieldDefinition;
+  readonly form: FieldForm;
+  readonly isOptional: boolean;
+  readonly isMoney: boolean;
+  /** True if a client may leave the member out. */
+  readonly mayBeAbsent: boolean;
+  /** Value when it is left out; undefined if it has none, or if that depends on another field. */
+  readonly missing: unknown;
+  /** Values when it is left out, by the value of the field at `otherAt`. */
+  readonly byOther: ReadonlyMap<unknown, unknown> | undefined;
+  readonly otherAt: number;
+}
+
+/** Returns the value of a member that a client left out. @param values those of the earlier members */
+export function absentValue({ missing, byOther, otherAt }: Member, values: readonly unknown[]): unknown {
+  return missing ?? byOther?.get(values[otherAt]);
 }
 
 /** Prepares the JSON form of a message once, so that a request only visits its fields. */
@@ -41,7 +65,7 @@ export function jsonForm(
   path: string,
   fields: Readonly<Record<string, FieldDefinition>>,
 ): JsonForm {
-  const members = Object.entries(fields).map(([name, field], _at, all) => {
+  const members = Object.entries(fields).map(([name, field], _at, all): Member => {
     const form = fieldForm(contract, `${path}.${name}`, field);
     const missing = valueWhenMissing(contract, field, form);
     const byOther = valuesByOther(contract, path, fields, field, form);
@@ -50,8 +74,10 @@ export function jsonForm(
     return {
       name,
       path: `${path}.${name}`,
+      field,
       isOptional,
       isMoney: isMoney(field.unit),
+      mayBeAbsent: isOptional || missing !== undefined || byOther !== undefined,
       form,
       missing,
       byOther: byOther?.values,
@@ -82,13 +108,11 @@ export function jsonForm(
     }
     const values: unknown[] = [];
     for (let at = 0; at < members.length; at++) {
-      const { name, path: field, isOptional, form, missing, byOther, otherAt } = members[at];
+      const { name, path: field, isOptional, mayBeAbsent, form } = members[at];
       const part = parts[at];
       if (members[at].isMoney && typeof part === "number") refuseDecimal(json, name, field);
       if (part !== undefined && !(part === null && isOptional)) values.push(form.fromJson(part));
-      else if (missing !== undefined) values.push(missing);
-      else if (byOther !== undefined) values.push(byOther.get(values[otherAt]));
-      else if (isOptional) values.push(undefined);
+      else if (mayBeAbsent) values.push(absentValue(members[at], values));
       else {
         refuse(json, unknown); // The field may be there under a misspelt name.
         throw new ContractError("MISSING_FIELD", field, undefined, "a value");
@@ -114,6 +138,7 @@ export function jsonForm(
       return value;
     },
     valuesOf,
+    members,
   };
 }
 
@@ -228,6 +253,8 @@ function momentForm(path: string, number: FieldForm): FieldForm {
 }
 
 const DECIMAL_DIGITS_MAX = 20;
+/** Digits with which every number is below 2^53. */
+const SAFE_DIGITS_MAX = 15;
 
 function decimalForm(path: string, kind: "id" | "u64", optional: boolean): FieldForm {
   const [min, max] = integerRange(kind, optional).map(BigInt);
@@ -242,7 +269,8 @@ function decimalForm(path: string, kind: "id" | "u64", optional: boolean): Field
         if (!isExact) return wrongType(path, json, expected);
         return kind === "id" ? json : BigInt(json as number);
       }
-      if (json.length > DECIMAL_DIGITS_MAX || !/^(0|[1-9][0-9]*)$/.test(json) || BigInt(json) > max) {
+      const isNumber = json.length <= DECIMAL_DIGITS_MAX && /^(0|[1-9][0-9]*)$/.test(json);
+      if (!isNumber || (json.length > SAFE_DIGITS_MAX && BigInt(json) > max)) {
         return outOfRange(path, json, expected);
       }
       return kind === "id" ? Number(json) : BigInt(json);

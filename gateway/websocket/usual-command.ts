@@ -1,0 +1,42 @@
+import { UsualJson, Words } from "@lockstep/domain/contract/json/usual-json";
+import type { Catalog, RequestEntry } from "../catalog.ts";
+import { isRequestId, type RequestId } from "./json-message.ts";
+
+/** Command of a JSON message, encoded already. */
+export interface UsualCommand {
+  readonly id: RequestId;
+  readonly entry: RequestEntry;
+  /** SBE message, valid until the catalog encodes another one. */
+  readonly bytes: Uint8Array;
+  readonly idempotencyKey: string | undefined;
+}
+
+const MEMBERS = new Words((["id", "command", "body", "idempotencyKey"] as const).map((name) => [name, name]));
+const json = new UsualJson();
+
+/**
+ * Reads a command in the form that programs usually send, without a string or an object for its parts. Hot path.
+ *
+ * @returns `undefined` for every other message, also for a faulty one: `parseMessage` reads those
+ */
+export function readUsualCommand(frame: Uint8Array, catalog: Catalog): UsualCommand | undefined {
+  let id: unknown;
+  let entry: RequestEntry | undefined;
+  let bytes: Uint8Array | undefined;
+  let idempotencyKey: unknown;
+  if (!json.wrap(frame).beginObject()) return undefined;
+  do {
+    const name = json.member(MEMBERS);
+    let value: unknown;
+    if (name === "id" && id === undefined) value = id = json.scalar();
+    else if (name === "command" && entry === undefined) value = entry = json.word(catalog.commandWords);
+    else if (name === "body" && bytes === undefined) value = bytes = entry?.encodeUsual(json);
+    else if (name === "idempotencyKey" && idempotencyKey === undefined)
+      value = idempotencyKey = json.scalar();
+    if (value === undefined) return undefined;
+  } while (json.nextMember());
+  if (!json.endObject() || !json.isAtEnd || entry === undefined || bytes === undefined) return undefined;
+  if (!isRequestId(id) || (idempotencyKey !== undefined && typeof idempotencyKey !== "string"))
+    return undefined;
+  return { id, entry, bytes, idempotencyKey };
+}
