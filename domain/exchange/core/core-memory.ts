@@ -1,4 +1,5 @@
 import { heap, type Memory } from "../../contract/memory.ts";
+import { SLOTS_MAX } from "../orders/order-pool.ts";
 import { webAssembly, type WebAssemblyMemory } from "./web-assembly.ts";
 
 /**
@@ -41,6 +42,16 @@ const records: Readonly<Record<string, number>> = {
   clientOrderIdCounters: 512,
   closedCounters: 520,
 };
+/**
+ * Largest sizes of the arrays that have a record for each order. With a sixteenth of its size, such an array gets room for
+ * all of it, and then grows in place: a copy of it would hold up the node, and the copies left behind would fill the memory.
+ */
+const bytesMaxOf: Readonly<Record<string, number>> = {
+  orders: 64 * SLOTS_MAX,
+  details: 64 * SLOTS_MAX,
+  times: 8 * SLOTS_MAX,
+  free: 4 * SLOTS_MAX,
+};
 /** Word behind the addresses: not 0 once arrays might move to the heap. */
 const IS_FULL: number = names.length;
 
@@ -64,6 +75,8 @@ export class CoreMemory implements Memory {
   private end = 1_024;
   /** Addresses of arrays that longer ones have replaced, by size. */
   private readonly unused = new Map<number, number[]>();
+  /** Addresses of the arrays that have room for their largest size. */
+  private readonly settled = new Set<number>();
 
   constructor(bytes: number = BYTES_MAX) {
     this.bytes = bytes;
@@ -89,9 +102,13 @@ export class CoreMemory implements Memory {
   }
 
   ints(length: number, name = "", before?: Int32Array): Int32Array {
-    const address = records[name] ?? this.take(length << 2);
+    const { buffer } = this.memory;
+    if (before?.buffer === buffer && this.settled.has(before.byteOffset)) {
+      return new Int32Array(buffer, before.byteOffset, length);
+    }
+    const address = records[name] ?? this.takeForGood(name, 4 * length) ?? this.take(4 * length);
     if (address === undefined) return heap.ints(length, name, before);
-    const ints = new Int32Array(this.memory.buffer, address, length);
+    const ints = new Int32Array(buffer, address, length);
     if (before === undefined) {
       if (name in records) ints.fill(0); // A new exchange ends an earlier one in the same memory.
     } else {
@@ -101,6 +118,16 @@ export class CoreMemory implements Memory {
     const place = names.indexOf(name);
     if (place >= 0) this.addresses[place] = address;
     return ints;
+  }
+
+  /** Takes room for the largest size of an array that has become large. @returns undefined if it gets none */
+  private takeForGood(name: string, bytes: number): number | undefined {
+    const bytesMax = bytesMaxOf[name];
+    if (bytesMax === undefined || bytes < bytesMax / 16) return undefined;
+    if (this.end + bytesMax > this.bytes * (1 - SPARE_PART)) return undefined;
+    const address = this.take(bytesMax)!;
+    this.settled.add(address);
+    return address;
   }
 
   private take(bytes: number): number | undefined {
