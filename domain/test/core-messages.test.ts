@@ -12,7 +12,10 @@ const codePath = join(core, "core-code.ts");
 const messages = [
   "PlaceOrder",
   "CancelOrder",
+  "AmendOrder",
   "OrderPlaced",
+  "AmendConfirmed",
+  "OrderAmended",
   "CancelConfirmed",
   "OrderAccepted",
   "OrderFilled",

@@ -48,6 +48,28 @@ function anyReference(host: ExchangeScenario, random: Random): object {
     : { clientOrderId: lastClientOrderId - random.below(9) };
 }
 
+/** Draws an amendment that moves an order, or changes its quantity. */
+function anyAmendment(host: ExchangeScenario, random: Random): object {
+  const price = random.chance(0.6) ? { priceTicks: priceNear(random) } : {};
+  return { ...anyReference(host, random), ...price, quantityLots: random.pick([1, 2, 5, 9, 12]) };
+}
+
+function anyMarketOrder(random: Random): object {
+  const terms = { type: OrderType.Market, priceTicks: undefined, timeInForce: TimeInForce.ImmediateOrCancel };
+  return { ...anyPlainOrder(random), ...terms, postOnly: false };
+}
+
+/** Draws a command; most are of the kinds that the core executes. */
+function anyCommand(host: ExchangeScenario, accountId: number, random: Random): [string, object] {
+  const dice = random.below(100);
+  if (dice < 50) return ["PlaceOrder", { accountId, ...anyPlainOrder(random) }];
+  if (dice < 58) return ["PlaceOrder", { accountId, ...anyMarketOrder(random) }];
+  if (dice < 70) return ["CancelOrder", { accountId, ...anyReference(host, random) }];
+  if (dice < 90) return ["AmendOrder", { accountId, ...anyAmendment(host, random) }];
+  const name = random.pick(Object.keys(exchangeContract.commands));
+  return [name, requests.of(host, name, random)];
+}
+
 /** Draws a limit order with the values that most orders have. */
 function anyPlainOrder(random: Random): object {
   const { CancelNewest, CancelOldest, None } = SelfTradePrevention;
@@ -75,9 +97,10 @@ function opened(funds: number, isCompiled: boolean): ExchangeScenario {
 
 test("the exchange answers, publishes and remembers the same with and without its compiled core", () => {
   const random = new Random(seed);
-  const names = Object.keys(exchangeContract.commands);
   let hosts: readonly ExchangeScenario[] = [];
-  let executed = 0;
+  /** Kinds of commands that the core has executed, and the kind of the present one. */
+  const executed = new Set<string>();
+  let kind = "";
   for (let nth = 0; nth < requestCount; nth++) {
     if (nth % requestsPerExchange === 0) {
       const funds = random.pick([1_000_000, 1_000_000_000, 2 ** 51]);
@@ -86,20 +109,13 @@ test("the exchange answers, publishes and remembers the same with and without it
       const run = core.run.bind(core);
       vi.spyOn(core, "run").mockImplementation((...commands) => {
         const end = run(...commands);
-        if (end > 0) executed++;
+        if (end > 0) executed.add(kind);
         return end;
       });
     }
-    const dice = random.below(100);
-    const name = dice < 65 ? "PlaceOrder" : dice < 85 ? "CancelOrder" : random.pick(names);
     const trader = random.pick([alice, bob, carol]);
-    const { accountId } = trader;
-    const fields =
-      dice < 65
-        ? { accountId, ...anyPlainOrder(random) }
-        : dice < 85
-          ? { accountId, ...anyReference(hosts[0]!, random) }
-          : requests.of(hosts[0]!, name, random);
+    const [name, fields] = anyCommand(hosts[0]!, trader.accountId, random);
+    kind = "type" in fields && fields.type === OrderType.Market ? "market order" : name;
     const principalId = random.chance(0.1) ? OPERATOR : trader.principalId;
     const pause = random.chance(0.1) ? random.pick([1_000, 60_000_000]) : 0;
     for (const { scenario } of hosts) scenario.at(scenario.now + pause);
@@ -107,14 +123,14 @@ test("the exchange answers, publishes and remembers the same with and without it
     const [state, same] = nth % 100 === 99 ? hosts.map(stateOf) : []; // A state is large.
     expect(same, `state after request ${nth}`).toEqual(state);
   }
-  expect(executed).toBeGreaterThan(requestCount / 10);
+  expect([...executed].toSorted()).toEqual(["AmendOrder", "CancelOrder", "PlaceOrder", "market order"]);
 });
 
 test("the core changes nothing of what commands do with the least and largest values of each field", () => {
   const random = new Random(seed);
   let hosts: readonly ExchangeScenario[] = [];
   for (const [name, { fields: definitions }] of Object.entries(exchangeContract.commands)) {
-    const isOfCore = name === "PlaceOrder" || name === "CancelOrder";
+    const isOfCore = ["PlaceOrder", "CancelOrder", "AmendOrder"].includes(name);
     if (hosts.length === 0) hosts = [opened(2 ** 51, false), opened(2 ** 51, true)];
     const { accountId, principalId } = alice;
     for (const priceTicks of [1_020, 1_030]) {
@@ -124,9 +140,9 @@ test("the core changes nothing of what commands do with the least and largest va
     }
     for (const [field, definition] of Object.entries(definitions)) {
       for (const value of boundariesOf(definition)) {
-        const usual = name === "PlaceOrder" ? { accountId, ...anyPlainOrder(random) } : {};
-        const fields = { ...requests.of(hosts[0]!, name, random), ...usual, [field]: value };
-        expectSameOutcome(hosts, name, fields, isOfCore ? principalId : OPERATOR);
+        for (const usual of usualFieldsOf(name, hosts[0]!, random)) {
+          expectSameOutcome(hosts, name, { ...usual, [field]: value }, isOfCore ? principalId : OPERATOR);
+        }
       }
     }
     const [state, same] = isOfCore ? hosts.map(stateOf) : [];
@@ -134,6 +150,19 @@ test("the core changes nothing of what commands do with the least and largest va
     if (/Account|Delist|Halt|Market|Phase/.test(name)) hosts = []; // It may have ended the trading.
   }
 });
+
+/** Draws fields with which the core would execute a command; any fields for a command that it does not have. */
+function usualFieldsOf(name: string, host: ExchangeScenario, random: Random): object[] {
+  const { accountId } = alice;
+  const any = requests.of(host, name, random);
+  if (name === "PlaceOrder") {
+    const orders = [anyPlainOrder(random), anyMarketOrder(random)].map((order) => ({ accountId, ...order }));
+    return [{ ...any, ...orders[0] }, ...orders];
+  }
+  if (name !== "AmendOrder") return [any];
+  const { orders } = host.exchange.trading;
+  return [any, { accountId, orderId: orders.pool.idOf(orders.firstOpenOf(accountId)), quantityLots: 5 }];
+}
 
 test("the core refuses an operator's order for each account that does not exist", () => {
   const hosts = [opened(1_000_000, false), opened(1_000_000, true)];

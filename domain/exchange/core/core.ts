@@ -2,7 +2,7 @@ import type { Ledger } from "../../accounts/ledger.ts";
 import type { CompiledOutput, CompiledOutputs, CompiledPart, Context } from "../../contract/context.ts";
 import { bytesOf, floatsOf } from "../../contract/memory.ts";
 import { base64Decode } from "../../contract/values/base64.ts";
-import { ORDER_TIMES } from "../exchange-versions.ts";
+import { CHANGED_TRIGGERS, ORDER_TIMES } from "../exchange-versions.ts";
 import { bookChecksum } from "../markets/book-checksum.ts";
 import type { Market } from "../markets/market.ts";
 import type { Trading } from "../trading/trading.ts";
@@ -32,6 +32,7 @@ const ACCOUNTS_END = 20;
 const HAS_FEES = 21;
 const TELLS_BALANCES = 22;
 const HAS_GROUPS = 23;
+const AMENDS = 24;
 const TURN_WORDS = 26;
 
 /** Largest output of one command in bytes: 320 for each match, and a part that all commands have. */
@@ -45,7 +46,7 @@ interface CompiledCore {
 }
 
 /**
- * The compiled core of an exchange: it executes and cancels plain limit orders, on the same memory and with the
+ * The compiled core of an exchange: it places, amends and cancels plain orders, on the same memory and with the
  * same result as the classes of the exchange, which handle all other commands. Its source is in `assembly/`.
  */
 export class Core implements CompiledPart {
@@ -97,13 +98,13 @@ export class Core implements CompiledPart {
     this.isCopied = false;
   }
 
-  /** Executes plain orders and cancellations by the owners of their accounts, and by operators. */
+  /** Executes plain orders, amendments and cancellations by the owners of their accounts, and by operators. */
   run(offset: number, count: number, context: Context, outputs: CompiledOutputs): number {
     if (context.version < ORDER_TIMES || !this.memory.hasRoom) return offset;
     if (!this.isCopied) this.copyBatch();
     const { copy, turn } = this;
     this.context = context;
-    this.beginTurn(copy.byteOffset + offset, context.now, outputs);
+    this.beginTurn(copy.byteOffset + offset, context, outputs);
     let executed = 0;
     try {
       executed = this.compiled.run(count);
@@ -122,7 +123,7 @@ export class Core implements CompiledPart {
   }
 
   /** @param command address of the first command */
-  private beginTurn(command: number, now: number, { events, replies }: CompiledOutputs): void {
+  private beginTurn(command: number, { now, version }: Context, { events, replies }: CompiledOutputs): void {
     const { outputBytes, trading, turn } = this;
     const { stamp } = events;
     turn[COMMAND] = command;
@@ -137,6 +138,7 @@ export class Core implements CompiledPart {
     turn[HAS_FEES] = trading.terms.hasFees ? 1 : 0;
     turn[TELLS_BALANCES] = trading.terms.hasToldBalances ? 1 : 0;
     turn[HAS_GROUPS] = trading.terms.hasGroups ? 1 : 0;
+    turn[AMENDS] = version >= CHANGED_TRIGGERS ? 1 : 0;
     this.turnFloats[NOW] = now;
   }
 

@@ -147,6 +147,45 @@ export class CancelOrder {
   }
 }
 
+/** Changes price and quantity of an open order. A smaller quantity at the same price keeps the priority. */
+@unmanaged
+export class AmendOrder {
+  /** True if a message is this command without fields of later versions, from a caller with one of its roles. */
+  static isAt(message: usize, roles: i32): bool {
+    const isThis = load<i32>(message) == 327708 && load<u16>(message, 4) == 2;
+    return isThis && (roles & 7) != 0;
+  }
+  /** the account */
+  get accountId(): i32 {
+    return i32.load(changetype<usize>(this), 8);
+  }
+  /** exchange's id of the order */
+  get orderId(): i64 {
+    return i64.load(changetype<usize>(this), 12);
+  }
+  get hasOrderId(): bool {
+    return i64.load(changetype<usize>(this), 12) != -1;
+  }
+  /** client's id of the order, unique in the account, not 0 */
+  get clientOrderId(): i64 {
+    return i64.load(changetype<usize>(this), 20);
+  }
+  get hasClientOrderId(): bool {
+    return i64.load(changetype<usize>(this), 20) != -1;
+  }
+  /** new limit price; absent to keep it (ticks) */
+  get priceTicks(): i32 {
+    return i32.load(changetype<usize>(this), 28);
+  }
+  get hasPriceTicks(): bool {
+    return i32.load(changetype<usize>(this), 28) != -1;
+  }
+  /** new total quantity, including the executed part (lots) */
+  get quantityLots(): i32 {
+    return i32.load(changetype<usize>(this), 32);
+  }
+}
+
 /** first 1,000 trades of the immediate execution; a repeated command returns them while the exchange remembers them */
 @unmanaged
 export class OrderPlacedFills {
@@ -222,6 +261,132 @@ export class OrderPlaced {
   }
   fillsAt(place: i32): OrderPlacedFills {
     return changetype<OrderPlacedFills>(changetype<usize>(this) + 56 + 32 * place);
+  }
+}
+
+/** first 1,000 trades of the immediate execution; a repeated command returns them while the exchange remembers them */
+@unmanaged
+export class AmendConfirmedFills {
+  /** number of the trade in its market, from 1 */
+  set tradeId(value: i64) {
+    i64.store(changetype<usize>(this), value, 0);
+  }
+  /** price (ticks) */
+  set priceTicks(value: i32) {
+    i32.store(changetype<usize>(this), value, 8);
+  }
+  /** quantity (lots) */
+  set quantityLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 12);
+  }
+  /** price times quantity (minor units of the quote asset) */
+  set quoteAmount(value: i64) {
+    i64.store(changetype<usize>(this), value, 16);
+  }
+  /** fee charged (minor units of the quote asset) */
+  set feeAmount(value: i64) {
+    i64.store(changetype<usize>(this), value, 24);
+  }
+}
+
+/** New state of the order. */
+@unmanaged
+export class AmendConfirmed {
+  static reply(count: i32): AmendConfirmed {
+    const at = reply(45 + 32 * count);
+    store<i32>(at, 2883617);
+    store<i32>(at, 196610, 4);
+    i32.store8(at, -1, 34);
+    i32.store(at, -1, 37);
+    store<i32>(at, 32 | (count << 16), 41);
+    return changetype<AmendConfirmed>(at);
+  }
+  /** exchange's id of the order */
+  set orderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 8);
+  }
+  /** price (ticks) */
+  set priceTicks(value: i32) {
+    i32.store(changetype<usize>(this), value, 16);
+  }
+  /** quantity (lots) */
+  set quantityLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 20);
+  }
+  /** executed quantity (lots) */
+  set executedLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 24);
+  }
+  /** open quantity (lots) */
+  set remainingLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 28);
+  }
+  /** status after matching */
+  set status(value: i32) {
+    i32.store8(changetype<usize>(this), value, 32);
+  }
+  /** true if the order kept its priority */
+  set keptPriority(value: i32) {
+    i32.store8(changetype<usize>(this), value, 33);
+  }
+  /** reason for the cancellation; absent if there was none */
+  set reason(value: i32) {
+    i32.store8(changetype<usize>(this), value, 34);
+  }
+  /** number of trades that are not listed in the fills */
+  set furtherFillCount(value: i32) {
+    i32.store16(changetype<usize>(this), value, 35);
+  }
+  /** trigger price of an order that waits; absent for others (ticks) */
+  set triggerPriceTicks(value: i32) {
+    i32.store(changetype<usize>(this), value, 37);
+  }
+  fillsAt(place: i32): AmendConfirmedFills {
+    return changetype<AmendConfirmedFills>(changetype<usize>(this) + 45 + 32 * place);
+  }
+}
+
+/** The price or the quantity of an order has changed. */
+@unmanaged
+export class OrderAmended {
+  static publish(): OrderAmended {
+    const at = publish(45);
+    store<i32>(at, 4456485);
+    store<i32>(at, 65538, 4);
+    i64.store(at, -1, 24);
+    return changetype<OrderAmended>(at);
+  }
+  /** the account */
+  set accountId(value: i32) {
+    i32.store(changetype<usize>(this), value, 8);
+  }
+  /** the market */
+  set marketId(value: i32) {
+    i32.store(changetype<usize>(this), value, 12);
+  }
+  /** exchange's id of the order */
+  set orderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 16);
+  }
+  /** client's id of the order, unique in the account, not 0 */
+  set clientOrderId(value: i64) {
+    i64.store(changetype<usize>(this), value, 24);
+  }
+  /** price (ticks) */
+  set priceTicks(value: i32) {
+    i32.store(changetype<usize>(this), value, 32);
+  }
+  /** quantity (lots) */
+  set quantityLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 36);
+  }
+  /** open quantity (lots) */
+  set remainingLots(value: i32) {
+    i32.store(changetype<usize>(this), value, 40);
+  }
+  /** true if the order kept its priority */
+  set keptPriority(value: i32) {
+    i32.store8(changetype<usize>(this), value, 44);
   }
 }
 

@@ -3,13 +3,15 @@ import { hasPageAt, levelAt, NO_BID, NO_OFFER, quantityAt } from "./book";
 import { checksumOf } from "./exchange";
 import { notionalOf } from "./fees";
 import { detailsOf, incoming, tradeAt, tradeCounters, turn } from "./memory";
-import { addDetails, copyDetails, idOf, isDetailed, marketOf, setFirstStatus } from "./orders";
+import { addDetails, copyDetails, idOf, isDetailed, marketOf, setFirstStatus, statusOf } from "./orders";
 import { Market, Order } from "./records";
 import {
+  AmendConfirmed,
   BookChecked,
   BookLevelChanged,
   CancelConfirmed,
   OrderAccepted,
+  OrderAmended,
   OrderCancelled,
   OrderFilled,
   OrderPlaced,
@@ -33,13 +35,22 @@ function identify<Event>(event: Event, order: Order): void {
 export function publishAccepted(order: Order): void {
   const event = OrderAccepted.publish();
   identify(event, order);
-  event.priceTicks = order.price;
+  if (order.price != 0) event.priceTicks = order.price;
   event.quantityLots = order.quantity;
   event.side = order.flags & 1;
   event.type = (order.flags >> 1) & 7;
   event.timeInForce = (order.flags >> 4) & 7;
   event.selfTradePrevention = (order.flags >> 7) & 7;
   event.postOnly = (order.flags >> 10) & 1;
+}
+
+export function publishAmended(order: Order, keptPriority: bool): void {
+  const event = OrderAmended.publish();
+  identify(event, order);
+  event.priceTicks = order.price;
+  event.quantityLots = order.quantity;
+  event.remainingLots = order.remaining;
+  event.keptPriority = keptPriority ? 1 : 0;
 }
 
 export function publishFilled(
@@ -181,4 +192,16 @@ export function replyCancelled(order: Order): void {
   message.orderId = idOf(order);
   message.cancelledLots = order.remaining;
   message.executedLots = isDetailed(order) ? detailsOf(order).executed : 0;
+}
+
+/** Replies that an order was amended without a trade. */
+export function replyAmended(order: Order, keptPriority: bool): void {
+  const message = AmendConfirmed.reply(0);
+  message.orderId = idOf(order);
+  message.priceTicks = order.price;
+  message.quantityLots = order.quantity;
+  message.executedLots = isDetailed(order) ? detailsOf(order).executed : 0;
+  message.remainingLots = order.remaining;
+  message.status = statusOf(order);
+  message.keptPriority = keptPriority ? 1 : 0;
 }

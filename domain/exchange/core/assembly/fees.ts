@@ -69,8 +69,12 @@ export function notionalOf(market: Market, price: i32, quantity: i32): f64 {
 
 /** Amount that an order must hold for its open lots. */
 export function needOf(market: Market, isBuy: bool, price: i32, quantity: i32): f64 {
+  return needFor(market, isBuy, notionalOf(market, price, quantity), quantity);
+}
+
+/** Amount that an order must hold for lots with this notional. */
+export function needFor(market: Market, isBuy: bool, notional: f64, quantity: i32): f64 {
   if (!isBuy) return quantity * market.lotSize;
-  const notional = notionalOf(market, price, quantity);
   return notional + worstFee(notional, max(market.makerFeePpm, market.takerFeePpm));
 }
 

@@ -31,9 +31,9 @@ import { Details, Market, Order } from "./records";
 import { keep, settle } from "./settlement";
 
 /** Trades an order whose amount is held, replies, and lets the rest enter the book or cancels it. */
-export function trade(order: Order, market: Market, marketId: i32): void {
+export function trade(order: Order, market: Market, marketId: i32, limit: i32): void {
   tradeCounters().ofOrder = 0;
-  const isWhole = match(order, market, marketId);
+  const isWhole = match(order, market, marketId, limit);
   let status: i32 = OrderStatus.Filled;
   if (order.remaining > 0) {
     if (isWhole && isRestingKind(order.flags)) {
@@ -72,9 +72,8 @@ export function meetsOwn(
 }
 
 /** Trades an order with the other side. @returns false if it met as many orders as one command may */
-function match(taker: Order, market: Market, marketId: i32): bool {
+function match(taker: Order, market: Market, marketId: i32, limit: i32): bool {
   const side = taker.flags & 1;
-  const limit = taker.price;
   let touched = 0; // Price of the changed level that is not yet published.
   let matches = 0;
   let isWhole = true;
@@ -127,7 +126,8 @@ function exchange(taker: Order, maker: Order, market: Market, marketId: i32, pri
   close(maker, market, OrderStatus.Filled);
 }
 
-function detailsAdded(order: Order): Details {
+/** Returns the details of an order, which it gets if it has none. */
+export function detailsAdded(order: Order): Details {
   addDetails(order, detailsOf(order));
   return detailsOf(order);
 }
@@ -173,7 +173,7 @@ function noteTrade(
 }
 
 /** Puts the rest of an order into the book, and releases what it need not hold after its trades. */
-function rest(order: Order, market: Market, marketId: i32): void {
+export function rest(order: Order, market: Market, marketId: i32): void {
   if (isDetailed(order)) {
     keep(order, market, needOf(market, isBuy(order), order.price, order.remaining));
   }

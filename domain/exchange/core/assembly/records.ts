@@ -242,6 +242,8 @@ export class Turn {
   tellsBalances: i32;
   /** Not 0 if accounts are in groups whose orders do not trade with each other. */
   hasGroups: i32;
+  /** Not 0 if the active version has the reply to an amendment that the core writes. */
+  amends: i32;
   /** Word of an order that was read only to fetch it from memory. */
   fetched: i32;
 }

@@ -1,5 +1,6 @@
 // Payments and holds, as `Settlement` in TypeScript makes them.
 import { giveRow } from "./exchange";
+import { AMOUNT_MAX } from "./fees";
 import { balanceOf, rowOf } from "./memory";
 import { isBuy } from "./orders";
 import { Market, Order } from "./records";
@@ -31,6 +32,15 @@ function pay(from: i32, to: i32, asset: i32, amount: f64): void {
   if (payer.held < amount) unreachable(); // A bug: the process ends, and a replay finds it.
   payer.held -= amount;
   balanceOf(to, asset).free += amount;
+}
+
+/** Holds an amount of the asset that an order pays with. @returns false if the account has less */
+export function hold(account: i32, market: Market, isBuyOrder: bool, amount: f64): bool {
+  const balance = balanceOf(account, isBuyOrder ? market.quoteAsset : market.baseAsset);
+  if (amount > AMOUNT_MAX || balance.free < amount) return false;
+  balance.free -= amount;
+  balance.held += amount;
+  return true;
 }
 
 /** Releases the hold of an order beyond an amount. */

@@ -1,0 +1,106 @@
+// Changes of open orders, as `OrderChanges` in TypeScript makes them. A function returns false if it has changed nothing.
+import { fetchLevel, isNearOthers, levelAt, removeFromBook } from "./book";
+import { slotOfId } from "./client-order-ids";
+import { AmendOrder, CancelOrder, CancelReason, OrderStatus } from "./core-messages";
+import {
+  publishAmended,
+  publishCancelled,
+  publishLevel,
+  publishTop,
+  replyAmended,
+  replyCancelled,
+} from "./events";
+import { AMOUNT_MAX, needOf } from "./fees";
+import { close, detailsAdded, forgetOpen, rest } from "./matching";
+import { detailsOf, marketAt, orderAt, ownerOf, pool, tradeCounters, turn } from "./memory";
+import { hasTerms, idOf, isBuy, isDetailed, isRestingKind, marketOf, slotIn } from "./orders";
+import { Command, Market, Order } from "./records";
+import { allowsLimitOrder, hasPlainRules, mayTrade, meetsOthers } from "./rules";
+import { hold, keep } from "./settlement";
+
+export function cancel(message: CancelOrder, command: Command): bool {
+  const slot = findPlain(message, command);
+  if (slot == 0) return false;
+  const order = orderAt(slot);
+  const marketId = marketOf(order);
+  const market = marketAt(marketId);
+  const price = order.price;
+  const side = order.flags & 1;
+  const isOwner = ownerOf(order.account) == command.principal;
+  fetchLevel(market, price);
+  replyCancelled(order);
+  removeFromBook(order, market);
+  forgetOpen(order);
+  publishCancelled(order, isOwner ? CancelReason.Requested : CancelReason.Operator);
+  close(order, market, OrderStatus.Cancelled);
+  publishLevel(market, marketId, side, price);
+  publishTop(market, marketId);
+  return true;
+}
+
+/** Amends an order that is good till cancelled, and stays in the book without a trade. */
+export function amend(message: AmendOrder, command: Command): bool {
+  const slot = turn().amends != 0 ? findPlain(message, command) : 0;
+  if (slot == 0) return false;
+  const order = orderAt(slot);
+  const marketId = marketOf(order);
+  const market = marketAt(marketId);
+  const price = message.hasPriceTicks ? message.priceTicks : order.price;
+  const quantity = message.quantityLots;
+  const remaining = quantity - (isDetailed(order) ? detailsOf(order).executed : 0);
+  if (!hasPlainRules(market) || !isRestingKind(order.flags)) return false;
+  if (!allowsLimitOrder(market, price, quantity) || remaining <= 0) return false;
+  if (price == order.price && quantity <= order.quantity) reduce(order, market, quantity);
+  else if (!replace(order, market, price, quantity, remaining)) return false;
+  publishTop(market, marketId);
+  return true;
+}
+
+/** Lowers the quantity of an order, which keeps its priority. */
+function reduce(order: Order, market: Market, quantity: i32): void {
+  const less = order.quantity - quantity;
+  if (less > 0) {
+    detailsAdded(order);
+    order.quantity = quantity;
+    order.remaining -= less;
+    levelAt(market, order.price).quantity -= less;
+    keep(order, market, needOf(market, isBuy(order), order.price, order.remaining));
+  }
+  publishAmended(order, true);
+  replyAmended(order, true);
+  if (less > 0) publishLevel(market, marketOf(order), order.flags & 1, order.price);
+}
+
+/** Gives an order another price or a larger quantity, behind all other orders of that price. */
+function replace(order: Order, market: Market, price: i32, quantity: i32, remaining: i32): bool {
+  if (meetsOthers(market, isBuy(order), price) || !isNearOthers(market, price)) return false;
+  const need = needOf(market, isBuy(order), price, remaining);
+  const more = max(0, need - order.held);
+  if (need > AMOUNT_MAX || !hold(order.account, market, isBuy(order), more)) return false;
+  order.held += more;
+  removeFromBook(order, market);
+  forgetOpen(order);
+  publishLevel(market, marketOf(order), order.flags & 1, order.price);
+  detailsAdded(order);
+  order.price = price;
+  order.quantity = quantity;
+  order.remaining = remaining;
+  publishAmended(order, false);
+  tradeCounters().ofOrder = 0;
+  rest(order, market, marketOf(order));
+  replyAmended(order, false);
+  return true;
+}
+
+/** Finds the open order that a message names, if order and market are plain ones. @returns its slot; 0 for none */
+function findPlain<Reference>(message: Reference, command: Command): i32 {
+  const account = message.accountId;
+  const isById = message.hasOrderId;
+  if (isById == message.hasClientOrderId || !mayTrade(command, account)) return 0;
+  const slot = isById ? slotIn(message.orderId) : slotOfId(account, message.clientOrderId);
+  if (slot >= pool().slots) return 0;
+  const order = orderAt(slot);
+  if (marketOf(order) == 0 || order.account != account || (isById && idOf(order) != message.orderId))
+    return 0;
+  return marketAt(marketOf(order)).isPlain != 0 && !hasTerms(order) ? slot : 0;
+}
