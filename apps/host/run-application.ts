@@ -1,5 +1,6 @@
 import type { Application } from "./application.ts";
 import { startDemoProgram } from "./demo/demo-program.ts";
+import { keepTicksFast } from "./fast-ticks.ts";
 import { takeSecrets } from "./files/key-file.ts";
 import { startLocalCluster } from "./local-cluster/local-cluster.ts";
 import type { NetworkCommand } from "./local-cluster/node-control.ts";
@@ -14,6 +15,7 @@ import { keepNumbers } from "./versions/numbers-file.ts";
  * the command line says; prints the first steps, and ends at a signal.
  */
 export async function runApplication(application: Application): Promise<void> {
+  keepTicksFast();
   let running: Running | undefined;
   reopenLogOnSignals(() => running);
   try {

@@ -5,6 +5,7 @@ import type { ClusterStatus } from "@lockstep/domain/contract/cluster-port";
 import { createGateway, type Gateway } from "@lockstep/gateway/gateway";
 import { createLogger, type LogFile, openLogFile } from "@lockstep/gateway/logger";
 import { allProtocolsOf, type Application, hasKeys } from "../application.ts";
+import { keepTicksFast } from "../fast-ticks.ts";
 import { openSecretBox } from "../files/key-file.ts";
 import { readableForms } from "../forms/readable-forms.ts";
 import type { FromGateway, GatewaySettings, GuardAnswers, ToGateways } from "./messages.ts";
@@ -18,6 +19,7 @@ import { SharedGuard } from "./shared-guard.ts";
  */
 const COUNTS_MS = 1_000;
 
+keepTicksFast();
 const { application } = (await import(process.argv[2]!)) as { application: Application };
 const guard = new SharedGuard(send);
 let port: NodePort | undefined;
