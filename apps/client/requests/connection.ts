@@ -26,6 +26,7 @@ export class Connection {
   #pingedAtMs: number | undefined;
   /** Set by messages other than heartbeats and pongs since the last check: only these can pile up. */
   #isBusy = false;
+  #isHolding = false;
   #isClosed = false;
 
   private constructor(url: string, logId: unknown, socket: WebSocket, listener: ConnectionListener) {
@@ -64,12 +65,26 @@ export class Connection {
   }
 
   send(message: object): void {
-    if (!this.#isClosed) this.#socket.send(JSON.stringify(message));
+    if (this.#isClosed) return;
+    this.#holdBack();
+    this.#socket.send(JSON.stringify(message));
   }
 
   close(reason: string): void {
     this.#socket.close();
     this.#end(reason);
+  }
+
+  /** Lets the messages of one turn leave in one write, where the WebSocket shows its stream. */
+  #holdBack(): void {
+    const stream = streams.get(this.#socket);
+    if (stream === undefined || this.#isHolding) return;
+    this.#isHolding = true;
+    stream.cork();
+    queueMicrotask(() => {
+      this.#isHolding = false;
+      stream.uncork();
+    });
   }
 
   #receive(text: string): void {
@@ -117,6 +132,14 @@ export class Connection {
   }
 }
 
+interface Stream {
+  cork(): void;
+  uncork(): void;
+}
+
+/** TCP streams below the WebSockets of the package `ws`. */
+const streams = new WeakMap<WebSocket, Stream>();
+
 async function openSocket(url: string, forwardedFor: string | undefined): Promise<WebSocket> {
   // Node.js has its own WebSocket from version 22 on.
   const WebSocketClass =
@@ -129,6 +152,10 @@ async function openSocket(url: string, forwardedFor: string | undefined): Promis
   } catch (error) {
     throw unreachable(url, (error as Error).message); // A page from https must not open a connection to plain http.
   }
+  const emitter = socket as {
+    once?: (name: string, listener: (response: { socket: Stream }) => void) => void;
+  };
+  emitter.once?.("upgrade", (response) => streams.set(socket, response.socket));
   return new Promise((resolve, reject) => {
     const fail = (reason: string): void => {
       clearTimeout(timeout);
