@@ -63,10 +63,16 @@
    <field name="Price" required="N"/>
    <field name="StopPx" required="N"/>
    <field name="PegOffsetValue" required="N"/>
+   <field name="TrailsFromPx" required="N"/>
+   <field name="TriggerPriceType" required="N"/>
    <field name="TimeInForce" required="N"/>
    <field name="ExpireTime" required="N"/>
    <field name="SelfTradePrevention" required="N"/>
    <field name="Text" required="N"/>
+   <field name="TargetStrategy" required="N"/>
+   <field name="PartCount" required="N"/>
+   <field name="DurationSeconds" required="N"/>
+   <field name="LastPartPx" required="N"/>
   </message>
   <message name="NewOrderList" msgtype="E" msgcat="app">
    <field name="ListID" required="Y"/>
@@ -89,6 +95,8 @@
     <field name="Price" required="N"/>
     <field name="StopPx" required="N"/>
     <field name="PegOffsetValue" required="N"/>
+    <field name="TrailsFromPx" required="N"/>
+    <field name="TriggerPriceType" required="N"/>
     <field name="TimeInForce" required="N"/>
     <field name="ExpireTime" required="N"/>
     <field name="SelfTradePrevention" required="N"/>
@@ -152,6 +160,8 @@
    <field name="Price" required="N"/>
    <field name="StopPx" required="N"/>
    <field name="PegOffsetValue" required="N"/>
+   <field name="TrailsFromPx" required="N"/>
+   <field name="TriggerPriceType" required="N"/>
    <field name="TimeInForce" required="N"/>
    <field name="ExpireTime" required="N"/>
    <field name="SelfTradePrevention" required="N"/>
@@ -160,6 +170,7 @@
   <message name="OrderStatusRequest" msgtype="H" msgcat="app">
    <field name="OrderID" required="N"/>
    <field name="ClOrdID" required="Y"/>
+   <field name="OrdStatusReqID" required="N"/>
    <field name="Account" required="N"/>
    <field name="Symbol" required="Y"/>
    <field name="Side" required="Y"/>
@@ -175,6 +186,7 @@
    <field name="OrderID" required="Y"/>
    <field name="ClOrdID" required="N"/>
    <field name="OrigClOrdID" required="N"/>
+   <field name="OrdStatusReqID" required="N"/>
    <field name="ListID" required="N"/>
    <field name="ExecID" required="Y"/>
    <field name="SecondaryExecID" required="N"/>
@@ -192,10 +204,17 @@
    <field name="Price" required="N"/>
    <field name="StopPx" required="N"/>
    <field name="PegOffsetValue" required="N"/>
+   <field name="TrailsFromPx" required="N"/>
+   <field name="TriggerPriceType" required="N"/>
    <field name="TimeInForce" required="N"/>
    <field name="ExpireTime" required="N"/>
    <field name="ExecInst" required="N"/>
    <field name="MaxFloor" required="N"/>
+   <field name="SelfTradePrevention" required="N"/>
+   <field name="TargetStrategy" required="N"/>
+   <field name="PartCount" required="N"/>
+   <field name="DurationSeconds" required="N"/>
+   <field name="LastPartPx" required="N"/>
    <field name="LastQty" required="N"/>
    <field name="LastPx" required="N"/>
    <field name="LastLiquidityInd" required="N"/>
@@ -228,6 +247,23 @@
    <field name="MassCancelRejectReason" required="N"/>
    <field name="TotalAffectedOrders" required="N"/>
    <field name="Symbol" required="N"/>
+   <field name="TransactTime" required="N"/>
+   <field name="Text" required="N"/>
+  </message>
+  <message name="Quote" msgtype="S" msgcat="app">
+   <field name="QuoteID" required="Y"/>
+   <field name="Account" required="N"/>
+   <field name="Symbol" required="Y"/>
+   <field name="BidPx" required="N"/>
+   <field name="OfferPx" required="N"/>
+   <field name="BidSize" required="N"/>
+   <field name="OfferSize" required="N"/>
+   <field name="TransactTime" required="N"/>
+  </message>
+  <message name="QuoteStatusReport" msgtype="AI" msgcat="app">
+   <field name="QuoteID" required="Y"/>
+   <field name="Symbol" required="Y"/>
+   <field name="QuoteStatus" required="N"/>
    <field name="TransactTime" required="N"/>
    <field name="Text" required="N"/>
   </message>
@@ -353,6 +389,7 @@
    <value enum="0" description="NEW"/>
    <value enum="1" description="PARTIALLY_FILLED"/>
    <value enum="2" description="FILLED"/>
+   <value enum="3" description="DONE_FOR_DAY"/>
    <value enum="4" description="CANCELED"/>
    <value enum="8" description="REJECTED"/>
    <value enum="C" description="EXPIRED"/>
@@ -409,6 +446,7 @@
   <field number="102" name="CxlRejReason" type="INT">
    <value enum="0" description="TOO_LATE_TO_CANCEL"/>
    <value enum="1" description="UNKNOWN_ORDER"/>
+   <value enum="6" description="DUPLICATE_CLORDID_RECEIVED"/>
    <value enum="99" description="OTHER"/>
   </field>
   <field number="103" name="OrdRejReason" type="INT">
@@ -418,6 +456,7 @@
    <value enum="3" description="ORDER_EXCEEDS_LIMIT"/>
    <value enum="5" description="UNKNOWN_ORDER"/>
    <value enum="6" description="DUPLICATE_ORDER"/>
+   <value enum="8" description="STALE_ORDER"/>
    <value enum="11" description="UNSUPPORTED_ORDER_CHARACTERISTIC"/>
    <value enum="13" description="INCORRECT_QUANTITY"/>
    <value enum="99" description="OTHER"/>
@@ -426,13 +465,19 @@
   <field number="108" name="HeartBtInt" type="INT"/>
   <field number="111" name="MaxFloor" type="QTY"/>
   <field number="112" name="TestReqID" type="STRING"/>
+  <field number="117" name="QuoteID" type="STRING"/>
   <field number="122" name="OrigSendingTime" type="UTCTIMESTAMP"/>
   <field number="123" name="GapFillFlag" type="BOOLEAN"/>
   <field number="126" name="ExpireTime" type="UTCTIMESTAMP"/>
+  <field number="132" name="BidPx" type="PRICE"/>
+  <field number="133" name="OfferPx" type="PRICE"/>
+  <field number="134" name="BidSize" type="QTY"/>
+  <field number="135" name="OfferSize" type="QTY"/>
   <field number="141" name="ResetSeqNumFlag" type="BOOLEAN"/>
   <field number="146" name="NoRelatedSym" type="NUMINGROUP"/>
   <field number="150" name="ExecType" type="CHAR">
    <value enum="0" description="NEW"/>
+   <value enum="3" description="DONE_FOR_DAY"/>
    <value enum="4" description="CANCELED"/>
    <value enum="5" description="REPLACED"/>
    <value enum="8" description="REJECTED"/>
@@ -480,6 +525,10 @@
    <value enum="5" description="UNSUPPORTED_MARKETDEPTH"/>
    <value enum="6" description="UNSUPPORTED_MDUPDATETYPE"/>
    <value enum="8" description="UNSUPPORTED_MDENTRYTYPE"/>
+  </field>
+  <field number="297" name="QuoteStatus" type="INT">
+   <value enum="0" description="ACCEPTED"/>
+   <value enum="5" description="REJECTED"/>
   </field>
   <field number="320" name="SecurityReqID" type="STRING"/>
   <field number="322" name="SecurityResponseID" type="STRING"/>
@@ -573,11 +622,21 @@
   </field>
   <field number="561" name="RoundLot" type="QTY"/>
   <field number="562" name="MinTradeVol" type="QTY"/>
+  <field number="790" name="OrdStatusReqID" type="STRING"/>
+  <field number="847" name="TargetStrategy" type="INT">
+   <value enum="1000" description="TWAP"/>
+   <value enum="1001" description="LADDER"/>
+  </field>
   <field number="851" name="LastLiquidityInd" type="INT">
    <value enum="1" description="ADDED_LIQUIDITY"/>
    <value enum="2" description="REMOVED_LIQUIDITY"/>
   </field>
   <field number="893" name="LastFragment" type="BOOLEAN"/>
+  <field number="1107" name="TriggerPriceType" type="CHAR">
+   <value enum="1" description="BEST_OFFER"/>
+   <value enum="2" description="LAST_TRADE"/>
+   <value enum="3" description="BEST_BID"/>
+  </field>
   <field number="1385" name="ContingencyType" type="INT">
    <value enum="1" description="ONE_CANCELS_THE_OTHER"/>
    <value enum="2" description="ONE_TRIGGERS_THE_OTHER"/>
@@ -589,5 +648,9 @@
    <value enum="3" description="CANCEL_BOTH"/>
    <value enum="4" description="DECREMENT"/>
   </field>
+  <field number="5002" name="TrailsFromPx" type="PRICE"/>
+  <field number="5003" name="PartCount" type="INT"/>
+  <field number="5004" name="DurationSeconds" type="INT"/>
+  <field number="5005" name="LastPartPx" type="PRICE"/>
  </fields>
 </fix>

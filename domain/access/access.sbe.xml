@@ -41,6 +41,10 @@
     </composite>
     <type name="ascii100" primitiveType="char" length="100" characterEncoding="US-ASCII"/>
     <type name="u53" primitiveType="uint64" maxValue="9007199254740991"/>
+    <composite name="groupSizeMax30">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="30"/>
+    </composite>
     <composite name="groupSizeMax256">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="256"/>
@@ -173,19 +177,22 @@
     <data name="addresses" id="5" description="addresses and networks from which the key is accepted, such as 192.0.2.7 10.0.0.0/8; empty for all" type="utf8Max1000"/>
   </sbe:message>
   <sbe:message name="OpenFixSession" id="201" description="Opens a FIX session for a gateway, and closes it for the one that had it before." sinceVersion="3" blockLength="105">
-    <field name="accountId" id="1" description="account whose orders the session reports" type="u32"/>
+    <field name="accountId" id="1" description="account whose orders the session reports; of a group, the first one" type="u32"/>
     <field name="name" id="2" description="CompIDs of both sides" type="ascii100"/>
     <field name="isReset" id="3" description="true if the numbers of both sides begin anew with 1" type="bool"/>
   </sbe:message>
-  <sbe:message name="RecordFixReports" id="202" description="Records messages before a gateway sends them to the client, and the progress of the session." sinceVersion="3" blockLength="136">
-    <field name="accountId" id="1" description="account whose orders the session reports" type="u32"/>
+  <sbe:message name="RecordFixReports" id="202" description="Records messages before a gateway sends them to the client, and the progress of the session." sinceVersion="3" blockLength="124">
+    <field name="accountId" id="1" description="account whose orders the session reports; of a group, the first one" type="u32"/>
     <field name="name" id="2" description="CompIDs of both sides" type="ascii100"/>
     <field name="epoch" id="3" description="number of times that the session was opened; only the last gateway may record" type="u32"/>
     <field name="nextIncoming" id="4" description="number of the client's first message that is not answered yet, from 1" type="u53"/>
     <field name="nextOutgoing" id="5" description="first number that no message to the client has, from 1" type="u53"/>
-    <field name="position" id="6" description="position of the last reported event; 0 before the first" type="u53"/>
-    <field name="step" id="7" description="step of that event" type="u32"/>
-    <group name="reports" id="8" description="messages, by number" dimensionType="groupSizeMax256" blockLength="17">
+    <group name="places" id="6" description="last reported event of each account" dimensionType="groupSizeMax30" blockLength="16">
+      <field name="accountId" id="1" description="the account" type="u32"/>
+      <field name="position" id="2" description="position of the event" type="u53"/>
+      <field name="step" id="3" description="step of the event" type="u32"/>
+    </group>
+    <group name="reports" id="7" description="messages, by number" dimensionType="groupSizeMax256" blockLength="17">
       <field name="number" id="1" description="number of the message; 0 after the numbers began anew" type="u53"/>
       <field name="orderId" id="2" description="order whose state the message reports; 0 for none" type="id"/>
       <field name="isOpen" id="3" description="true if the order is open after it" type="bool"/>
@@ -218,7 +225,7 @@
     <field name="sessionId" id="1" description="name of the session; the proof of a sign-in has it, so a proof begins one session" type="ascii64"/>
   </sbe:message>
   <sbe:message name="FixReports" id="210" description="Lists recorded messages by number: the last 500, and the last one of each open order." sinceVersion="3" blockLength="108">
-    <field name="accountId" id="1" description="account whose orders the session reports" type="u32"/>
+    <field name="accountId" id="1" description="account whose orders the session reports; of a group, the first one" type="u32"/>
     <field name="name" id="2" description="CompIDs of both sides" type="ascii100"/>
     <field name="skipCount" id="3" description="number of messages to leave out, from the first one" type="u32"/>
   </sbe:message>
@@ -303,15 +310,20 @@
     <data name="identity" id="5" description="the mail address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
     <data name="name" id="6" description="name of the principal; empty without one" type="utf8Max100"/>
   </sbe:message>
-  <sbe:message name="FixSessionState" id="220" description="The session is open." sinceVersion="3" blockLength="32">
+  <sbe:message name="FixSessionState" id="220" description="The session is open." sinceVersion="3" blockLength="28">
     <field name="epoch" id="1" description="number of times that the session was opened; only the last gateway may record" type="u32"/>
     <field name="nextIncoming" id="2" description="number of the client's first message that is not answered yet, from 1" type="u53"/>
     <field name="nextOutgoing" id="3" description="first number that no message to the client has, from 1" type="u53"/>
-    <field name="position" id="4" description="position of the last reported event; 0 before the first" type="u53"/>
-    <field name="step" id="5" description="step of that event" type="u32"/>
+    <field name="timeUs" id="4" description="cluster time (microseconds since 1970)" type="u53"/>
+    <group name="places" id="5" description="last reported event of each account" dimensionType="groupSizeMax30" blockLength="16">
+      <field name="accountId" id="1" description="the account" type="u32"/>
+      <field name="position" id="2" description="position of the event" type="u53"/>
+      <field name="step" id="3" description="step of the event" type="u32"/>
+    </group>
   </sbe:message>
-  <sbe:message name="FixReportsRecorded" id="221" description="The messages are recorded." sinceVersion="3" blockLength="4">
+  <sbe:message name="FixReportsRecorded" id="221" description="The messages are recorded." sinceVersion="3" blockLength="12">
     <field name="epoch" id="1" description="number of times that the session was opened; only the last gateway may record" type="u32"/>
+    <field name="timeUs" id="2" description="cluster time (microseconds since 1970)" type="u53"/>
   </sbe:message>
   <sbe:message name="FixReportList" id="222" description="Recorded messages of a session." sinceVersion="3" blockLength="1">
     <field name="isLast" id="1" description="true if there are no messages after these" type="bool"/>

@@ -2,11 +2,14 @@ import { Role } from "../contract/context.ts";
 import { ascii, bool, data, group, id, u32, u53 } from "../contract/fields.ts";
 import { FIX_SESSIONS as since } from "./access-versions.ts";
 
+/** Accounts whose orders one session may report. A connection has 64 subscriptions, and an account takes two. */
+export const FIX_ACCOUNTS_MAX = 30;
+
 const clients = Role.Trader | Role.MarketMaker | Role.Operator | Role.Viewer;
 
 /** Names a session among those of its principal. */
 const session = {
-  accountId: u32("account whose orders the session reports"),
+  accountId: u32("account whose orders the session reports; of a group, the first one"),
   name: ascii(100, "CompIDs of both sides"),
 };
 const epoch = u32("number of times that the session was opened; only the last gateway may record");
@@ -14,9 +17,13 @@ const progress = {
   epoch,
   nextIncoming: u53("number of the client's first message that is not answered yet, from 1"),
   nextOutgoing: u53("first number that no message to the client has, from 1"),
-  position: u53("position of the last reported event; 0 before the first"),
-  step: u32("step of that event"),
 };
+const places = group(FIX_ACCOUNTS_MAX, "last reported event of each account", {
+  accountId: u32("the account"),
+  position: u53("position of the event"),
+  step: u32("step of the event"),
+});
+const timeUs = u53("cluster time", "microseconds since 1970");
 const report = {
   number: u53("number of the message; 0 after the numbers began anew"),
   orderId: id("order whose state the message reports; 0 for none"),
@@ -26,7 +33,7 @@ const report = {
 
 /**
  * Part of the contract that keeps the sessions of FIX clients: sequence numbers, sent reports, and the place up to which
- * events were reported. Any gateway can continue a session.
+ * the events of each account were reported. Any gateway can continue a session.
  */
 export const fixSessionPart = {
   commands: {
@@ -44,7 +51,7 @@ export const fixSessionPart = {
       doc: "Records messages before a gateway sends them to the client, and the progress of the session.",
       roles: clients,
       reply: "FixReportsRecorded",
-      fields: { ...session, ...progress, reports: group(256, "messages, by number", report) },
+      fields: { ...session, ...progress, places, reports: group(256, "messages, by number", report) },
     },
   },
 
@@ -59,8 +66,8 @@ export const fixSessionPart = {
   },
 
   replies: {
-    FixSessionState: { id: 220, since, doc: "The session is open.", fields: progress },
-    FixReportsRecorded: { id: 221, since, doc: "The messages are recorded.", fields: { epoch } },
+    FixSessionState: { id: 220, since, doc: "The session is open.", fields: { ...progress, timeUs, places } },
+    FixReportsRecorded: { id: 221, since, doc: "The messages are recorded.", fields: { epoch, timeUs } },
     FixReportList: {
       id: 222,
       since,

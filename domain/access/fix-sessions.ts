@@ -37,8 +37,7 @@ const progressFields = {
   epoch: number,
   nextIncoming: number,
   nextOutgoing: number,
-  position: number,
-  step: number,
+  places: list("placeCount", { accountId: number, position: number, step: number }),
 };
 const storedSessions = new StoredEntity("fixSession", {
   nth: key,
@@ -64,8 +63,7 @@ class FixSession {
     epoch: 0,
     nextIncoming: 1,
     nextOutgoing: 1,
-    position: 0,
-    step: 0,
+    places: [],
   };
   /** The last messages, oldest first. */
   readonly recent: Set<Report> = new Set<Report>();
@@ -92,7 +90,7 @@ export class FixSessions {
     const session = this.open({ principalId: context.principalId, accountId, name });
     if (isReset) this.reset(session);
     session.progress = { ...session.progress, epoch: session.progress.epoch + 1 };
-    new encoders.FixSessionState().reply(context).set(session.progress);
+    new encoders.FixSessionState().reply(context).set({ ...session.progress, timeUs: context.now });
   }
 
   onRecordFixReports(command: Decoder<"RecordFixReports">, context: Context): void {
@@ -101,9 +99,9 @@ export class FixSessions {
     if (session === undefined) return;
     const { epoch } = session.progress;
     if (progress.epoch !== epoch) return context.reject(RejectionCode.FixSessionTaken, epoch);
-    session.progress = progress;
+    session.progress = { ...progress, places: [...progress.places] };
     for (const report of reports) this.add(session, report);
-    new encoders.FixReportsRecorded().reply(context).epoch = epoch;
+    new encoders.FixReportsRecorded().reply(context).set({ epoch, timeUs: context.now });
   }
 
   onFixReports({ accountId, name, skipCount }: Decoder<"FixReports">, context: Context): void {

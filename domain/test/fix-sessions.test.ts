@@ -10,6 +10,10 @@ import { loadState, recordState } from "./state-record.ts";
 const NAME = "FUND/LOCKSTEP";
 const ALICE = 11;
 const BOB = 12;
+const places = [
+  { accountId: 2, position: 17, step: 2 },
+  { accountId: 3, position: 9, step: 0 },
+];
 
 interface Begun {
   readonly access: Access;
@@ -42,8 +46,7 @@ const record = ({ as }: Begun, reports: readonly Report[]): Outcome =>
     epoch: 1,
     nextIncoming: 3,
     nextOutgoing: 1_004,
-    position: 17,
-    step: 2,
+    places,
     reports,
   });
 
@@ -60,14 +63,13 @@ function kept({ as }: Begun): number[] {
 
 test("another gateway continues a session with its numbers and reports, and the first one may record no more", () => {
   const service = begun();
-  expect(open(service)).toMatchObject({ epoch: 1, nextIncoming: 1, nextOutgoing: 1, position: 0 });
+  expect(open(service)).toMatchObject({ epoch: 1, nextIncoming: 1, nextOutgoing: 1, places: [] });
   record(service, [report(2), report(3, 70, true)]).replies("FixReportsRecorded", { epoch: 1 });
   expect(open(service)).toMatchObject({
     epoch: 2,
     nextIncoming: 3,
     nextOutgoing: 1_004,
-    position: 17,
-    step: 2,
+    places,
   });
   expect(kept(service)).toEqual([2, 3]);
   record(service, [report(4)]).isRejected("FixSessionTaken", 2);
@@ -93,13 +95,13 @@ test("numbers begin anew when a client asks for it, and a session belongs to one
   const service = begun();
   open(service);
   record(service, [report(2), report(3, 70, true)]);
-  expect(open(service, ALICE, true)).toMatchObject({ nextIncoming: 1, nextOutgoing: 1, position: 17 });
+  expect(open(service, ALICE, true)).toMatchObject({ nextIncoming: 1, nextOutgoing: 1, places });
   expect(kept(service)).toEqual([0]); // The state of an open order, which has no number any more.
   service
     .as(BOB)
     .ask("FixReports", { accountId: 2, name: NAME, skipCount: 0 })
     .isRejected("UnknownFixSession");
-  expect(open(service, BOB)).toMatchObject({ epoch: 1, position: 0 });
+  expect(open(service, BOB)).toMatchObject({ epoch: 1, places: [] });
 });
 
 test("snapshots have the sessions", () => {

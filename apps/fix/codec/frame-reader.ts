@@ -1,4 +1,4 @@
-import { checksumOf, SEPARATOR } from "./message.ts";
+import { SEPARATOR } from "./message.ts";
 
 /** Longest body of a message, in bytes. Orders have a few hundred. */
 export const BODY_BYTES_MAX = 65_536;
@@ -7,6 +7,7 @@ const BEGIN = Buffer.from("8=FIX");
 /** Begin string and length, which the message's type must follow; a longer beginning is none. */
 const HEAD = new RegExp(`^(8=FIX[^${SEPARATOR}]{1,12}${SEPARATOR}9=(\\d{1,6})${SEPARATOR})35=`);
 const HEAD_BYTES_MAX = 35;
+const TRAILER = new RegExp(`^10=\\d{3}${SEPARATOR}$`);
 const CHECKSUM_BYTES = 7;
 
 /**
@@ -43,7 +44,10 @@ export class FrameReader {
         at = begin + BEGIN.length;
         continue;
       }
-      messages.push(bytes.toString("latin1", begin, end));
+      // A message with a wrong checksum is skipped whole, so that no byte is summed twice.
+      const text = bytes.toString("latin1", begin, end);
+      if (Number(text.slice(-4, -1)) === sumOf(bytes, begin, end - CHECKSUM_BYTES)) messages.push(text);
+      else this.garbledCount++;
       at = end;
     }
     this.#bytes = Buffer.from(bytes.subarray(at)); // A copy, so that the large chunk can be freed.
@@ -60,9 +64,14 @@ export class FrameReader {
     const bodyEnd = begin + found[1]!.length + bodyBytes;
     const end = bodyEnd + CHECKSUM_BYTES;
     if (end > bytes.length) return undefined;
-    const expected = `10=${checksumOf(bytes.toString("latin1", begin, bodyEnd))}${SEPARATOR}`;
-    return bytes.toString("latin1", bodyEnd, end) === expected ? end : GARBLED;
+    return TRAILER.test(bytes.toString("latin1", bodyEnd, end)) ? end : GARBLED;
   }
 }
 
 const GARBLED = -1;
+
+function sumOf(bytes: Buffer, begin: number, end: number): number {
+  let sum = 0;
+  for (let at = begin; at < end; at++) sum += bytes[at]!;
+  return sum & 255;
+}

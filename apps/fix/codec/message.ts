@@ -15,29 +15,27 @@ const DATA_BY_LENGTH: ReadonlyMap<number, number> = new Map([
 /** A message as its fields in order. Each character stands for one byte. */
 export class FixMessage {
   readonly fields: readonly Field[];
-  readonly #values = new Map<number, string>();
 
   constructor(fields: readonly Field[]) {
     this.fields = fields;
-    for (const [tag, value] of fields) if (!this.#values.has(tag)) this.#values.set(tag, value);
   }
 
   /** Reads a message from `8=` to its last separator. A field without a number as its tag gets NO_TAG. */
   static parse(text: string): FixMessage {
     const fields: Field[] = [];
+    let dataTag: number | undefined;
     for (let at = 0; at < text.length;) {
-      const equals = text.indexOf("=", at);
       const next = text.indexOf(SEPARATOR, at);
       let end = next < 0 ? text.length : next;
-      const hasTag = equals >= 0 && equals < end;
-      const name = hasTag ? text.slice(at, equals) : "";
-      const tag = TAG.test(name) ? Number(name) : NO_TAG;
-      const [counter, count] = fields.at(-1) ?? [NO_TAG, ""];
-      if (tag !== NO_TAG && DATA_BY_LENGTH.get(counter) === tag) {
-        const dataEnd = equals + 1 + Number(count);
-        if (text[dataEnd] === SEPARATOR) end = dataEnd;
+      let equals = at;
+      while (equals < end && text.charCodeAt(equals) !== EQUALS) equals++;
+      const tag = equals < end ? tagIn(text, at, equals) : NO_TAG;
+      if (tag === dataTag) {
+        const dataEnd = equals + 1 + Number(fields.at(-1)![1]);
+        if (dataEnd > equals && text[dataEnd] === SEPARATOR) end = dataEnd;
       }
-      fields.push([tag, text.slice(hasTag ? equals + 1 : at, end)]);
+      fields.push([tag, text.slice(equals < end ? equals + 1 : at, end)]);
+      dataTag = DATA_BY_LENGTH.get(tag);
       at = end + 1;
     }
     return new FixMessage(fields);
@@ -53,12 +51,15 @@ export class FixMessage {
 
   /** Returns the first value of a field; undefined if the message does not have the field. */
   get(tag: number): string | undefined {
-    return this.#values.get(tag);
+    // For the twenty fields of an order, a search takes less time than making a map.
+    const { fields } = this;
+    for (let at = 0; at < fields.length; at++) if (fields[at]![0] === tag) return fields[at]![1];
+    return undefined;
   }
 
   /** True if a Boolean field says yes; it is no by default. */
   is(tag: number): boolean {
-    return this.#values.get(tag) === "Y";
+    return this.get(tag) === "Y";
   }
 }
 
@@ -66,7 +67,23 @@ export class FixMessage {
 export type Fields = Pick<FixMessage, "get">;
 
 export const NO_TAG: number = Number.MIN_SAFE_INTEGER;
-const TAG = /^(0|-?[1-9]\d{0,8})$/;
+const EQUALS = 61;
+const ZERO = 48;
+const TAG_DIGITS_MAX = 9;
+
+/** Reads a whole number without a zero before it. @returns NO_TAG for any other text */
+function tagIn(text: string, from: number, end: number): number {
+  const begin = text[from] === "-" ? from + 1 : from;
+  if (begin === end || end - begin > TAG_DIGITS_MAX) return NO_TAG;
+  if (text.charCodeAt(begin) === ZERO && end - from > 1) return NO_TAG;
+  let tag = 0;
+  for (let at = begin; at < end; at++) {
+    const digit = text.charCodeAt(at) - ZERO;
+    if (digit < 0 || digit > 9) return NO_TAG;
+    tag = tag * 10 + digit;
+  }
+  return begin === from ? tag : -tag;
+}
 
 /**
  * Writes a message with its length and checksum.
@@ -74,10 +91,21 @@ const TAG = /^(0|-?[1-9]\d{0,8})$/;
  * @param fields from the message's type to the last field before the checksum
  */
 export function writeMessage(fields: readonly Field[]): string {
-  let body = "";
-  for (const [tag, value] of fields) {
-    body += `${tag}=${tag === Tag.Text ? plainText(value) : value}${SEPARATOR}`;
+  return frame(writeFields(fields));
+}
+
+/** Writes fields, each with its separator. */
+export function writeFields(fields: readonly Field[]): string {
+  let text = "";
+  for (const field of fields) {
+    const tag = field[0];
+    text += `${tag}=${tag === Tag.Text || tag === Tag.ListStatusText ? plainText(field[1]) : field[1]}${SEPARATOR}`;
   }
+  return text;
+}
+
+/** Puts begin string, length and checksum around written fields. */
+export function frame(body: string): string {
   const counted = `8=${BEGIN_STRING}${SEPARATOR}9=${body.length}${SEPARATOR}${body}`;
   return `${counted}10=${checksumOf(counted)}${SEPARATOR}`;
 }

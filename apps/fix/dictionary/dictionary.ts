@@ -45,9 +45,18 @@ export const nameOf = (member: string): FieldName => member.replace("!", "") as 
 export const isRequired = (member: string): boolean => member.endsWith("!");
 export const isGroup = (member: Member): member is Group => typeof member === "object";
 
-const definitions: ReadonlyMap<number, readonly [FieldName, FieldDefinition]> = new Map(
-  Object.entries(fields).map(([name, definition]) => [definition.tag, [name as FieldName, definition]]),
+const definitions: ReadonlyMap<number, FieldDefinition & { readonly name: string }> = new Map(
+  Object.entries(fields).map(([name, definition]) => [definition.tag, { name, ...definition }]),
 );
+/** Characters of a value. Answers repeat values, and the log keeps no answer of more than 2 KiB. */
+const LENGTH_MAX = 100;
+const LONGER: ReadonlyMap<number, number> = new Map([
+  [Tag.SenderSubID, 400],
+  [Tag.TargetSubID, 400],
+  ...[Tag.Text, Tag.ListStatusText, Tag.Password, Tag.RawData, Tag.Signature].map(
+    (tag) => [tag, Infinity] as const,
+  ),
+]);
 const trailerTags = new Set(tagsOf(trailer));
 const headerTags = new Set(tagsOf(header));
 const shapes: ReadonlyMap<string, Shape> = new Map(
@@ -146,21 +155,25 @@ const lacks = (counter: number, tag: number): FieldFault =>
 
 function faultOf(tag: number, value: string, shape: Shape): FieldFault | undefined {
   if (tag === NO_TAG) return fault(Fault.InvalidTag, `there is a field without a tag: ${value.slice(0, 40)}`);
-  const [name, definition] = definitions.get(tag) ?? [];
-  if (definition === undefined) return fault(Fault.InvalidTag, `the dictionary has no tag ${tag}`, tag);
+  const known = definitions.get(tag);
+  if (known === undefined) return fault(Fault.InvalidTag, `the dictionary has no tag ${tag}`, tag);
+  const { name, type, values } = known;
   if (!shape.known.has(tag)) return fault(Fault.NotInMessage, `${shape.name} has no ${name} (${tag})`, tag);
   if (value === "") return fault(Fault.NoValue, `${name} has no value`, tag);
-  const { type, values } = definition;
+  if (value.length > LENGTH_MAX && value.length > (LONGER.get(tag) ?? 0)) {
+    return fault(Fault.WrongValue, `${name} takes at most ${LONGER.get(tag) ?? LENGTH_MAX} characters`, tag);
+  }
   if (!FORMATS[type](value)) return fault(Fault.WrongFormat, `${name} has no value of type ${type}`, tag);
-  const given = type === "MULTIPLEVALUESTRING" ? value.split(" ") : [value];
-  if (values === undefined || given.every((each) => each in values)) return undefined;
+  if (values === undefined || Object.hasOwn(values, value)) return undefined;
+  const isList = type === "MULTIPLEVALUESTRING";
+  if (isList && value.split(" ").every((each) => Object.hasOwn(values, each))) return undefined;
   return fault(Fault.WrongValue, `${name} takes ${Object.keys(values).join(", ")}`, tag);
 }
 
 const fault = (reason: number, text: string, tag?: number): FieldFault =>
   tag === undefined ? { reason, text } : { reason, text, tag };
 
-const labelOf = (tag: number): string => `${definitions.get(tag)?.[0]} (${tag})`;
+const labelOf = (tag: number): string => `${definitions.get(tag)?.name} (${tag})`;
 
 const matches =
   (pattern: RegExp) =>

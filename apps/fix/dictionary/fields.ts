@@ -27,7 +27,7 @@ export interface FieldDefinition {
   readonly values?: Readonly<Record<string, string>>;
 }
 
-/** All fields that the gateway reads or writes. Tag 1385 comes from FIX 5.0; tags from 5000 on are the gateway's own. */
+/** All fields that the gateway reads or writes. Tags 1107 and 1385 come from FIX 5.0; tags from 5000 on are the gateway's own. */
 export const fields = {
   Account: { tag: 1, type: "STRING" },
   AvgPx: { tag: 6, type: "PRICE" },
@@ -63,6 +63,7 @@ export const fields = {
       0: "NEW",
       1: "PARTIALLY_FILLED",
       2: "FILLED",
+      3: "DONE_FOR_DAY",
       4: "CANCELED",
       8: "REJECTED",
       C: "EXPIRED",
@@ -123,7 +124,7 @@ export const fields = {
   CxlRejReason: {
     tag: 102,
     type: "INT",
-    values: { 0: "TOO_LATE_TO_CANCEL", 1: "UNKNOWN_ORDER", 99: "OTHER" },
+    values: { 0: "TOO_LATE_TO_CANCEL", 1: "UNKNOWN_ORDER", 6: "DUPLICATE_CLORDID_RECEIVED", 99: "OTHER" },
   },
   OrdRejReason: {
     tag: 103,
@@ -135,6 +136,7 @@ export const fields = {
       3: "ORDER_EXCEEDS_LIMIT",
       5: "UNKNOWN_ORDER",
       6: "DUPLICATE_ORDER",
+      8: "STALE_ORDER",
       11: "UNSUPPORTED_ORDER_CHARACTERISTIC",
       13: "INCORRECT_QUANTITY",
       99: "OTHER",
@@ -144,9 +146,14 @@ export const fields = {
   HeartBtInt: { tag: 108, type: "INT" },
   MaxFloor: { tag: 111, type: "QTY" },
   TestReqID: { tag: 112, type: "STRING" },
+  QuoteID: { tag: 117, type: "STRING" },
   OrigSendingTime: { tag: 122, type: "UTCTIMESTAMP" },
   GapFillFlag: { tag: 123, type: "BOOLEAN" },
   ExpireTime: { tag: 126, type: "UTCTIMESTAMP" },
+  BidPx: { tag: 132, type: "PRICE" },
+  OfferPx: { tag: 133, type: "PRICE" },
+  BidSize: { tag: 134, type: "QTY" },
+  OfferSize: { tag: 135, type: "QTY" },
   ResetSeqNumFlag: { tag: 141, type: "BOOLEAN" },
   NoRelatedSym: { tag: 146, type: "NUMINGROUP" },
   CashOrderQty: { tag: 152, type: "QTY" },
@@ -156,6 +163,7 @@ export const fields = {
     type: "CHAR",
     values: {
       0: "NEW",
+      3: "DONE_FOR_DAY",
       4: "CANCELED",
       5: "REPLACED",
       8: "REJECTED",
@@ -200,6 +208,7 @@ export const fields = {
       8: "UNSUPPORTED_MDENTRYTYPE",
     },
   },
+  QuoteStatus: { tag: 297, type: "INT", values: { 0: "ACCEPTED", 5: "REJECTED" } },
   SecurityReqID: { tag: 320, type: "STRING" },
   SecurityResponseID: { tag: 322, type: "STRING" },
   SecurityStatusReqID: { tag: 324, type: "STRING" },
@@ -308,8 +317,11 @@ export const fields = {
   },
   RoundLot: { tag: 561, type: "QTY" },
   MinTradeVol: { tag: 562, type: "QTY" },
+  OrdStatusReqID: { tag: 790, type: "STRING" },
+  TargetStrategy: { tag: 847, type: "INT", values: { 1000: "TWAP", 1001: "LADDER" } },
   LastLiquidityInd: { tag: 851, type: "INT", values: { 1: "ADDED_LIQUIDITY", 2: "REMOVED_LIQUIDITY" } },
   LastFragment: { tag: 893, type: "BOOLEAN" },
+  TriggerPriceType: { tag: 1107, type: "CHAR", values: { 1: "BEST_OFFER", 2: "LAST_TRADE", 3: "BEST_BID" } },
   ContingencyType: {
     tag: 1385,
     type: "INT",
@@ -326,6 +338,10 @@ export const fields = {
       4: "DECREMENT",
     },
   },
+  TrailsFromPx: { tag: 5002, type: "PRICE" },
+  PartCount: { tag: 5003, type: "INT" },
+  DurationSeconds: { tag: 5004, type: "INT" },
+  LastPartPx: { tag: 5005, type: "PRICE" },
 } as const;
 
 export type FieldName = keyof typeof fields;

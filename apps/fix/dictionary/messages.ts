@@ -47,11 +47,16 @@ const orderTerms = [
   "Price",
   "StopPx",
   "PegOffsetValue",
+  "TrailsFromPx",
+  "TriggerPriceType",
   "TimeInForce",
   "ExpireTime",
   "SelfTradePrevention",
   "Text",
 ] as const satisfies readonly Member[];
+
+/** Terms of an order that the exchange divides into parts. */
+const partTerms = ["TargetStrategy", "PartCount", "DurationSeconds", "LastPartPx"] as const;
 
 /** All messages that the gateway reads or writes. */
 export const messages: Readonly<Record<string, MessageDefinition>> = {
@@ -78,7 +83,7 @@ export const messages: Readonly<Record<string, MessageDefinition>> = {
       "Password",
     ],
   },
-  NewOrderSingle: { type: "D", members: ["ClOrdID!", "TransactTime!", ...orderTerms] },
+  NewOrderSingle: { type: "D", members: ["ClOrdID!", "TransactTime!", ...orderTerms, ...partTerms] },
   NewOrderList: {
     type: "E",
     members: [
@@ -135,7 +140,10 @@ export const messages: Readonly<Record<string, MessageDefinition>> = {
     type: "G",
     members: ["OrderID", "OrigClOrdID!", "ClOrdID!", "TransactTime!", ...orderTerms],
   },
-  OrderStatusRequest: { type: "H", members: ["OrderID", "ClOrdID!", "Account", "Symbol!", "Side!"] },
+  OrderStatusRequest: {
+    type: "H",
+    members: ["OrderID", "ClOrdID!", "OrdStatusReqID", "Account", "Symbol!", "Side!"],
+  },
   OrderMassCancelRequest: {
     type: "q",
     members: ["ClOrdID!", "MassCancelRequestType!", "Symbol", "TransactTime!", "Text"],
@@ -146,6 +154,7 @@ export const messages: Readonly<Record<string, MessageDefinition>> = {
       "OrderID!",
       "ClOrdID",
       "OrigClOrdID",
+      "OrdStatusReqID",
       "ListID",
       "ExecID!",
       "SecondaryExecID",
@@ -163,10 +172,14 @@ export const messages: Readonly<Record<string, MessageDefinition>> = {
       "Price",
       "StopPx",
       "PegOffsetValue",
+      "TrailsFromPx",
+      "TriggerPriceType",
       "TimeInForce",
       "ExpireTime",
       "ExecInst",
       "MaxFloor",
+      "SelfTradePrevention",
+      ...partTerms,
       "LastQty",
       "LastPx",
       "LastLiquidityInd",
@@ -209,6 +222,11 @@ export const messages: Readonly<Record<string, MessageDefinition>> = {
       "Text",
     ],
   },
+  Quote: {
+    type: "S",
+    members: ["QuoteID!", "Account", "Symbol!", "BidPx", "OfferPx", "BidSize", "OfferSize", "TransactTime"],
+  },
+  QuoteStatusReport: { type: "AI", members: ["QuoteID!", "Symbol!", "QuoteStatus", "TransactTime", "Text"] },
   BusinessMessageReject: {
     type: "j",
     members: ["RefSeqNum", "RefMsgType!", "BusinessRejectRefID", "BusinessRejectReason!", "Text"],

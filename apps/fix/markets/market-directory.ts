@@ -5,6 +5,8 @@ export class MarketDirectory {
   readonly #client: LockstepClient;
   #markets: Markets | undefined;
   #loading: Promise<Markets> | undefined;
+  /** All markets that were loaded, also those that were delisted since: their last events may follow. */
+  readonly #byId = new Map<number, Market>();
   readonly #close: () => void;
 
   constructor(client: LockstepClient) {
@@ -33,13 +35,15 @@ export class MarketDirectory {
     return this.#markets ?? this.#load();
   }
 
-  async byId(marketId: number): Promise<Market> {
-    return (await this.all()).market(marketId);
+  /** Returns a market at once; undefined if `byId` has to find it. */
+  knownById(marketId: number): Market | undefined {
+    return this.#markets && this.#byId.get(marketId);
   }
 
-  /** @throws LockstepError UNKNOWN_MARKET */
-  async bySymbol(symbol: string): Promise<Market> {
-    return (await this.all()).market(symbol);
+  /** @returns undefined for a market that was delisted before the session began */
+  async byId(marketId: number): Promise<Market | undefined> {
+    await this.all();
+    return this.#byId.get(marketId);
   }
 
   #load(): Promise<Markets> {
@@ -48,6 +52,7 @@ export class MarketDirectory {
     this.#loading = loading;
     loading.then(
       (markets) => {
+        for (const market of markets.all) this.#byId.set(market.marketId, market);
         if (this.#loading === loading) this.#markets = markets;
       },
       () => {

@@ -1,15 +1,19 @@
-import { type exchange, type LockstepClient, type LockstepError, type Market } from "@lockstep/client";
+import {
+  type exchange,
+  type LockstepClient,
+  type LockstepError,
+  type Market,
+  type Markets,
+} from "@lockstep/client";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import { entriesOf } from "../dictionary/dictionary.ts";
 import { Tag } from "../dictionary/fields.ts";
-import type { Handler } from "../session/handler.ts";
-import type { MarketDirectory } from "./market-directory.ts";
+import type { Handler } from "../session/answers.ts";
 import { MarketFeed, snapshotFields } from "./market-feed.ts";
 
 export interface MarketRequestsOptions {
   readonly client: LockstepClient;
-  readonly markets: MarketDirectory;
   /** Sends a message that the log does not keep: market data is outdated when a client comes back. */
   readonly send: (type: string, fields: readonly Field[]) => void;
   readonly nowMs: () => number;
@@ -21,8 +25,8 @@ const SNAPSHOT = "0";
 const UNSUBSCRIBE = "2";
 /** Price levels of each side that a client gets when it asks for the whole book. */
 const DEPTH_MAX = 1_000;
-/** Markets that a session may follow, those of several requests together. */
-const FEEDS_MAX = 30;
+/** Markets that a session may follow, those of several requests together: each takes two of a connection's 64 subscriptions. */
+const FEEDS_MAX = 29;
 const SECURITIES_PER_MESSAGE = 100;
 
 const TRADING_STATUS: Readonly<Record<exchange.MarketPhase, string>> = {
@@ -52,9 +56,9 @@ export class MarketRequests {
   constructor(options: MarketRequestsOptions) {
     this.#options = options;
     this.handlers = {
-      V: (message, answered) => this.#tellMarketData(message).finally(answered),
-      x: (message, answered) => this.#listSecurities(message).finally(answered),
-      e: (message, answered) => this.#tellStatus(message).finally(answered),
+      V: (request, markets) => this.#tellMarketData(request.message, markets).then(() => request.answer()),
+      x: async (request, markets) => request.answer(() => this.#listSecurities(request.message, markets)),
+      e: (request, markets) => this.#tellStatus(request.message, markets).then(() => request.answer()),
     };
   }
 
@@ -62,8 +66,8 @@ export class MarketRequests {
     for (const each of [...this.#open.values()].flat()) each.close();
   }
 
-  async #tellMarketData(message: FixMessage): Promise<void> {
-    const { client, markets, send, onFailed } = this.#options;
+  async #tellMarketData(message: FixMessage, known: Markets): Promise<void> {
+    const { client, send, onFailed } = this.#options;
     const requestId = message.get(Tag.MDReqID)!;
     const refuse = (reason: string, text: string): void =>
       send("Y", [
@@ -75,7 +79,9 @@ export class MarketRequests {
     const type = message.get(Tag.SubscriptionRequestType);
     if (type === UNSUBSCRIBE) return this.#end(key);
     if (this.#open.has(key)) return refuse("1", `the request ${requestId} is open already`);
-    const known = await markets.all();
+    if (Number(message.get(Tag.MarketDepth)) < 0) {
+      return refuse("5", "MarketDepth is 0 for the whole book, or more");
+    }
     const symbols = new Set(entriesOf(message, Tag.NoRelatedSym).map((entry) => entry.get(Tag.Symbol)!));
     let wanted: Market[];
     try {
@@ -94,7 +100,7 @@ export class MarketRequests {
       }
       return;
     }
-    const openCount = [...this.#open.values()].flat().length;
+    const openCount = [...this.#open.values()].flat().filter((each) => each instanceof MarketFeed).length;
     if (openCount + wanted.length > FEEDS_MAX) {
       return refuse("4", `a session may follow at most ${FEEDS_MAX} markets`);
     }
@@ -106,10 +112,9 @@ export class MarketRequests {
     );
   }
 
-  async #listSecurities(message: FixMessage): Promise<void> {
-    const { markets, send } = this.#options;
+  #listSecurities(message: FixMessage, { all }: Markets): void {
+    const { send } = this.#options;
     const symbol = message.get(Tag.Symbol);
-    const { all } = await markets.all();
     const found = symbol === undefined ? all : all.filter(({ terms }) => terms.symbol === symbol);
     const requestId = message.get(Tag.SecurityReqID)!;
     const head = (result: string, isLast: boolean): Field[] => [
@@ -129,14 +134,13 @@ export class MarketRequests {
     }
   }
 
-  async #tellStatus(message: FixMessage): Promise<void> {
-    const { client, markets, onFailed } = this.#options;
+  async #tellStatus(message: FixMessage, { all }: Markets): Promise<void> {
+    const { client, onFailed } = this.#options;
     const requestId = message.get(Tag.SecurityStatusReqID)!;
     const key = `e ${requestId}`;
     const type = message.get(Tag.SubscriptionRequestType);
     this.#end(key);
     if (type === UNSUBSCRIBE) return;
-    const { all } = await markets.all();
     const market = all.find(({ terms }) => terms.symbol === message.get(Tag.Symbol));
     if (market === undefined) {
       return this.#sendStatus(requestId, message.get(Tag.Symbol)!, "20", "unknown symbol");

@@ -1,50 +1,58 @@
 import type { ChannelSubscription, LockstepClient } from "@lockstep/client";
-import { orderNumberOf, standsForText } from "@lockstep/binance/orders/order-numbers";
+import { standsForText } from "@lockstep/binance/orders/order-numbers";
 import { RecentValues } from "@lockstep/binance/requests/recent-values";
 
 const KNOWN_MIN = 50_000;
-const ICEBERGS_KNOWN_MIN = 1_000;
-/** Longest wait for an order's name, which arrives at about the same time as the order. */
-const PATIENCE_MS = 1_000;
-const LOOK_AGAIN_MS = 20;
+/** Time in which missed names arrive after the subscription has begun or resumed. Later, a name precedes its order. */
+const CATCH_UP_MS_MAX = 10_000;
+const LOOK_AGAIN_MS = 10;
 
 /** Clients' ids of an account's orders. The exchange knows an order by a number, and reports its text by an event. */
 export class ClientIds {
+  /** Texts by the numbers that stand for them. */
   readonly #texts = new RecentValues<string>(KNOWN_MIN);
-  /** Visible quantities of icebergs, which the event of their acceptance does not have. */
-  readonly #visibleLots = new RecentValues<number>(ICEBERGS_KNOWN_MIN);
+  /** Exchange's ids of orders by the ids of all their requests; "" before the first report. */
+  readonly #orderIds = new RecentValues<string>(KNOWN_MIN);
   readonly #subscription: ChannelSubscription;
+  #caughtUpAtMs = performance.now() + CATCH_UP_MS_MAX;
+  #isClosed = false;
 
-  /** @param from place of the last event that needs no name; undefined to begin with the next one */
-  constructor(client: LockstepClient, accountId: number, from: string | undefined) {
+  /** @param from place of the last event that needs no name */
+  constructor(client: LockstepClient, accountId: number, from: string) {
     this.#subscription = client.subscribe(
       { channel: "exchange.order-names", key: accountId, from },
       {
         onEvent: ({ event, body }) => {
           if (event === "order-named") this.#texts.set(body.clientOrderId, body.name);
         },
+        onResumed: () => (this.#caughtUpAtMs = performance.now() + CATCH_UP_MS_MAX),
       },
     );
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#subscription.close();
   }
 
-  /** Notes the id of an order that this client has sent, or that was reported to it. */
-  note(text: string, visibleLots?: number): void {
-    this.#texts.set(orderNumberOf(text), text);
-    if (visibleLots !== undefined) this.#visibleLots.set(text, visibleLots);
+  /** Notes the id of a request that this client has sent. @param number of an order, by which its events name it */
+  noteSent(text: string, number?: string): void {
+    if (!this.isKnown(text)) this.#orderIds.set(text, "");
+    if (standsForText(number)) this.#texts.set(number, text);
   }
 
-  /** Returns the visible quantity of an iceberg that this client has sent. */
-  visibleLotsOf(text: string | undefined): number | undefined {
-    return this.#visibleLots.get(text ?? "");
+  noteReported(text: string, orderId: string): void {
+    this.#orderIds.set(text, orderId);
   }
 
-  /** True if an order with this id was sent or reported lately. */
+  /** True if a request with this id was sent or reported lately. */
   isKnown(text: string): boolean {
-    return this.#texts.get(orderNumberOf(text)) !== undefined;
+    return this.#orderIds.get(text) !== undefined;
+  }
+
+  /** Finds the exchange's id of an order; undefined if no report had the client's id lately. */
+  orderIdOf(text: string): string | undefined {
+    return this.#orderIds.get(text) || undefined;
   }
 
   /** Returns the client's text for a number; undefined if the text is not known here. */
@@ -52,14 +60,11 @@ export class ClientIds {
     return standsForText(number) ? this.#texts.get(number) : number;
   }
 
-  /** Returns the text for the number of an order that was just placed, whose name may arrive a little later. */
-  async textOfNew(number: string | undefined): Promise<string | undefined> {
-    const deadlineMs = performance.now() + PATIENCE_MS;
-    let text = this.textOf(number);
-    while (text === undefined && number !== undefined && performance.now() < deadlineMs) {
+  /** Waits for the name of an order that was just placed. @returns the number itself for an order without a name */
+  async lateTextOf(number: string): Promise<string> {
+    while (this.textOf(number) === undefined && performance.now() < this.#caughtUpAtMs && !this.#isClosed) {
       await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS));
-      text = this.textOf(number);
     }
-    return text;
+    return this.textOf(number) ?? number;
   }
 }

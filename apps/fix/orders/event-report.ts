@@ -2,7 +2,7 @@ import { type ChannelEvent, type exchange, type Market, writeAmount } from "@loc
 import { evolve, type OrderEvent as LifeEvent } from "@lockstep/domain/exchange/order-life";
 import type { Field } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
-import { type KnownTerms, termFields } from "./order-terms.ts";
+import { type Changes, type KnownTerms, termFields } from "./order-terms.ts";
 import type { ReportedOrder } from "./reported-order.ts";
 
 export type OrderEvent = ChannelEvent<exchange.Api["channels"]["exchange.orders"]["events"]>;
@@ -13,6 +13,8 @@ export interface ChangeRequest {
   readonly clientId: string;
   /** Id that the client gave the order before. */
   readonly originalId: string;
+  /** New terms; undefined for a cancellation. */
+  readonly changes: Changes | undefined;
 }
 
 /** Effect of an event on an order, as an ExecutionReport has it. */
@@ -21,6 +23,12 @@ export interface EventReport {
   /** Value of ExecType. */
   readonly type: string;
   readonly fields: readonly Field[];
+  /** Request that the report answers. */
+  readonly request?: ChangeRequest | undefined;
+  /** ExecID, if that is not the event's place. */
+  readonly id?: string;
+  /** Time of the event in the log, if the event has it. */
+  readonly timeUs?: number;
 }
 
 /**
@@ -37,30 +45,41 @@ export function reportOf(
   conditions?: exchange.OrderWaits,
 ): EventReport | undefined {
   const after = evolve(before, event as LifeEvent)!;
-  const ids: Field[] =
-    request === undefined
-      ? []
-      : [
-          [Tag.ClOrdID, request.clientId],
-          [Tag.OrigClOrdID, request.originalId],
-        ];
   switch (event.event) {
     case "order-filled": {
-      const quoteAmount = before.quoteAmount + event.body.quoteAmount;
-      return { order: { ...after, quoteAmount }, type: "F", fields: tradeFields(event.body, before.market) };
+      const { body } = event;
+      const order = { ...after, quoteAmount: before.quoteAmount + body.quoteAmount };
+      return {
+        order,
+        type: "F",
+        fields: tradeFields(body, before.market),
+        id: fillId(body),
+        timeUs: body.timeUs,
+      };
     }
     case "order-cancelled":
-      return {
-        order: after,
-        type: "4",
-        fields: request === undefined ? [[Tag.Text, event.body.reason]] : ids,
-      };
+      return { order: after, type: "4", request, fields: request ? [] : [[Tag.Text, event.body.reason]] };
     case "order-expired":
       return { order: after, type: "C", fields: [] };
     case "order-amended": {
-      const clientId = request?.clientId ?? before.clientId;
-      const terms = changedTerms(before, { ...conditions, priceTicks: event.body.priceTicks });
-      return { order: { ...after, clientId, terms }, type: "5", fields: ids.slice(1) };
+      const expiresAtUs = request?.changes?.expiresAtUs;
+      const changes = {
+        ...conditions,
+        priceTicks: event.body.priceTicks,
+        ...(expiresAtUs && { expiresAtUs }),
+      };
+      const order = {
+        ...after,
+        clientId: request?.clientId ?? before.clientId,
+        terms: changedTerms(before, changes),
+      };
+      // ExecType 5 answers a request of this session, and needs its OrigClOrdID.
+      if (request === undefined) return { order, type: "D", fields: restated("amended") };
+      return { order, type: "5", request, fields: [] };
+    }
+    case "order-waits": {
+      const order = { ...before, status: after.status, terms: changedTerms(before, event.body) };
+      return { order, type: "D", fields: restated("waiting") };
     }
     case "order-triggered":
       return { order: after, type: "D", fields: restated("triggered") };
@@ -87,7 +106,9 @@ export function bustedTrade(before: ReportedOrder, body: exchange.FillBusted): E
   return {
     order,
     type: "H",
+    timeUs: body.timeUs,
     fields: [
+      [Tag.ExecRefID, fillId(body)],
       [Tag.SecondaryExecID, body.tradeId],
       [Tag.LastQty, before.market.quantity(body.quantityLots)],
       [Tag.LastPx, before.market.price(body.priceTicks)],
@@ -95,11 +116,26 @@ export function bustedTrade(before: ReportedOrder, body: exchange.FillBusted): E
   };
 }
 
-const CHANGEABLE: ReadonlySet<number> = new Set([Tag.Price, Tag.StopPx, Tag.PegOffsetValue]);
+/** Makes the ExecID of a fill from the trade, so that the report of a busted trade can name it. */
+const fillId = ({ marketId, tradeId, side }: exchange.OrderFilled | exchange.FillBusted): string =>
+  `T${marketId}.${tradeId}.${side === "buy" ? 1 : 2}`;
+
+const CHANGEABLE: ReadonlySet<number> = new Set([
+  Tag.Price,
+  Tag.StopPx,
+  Tag.PegOffsetValue,
+  Tag.TrailsFromPx,
+  Tag.TriggerPriceType,
+  Tag.ExpireTime,
+]);
 
 function changedTerms({ terms, market }: ReportedOrder, changes: KnownTerms): readonly Field[] {
-  const newer = new Map(termFields(changes, market).filter(([tag]) => CHANGEABLE.has(tag)));
-  return terms.map(([tag, value]) => [tag, newer.get(tag) ?? value]);
+  const all = new Map(terms);
+  const type = all.has(Tag.Price) ? "limit" : "market";
+  for (const [tag, value] of termFields({ ...changes, type }, market)) {
+    if (CHANGEABLE.has(tag) || (tag === Tag.OrdType && changes.trigger !== undefined)) all.set(tag, value);
+  }
+  return [...all];
 }
 
 function tradeFields(fill: exchange.OrderFilled, market: Market): Field[] {
@@ -114,7 +150,7 @@ function tradeFields(fill: exchange.OrderFilled, market: Market): Field[] {
   ];
 }
 
-const restated = (text: string): Field[] => [
+export const restated = (text: string): Field[] => [
   [Tag.ExecRestatementReason, "99"],
   [Tag.Text, text],
 ];

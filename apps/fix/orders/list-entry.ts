@@ -1,12 +1,8 @@
-import type { exchange, LockstepClient } from "@lockstep/client";
+import type { exchange, Markets } from "@lockstep/client";
 import type { Fields, FixMessage } from "../codec/message.ts";
 import { entriesOf } from "../dictionary/dictionary.ts";
 import { Tag } from "../dictionary/fields.ts";
-import type { MarketDirectory } from "../markets/market-directory.ts";
-import type { Handler } from "../session/handler.ts";
-import type { Outbox } from "../session/outbox.ts";
-import type { ClientIds } from "./client-ids.ts";
-import type { OrderLists } from "./order-lists.ts";
+import type { Handler, Request } from "../session/answers.ts";
 import { checkAccount, checkAge, keyOf, refusalFields } from "./order-requests.ts";
 import {
   DUPLICATE,
@@ -17,17 +13,7 @@ import {
   UNSUPPORTED,
 } from "./order-terms.ts";
 import { refusalOf } from "./refusals.ts";
-
-export interface ListEntryOptions {
-  readonly client: LockstepClient;
-  readonly accountId: number;
-  readonly markets: MarketDirectory;
-  readonly ids: ClientIds;
-  readonly lists: OrderLists;
-  readonly outbox: Outbox;
-  readonly session: string;
-  readonly nowMs: () => number;
-}
+import type { TradingDesk } from "./trading-desk.ts";
 
 const ONE_CANCELS_THE_OTHER = "1";
 const UNKNOWN_ID = "1";
@@ -36,57 +22,65 @@ const UNKNOWN_ID = "1";
 export class ListEntry {
   /** Handlers by message type. */
   readonly handlers: Readonly<Record<string, Handler>>;
-  readonly #options: ListEntryOptions;
-  /** Lists whose orders are being placed, by id. */
-  readonly #placing = new Map<string, Promise<void>>();
+  readonly #desk: TradingDesk;
 
-  constructor(options: ListEntryOptions) {
-    this.#options = options;
+  constructor(desk: TradingDesk) {
+    this.#desk = desk;
     this.handlers = {
-      E: (message, answered) => {
-        const listId = message.get(Tag.ListID)!;
-        const placing = this.#place(message, answered).finally(() => this.#placing.delete(listId));
-        this.#placing.set(listId, placing);
-        return placing;
-      },
-      K: (message, answered) => this.#cancel(message).then(answered),
-      M: async (message, answered) => {
-        answered();
-        this.#tellState(message);
-      },
+      E: (request, markets) => this.#place(request, markets),
+      K: (request) => this.#cancel(request),
+      M: async (request) => request.answer(() => this.#tellState(request.message)),
     };
   }
 
-  async #place(message: FixMessage, answered: () => void): Promise<void> {
-    const { ids, lists, markets, nowMs, outbox } = this.#options;
+  /** Places a list. The first reports of all its orders answer the request. */
+  async #place(request: Request, markets: Markets): Promise<void> {
+    const { ids, lists, nowMs, outbox, pending } = this.#desk;
+    const { message } = request;
     const listId = message.get(Tag.ListID)!;
     const orders = ordersIn(message);
     const clientIds = orders.map((order) => order.get(Tag.ClOrdID)!);
+    const unreported = new Set(clientIds.filter((clientId) => ids.orderIdOf(clientId) === undefined));
+    if (message.is(Tag.PossDupFlag) && unreported.size === 0) return request.answer();
     /** Orders that the exchange has taken, and whose events will be reported. */
-    const taken = new Set<Fields>();
+    const taken = new Set<number>();
+    let isPending = false;
     try {
       this.#check(message, orders);
-      const market = await markets.bySymbol(orders[0]!.get(Tag.Symbol)!);
-      const terms = orders.map((order) => readTerms(order, market));
+      const market = markets.market(orders[0]!.get(Tag.Symbol)!);
+      const all = orders.map((order) => readTerms(order, market));
       lists.begin(listId, clientIds);
-      for (const [nth, { visibleLots }] of terms.entries()) ids.note(clientIds[nth]!, visibleLots);
-      await this.#send(message, terms, (nth) => taken.add(orders[nth]!));
-      answered();
+      for (const [nth, terms] of all.entries()) {
+        const clientId = clientIds[nth]!;
+        if (!unreported.has(clientId)) continue;
+        ids.noteSent(clientId, terms.clientOrderId);
+        const onEnd = (): void =>
+          void (unreported.delete(clientId) && unreported.size === 0 && request.answer());
+        pending.add({ clientId, terms, onEnd });
+      }
+      isPending = true;
+      await this.#send(message, all, (nth) => taken.add(nth));
+      for (const clientId of clientIds) pending.noteDone(clientId);
     } catch (error) {
       const refusal = refusalOf(error);
-      const refused = orders.filter((order) => !taken.has(order));
-      answered();
-      for (const [nth, order] of refused.entries()) {
-        const report = { id: `${message.sequence}.${nth}`, type: "8", timeMs: nowMs() };
-        outbox.send("8", refusalFields(order, refusal, report), {});
+      const refused = orders.filter((_, nth) => !taken.has(nth));
+      if (isPending) {
+        for (const clientId of clientIds) pending.remove(clientId);
+        lists.forget(listId, refused);
       }
-      lists.refuse(listId, refused, refusal);
+      request.answer(() => {
+        for (const [nth, order] of refused.entries()) {
+          const report = { id: `${message.sequence}.${nth}`, type: "8", timeMs: nowMs() };
+          outbox.send("8", refusalFields(order, refusal, report), {});
+        }
+        lists.refuse(listId, refused, refusal);
+      });
     }
   }
 
   /** @throws OrderRefusal */
   #check(message: FixMessage, orders: readonly Fields[]): void {
-    const { accountId, ids, lists, nowMs } = this.#options;
+    const { accountId, ids, lists, nowMs } = this.#desk;
     checkAge(message, nowMs());
     if (Number(message.get(Tag.TotNoOrders)) !== orders.length) {
       throw new OrderRefusal(UNSUPPORTED, "a list is one message: TotNoOrders is the number of its orders");
@@ -116,7 +110,7 @@ export class ListEntry {
 
   /** Places all orders of a list. @param onTaken called for each order that the exchange has taken */
   async #send(message: FixMessage, orders: readonly Terms[], onTaken: (nth: number) => void): Promise<void> {
-    const { client, accountId, session } = this.#options;
+    const { client, accountId, session } = this.#desk;
     const idempotencyKey = keyOf(session, message);
     const isAlternative = message.get(Tag.ContingencyType) === ONE_CANCELS_THE_OTHER;
     if (orders.length === 3) {
@@ -140,32 +134,28 @@ export class ListEntry {
       await place(1 - first, isAlternative ? { insteadOfOrderId: orderId } : { afterOrderId: orderId });
     } catch (error) {
       refusalOf(error); // Without an answer, the client sends the list again.
-      await this.#cancelOrder({ orderId }, `${idempotencyKey}/undo`);
+      await this.#cancelOrder({ orderId });
       throw error;
     }
   }
 
-  async #cancel(message: FixMessage): Promise<void> {
-    const { lists, session } = this.#options;
-    const listId = message.get(Tag.ListID)!;
-    await this.#placing.get(listId);
+  async #cancel(request: Request): Promise<void> {
+    const { lists } = this.#desk;
+    const listId = request.message.get(Tag.ListID)!;
+    await request.turn(); // The list may still be under way.
     const open = lists.isKnown(listId) ? lists.openOrders(listId) : [];
-    if (open.length === 0) return this.#tellState(message);
-    for (const [nth, order] of open.entries()) {
-      await this.#cancelOrder(order, `${keyOf(session, message)}/${nth}`);
-    }
+    for (const order of open) await this.#cancelOrder(order);
+    request.answer(open.length === 0 ? () => this.#tellState(request.message) : undefined);
   }
 
   /** Cancels an order, unless it is closed: the end of one order may have ended the others. */
-  async #cancelOrder(order: OrderReference, idempotencyKey: string): Promise<void> {
-    const { client, accountId } = this.#options;
-    await client
-      .command("exchange.cancel-order", { accountId, ...order }, { idempotencyKey })
-      .catch(refusalOf);
+  async #cancelOrder(order: OrderReference): Promise<void> {
+    const { client, accountId } = this.#desk;
+    await client.command("exchange.cancel-order", { accountId, ...order }).catch(refusalOf);
   }
 
   #tellState(message: FixMessage): void {
-    const { lists, outbox } = this.#options;
+    const { lists, outbox } = this.#desk;
     const listId = message.get(Tag.ListID)!;
     if (lists.isKnown(listId)) return lists.tell(listId);
     outbox.send(
@@ -201,6 +191,7 @@ const EXIT_TERMS: ReadonlySet<string> = new Set([
   "priceTicks",
   "trigger",
   "triggerPriceTicks",
+  "triggerSide",
   "timeInForce",
   "clientOrderId",
   "clientOrderName",
@@ -221,11 +212,18 @@ function bracketOf([entry, ...exits]: readonly Terms[]): Bracket {
       "behind the first order of a bracket come a limit order and a stop (OrdType 3), for the other Side and the same OrderQty",
     );
   }
+  if (entry!.triggerSide !== undefined || entry!.trailsFromPriceTicks !== undefined) {
+    throw new OrderRefusal(
+      UNSUPPORTED,
+      "the first order of a bracket has no TriggerPriceType and no TrailsFromPx",
+    );
+  }
   return {
     ...entry!,
     takeProfitPriceTicks: takeProfit.priceTicks!,
     ...named("takeProfit", takeProfit),
     stopPriceTicks: stop.triggerPriceTicks!,
+    ...(stop.triggerSide === undefined ? {} : { stopTriggerSide: stop.triggerSide }),
     ...named("stop", stop),
   };
 }

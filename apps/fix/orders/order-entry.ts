@@ -1,204 +1,125 @@
-import type { LockstepClient, Market } from "@lockstep/client";
+import type { Markets } from "@lockstep/client";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
-import type { MarketDirectory } from "../markets/market-directory.ts";
-import type { Handler } from "../session/handler.ts";
-import type { Outbox } from "../session/outbox.ts";
-import type { ClientIds } from "./client-ids.ts";
-import type { OrderReports } from "./order-reports.ts";
-import { checkAccount, checkAge, keyOf, refusalFields } from "./order-requests.ts";
+import type { Request } from "../session/answers.ts";
+import { unlessUnanswered } from "./order-reports.ts";
+import { checkAccount, checkAge, isStale, keyOf, refuse } from "./order-requests.ts";
 import {
   DUPLICATE,
   type OrderReference,
   OrderRefusal,
-  readChanges,
   readId,
   readTerms,
   UNSUPPORTED,
 } from "./order-terms.ts";
-import type { ReportedOrder } from "./reported-order.ts";
-import { type Refusal, refusalOf } from "./refusals.ts";
+import { refusalOf } from "./refusals.ts";
+import type { TradingDesk } from "./trading-desk.ts";
 
-export interface OrderEntryOptions {
-  readonly client: LockstepClient;
-  readonly accountId: number;
-  readonly markets: MarketDirectory;
-  readonly ids: ClientIds;
-  readonly reports: OrderReports;
-  readonly outbox: Outbox;
-  /** Name of the session; requests of two sessions never have the same idempotency key. */
-  readonly session: string;
-  readonly nowMs: () => number;
+const UNKNOWN_SYMBOL = 1;
+
+/** Carries out a NewOrderSingle. The report of the order's first event answers it. */
+export async function placeOrder(desk: TradingDesk, request: Request, markets: Markets): Promise<void> {
+  const { client, accountId, ids, nowMs, pending, reports, session } = desk;
+  const { message } = request;
+  const clientId = message.get(Tag.ClOrdID)!;
+  const isRepeated = message.is(Tag.PossDupFlag);
+  if (isRepeated && ids.orderIdOf(clientId) !== undefined) return request.answer(); // Another gateway has reported it.
+  if (message.is(Tag.PossResend) && ids.isKnown(clientId)) return tellState(desk, request);
+  let isPending = false;
+  try {
+    if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is an order ${clientId} already`);
+    if (isStale(message, nowMs())) {
+      const placed = await reports.present(referenceOf(desk, message, clientId)).catch(unlessUnanswered);
+      if (placed !== undefined) return request.answer(); // Its events are reported.
+    }
+    checkAge(message, nowMs());
+    checkAccount(message, accountId);
+    const terms = readTerms(message, markets.market(message.get(Tag.Symbol)!));
+    ids.noteSent(clientId, terms.clientOrderId);
+    const onEnd = (isReported: boolean): void => {
+      // The exchange repeats its first answer for an order that it has, and publishes no event.
+      if (isReported || isRepeated) request.answer();
+      else tellState(desk, request).catch(() => request.answer());
+    };
+    pending.add({ clientId, terms, onEnd });
+    isPending = true;
+    await client.command(
+      "exchange.place-order",
+      { accountId, ...terms },
+      { idempotencyKey: keyOf(session, message) },
+    );
+    pending.noteDone(clientId);
+  } catch (error) {
+    const refusal = refusalOf(error);
+    if (isPending) pending.remove(clientId);
+    refuse(desk, request, refusal);
+  }
 }
 
-/**
- * Carries out the requests of a client that concern orders. Events report their effects; this class reports only
- * refusals and answers to questions.
- */
-export class OrderEntry {
-  /** Handlers by message type. */
-  readonly handlers: Readonly<Record<string, Handler>>;
-  readonly #options: OrderEntryOptions;
-
-  constructor(options: OrderEntryOptions) {
-    this.#options = options;
-    this.handlers = {
-      D: (message, answered) => this.#place(message, answered),
-      F: (message, answered) => this.#change(message, answered),
-      G: (message, answered) => this.#change(message, answered),
-      H: (message, answered) => this.#tellState(message, answered),
-      q: (message, answered) => this.#cancelAll(message, answered),
-    };
+/** Answers an OrderStatusRequest with the state that the requests before it have left. */
+export async function tellState(desk: TradingDesk, request: Request): Promise<void> {
+  const { accountId, reports } = desk;
+  const { message } = request;
+  const clientId = message.get(Tag.ClOrdID)!;
+  await request.turn();
+  try {
+    checkAccount(message, accountId);
+    const reference = referenceOf(desk, message, clientId);
+    const order = reports.open(reference.orderId) ?? (await reports.present(reference, clientId));
+    if (order === undefined) throw new OrderRefusal(UNKNOWN_SYMBOL, "the order's market was delisted");
+    request.answer(() =>
+      reports.tellState(
+        order,
+        message.fields.filter(([tag]) => tag === Tag.OrdStatusReqID),
+      ),
+    );
+  } catch (error) {
+    refuse(desk, request, refusalOf(error), "I");
   }
+}
 
-  async #place(message: FixMessage, answered: () => void): Promise<void> {
-    const { client, accountId, ids, nowMs } = this.#options;
-    const clientId = message.get(Tag.ClOrdID)!;
-    if (ids.isKnown(clientId)) {
-      if (message.is(Tag.PossDupFlag)) return answered(); // Another gateway has placed and reported it.
-      if (message.is(Tag.PossResend)) return this.#tellState(message, answered);
+/** Carries out an OrderMassCancelRequest. Each order gets a report of its own, too. */
+export async function cancelAll(desk: TradingDesk, request: Request, markets: Markets): Promise<void> {
+  const { client, accountId, outbox, nowMs, session } = desk;
+  const { message } = request;
+  const type = message.get(Tag.MassCancelRequestType)!;
+  const symbol = message.get(Tag.Symbol);
+  const fields: Field[] = [
+    [Tag.ClOrdID, message.get(Tag.ClOrdID)!],
+    [Tag.OrderID, "NONE"],
+    [Tag.MassCancelRequestType, type],
+    ...(symbol === undefined ? [] : [[Tag.Symbol, symbol] as const]),
+  ];
+  try {
+    checkAge(message, nowMs());
+    if (type === "1" && symbol === undefined) {
+      throw new OrderRefusal(UNSUPPORTED, "MassCancelRequestType 1 needs Symbol");
     }
-    try {
-      if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is an order ${clientId} already`);
-      checkAge(message, nowMs());
-      checkAccount(message, accountId);
-      const terms = readTerms(message, await this.#marketOf(message));
-      ids.note(clientId, terms.visibleLots);
-      const idempotencyKey = this.#keyOf(message);
-      await client.command("exchange.place-order", { accountId, ...terms }, { idempotencyKey });
-      answered();
-    } catch (error) {
-      const refusal = refusalOf(error);
-      answered();
-      this.#refuse(message, refusal);
-    }
-  }
-
-  /** Cancels or replaces an order. */
-  async #change(message: FixMessage, answered: () => void): Promise<void> {
-    const { client, accountId, reports } = this.#options;
-    const [clientId, originalId] = [message.get(Tag.ClOrdID)!, message.get(Tag.OrigClOrdID)!];
-    const request = { clientId, originalId };
-    const orderId = message.get(Tag.OrderID) ?? reports.orderIdOf(originalId);
-    try {
-      checkAccount(message, accountId);
-      if (message.type === "G") checkUnchanged(message, reports.open(orderId));
-      const market = await this.#marketOf(message);
-      const order: OrderReference =
-        orderId === undefined ? { clientOrderId: readId(originalId).clientOrderId! } : { orderId };
-      reports.noteRequest(orderId, request);
-      const idempotencyKey = this.#keyOf(message);
-      if (message.type === "F") {
-        await client.command("exchange.cancel-order", { accountId, ...order }, { idempotencyKey });
-      } else {
-        const changes = { accountId, ...order, ...readChanges(message, market) };
-        await client.command("exchange.amend-order", changes, { idempotencyKey });
-      }
-      answered();
-    } catch (error) {
-      const refusal = refusalOf(error);
-      reports.forgetRequest(orderId, request);
-      answered();
-      this.#refuseChange(message, refusal);
-    }
-  }
-
-  async #tellState(message: FixMessage, answered: () => void): Promise<void> {
-    const { client, accountId, reports } = this.#options;
-    const clientId = message.get(Tag.ClOrdID)!;
-    const orderId = message.get(Tag.OrderID) ?? reports.orderIdOf(clientId);
-    try {
-      const order = orderId === undefined ? { clientOrderId: readId(clientId).clientOrderId! } : { orderId };
-      const state = await client.query("exchange.order", { accountId, ...order });
-      answered();
-      await reports.reportState(state, clientId);
-    } catch (error) {
-      const refusal = refusalOf(error);
-      answered();
-      this.#refuse(message, refusal, "I");
-    }
-  }
-
-  async #cancelAll(message: FixMessage, answered: () => void): Promise<void> {
-    const { client, accountId, outbox, nowMs } = this.#options;
-    const type = message.get(Tag.MassCancelRequestType)!;
-    const symbol = message.get(Tag.Symbol);
-    let result: Field[];
-    try {
-      const market = type === "1" ? { marketId: (await this.#marketOf(message)).marketId } : {};
-      const { orderCount } = await client.command("exchange.cancel-all-orders", { accountId, ...market });
-      result = [
-        [Tag.MassCancelResponse, type],
-        [Tag.TotalAffectedOrders, String(orderCount)],
-      ];
-    } catch (error) {
-      const { reason, text } = refusalOf(error);
-      result = [
-        [Tag.MassCancelResponse, "0"],
-        [Tag.MassCancelRejectReason, reason === 1 ? "1" : "99"],
-        [Tag.Text, text],
-      ];
-    }
-    answered();
-    const head: Field[] = [
-      [Tag.ClOrdID, message.get(Tag.ClOrdID)!],
-      [Tag.OrderID, "NONE"],
-      [Tag.MassCancelRequestType, type],
-      ...(symbol === undefined ? [] : [[Tag.Symbol, symbol] as const]),
-    ];
-    outbox.send("r", [...head, ...result, [Tag.TransactTime, writeTime(nowMs())]], {});
-  }
-
-  async #marketOf(message: FixMessage): Promise<Market> {
-    return this.#options.markets.bySymbol(message.get(Tag.Symbol) ?? "");
-  }
-
-  #keyOf(message: FixMessage): string {
-    return keyOf(this.#options.session, message);
-  }
-
-  #refuse(message: FixMessage, refusal: Refusal, type = "8"): void {
-    const { nowMs, outbox } = this.#options;
-    const report = { id: String(message.sequence), type, timeMs: nowMs() };
-    outbox.send("8", refusalFields(message, refusal, report), {});
-  }
-
-  #refuseChange(message: FixMessage, { reason, text }: Refusal): void {
-    const { outbox, nowMs, reports } = this.#options;
-    const originalId = message.get(Tag.OrigClOrdID)!;
-    const orderId = message.get(Tag.OrderID) ?? reports.orderIdOf(originalId);
-    const order = reports.open(orderId);
-    const isUnknown = reason === 5;
-    outbox.send(
-      "9",
-      [
-        [Tag.OrderID, orderId ?? "NONE"],
-        [Tag.ClOrdID, message.get(Tag.ClOrdID)!],
-        [Tag.OrigClOrdID, originalId],
-        [Tag.OrdStatus, order === undefined ? "8" : order.executedLots > 0 ? "1" : "0"],
-        [Tag.CxlRejResponseTo, message.type === "F" ? "1" : "2"],
-        [Tag.CxlRejReason, text.startsWith("ORDER_CLOSED") ? "0" : isUnknown ? "1" : "99"],
-        [Tag.TransactTime, writeTime(nowMs())],
-        [Tag.Text, text],
-      ],
-      {},
+    const market = type === "1" ? { marketId: markets.market(symbol!).marketId } : {};
+    const key = { idempotencyKey: keyOf(session, message) };
+    const { orderCount } = await client.command("exchange.cancel-all-orders", { accountId, ...market }, key);
+    fields.push([Tag.MassCancelResponse, type], [Tag.TotalAffectedOrders, String(orderCount)]);
+  } catch (error) {
+    const { reason, text } = refusalOf(error);
+    fields.push(
+      [Tag.MassCancelResponse, "0"],
+      [Tag.MassCancelRejectReason, reason === UNKNOWN_SYMBOL ? "1" : "99"],
+      [Tag.Text, text],
     );
   }
+  request.answer(() => outbox.send("r", [...fields, [Tag.TransactTime, writeTime(nowMs())]], {}));
 }
 
-/** Terms that a replacement repeats and cannot change. */
-const FIXED = [Tag.Side, Tag.OrdType, Tag.TimeInForce, Tag.ExecInst, Tag.MaxFloor];
-
-/** @throws OrderRefusal if a replacement would change more than an open order allows */
-function checkUnchanged(message: FixMessage, order: ReportedOrder | undefined): void {
-  const terms = new Map(order?.terms);
-  const wrong = FIXED.find(
-    (tag) => message.get(tag) !== undefined && terms.has(tag) && terms.get(tag) !== message.get(tag),
-  );
-  if (order === undefined || wrong === undefined) return;
-  throw new OrderRefusal(
-    UNSUPPORTED,
-    `tag ${wrong} of an open order cannot change: cancel the order and place another one`,
-  );
+/** Names the order that a client means, also by the id of a replacement that is under way. @throws OrderRefusal */
+export function referenceOf(
+  { ids, pending }: TradingDesk,
+  message: FixMessage,
+  clientId: string,
+): OrderReference {
+  const given = message.get(Tag.OrderID);
+  // Clients repeat the OrderID of the last message, and that of a refusal is NONE.
+  const orderId = given === undefined || given === "NONE" ? ids.orderIdOf(clientId) : given;
+  if (orderId !== undefined) return { orderId };
+  return pending.get(clientId)?.change?.order ?? { clientOrderId: readId(clientId).clientOrderId! };
 }

@@ -25,6 +25,8 @@ const EXECUTING = "3";
 const DONE = "6";
 const REJECTED = "7";
 
+/** Orders of the longest list. */
+const ORDERS_MAX = 3;
 const LISTS_KNOWN_MIN = 1_000;
 
 /** Lists of a session. Reports of the orders carry the list's id, from which the next gateway restores the lists. */
@@ -48,6 +50,11 @@ export class OrderLists {
       this.#listIds.set(clientId, listId);
       if (!reported.has(clientId)) unreported.add(clientId);
     }
+  }
+
+  /** Expects no reports of orders that the exchange has refused. */
+  forget(listId: string, refused: readonly Fields[]): void {
+    for (const order of refused) this.#listOf(listId).unreported.delete(order.get(Tag.ClOrdID)!);
   }
 
   /** Returns the id of the list that has an order; undefined if none has it. */
@@ -97,7 +104,7 @@ export class OrderLists {
 
   /** Reports that a list was refused. @param orders as the client has sent them */
   refuse(listId: string, orders: readonly Fields[], { reason, text }: Refusal): void {
-    const entries = orders.map((order): Field[] => [
+    const entries = orders.slice(0, ORDERS_MAX).map((order): Field[] => [
       [Tag.ClOrdID, order.get(Tag.ClOrdID)!],
       [Tag.CumQty, "0"],
       [Tag.OrdStatus, "8"],

@@ -1,102 +1,66 @@
-import type { ChannelSubscription, exchange, LockstepClient } from "@lockstep/client";
-import { RecentValues } from "@lockstep/binance/requests/recent-values";
+import { type exchange, type LockstepClient, type Market, writeAmount } from "@lockstep/client";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
 import { writeTime } from "../codec/fix-time.ts";
-import { type Field } from "../codec/message.ts";
+import type { Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { Outbox } from "../session/outbox.ts";
-import type { SessionLog } from "../session/session-log.ts";
+import type { AccountEvents, OrdersImage } from "./account-events.ts";
 import type { ClientIds } from "./client-ids.ts";
-import {
-  bustedTrade,
-  type ChangeRequest,
-  type EventReport,
-  type OrderEvent,
-  reducedOrder,
-  reportOf,
-} from "./event-report.ts";
+import { bustedTrade, type EventReport, type OrderEvent, reducedOrder, reportOf } from "./event-report.ts";
 import type { OrderLists } from "./order-lists.ts";
+import type { OrderReference } from "./order-terms.ts";
+import type { PendingRequests } from "./pending-requests.ts";
+import { refusalOf } from "./refusals.ts";
 import { orderFields, orderInReport, type ReportedOrder, reportedOrder } from "./reported-order.ts";
 
 export interface OrderReportsOptions {
   readonly client: LockstepClient;
   readonly accountId: number;
   readonly markets: MarketDirectory;
+  readonly events: AccountEvents;
   readonly ids: ClientIds;
   readonly lists: OrderLists;
+  readonly pending: PendingRequests;
   readonly outbox: Outbox;
-  readonly log: SessionLog;
-  /** Returns the cluster's time, in milliseconds since 1970. */
+  /** Returns the log's time, in milliseconds since 1970. */
   readonly nowMs: () => number;
-  /** Called when the account's events cannot be followed. */
-  readonly onFailed: (error: Error) => void;
 }
 
-const ORDERS_KNOWN_MIN = 10_000;
-/** Last step of a position. */
-const STEP_MAX = 65_535;
-
-/**
- * Reports every event of an account's orders, from the place at which the session's last gateway stopped. A new
- * session begins with the state of each open order.
- */
+/** Reports every event of an account's orders, and follows their states. */
 export class OrderReports {
   readonly #options: OrderReportsOptions;
   /** Open orders by id. */
   readonly #orders = new Map<string, ReportedOrder>();
-  /** Ids of orders, also of closed ones, by their clients' last ids. */
-  readonly #orderIds = new RecentValues<string>(ORDERS_KNOWN_MIN);
-  /** Requests under way, by the order that they change. */
-  readonly #requests = new Map<string, ChangeRequest>();
-  #events: OrderEvent[] = [];
-  #subscription: ChannelSubscription | undefined;
-  #isReporting = false;
+  /** Last reports of orders that were open when their market was delisted, by id. */
+  readonly #delisted = new Map<string, FixMessage>();
 
   constructor(options: OrderReportsOptions) {
     this.#options = options;
   }
 
-  /** Continues from the log, and follows the account. Resolves when a new session has the state of all orders. */
-  async begin(): Promise<void> {
-    const { client, accountId, ids, lists, log, markets, onFailed } = this.#options;
-    const known = await markets.all();
-    for await (const { orderId, isOpen, text } of log.reports()) {
-      if (orderId === "0") continue;
-      const order = orderInReport(text, (symbol) => known.market(symbol));
-      if (order.clientId !== undefined) {
-        ids.note(order.clientId);
-        this.#orderIds.set(order.clientId, orderId);
-      }
-      lists.restore(order);
-      if (isOpen) this.#orders.set(orderId, order);
+  /** Takes a report that another gateway has recorded. @param market undefined if it was delisted since */
+  restore(message: FixMessage, isOpen: boolean, market: Market | undefined): void {
+    const { ids, lists } = this.#options;
+    const orderId = message.get(Tag.OrderID)!;
+    for (const clientId of [message.get(Tag.OrigClOrdID), message.get(Tag.ClOrdID)]) {
+      if (clientId !== undefined) ids.noteReported(clientId, orderId);
     }
-    await new Promise<void>((resolve) => {
-      const { place: from } = log;
-      if (from !== undefined) resolve();
-      this.#subscription = client.subscribe(
-        { channel: "exchange.orders", key: accountId, from },
-        {
-          onImage: ({ orders }, { position }) => {
-            this.#reportStates(orders, position).then(resolve, onFailed);
-          },
-          onEvent: (event) => {
-            this.#events.push(event);
-            if (!this.#isReporting) this.#reportAll().catch(onFailed);
-          },
-          onError: onFailed,
-        },
-      );
-    });
+    this.#orders.delete(orderId);
+    this.#delisted.delete(orderId);
+    if (market === undefined) return void (isOpen && this.#delisted.set(orderId, message));
+    const order = orderInReport(message, market);
+    lists.restore(order);
+    if (isOpen) this.#orders.set(orderId, order);
   }
 
-  close(): void {
-    this.#subscription?.close();
-  }
-
-  /** Finds the exchange's id of an order by the client's last id. */
-  orderIdOf(clientId: string): string | undefined {
-    return this.#orderIds.get(clientId);
+  /** Reports the events from the place at which the session's last gateway stopped. */
+  start(): void {
+    const { events, nowMs, outbox } = this.#options;
+    for (const [orderId, last] of this.#delisted) {
+      outbox.send("8", delistedFields(last, nowMs()), { orderId });
+    }
+    events.start((next) => (next.event === "image" ? this.#reportStates(next) : this.#report(next)));
   }
 
   /** Returns an open order as it was last reported. */
@@ -104,160 +68,202 @@ export class OrderReports {
     return this.#orders.get(orderId ?? "");
   }
 
-  /** Notes a request before it is sent, because the report of its effect has its id. */
-  noteRequest(orderId: string | undefined, request: ChangeRequest): void {
-    this.#requests.set(orderId ?? withoutReport(request.originalId), request);
+  /** Asks the exchange for the present state of an order. @throws LockstepError */
+  async present(order: OrderReference, clientId?: string): Promise<ReportedOrder | undefined> {
+    const { client, accountId, ids, markets } = this.#options;
+    const state = await client.query("exchange.order", { accountId, ...order });
+    const market = await markets.byId(state.marketId);
+    return market && reportedOrder(state, market, clientId ?? ids.textOf(state.clientOrderId));
   }
 
-  forgetRequest(orderId: string | undefined, { originalId }: ChangeRequest): void {
-    this.#requests.delete(orderId ?? withoutReport(originalId));
-  }
-
-  /** Reports the present state of an order. */
-  async reportState(state: exchange.OrderState, clientId: string | undefined): Promise<void> {
-    const market = await this.#options.markets.byId(state.marketId);
-    const order = reportedOrder(state, market, clientId);
-    this.#send({ order, type: "I", fields: [] }, `${state.orderId}.${this.#options.nowMs()}`);
+  /** Answers a question. The next gateway does not continue from this state, which may be ahead of the events. */
+  tellState(order: ReportedOrder, fields: readonly Field[]): void {
+    this.#options.outbox.send("8", this.#fieldsOf({ order, type: "I", fields }, "0"), {});
   }
 
   /** Reports all open orders, and those that were closed while events were missing. */
-  async #reportStates(
-    open: readonly exchange.OpenOrderList["orders"][number][],
-    position: number,
-  ): Promise<void> {
-    const { client, accountId, ids, markets, outbox } = this.#options;
+  async #reportStates({ orders: open, place }: OrdersImage): Promise<void> {
+    const { accountId, ids, markets, outbox, pending } = this.#options;
     const openIds = new Set(open.map(({ orderId }) => orderId));
-    const closed = [...this.#orders.keys()].filter((orderId) => !openIds.has(orderId));
-    const states = closed.map((orderId) =>
-      client.query("exchange.order", { accountId, orderId }).catch(() => undefined),
-    );
-    for (const state of [...(await Promise.all(states)), ...open]) {
-      if (state === undefined) continue;
-      const clientId = this.#orders.get(state.orderId)?.clientId ?? ids.textOf(state.clientOrderId);
-      const order = reportedOrder(state, await markets.byId(state.marketId), clientId);
-      this.#keep(order);
-      this.#send({ order, type: "I", fields: [] }, `${position}.${state.orderId}`);
+    const orders: ReportedOrder[] = [];
+    for (const before of this.#orders.values()) {
+      if (openIds.has(before.orderId)) continue;
+      const state = await this.present({ orderId: before.orderId }).catch(unlessUnanswered);
+      orders.push(state ?? { ...before, status: "cancelled" });
     }
-    outbox.notePlace(`${position}.${STEP_MAX}`);
-  }
-
-  async #reportAll(): Promise<void> {
-    this.#isReporting = true;
-    try {
-      for (let event = this.#events.shift(); event !== undefined; event = this.#events.shift()) {
-        await this.#report(event);
-      }
-    } finally {
-      this.#isReporting = false;
+    for (const state of open) {
+      const market = await markets.byId(state.marketId);
+      if (market !== undefined) orders.push(reportedOrder(state, market, ids.textOf(state.clientOrderId)));
     }
+    for (const state of orders) {
+      const { clientId = state.clientId, listId } = this.#orders.get(state.orderId) ?? {};
+      this.#send({ order: { ...state, clientId, listId }, type: "I", fields: [] }, "0");
+      if (clientId !== undefined && pending.get(clientId)?.terms) pending.end(clientId);
+    }
+    outbox.notePlace(accountId, place);
   }
 
   async #report(event: OrderEvent): Promise<void> {
-    const { place } = event;
-    if (event.event === "order-accepted") return this.#reportNew(event.body, place);
-    if (event.event === "fill-busted") return this.#reportBust(event.body, place);
-    if (event.event === "self-trade-prevented") {
-      const { orderId, remainingLots, restingOrderId, restingRemainingLots } = event.body;
-      this.#reduce(orderId, remainingLots, `${place}.1`);
-      this.#reduce(restingOrderId, restingRemainingLots, `${place}.2`);
-      return this.#options.outbox.notePlace(place);
-    }
-    const { orderId } = event.body;
+    const { accountId, events, ids, lists, markets, outbox, pending } = this.#options;
+    if (event.event === "self-trade-prevented") return this.#reportPrevention(event.body, event.place);
+    const { orderId, marketId } = event.body;
     const before = this.#orders.get(orderId);
-    const conditions = before?.status === "waiting" ? await this.#takeConditions(orderId) : undefined;
-    const report = before && reportOf(event, before, this.#requestFor(before), conditions);
-    if (report === undefined) return this.#options.outbox.notePlace(place);
-    if (report.type !== "F") this.#requests.delete(orderId);
-    this.#keep(report.order);
-    this.#send(report, place, place);
-  }
-
-  #requestFor({ orderId, clientId }: ReportedOrder): ChangeRequest | undefined {
-    const key = withoutReport(clientId ?? "");
-    const early = this.#requests.get(key);
-    if (early !== undefined) {
-      this.#requests.delete(key);
-      this.#requests.set(orderId, early);
+    const market = before?.market ?? markets.knownById(marketId) ?? (await markets.byId(marketId));
+    if (market === undefined) return outbox.notePlace(accountId, event.place);
+    let report: EventReport | undefined;
+    let waits: ReturnType<AccountEvents["takeConditions"]>;
+    if (event.event === "order-accepted") {
+      const { clientOrderId: number } = event.body;
+      const clientId = ids.textOf(number) ?? (number && (await ids.lateTextOf(number)));
+      const terms = pending.get(clientId)?.terms;
+      if (
+        !events.hasNext &&
+        (terms === undefined || terms.trigger || terms.validFor || lists.idOf(clientId))
+      ) {
+        await events.restOfCommand();
+      }
+      waits = events.takeConditions(orderId);
+      report = this.#accepted(event.body, market, clientId, waits?.body);
+    } else if (before === undefined) {
+      report = await this.#reportOfUnknown(event, market);
+    } else if (event.event === "fill-busted") {
+      report = bustedTrade(before, event.body);
+    } else {
+      const request = event.event === "order-filled" ? undefined : await pending.causeOf(event);
+      if (event.event === "order-amended") {
+        if (!events.hasNext && mayWait(before)) await events.restOfCommand();
+        waits = events.takeConditions(orderId);
+      }
+      report = reportOf(event, before, request, waits?.body);
     }
-    return this.#requests.get(orderId);
+    outbox.together(() => {
+      if (report !== undefined) this.#send(report, event.place, before !== undefined || report.type === "0");
+      outbox.notePlace(accountId, waits?.place ?? event.place);
+    });
+    const answered = report?.type === "0" ? report.order.clientId : report?.request?.clientId;
+    if (answered !== undefined) pending.end(answered);
   }
 
-  async #reportNew(body: exchange.OrderAccepted, place: string): Promise<void> {
-    const { ids, lists, markets } = this.#options;
-    const conditions = await this.#takeConditions(body.orderId);
-    const clientId = await ids.textOfNew(body.clientOrderId);
+  #accepted(
+    body: exchange.OrderAccepted,
+    market: Market,
+    clientId: string | undefined,
+    conditions: exchange.OrderWaits | undefined,
+  ): EventReport {
+    const { lists, pending } = this.#options;
+    const { quoteAmount, validFor, visibleLots } = pending.get(clientId)?.terms ?? {};
+    const isPlain = conditions === undefined && validFor === undefined && visibleLots === undefined;
     const status = conditions === undefined ? "open" : "waiting";
-    const visibleLots = ids.visibleLotsOf(clientId);
-    const hidden = visibleLots === undefined ? {} : { visibleLots };
-    const order = {
-      ...reportedOrder(
-        { ...body, ...hidden, ...conditions, status },
-        await markets.byId(body.marketId),
-        clientId,
-      ),
-      listId: lists.idOf(clientId),
-    };
-    this.#keep(order);
-    this.#send({ order, type: "0", fields: [] }, place, place);
-  }
-
-  /** Takes the event with the order's conditions, which follows at once. */
-  async #takeConditions(orderId: string): Promise<exchange.OrderWaits | undefined> {
-    if (this.#events.length === 0) await new Promise(setImmediate);
-    const [next] = this.#events;
-    if (next?.event !== "order-waits" || next.body.orderId !== orderId) return undefined;
-    this.#events.shift();
-    return next.body;
-  }
-
-  async #reportBust(body: exchange.FillBusted, place: string): Promise<void> {
-    const { client, accountId, ids, markets, outbox } = this.#options;
-    const { orderId, marketId } = body;
-    let before = this.#orders.get(orderId);
-    if (before === undefined) {
-      const state = await client.query("exchange.order", { accountId, orderId }).catch(() => undefined);
-      if (state === undefined) return outbox.notePlace(place); // The exchange has forgotten the order.
-      before = reportedOrder(state, await markets.byId(marketId), ids.textOf(state.clientOrderId));
+    const known = isPlain
+      ? body
+      : ({
+          ...body,
+          ...(validFor && { validFor }),
+          ...(visibleLots && { visibleLots }),
+          ...conditions,
+          status,
+        } as const);
+    let order = reportedOrder(known, market, clientId, lists.idOf(clientId));
+    if (quoteAmount !== undefined) {
+      order = {
+        ...order,
+        terms: [...order.terms, [Tag.CashOrderQty, writeAmount(market.quote, quoteAmount)]],
+      };
     }
-    const report = bustedTrade(before, body);
-    if (this.#orders.has(orderId)) this.#keep(report.order);
-    this.#send(report, place, place);
+    return { order, type: "0", fields: [] };
   }
 
-  #reduce(orderId: string, remainingLots: number, id: string): void {
-    const before = this.#orders.get(orderId);
-    const report = before && reducedOrder(before, remainingLots);
-    if (report === undefined) return;
-    this.#keep(report.order);
-    this.#send(report, id);
+  /** Describes an event of a closed order, or of one beyond those that the log keeps, with the order's present state. */
+  async #reportOfUnknown(event: OrderEvent, market: Market): Promise<EventReport | undefined> {
+    const present = await this.present({ orderId: event.body.orderId }).catch(unlessUnanswered);
+    if (event.event !== "order-filled" && event.event !== "fill-busted") {
+      const report = present && reportOf(event, present);
+      return report && { ...report, order: present };
+    }
+    // The exchange may have forgotten the order, and the client still needs the trade.
+    const { orderId, quantityLots, side } = event.body;
+    const filled = { orderId, quantityLots, side, executedLots: quantityLots, status: "filled" } as const;
+    const order = present ?? reportedOrder(filled, market, undefined);
+    return event.event === "fill-busted"
+      ? bustedTrade(order, event.body)
+      : { ...reportOf(event, order)!, order };
   }
 
-  #keep(order: ReportedOrder): void {
-    const { orderId, clientId } = order;
-    if (clientId !== undefined) this.#orderIds.set(clientId, orderId);
-    if (isClosed(order)) this.#orders.delete(orderId);
-    else this.#orders.set(orderId, order);
+  #reportPrevention(body: exchange.SelfTradePrevented, place: string): void {
+    const { accountId, outbox } = this.#options;
+    const reduce = (orderId: string, remainingLots: number, id: string): void => {
+      const before = this.#orders.get(orderId);
+      const report = before && reducedOrder(before, remainingLots);
+      if (report !== undefined) this.#send(report, id);
+    };
+    outbox.together(() => {
+      reduce(body.orderId, body.remainingLots, `${place}.1`);
+      reduce(body.restingOrderId, body.restingRemainingLots, `${place}.2`);
+      outbox.notePlace(accountId, place);
+    });
   }
 
   /**
-   * @param id makes ExecID unique in the account
-   * @param place of the event, once it needs no further report
+   * @param id ExecID, unless the report has one of its own
+   * @param isFollowed false if the order's state may be ahead of the events
    */
-  #send({ order, type, fields }: EventReport, id: string, place?: string): void {
-    const { lists, nowMs, outbox } = this.#options;
-    const own = new Set(fields.map(([tag]) => tag));
-    const all: Field[] = [
+  #send(report: EventReport, id: string, isFollowed = true): void {
+    const { ids, lists, outbox } = this.#options;
+    const { order, request } = report;
+    const { orderId } = order;
+    const isOpen = isFollowed && !isClosed(order);
+    const clientId = request?.clientId ?? order.clientId;
+    if (clientId !== undefined) ids.noteReported(clientId, orderId);
+    if (isOpen) this.#orders.set(orderId, order);
+    else this.#orders.delete(orderId);
+    outbox.send("8", this.#fieldsOf(report, report.id ?? id), { orderId, isOpen });
+    lists.note(order);
+  }
+
+  #fieldsOf({ order, type, fields, request, timeUs }: EventReport, id: string): Field[] {
+    const { accountId, nowMs } = this.#options;
+    const all = orderFields(order, request?.clientId);
+    all.push(
+      [Tag.Account, String(accountId)],
       [Tag.ExecID, id],
       [Tag.ExecType, type],
-      ...orderFields(order).filter(([tag]) => !own.has(tag)),
-      ...fields,
-      [Tag.TransactTime, writeTime(nowMs())],
-    ];
-    const { orderId } = order;
-    outbox.send("8", all, { orderId, isOpen: !isClosed(order), ...(place === undefined ? {} : { place }) });
-    lists.note(order);
+      [Tag.TransactTime, writeTime(timeUs ? timeUs / 1_000 : nowMs())],
+    );
+    if (request !== undefined) all.push([Tag.OrigClOrdID, request.originalId]);
+    for (const field of fields) all.push(field);
+    return all;
   }
 }
 
-/** Key of a request for an order whose first report is under way, so that only the client's id is known. */
-const withoutReport = (clientId: string): string => `client ${clientId}`;
+/** True if an order may have conditions, which follow the event of its change. */
+const mayWait = ({ status, terms }: ReportedOrder): boolean =>
+  status === "waiting" || terms.some(([tag]) => tag === Tag.StopPx || tag === Tag.PegOffsetValue);
+
+/** Turns the exchange's refusal into undefined. @throws the error if the cluster gave no answer */
+export function unlessUnanswered(error: unknown): undefined {
+  refusalOf(error);
+  return undefined;
+}
+
+/** Describes the end of an order whose market's ticks and lots the exchange no longer has, from its last report. */
+function delistedFields(last: FixMessage, nowMs: number): Field[] {
+  const same = [
+    Tag.OrderID,
+    Tag.ClOrdID,
+    Tag.Account,
+    Tag.Symbol,
+    Tag.Side,
+    Tag.OrderQty,
+    Tag.CumQty,
+    Tag.AvgPx,
+  ];
+  return [
+    ...last.fields.filter(([tag]) => same.includes(tag)),
+    [Tag.ExecID, `D${last.get(Tag.OrderID)}`],
+    [Tag.ExecType, "4"],
+    [Tag.OrdStatus, "4"],
+    [Tag.LeavesQty, "0"],
+    [Tag.TransactTime, writeTime(nowMs)],
+    [Tag.Text, "the market was delisted; the account's fills have its last trades"],
+  ];
+}

@@ -1,10 +1,12 @@
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import type { Field, Fields, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
-import { OrderRefusal, UNSUPPORTED } from "./order-terms.ts";
+import type { Request } from "../session/answers.ts";
+import { DUPLICATE, OrderRefusal, UNSUPPORTED } from "./order-terms.ts";
 import type { Refusal } from "./refusals.ts";
+import type { TradingDesk } from "./trading-desk.ts";
 
-const STALE = 99;
+const STALE = 8;
 /** Age up to which an order may be sent again: the cluster knows the first answer for ten minutes. */
 const REPEATED_MS_MAX = 300_000;
 
@@ -19,12 +21,17 @@ export function keyOf(session: string, message: FixMessage): string {
   return `fix/${session}/${message.sequence}/${timeMs}`;
 }
 
-/** @throws OrderRefusal for a repeated order that the cluster may have placed and forgotten since */
+/** True for a repeated request that the cluster may have carried out and forgotten since. */
+export function isStale(message: FixMessage, nowMs: number): boolean {
+  if (!message.is(Tag.PossDupFlag)) return false;
+  return nowMs - (readTime(message.get(Tag.OrigSendingTime) ?? "") ?? 0) > REPEATED_MS_MAX;
+}
+
+/** @throws OrderRefusal for a stale request */
 export function checkAge(message: FixMessage, nowMs: number): void {
-  if (!message.is(Tag.PossDupFlag)) return;
-  const sentMs = readTime(message.get(Tag.OrigSendingTime) ?? "") ?? 0;
-  if (nowMs - sentMs <= REPEATED_MS_MAX) return;
-  throw new OrderRefusal(STALE, "the order is older than 5 minutes: place a new one");
+  if (isStale(message, nowMs)) {
+    throw new OrderRefusal(STALE, "the request is older than 5 minutes: send a new one");
+  }
 }
 
 /** @throws OrderRefusal for another account than the session's */
@@ -36,10 +43,59 @@ export function checkAccount(fields: Fields, accountId: number): void {
   );
 }
 
+/** Answers a request with the refusal of its order. @param type value of ExecType */
+export function refuse({ nowMs, outbox }: TradingDesk, request: Request, refusal: Refusal, type = "8"): void {
+  const { message } = request;
+  const id = String(message.sequence);
+  request.answer(() => outbox.send("8", refusalFields(message, refusal, { id, type, timeMs: nowMs() }), {}));
+}
+
+/** Values of CxlRejReason by those of OrdRejReason. */
+const CHANGE_REASONS: Readonly<Record<number, string>> = { 5: "1", [DUPLICATE]: "6" };
+
+/**
+ * Sends an OrderCancelReject.
+ *
+ * @param order with its OrdStatus; undefined if it is unknown
+ */
+export function refuseChange(
+  { accountId, nowMs, outbox }: TradingDesk,
+  message: FixMessage,
+  { reason, text }: Refusal,
+  isTooLate: boolean,
+  order: { readonly orderId: string; readonly status: string } | undefined,
+): void {
+  const fields: Field[] = [
+    [Tag.OrderID, order?.orderId ?? "NONE"],
+    [Tag.ClOrdID, message.get(Tag.ClOrdID)!],
+    [Tag.OrigClOrdID, message.get(Tag.OrigClOrdID)!],
+    [Tag.OrdStatus, order?.status ?? "8"],
+    [Tag.Account, String(accountId)],
+    [Tag.CxlRejResponseTo, message.type === "F" ? "1" : "2"],
+    [Tag.CxlRejReason, isTooLate ? "0" : (CHANGE_REASONS[reason] ?? "99")],
+    [Tag.TransactTime, writeTime(nowMs())],
+    [Tag.Text, text],
+  ];
+  outbox.send("9", fields, {});
+}
+
+/** Fields of a request that its refusal repeats. */
+const REPEATED = [
+  Tag.OrdStatusReqID,
+  Tag.ListID,
+  Tag.Account,
+  Tag.Symbol,
+  Tag.Side,
+  Tag.OrderQty,
+  Tag.CashOrderQty,
+  Tag.OrdType,
+  Tag.Price,
+];
+
 /**
  * Describes the refusal of an order in an ExecutionReport.
  *
- * @param id makes ExecID unique in the account
+ * @param id makes ExecID unique in the session
  * @param type value of ExecType
  */
 export function refusalFields(
@@ -47,14 +103,14 @@ export function refusalFields(
   { reason, text }: Refusal,
   { id, type, timeMs }: { readonly id: string; readonly type: string; readonly timeMs: number },
 ): Field[] {
-  const repeated = [Tag.ListID, Tag.Symbol, Tag.Side, Tag.OrderQty].flatMap((tag) => {
+  const repeated = REPEATED.flatMap((tag) => {
     const value = order.get(tag);
     return value === undefined ? [] : [[tag, value] as const];
   });
   return [
     [Tag.OrderID, order.get(Tag.OrderID) ?? "NONE"],
     [Tag.ClOrdID, order.get(Tag.ClOrdID)!],
-    [Tag.ExecID, `R${id}.${timeMs}`],
+    [Tag.ExecID, type === "I" ? "0" : `R${id}.${timeMs}`],
     [Tag.ExecType, type],
     [Tag.OrdStatus, "8"],
     [Tag.OrdRejReason, String(reason)],

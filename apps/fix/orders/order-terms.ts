@@ -18,12 +18,15 @@ export class OrderRefusal extends Error {
 /** Values of OrdRejReason. */
 export const DUPLICATE = 6;
 export const UNSUPPORTED = 11;
+const WRONG_QUANTITY = 13;
 
 const ID_LENGTH_MAX = 36;
 
 export type Terms = Omit<exchange.PlaceOrder, "accountId">;
 /** Names an order by the exchange's id or by the client's. */
 export type OrderReference = Pick<exchange.CancelOrder, "orderId" | "clientOrderId">;
+export type Changes = Omit<exchange.AmendOrder, "accountId" | keyof OrderReference>;
+type Writable<Given> = { -readonly [Name in keyof Given]: Given[Name] };
 type Kind = Pick<Terms, "type" | "trigger">;
 
 const SELF_TRADE_PREVENTION = [
@@ -34,6 +37,8 @@ const SELF_TRADE_PREVENTION = [
   "decrement",
 ] as const satisfies readonly exchange.SelfTradePrevention[];
 const SIDES: Readonly<Record<string, exchange.Side>> = { 1: "buy", 2: "sell" };
+/** Sides of the book by TriggerPriceType; the last trade has none. */
+const TRIGGER_SIDES: Readonly<Record<string, exchange.Side>> = { 1: "sell", 3: "buy" };
 const VALIDITY: Readonly<Record<string, exchange.Validity>> = { 0: "day", 2: "opening", 7: "closing" };
 const TIMES_IN_FORCE: Readonly<Record<string, exchange.TimeInForce>> = {
   1: "goodTillCancelled",
@@ -48,46 +53,64 @@ const TIMES_IN_FORCE: Readonly<Record<string, exchange.TimeInForce>> = {
  * @throws OrderRefusal, or UnitError for a price or quantity that the market does not have
  */
 export function readTerms(message: Fields, market: Market): Terms {
-  const kind = readKind(message);
-  const instructions = (message.get(Tag.ExecInst) ?? "").split(" ");
-  const timeInForce = message.get(Tag.TimeInForce) ?? "";
-  const { price, stopPrice, distance, visible, ...quantity } = readNumbers(message, market);
-  const prevention = message.get(Tag.SelfTradePrevention);
-  if (kind.type === "limit" && price === undefined) throw missing("Price");
-  const isTrailing = message.get(Tag.OrdType) === "P";
-  if (isTrailing && distance === undefined) throw missing("PegOffsetValue");
-  if (kind.trigger !== undefined && !isTrailing && stopPrice === undefined) throw missing("StopPx");
-  return {
+  const terms: Writable<Terms> = {
     marketId: market.marketId,
-    side: SIDES[message.get(Tag.Side)!]!,
-    ...kind,
+    side: readSide(message),
+    ...readKind(message),
     ...readId(message.get(Tag.ClOrdID)!),
-    ...quantity,
-    ...given("priceTicks", price),
-    ...given("triggerPriceTicks", stopPrice),
-    ...given("trailingTicks", distance),
-    ...given("visibleLots", visible),
-    ...given("timeInForce", TIMES_IN_FORCE[timeInForce]),
-    ...given("validFor", VALIDITY[timeInForce]),
-    ...given("expiresAtUs", readExpiry(message)),
-    ...(instructions.includes("6") ? { postOnly: true } : {}),
-    ...(prevention === undefined ? {} : { selfTradePrevention: SELF_TRADE_PREVENTION[Number(prevention)]! }),
+    ...readChanges(message, market),
   };
+  if (terms.type === "limit" && terms.priceTicks === undefined) throw missing("Price");
+  const isTrailing = terms.trailingTicks !== undefined;
+  if (message.get(Tag.OrdType) === "P" && !isTrailing) throw missing("PegOffsetValue");
+  if (terms.trigger !== undefined && !isTrailing && terms.triggerPriceTicks === undefined) {
+    throw missing("StopPx");
+  }
+  const timeInForce = message.get(Tag.TimeInForce) ?? "";
+  const prevention = message.get(Tag.SelfTradePrevention);
+  const amount = message.get(Tag.CashOrderQty);
+  if (amount !== undefined) terms.quoteAmount = readAmount(market.quote, withoutZeros(amount));
+  put(terms, "visibleLots", readLots(message, Tag.MaxFloor, market));
+  put(terms, "timeInForce", TIMES_IN_FORCE[timeInForce]);
+  put(terms, "validFor", VALIDITY[timeInForce]);
+  put(terms, "triggerSide", TRIGGER_SIDES[message.get(Tag.TriggerPriceType) ?? ""]);
+  if (message.get(Tag.ExecInst)?.includes("6") === true) terms.postOnly = true;
+  if (prevention !== undefined) terms.selfTradePrevention = SELF_TRADE_PREVENTION[Number(prevention)]!;
+  return terms;
 }
 
-/** Reads the changed terms of an open order. @throws OrderRefusal, UnitError */
-export function readChanges(
-  message: Fields,
-  market: Market,
-): Omit<exchange.AmendOrder, "accountId" | "orderId"> {
-  const { price, stopPrice, distance, quantityLots } = readNumbers(message, market);
-  return {
-    quantityLots,
-    ...given("priceTicks", price),
-    ...given("triggerPriceTicks", stopPrice),
-    ...given("trailingTicks", distance),
-    ...given("expiresAtUs", readExpiry(message)),
-  };
+/** Reads the terms that a replacement may change. @throws OrderRefusal, UnitError */
+export function readChanges(message: Fields, market: Market): Changes {
+  if ((message.get(Tag.OrderQty) === undefined) === (message.get(Tag.CashOrderQty) === undefined)) {
+    throw new OrderRefusal(UNSUPPORTED, "an order has either OrderQty or CashOrderQty");
+  }
+  const changes: Writable<Changes> = { quantityLots: readLots(message, Tag.OrderQty, market) ?? 0 };
+  put(changes, "priceTicks", readTicks(message, Tag.Price, market));
+  put(changes, "triggerPriceTicks", readTicks(message, Tag.StopPx, market));
+  put(changes, "trailsFromPriceTicks", readTicks(message, Tag.TrailsFromPx, market));
+  const [distance, expiry] = [message.get(Tag.PegOffsetValue), message.get(Tag.ExpireTime)];
+  // Below the price for a sell, which some clients write as a negative distance.
+  if (distance !== undefined) changes.trailingTicks = market.ticks(withoutZeros(distance.replace("-", "")));
+  if (expiry !== undefined) changes.expiresAtUs = readTime(expiry)! * 1_000;
+  return changes;
+}
+
+export const readSide = (message: Fields): exchange.Side => SIDES[message.get(Tag.Side)!]!;
+
+/** @throws UnitError */
+export function readTicks(message: Fields, tag: number, market: Market): number | undefined {
+  const text = message.get(tag);
+  return text === undefined ? undefined : market.ticks(withoutZeros(text));
+}
+
+/** @throws OrderRefusal */
+export function readLots(message: Fields, tag: number, market: Market): number | undefined {
+  const text = message.get(tag);
+  try {
+    return text === undefined ? undefined : market.lots(withoutZeros(text));
+  } catch (error) {
+    throw new OrderRefusal(WRONG_QUANTITY, (error as Error).message);
+  }
 }
 
 /** Returns the fields by which the exchange knows a client's id. @throws OrderRefusal */
@@ -114,42 +137,45 @@ export type KnownTerms = Partial<
     | "trailingTicks"
     | "visibleLots"
     | "validFor"
+    | "trailsFromPriceTicks"
+    | "triggerSide"
+    | "selfTradePrevention"
   >
 >;
 
 /** Writes the terms of an order as the fields of its reports. */
 export function termFields(terms: KnownTerms, market: Market): Field[] {
   const { side, priceTicks, triggerPriceTicks, trailingTicks, visibleLots, expiresAtUs } = terms;
-  const instructions = [
-    ...(terms.postOnly === true ? ["6"] : []),
-    ...(trailingTicks === undefined ? [] : ["a"]),
-  ];
-  const fields: (readonly [tag: number, value: string | undefined])[] = [
+  const { postOnly, selfTradePrevention, trailsFromPriceTicks, triggerSide } = terms;
+  const fields: Field[] = [
     [Tag.Side, side === "sell" ? "2" : "1"],
     [Tag.OrdType, typeOf(terms)],
-    [Tag.Price, priceTicks && market.price(priceTicks)],
-    [Tag.StopPx, triggerPriceTicks && market.price(triggerPriceTicks)],
-    [Tag.PegOffsetValue, trailingTicks && market.price(trailingTicks)],
-    [Tag.TimeInForce, timeInForceOf(terms)],
-    [Tag.ExpireTime, expiresAtUs && writeTime(expiresAtUs / 1_000)],
-    [Tag.ExecInst, instructions.join(" ")],
-    [Tag.MaxFloor, visibleLots && market.quantity(visibleLots)],
-  ].map(([tag, value]) => [tag as number, value ? String(value) : undefined]);
-  return fields.filter((field): field is Field => field[1] !== undefined);
+    [Tag.TimeInForce, TIME_IN_FORCE_VALUES.get(terms.validFor ?? terms.timeInForce) ?? "1"],
+  ];
+  if (priceTicks) fields.push([Tag.Price, market.price(priceTicks)]);
+  if (triggerPriceTicks) fields.push([Tag.StopPx, market.price(triggerPriceTicks)]);
+  if (trailingTicks) fields.push([Tag.PegOffsetValue, market.price(trailingTicks)]);
+  if (trailsFromPriceTicks) fields.push([Tag.TrailsFromPx, market.price(trailsFromPriceTicks)]);
+  if (triggerSide) fields.push([Tag.TriggerPriceType, triggerSide === "buy" ? "3" : "1"]);
+  if (expiresAtUs) fields.push([Tag.ExpireTime, writeTime(expiresAtUs / 1_000)]);
+  if (trailingTicks) fields.push([Tag.ExecInst, postOnly ? "6 a" : "a"]);
+  else if (postOnly) fields.push([Tag.ExecInst, "6"]);
+  if (visibleLots) fields.push([Tag.MaxFloor, market.quantity(visibleLots)]);
+  if (selfTradePrevention) {
+    fields.push([Tag.SelfTradePrevention, String(SELF_TRADE_PREVENTION.indexOf(selfTradePrevention))]);
+  }
+  return fields;
 }
+
+const TIME_IN_FORCE_VALUES: ReadonlyMap<string | undefined, string> = new Map(
+  Object.entries({ ...VALIDITY, ...TIMES_IN_FORCE }).map(([value, name]) => [name, value]),
+);
 
 function typeOf({ type, trigger, trailingTicks }: KnownTerms): string {
-  if (trailingTicks) return "P";
   if (trigger === "takeProfit") return "J";
+  if (trailingTicks) return "P";
   if (trigger === "stop") return type === "limit" ? "4" : "3";
   return type === "market" ? "1" : "2";
-}
-
-function timeInForceOf({ timeInForce, validFor }: KnownTerms): string {
-  const found =
-    Object.entries(VALIDITY).find(([, name]) => name === validFor) ??
-    Object.entries(TIMES_IN_FORCE).find(([, name]) => name === timeInForce);
-  return found?.[0] ?? "1";
 }
 
 function readKind(message: Fields): Kind {
@@ -173,58 +199,17 @@ function readKind(message: Fields): Kind {
   }
 }
 
-interface Numbers {
-  readonly quantityLots: number;
-  readonly quoteAmount?: number;
-  readonly price?: number;
-  readonly stopPrice?: number;
-  readonly distance?: number;
-  readonly visible?: number;
-}
-
-function readNumbers(message: Fields, market: Market): Numbers {
-  const quantity = message.get(Tag.OrderQty);
-  const amount = message.get(Tag.CashOrderQty);
-  if ((quantity === undefined) === (amount === undefined)) {
-    throw new OrderRefusal(UNSUPPORTED, "an order has either OrderQty or CashOrderQty");
-  }
-  const read = (tag: number, toUnits: (text: string) => number): number | undefined => {
-    const text = message.get(tag);
-    return text === undefined ? undefined : toUnits(withoutZeros(text));
-  };
-  const ticks = (text: string): number => market.ticks(text);
-  const lots = (text: string): number => market.lots(text);
-  return {
-    quantityLots: read(Tag.OrderQty, lots) ?? 0,
-    ...given(
-      "quoteAmount",
-      read(Tag.CashOrderQty, (text) => readAmount(market.quote, text)),
-    ),
-    ...given("price", read(Tag.Price, ticks)),
-    ...given("stopPrice", read(Tag.StopPx, ticks)),
-    // Below the price for a sell, which some clients write as a negative distance.
-    ...given(
-      "distance",
-      read(Tag.PegOffsetValue, (text) => ticks(text.replace("-", ""))),
-    ),
-    ...given("visible", read(Tag.MaxFloor, lots)),
-  };
-}
-
 /** Removes zeros at the end of a decimal: people may read `1.200` as thousands, and FIX does not. */
-const withoutZeros = (text: string): string => (text.includes(".") ? text.replace(/\.?0+$/, "") : text);
-
-function readExpiry(message: Fields): number | undefined {
-  const text = message.get(Tag.ExpireTime);
-  return text === undefined ? undefined : readTime(text)! * 1_000;
-}
+const withoutZeros = (text: string): string =>
+  text.endsWith("0") && text.includes(".") ? text.replace(/\.?0+$/, "") || "0" : text;
 
 const missing = (name: string): OrderRefusal => new OrderRefusal(UNSUPPORTED, `this OrdType needs ${name}`);
 
-/** Makes an object with one member; an empty one if the value is undefined. */
-function given<Name extends string, Value>(
+/** Sets a member, unless the value is undefined. */
+function put<Target, Name extends keyof Target>(
+  target: Target,
   name: Name,
-  value: Value | undefined,
-): { readonly [Key in Name]?: Value } {
-  return (value === undefined ? {} : { [name]: value }) as { readonly [Key in Name]?: Value };
+  value: Target[Name] | undefined,
+): void {
+  if (value !== undefined) target[name] = value;
 }

@@ -1,6 +1,6 @@
 import { type exchange, type Market, readAmount, writeAmount } from "@lockstep/client";
 import { isClosed, type LivingOrder, type OrderStatusName } from "@lockstep/domain/exchange/order-life";
-import { type Field, FixMessage } from "../codec/message.ts";
+import type { Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { type KnownTerms, termFields } from "./order-terms.ts";
 
@@ -24,14 +24,16 @@ export function reportedOrder(
   known: KnownTerms & Pick<exchange.OrderState, "orderId" | "quantityLots"> & Partial<exchange.OrderState>,
   market: Market,
   clientId: string | undefined,
+  listId?: string,
 ): ReportedOrder {
   const { orderId, quantityLots, status = "open", executedLots = 0, quoteAmount = 0 } = known;
-  const { remainingLots = quantityLots, reason } = known;
+  const { remainingLots = quantityLots } = known;
   const terms = termFields(known, market);
-  const order = {
+  return {
     orderId,
     market,
     clientId,
+    listId,
     status,
     quantityLots,
     executedLots,
@@ -39,28 +41,29 @@ export function reportedOrder(
     quoteAmount,
     terms,
   };
-  return reason === undefined ? order : { ...order, reason };
 }
 
-/** Fields that describe an order in every report. */
-export function orderFields(order: ReportedOrder): Field[] {
-  const { market, clientId, executedLots, listId, quoteAmount, quantityLots } = order;
-  return [
+/** Fields that describe an order in every report. @param clientId of the request that the report answers */
+export function orderFields(order: ReportedOrder, clientId: string | undefined = order.clientId): Field[] {
+  const { market, executedLots, listId, quoteAmount, quantityLots } = order;
+  const fields: Field[] = [
     [Tag.OrderID, order.orderId],
-    ...(clientId === undefined ? [] : [[Tag.ClOrdID, clientId] as const]),
-    ...(listId === undefined ? [] : [[Tag.ListID, listId] as const]),
     [Tag.OrdStatus, STATUS[order.status]],
     [Tag.Symbol, market.terms.symbol],
-    ...order.terms,
     [Tag.OrderQty, market.quantity(quantityLots)],
     [Tag.LeavesQty, market.quantity(isClosed(order) ? 0 : order.remainingLots)],
     [Tag.CumQty, market.quantity(executedLots)],
     [Tag.AvgPx, averagePrice(order)],
     [Tag.GrossTradeAmt, writeAmount(market.quote, quoteAmount)],
   ];
+  if (clientId !== undefined) fields.push([Tag.ClOrdID, clientId]);
+  if (listId !== undefined) fields.push([Tag.ListID, listId]);
+  for (const term of order.terms) fields.push(term);
+  return fields;
 }
 
-const STATUS: Readonly<Record<OrderStatusName, string>> = {
+/** Values of OrdStatus. */
+export const STATUS: Readonly<Record<OrderStatusName, string>> = {
   open: "0",
   waiting: "0",
   partlyFilled: "1",
@@ -77,9 +80,7 @@ const STATUS_BY_VALUE: ReadonlyMap<string, OrderStatusName> = new Map(
 );
 
 /** Reads the order of a report that another gateway recorded. */
-export function orderInReport(text: string, marketOf: (symbol: string) => Market): ReportedOrder {
-  const message = FixMessage.parse(text);
-  const market = marketOf(message.get(Tag.Symbol)!);
+export function orderInReport(message: FixMessage, market: Market): ReportedOrder {
   const lots = (tag: number): number => (Number(message.get(tag)) === 0 ? 0 : market.lots(message.get(tag)!));
   const amount = message.get(Tag.GrossTradeAmt)!;
   const executedLots = lots(Tag.CumQty);
@@ -107,13 +108,20 @@ const TERMS: ReadonlySet<number> = new Set([
   Tag.ExpireTime,
   Tag.ExecInst,
   Tag.MaxFloor,
+  Tag.TrailsFromPx,
+  Tag.TriggerPriceType,
+  Tag.SelfTradePrevention,
+  Tag.CashOrderQty,
 ]);
 
+/** Places of an average price, behind the zeros with which a small price begins. */
 const AVERAGE_PLACES = 8;
 
 function averagePrice({ market, executedLots, quoteAmount }: ReportedOrder): string {
   if (executedLots === 0) return "0";
   const amount = Number(writeAmount(market.quote, quoteAmount));
   const average = amount / Number(market.quantity(executedLots));
-  return average.toFixed(AVERAGE_PLACES).replace(/\.?0+$/, "");
+  if (average === 0) return "0";
+  const zeros = Math.max(0, -Math.ceil(Math.log10(average)));
+  return average.toFixed(Math.min(AVERAGE_PLACES + zeros, 20)).replace(/\.?0+$/, "");
 }

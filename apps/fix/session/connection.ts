@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import { type Credentials, LockstepClient, LockstepError } from "@lockstep/client";
+import { type Credentials, LockstepClient } from "@lockstep/client";
 import type { AcceptorLogger } from "../acceptor.ts";
 import { FrameReader } from "../codec/frame-reader.ts";
 import { readTime, writeTime } from "../codec/fix-time.ts";
@@ -7,6 +7,7 @@ import { BEGIN_STRING, FixMessage, writeMessage } from "../codec/message.ts";
 import { faultIn } from "../dictionary/dictionary.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { FixSession } from "./fix-session.ts";
+import { accountsIn } from "./session-accounts.ts";
 import { SessionLog } from "./session-log.ts";
 import { clockFaultOf } from "./session-rules.ts";
 
@@ -18,6 +19,8 @@ interface ConnectionOptions {
 }
 
 const LOGON_MS_MAX = 10_000;
+/** Time in which a client closes its side of the connection after the Logout. */
+const CLOSE_MS_MAX = 2_000;
 /** Bytes that a client has not read, above which its connection is closed. It gets the messages after its next Logon. */
 const UNREAD_BYTES_MAX = 2 ** 23;
 
@@ -75,7 +78,7 @@ export class Connection {
       clearTimeout(this.#deadline);
       this.#session = session;
       if (socket.destroyed) return await this.#close();
-      await session.begin();
+      session.begin();
       logger.info({ client: message.get(Tag.SenderCompID), address }, "FIX client logged on");
     } catch (error) {
       const text = (error as Error).message;
@@ -91,6 +94,7 @@ export class Connection {
         ]),
         "latin1",
       );
+      setTimeout(() => socket.destroy(), CLOSE_MS_MAX).unref();
     }
   }
 
@@ -115,21 +119,30 @@ export class Connection {
     const client = new LockstepClient({ ...credentialsIn(logon), urls, forwardedFor: socket.remoteAddress });
     this.#client = client;
     const [sender, subId] = [logon.get(Tag.SenderCompID)!, logon.get(Tag.SenderSubID)];
-    const accountId = subId === undefined ? await firstAccount(client) : accountIn(subId);
-    const name = [sender, ...(subId === undefined ? [] : [subId]), logon.get(Tag.TargetCompID)!].join("/");
-    const log = await SessionLog.open(client, { accountId, name }, logon.is(Tag.ResetSeqNumFlag));
+    const { accountIds, isGroup } = await accountsIn(subId, client);
+    // A group stays the same session when accounts join or leave it, except for its first one.
+    const name = [
+      sender,
+      ...(subId === undefined ? [] : [isGroup ? "group" : subId]),
+      logon.get(Tag.TargetCompID)!,
+    ].join("/");
+    const log = await SessionLog.open(
+      client,
+      { accountId: accountIds[0]!, name },
+      logon.is(Tag.ResetSeqNumFlag),
+    );
     const { nextIncoming } = log.begin;
     if (logon.sequence < nextIncoming) {
       throw new Error(`MsgSeqNum too low, expecting ${nextIncoming} but received ${logon.sequence}`);
     }
-    const fail = (error: Error): void => this.#session?.end(error.message);
     client.onState((state) => {
-      if (state === "refused") fail(new Error("the key is not valid any more: log on again"));
+      if (state === "refused") this.#session?.end("the key is not valid any more: log on again");
     });
-    return new FixSession({
+    return FixSession.open({
       client,
       log,
-      accountId,
+      accountIds,
+      isGroup,
       logon,
       name,
       write: (text) => {
@@ -137,8 +150,10 @@ export class Connection {
         else socket.write(text, "latin1");
       },
       setPaused: (isPaused) => void (isPaused ? socket.pause() : socket.resume()),
-      onEnd: () => socket.end(),
-      onFailed: fail,
+      onEnd: () => {
+        socket.resume().end();
+        setTimeout(() => socket.destroy(), CLOSE_MS_MAX).unref();
+      },
     });
   }
 
@@ -159,15 +174,4 @@ function credentialsIn(logon: FixMessage): Credentials {
   if (signature === undefined) return { key, secret };
   const timestamp = String(readTime(logon.get(Tag.SendingTime)!));
   return { key, signature: { timestamp, signature } };
-}
-
-async function firstAccount(client: LockstepClient): Promise<number> {
-  const [first] = (await client.query("accounts.my-accounts", {})).accounts;
-  if (first !== undefined) return first.accountId;
-  throw new LockstepError("NO_ACCOUNT", "the key's principal has no account: an operator can open one");
-}
-
-function accountIn(subId: string): number {
-  if (/^[1-9]\d{0,9}$/.test(subId)) return Number(subId);
-  throw new Error("SenderSubID is the number of an account");
 }

@@ -1,22 +1,20 @@
-import type { LockstepClient } from "@lockstep/client";
-import type { Field, FixMessage } from "../codec/message.ts";
+import { type LockstepClient, Markets } from "@lockstep/client";
+import { type Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { MarketDirectory } from "../markets/market-directory.ts";
 import { MarketRequests } from "../markets/market-requests.ts";
-import { ClientIds } from "../orders/client-ids.ts";
-import { ListEntry } from "../orders/list-entry.ts";
-import { OrderEntry } from "../orders/order-entry.ts";
-import { OrderLists } from "../orders/order-lists.ts";
-import { OrderReports } from "../orders/order-reports.ts";
-import type { Handler } from "./handler.ts";
+import { AccountEvents } from "../orders/account-events.ts";
+import { AccountOrders } from "../orders/account-orders.ts";
+import { Answers, type Handler } from "./answers.ts";
+import { Envelope } from "./envelope.ts";
 import { Outbox } from "./outbox.ts";
-import type { SessionLog } from "./session-log.ts";
+import type { SessionAccounts } from "./session-accounts.ts";
+import type { KeptReport, SessionLog } from "./session-log.ts";
 import { SessionRules, type Step } from "./session-rules.ts";
 
-export interface FixSessionOptions {
+export interface FixSessionOptions extends SessionAccounts {
   readonly client: LockstepClient;
   readonly log: SessionLog;
-  readonly accountId: number;
   /** The Logon that began the connection. */
   readonly logon: FixMessage;
   readonly name: string;
@@ -25,14 +23,26 @@ export interface FixSessionOptions {
   readonly setPaused: (isPaused: boolean) => void;
   /** Closes the connection when all is written. */
   readonly onEnd: () => void;
-  readonly onFailed: (error: Error) => void;
+}
+
+/** Parts of a session that the cluster delivers before the Logon is answered. */
+interface Beginning {
+  readonly directory: MarketDirectory;
+  readonly markets: Markets;
+  readonly kept: readonly KeptReport[];
+  /** Events of each account, and the place behind which they begin. */
+  readonly streams: readonly { readonly events: AccountEvents; readonly place: string }[];
 }
 
 /** Requests without an answer at which the session reads no more. */
 const UNANSWERED_MAX = 1_000;
+/** Repeated requests for which reports wait: the gateway before may have carried out many without a record. */
+const REPEATED_MAX = 100_000;
 const TICK_MS = 500;
 /** Time for the last messages, before the connection is closed. */
 const LOGOUT_MS_MAX = 2_000;
+/** Longest time for which reports wait until the client has sent its unanswered requests again. */
+const RESEND_MS_MAX = 60_000;
 
 /** Session of a client that has proven its key: joins the rules of the session with orders and markets. */
 export class FixSession {
@@ -40,101 +50,141 @@ export class FixSession {
   readonly #rules: SessionRules;
   readonly #outbox: Outbox;
   readonly #markets: MarketDirectory;
-  readonly #ids: ClientIds;
-  readonly #reports: OrderReports;
+  readonly #accounts: readonly AccountOrders[];
   readonly #marketRequests: MarketRequests;
   readonly #handlers: Readonly<Record<string, Handler>>;
-  /** Numbers of the client's messages without an answer, in their order. */
-  readonly #unanswered = new Set<number>();
-  readonly #timer: NodeJS.Timeout;
-  /** Resolves when requests may be carried out. */
-  #ready: Promise<void> = Promise.resolve();
+  readonly #answers: Answers;
+  readonly #fail = (error: Error): void => this.end(error.message);
+  #timer: NodeJS.Timeout | undefined;
+  /** Set while reports wait for the client's repeated requests. */
+  #held: NodeJS.Timeout | undefined;
+  /** Number of requests that wait for the cluster. */
+  #runningCount = 0;
+  #isPaused = false;
   #isOver = false;
   #closing: Promise<void> | undefined;
 
-  constructor(options: FixSessionOptions) {
-    const { client, accountId, log, logon, name: session, write, onFailed } = options;
+  private constructor(options: FixSessionOptions, { directory, markets, kept, streams }: Beginning) {
+    const { client, accountIds, log, logon, name, write } = options;
     const [clientId, gateway] = [logon.get(Tag.SenderCompID)!, logon.get(Tag.TargetCompID)!];
     const subId = logon.get(Tag.SenderSubID);
-    const nowMs = (): number => client.clusterTimeUs / 1_000 || Date.now();
-    this.#options = options;
+    const [nowMs, onFailed] = [(): number => log.nowMs(), this.#fail];
     const heartbeatMs = Number(logon.get(Tag.HeartBtInt)) * 1_000;
     const { nextIncoming: expected } = log.begin;
+    this.#options = options;
+    this.#markets = directory;
     this.#rules = new SessionRules({ client: clientId, gateway, heartbeatMs, expected }, Date.now());
-    this.#outbox = new Outbox({
+    const outbox = new Outbox({
       log,
-      header: [
+      accountIds,
+      envelope: new Envelope([
         [Tag.SenderCompID, gateway],
         [Tag.TargetCompID, clientId],
         ...(subId === undefined ? [] : [[Tag.TargetSubID, subId] as const]),
-      ],
+      ]),
+      earlierCount: kept.filter(({ number }) => number > 0).length,
       write: (text) => {
         this.#rules.noteSent(Date.now());
         write(text);
       },
-      firstUnanswered: () => {
-        const [first] = this.#unanswered;
-        return first ?? this.#rules.expected;
-      },
-      nowMs: () => Date.now(),
+      firstUnanswered: () => this.#answers.firstSequence ?? this.#rules.expected,
       onFailed,
     });
-    const shared = { client, accountId, outbox: this.#outbox, nowMs };
-    this.#markets = new MarketDirectory(client);
-    this.#ids = new ClientIds(client, accountId, log.place);
-    const markets = { markets: this.#markets, ids: this.#ids };
-    const lists = new OrderLists(this.#outbox, nowMs);
-    this.#reports = new OrderReports({ ...shared, ...markets, lists, log, onFailed });
-    const entry = new OrderEntry({ ...shared, ...markets, reports: this.#reports, session });
-    const listEntry = new ListEntry({ ...shared, ...markets, lists, session });
+    this.#outbox = outbox;
+    this.#answers = new Answers((send) => {
+      outbox.together(send);
+      this.#pace();
+    });
+    const shared = { client, markets: directory, outbox, session: encodeURI(name), nowMs, onFailed };
+    this.#accounts = accountIds.map((accountId, at) => {
+      // The log has an account's first place before the client has the answer to its Logon.
+      outbox.notePlace(accountId, streams[at]!.place);
+      return new AccountOrders({ ...shared, ...streams[at]!, accountId });
+    });
+    for (const { orderId, isOpen, text } of kept) {
+      if (orderId === "0") continue;
+      const report = FixMessage.parse(text);
+      this.#accounts[accountIds.indexOf(Number(report.get(Tag.Account)))]?.restore(report, isOpen, markets);
+    }
     this.#marketRequests = new MarketRequests({
       client,
-      markets: this.#markets,
-      send: (type, fields) => this.#outbox.send(type, fields),
+      send: (type, fields) => outbox.send(type, fields),
       nowMs,
       onFailed,
     });
-    this.#handlers = { ...entry.handlers, ...listEntry.handlers, ...this.#marketRequests.handlers };
-    this.#timer = setInterval(() => {
-      this.#perform(this.#rules.tick(Date.now()));
-      this.#outbox.save();
-    }, TICK_MS);
+    this.#handlers = { ...this.#accounts[0]!.handlers, ...this.#marketRequests.handlers };
+  }
+
+  /** Reads the session from the log, and subscribes to its accounts. @throws Error that names an obstacle */
+  static async open(options: FixSessionOptions): Promise<FixSession> {
+    const { client, accountIds, log } = options;
+    let onFailed!: (error: Error) => void;
+    const failure = new Promise<Error>((resolve) => (onFailed = resolve));
+    const directory = new MarketDirectory(client);
+    const subscribing = accountIds.map(async (accountId) => {
+      const events = new AccountEvents(client, accountId, log.begin.places.get(accountId), onFailed);
+      return { events, place: await events.begin };
+    });
+    const [markets, kept, streams] = await Promise.all([
+      directory.all(),
+      log.reports(),
+      Promise.all(subscribing),
+    ]);
+    const session = new FixSession(options, { directory, markets, kept, streams });
+    void failure.then(session.#fail);
+    return session;
   }
 
   /** Answers the Logon, requests missing messages, and reports what happened since the last connection. */
-  async begin(): Promise<void> {
+  begin(): void {
     const { logon } = this.#options;
-    const isReset = logon.is(Tag.ResetSeqNumFlag);
+    const steps = this.#rules.logOn(logon.sequence);
     this.#outbox.send("A", [
       [Tag.EncryptMethod, "0"],
       [Tag.HeartBtInt, logon.get(Tag.HeartBtInt)!],
-      ...(isReset ? [[Tag.ResetSeqNumFlag, "Y"] as const] : []),
+      ...(logon.is(Tag.ResetSeqNumFlag) ? [[Tag.ResetSeqNumFlag, "Y"] as const] : []),
     ]);
-    const steps = this.#rules.logOn(logon.sequence);
-    this.#ready = this.#reports.begin();
-    await this.#ready;
     this.#perform(steps);
+    this.#timer = setInterval(() => {
+      this.#perform(this.#rules.tick(Date.now()));
+      for (const account of this.#accounts) account.tick();
+      this.#outbox.save();
+    }, TICK_MS);
+    // The events may follow from requests that the client sends again, and their reports must name those.
+    this.#held = setTimeout(() => this.#startReports(), RESEND_MS_MAX);
+    if (steps.length === 0) this.#startReports();
   }
 
   receive(message: FixMessage): void {
-    if (!this.#isOver) this.#perform(this.#rules.receive(message, Date.now()));
+    if (this.#isOver) return;
+    this.#perform(this.#rules.receive(message, Date.now()));
+    if (this.#held !== undefined && this.#rules.expected >= this.#options.logon.sequence) {
+      this.#startReports();
+    }
   }
 
   /** Sends a Logout, and closes the connection. */
   end(text: string): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    this.#outbox.send("5", [[Tag.Text, text]]);
-    const patience = new Promise((resolve) => setTimeout(resolve, LOGOUT_MS_MAX).unref());
-    void Promise.race([this.#outbox.flush(), patience]).then(this.#options.onEnd);
+    setTimeout(this.#options.onEnd, LOGOUT_MS_MAX).unref();
+    this.#outbox.logOut(text, this.#options.onEnd);
   }
 
   /** Ends the work after the connection, and saves the session's numbers for the next one. */
   close(): Promise<void> {
     this.#isOver = true;
     clearInterval(this.#timer);
-    for (const part of [this.#marketRequests, this.#reports, this.#ids, this.#markets]) part.close();
+    clearTimeout(this.#held);
+    for (const part of [this.#marketRequests, ...this.#accounts, this.#markets]) part.close();
     return (this.#closing ??= this.#outbox.close());
+  }
+
+  #startReports(): void {
+    if (this.#held === undefined || this.#isOver) return;
+    clearTimeout(this.#held);
+    this.#held = undefined;
+    for (const account of this.#accounts) account.start();
   }
 
   #perform(steps: readonly Step[]): void {
@@ -142,10 +192,11 @@ export class FixSession {
       if (this.#isOver) return;
       switch (step.do) {
         case "send":
-          this.#outbox.send(step.type, step.fields);
+          // A Reject is the only answer to its message, so the client can ask for it again.
+          this.#outbox.send(step.type, step.fields, step.type === "3" ? {} : undefined);
           break;
         case "resend":
-          this.#outbox.sendAgain(step.from, step.to).catch(this.#options.onFailed);
+          this.#outbox.sendAgain(step.from, step.to);
           break;
         case "confirm":
           this.#outbox.confirm(step.testId);
@@ -160,23 +211,46 @@ export class FixSession {
   }
 
   #handle(message: FixMessage): void {
-    const { sequence, type } = message;
-    const handler = this.#handlers[type];
-    if (handler === undefined) return this.#outbox.send("j", unsupported(message), {});
-    const { setPaused } = this.#options;
-    this.#unanswered.add(sequence);
-    if (this.#unanswered.size === UNANSWERED_MAX) setPaused(true);
-    const answered = (): void => {
-      this.#unanswered.delete(sequence);
-      if (this.#unanswered.size === UNANSWERED_MAX / 2) setPaused(false);
-    };
-    this.#ready.then(() => handler(message, answered)).catch(this.#options.onFailed);
+    const { isGroup } = this.#options;
+    const request = this.#answers.add(message);
+    if (this.#answers.count === REPEATED_MAX) this.#startReports();
+    const handler = this.#handlers[message.type];
+    if (message.type === "j") return request.answer(); // Two sides that refuse each other's refusals never stop.
+    if (handler === undefined || isGroup) {
+      const refusal = handler === undefined ? unsupported(message) : forbidden(message);
+      return request.answer(() => this.#outbox.send("j", refusal, {}));
+    }
+    const markets = this.#markets.all();
+    const handling =
+      markets instanceof Markets
+        ? handler(request, markets)
+        : markets.then((known) => handler(request, known));
+    this.#runningCount++;
+    this.#pace();
+    handling.then(() => {
+      this.#runningCount--;
+      this.#pace();
+    }, this.#fail);
+  }
+
+  /** Stops reading while too many requests are under way, until half of them are left. */
+  #pace(): void {
+    const count = this.#held === undefined ? this.#answers.count : this.#runningCount;
+    const isPaused = count >= (this.#isPaused ? UNANSWERED_MAX / 2 : UNANSWERED_MAX);
+    if (isPaused === this.#isPaused) return;
+    this.#isPaused = isPaused;
+    this.#options.setPaused(isPaused);
   }
 }
 
-const unsupported = ({ sequence, type }: FixMessage): Field[] => [
+const unsupported = (message: FixMessage): Field[] =>
+  businessReject(message, "3", `messages of type ${message.type} are not supported`);
+const forbidden = (message: FixMessage): Field[] =>
+  businessReject(message, "6", "the drop copy of a group takes no requests: open a session for one account");
+
+const businessReject = ({ sequence, type }: FixMessage, reason: string, text: string): Field[] => [
   [Tag.RefSeqNum, String(sequence)],
   [Tag.RefMsgType, type],
-  [Tag.BusinessRejectReason, "3"],
-  [Tag.Text, `messages of type ${type} are not supported`],
+  [Tag.BusinessRejectReason, reason],
+  [Tag.Text, text],
 ];

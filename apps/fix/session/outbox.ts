@@ -1,233 +1,217 @@
-import { FIX_REPORTS_KEPT } from "@lockstep/domain/access/fix-sessions";
 import { writeTime } from "../codec/fix-time.ts";
-import { type Field, FixMessage, writeMessage } from "../codec/message.ts";
+import { type Field, writeFields } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
+import type { Envelope } from "./envelope.ts";
+import { ReportWindow } from "./report-window.ts";
 import type { KeptReport, Progress, SessionLog } from "./session-log.ts";
+import { type Report, type Waiting, WaitingMessages } from "./waiting-messages.ts";
 
-/** Number of reports after which a TestRequest asks the client whether it has them. */
-const CONFIRMED_TOGETHER = 100;
-const CONFIRMATION = "reports-";
 /** Numbers that the log reserves ahead for messages that it does not keep, such as heartbeats and market data. */
 const NUMBERS_AHEAD = 1_000;
-
-/** Message that the log keeps before the client gets it. */
-export interface Report {
-  readonly orderId?: string;
-  readonly isOpen?: boolean;
-  /** `position.step` of the event that the message reports. */
-  readonly place?: string;
-}
+/** Messages that may wait for a client's confirmation. The client gets the reports after its next Logon. */
+const WAITING_MAX = 100_000;
 
 export interface OutboxOptions {
-  readonly log: SessionLog;
-  /** CompIDs and other fields of the header that all messages have. */
-  readonly header: readonly Field[];
+  readonly log: Pick<SessionLog, "begin" | "nowMs" | "record" | "reports">;
+  readonly envelope: Envelope;
+  /** Accounts of the session; the log forgets the places of others. */
+  readonly accountIds: readonly number[];
+  /** Number of reports that the log has of earlier connections. */
+  readonly earlierCount: number;
   readonly write: (text: string) => void;
   /** Returns the number of the client's first message that is not answered yet. */
   readonly firstUnanswered: () => number;
-  readonly nowMs: () => number;
-  /** Called when the log no longer takes messages from this gateway. */
+  /** Called when the log no longer takes messages from this gateway, or the client takes none. */
   readonly onFailed: (error: Error) => void;
 }
 
-interface Waiting {
-  readonly text: string;
-  readonly kept?: KeptReport;
-  /** Progress of the session once the client has the message. */
-  readonly progress: Progress;
-}
-
 /**
- * Numbers a session's messages, and sends them in order. Reports are in the log before the client gets them: all that
- * arrive while the log takes some go together with the next command.
+ * Numbers a session's messages, and sends them in order. Reports are in the log before the client gets them, in one
+ * command with the progress that they make: all that arrive while the log takes some go together with the next one.
  */
 export class Outbox {
   readonly #options: OutboxOptions;
+  readonly #waiting: WaitingMessages;
+  readonly #window: ReportWindow;
+  /** Numbers that the client wants again, from the first one until before the second one. */
+  readonly #resends: (readonly [from: number, end: number])[] = [];
   /** Number of the next message. */
   #next: number;
-  /** Number of the next message that is written to the socket. */
-  #nextWritten: number;
   /** First number that the log has not reserved. */
   #reserved: number;
-  /** Place of the last event that needs no further report. */
-  #place: Pick<Progress, "position" | "step">;
-  /** Progress as the log knows it. */
-  #sentProgress: Progress;
+  /** Progress that the sent messages have made. */
+  #nextIncoming: number;
+  readonly #places: Map<number, string>;
   #isUnsaved = false;
-  #isClosed = false;
-  /** Reports of this connection: all, those that were sent, and those that the client has confirmed. */
-  #reportCount = 0;
-  #sentCount = 0;
-  #confirmedCount = 0;
-  #onConfirmed: () => void = () => undefined;
-  #waiting: Waiting[] = [];
-  #sending: Promise<void> | undefined;
+  #isSaveDue = false;
+  /** `failed`: the log may have a record whose messages the client lacks, so that no further one may follow it. */
+  #state: "open" | "failed" | "closed" = "open";
+  /** True if there may be something to send or save. */
+  #isWanted = false;
+  #isSending = false;
+  #sending: Promise<void> = Promise.resolve();
 
   constructor(options: OutboxOptions) {
-    const { nextOutgoing, position, step } = options.log.begin;
+    const { nextIncoming, nextOutgoing, places } = options.log.begin;
     this.#options = options;
+    this.#waiting = new WaitingMessages(options.envelope.bytesMax);
+    this.#window = new ReportWindow(options.earlierCount);
     this.#next = nextOutgoing;
-    this.#nextWritten = nextOutgoing;
     this.#reserved = nextOutgoing;
-    this.#sentProgress = options.log.begin;
-    this.#place = { position, step };
+    this.#nextIncoming = nextIncoming;
+    this.#places = new Map([...places].filter(([accountId]) => options.accountIds.includes(accountId)));
   }
 
   /** @param report undefined for a message that is not sent again */
   send(type: string, fields: readonly Field[], report?: Report): void {
-    const number = this.#next++;
-    const text = this.#compose(type, number, fields);
-    const { orderId = "0", isOpen = false, place } = report ?? {};
-    if (place !== undefined) this.notePlace(place);
-    const kept = report === undefined ? {} : { kept: { number, orderId, isOpen, text } };
-    this.#waiting.push({ text, ...kept, progress: this.#progress() });
-    this.#sending ??= this.#sendAll();
-    if (report === undefined || ++this.#reportCount % CONFIRMED_TOGETHER !== 0) return;
-    this.send("1", [[Tag.TestReqID, `${CONFIRMATION}${this.#reportCount}`]]);
+    this.#add({ type, body: writeFields(fields), report });
+    if (this.#waiting.count !== WAITING_MAX) return;
+    this.#options.onFailed(new Error("too many messages wait for the answer to a TestRequest: log on again"));
+  }
+
+  /** Notes that an account's events up to a place need no further report. */
+  notePlace(accountId: number, place: string): void {
+    this.#add({ accountId, place });
+  }
+
+  /** Records the messages and places that a function adds in one command: the next gateway has all, or none. */
+  together(add: () => void): void {
+    this.#waiting.join(add);
+  }
+
+  /** Sends a Logout as the last message. @param onSent called also if the log allows no further message */
+  logOut(text: string, onSent: () => void): void {
+    const body = writeFields([[Tag.Text, text]]);
+    if (this.#state === "closed") return onSent();
+    if (this.#state === "open") return this.#add({ type: "5", body, onSent });
+    const { envelope, log, write } = this.#options;
+    if (this.#next < this.#reserved) write(envelope.wrap("5", this.#next++, writeTime(log.nowMs()), body));
+    onSent();
   }
 
   /** Takes the client's answer to a TestRequest: it has all reports before that. */
   confirm(testId: string): void {
-    if (!testId.startsWith(CONFIRMATION)) return;
-    this.#confirmedCount = Math.max(this.#confirmedCount, Number(testId.slice(CONFIRMATION.length)) || 0);
-    this.#onConfirmed();
-  }
-
-  /** Notes the place of an event without a report. */
-  notePlace(place: string): void {
-    const [position, step] = place.split(".").map(Number) as [number, number];
-    this.#place = { position, step };
+    this.#window.confirm(testId);
+    this.#wake();
   }
 
   /** Sends recorded messages again, and closes the gaps between them. @param to 0 for all */
-  async sendAgain(begin: number, to: number): Promise<void> {
-    const from = Math.max(1, begin); // Number 0 stands for states of orders, which had another number before.
-    const end = to === 0 ? this.#nextWritten : Math.min(to + 1, this.#nextWritten);
-    const lines: string[] = [];
-    let next = from;
-    const fillGap = (until: number): void => {
-      if (next < until) lines.push(this.#gapFill(next, until));
-    };
-    for await (const { number, text } of this.#options.log.reports()) {
-      if (number < from || number >= end) continue;
-      fillGap(number);
-      lines.push(this.#repeat(text));
-      next = number + 1;
-    }
-    fillGap(end);
-    if (lines.length > 0) this.#options.write(lines.join(""));
+  sendAgain(from: number, to: number): void {
+    // Number 0 stands for states of orders, which had another number before.
+    this.#resends.push([Math.max(1, from), to === 0 ? this.#next : Math.min(to + 1, this.#next)]);
+    this.#wake();
   }
 
-  /** Saves which of the client's messages are answered, if the log does not know. Call it every second. */
+  /** Saves the progress that no report has taken into the log. Call it at least once a second. */
   save(): void {
-    if (this.#options.firstUnanswered() === this.#sentProgress.nextIncoming) return;
-    this.#isUnsaved = true;
-    this.#sending ??= this.#sendAll();
-  }
-
-  /** Resolves when all messages are sent. */
-  async flush(): Promise<void> {
-    while (this.#sending !== undefined) await this.#sending;
+    this.#isSaveDue = true;
+    this.#wake();
   }
 
   /** Saves the progress when the connection is lost, and gives unused numbers back to the log. */
   async close(): Promise<void> {
-    this.#isClosed = true;
-    this.#onConfirmed();
-    await this.flush();
-    const progress = this.#waiting.length === 0 ? this.#progress() : this.#sentProgress;
-    await this.#options.log.record({ ...progress, nextOutgoing: this.#nextWritten });
+    if (this.#state === "open") {
+      this.#advance([]);
+      this.#state = "closed";
+    }
+    await this.#sending;
+    if (this.#state === "failed") return;
+    await this.#options.log.record(this.#progress(this.#next));
+  }
+
+  #add(waiting: Omit<Waiting, "nextIncoming" | "isJoined">): void {
+    if (this.#state !== "open") return;
+    this.#waiting.add(waiting, this.#options.firstUnanswered());
+    this.#wake();
+  }
+
+  #wake(): void {
+    this.#isWanted = true;
+    if (this.#isSending) return;
+    this.#isSending = true;
+    this.#sending = this.#sendAll();
   }
 
   async #sendAll(): Promise<void> {
-    await Promise.resolve(); // Further messages of this turn go with the first one.
     try {
-      while ((this.#waiting.length > 0 || this.#isUnsaved) && !this.#isClosed) await this.#sendSome();
+      while (this.#isWanted && this.#state === "open") {
+        await new Promise(setImmediate); // Further messages of this turn go with the first one.
+        this.#isWanted = false;
+        if (this.#resends.length > 0) await this.#resend();
+        if (this.#state === "open") await this.#sendSome();
+      }
     } catch (error) {
+      this.#state = "failed";
       this.#options.onFailed(error as Error);
     } finally {
-      this.#sending = undefined;
+      this.#isSending = false;
     }
+  }
+
+  async #resend(): Promise<void> {
+    const { envelope, log, write } = this.#options;
+    const kept = await log.reports();
+    for (const [from, end] of this.#resends.splice(0)) write(envelope.repeat(kept, from, end, log.nowMs()));
+    this.#window.forgetQuestions();
   }
 
   async #sendSome(): Promise<void> {
-    const count = countThatFits(this.#waiting);
-    const reports = this.#waiting.slice(0, count).flatMap(({ kept }) => kept ?? []);
-    const sentCount = this.#sentCount + reports.length;
-    // The log must have all reports that the client may lack.
-    while (sentCount - this.#confirmedCount > FIX_REPORTS_KEPT) {
-      await new Promise<void>((resolve) => (this.#onConfirmed = resolve));
-      if (this.#isClosed) return;
+    const { envelope, log, write } = this.#options;
+    const inOrder = this.#waiting.take(this.#window.room);
+    const isBlocked = inOrder.length === 0 && this.#waiting.count > 0;
+    const hasNewAccount = this.#advance(inOrder);
+    const batch = isBlocked ? this.#waiting.takePlain() : inOrder;
+    const time = writeTime(log.nowMs());
+    const reports: KeptReport[] = [];
+    let all = "";
+    for (const { type, body = "", report } of batch) {
+      if (type === undefined) continue;
+      const number = this.#next++;
+      const text = envelope.wrap(type, number, time, body);
+      if (report) {
+        reports.push({ number, orderId: report.orderId ?? "0", isOpen: report.isOpen ?? false, text });
+      }
+      all += text;
     }
-    const batch = this.#waiting.splice(0, count);
-    const progress = batch.at(-1)?.progress ?? this.#progress();
-    if (reports.length > 0 || this.#isUnsaved || progress.nextOutgoing > this.#reserved) {
+    const onSent = batch.at(-1)?.onSent;
+    const testId = onSent ? undefined : this.#window.add(reports.length, isBlocked);
+    if (testId) all += envelope.wrap("1", this.#next++, time, writeFields([[Tag.TestReqID, testId]]));
+    const isSaved =
+      reports.length > 0 ||
+      hasNewAccount ||
+      this.#next > this.#reserved ||
+      (this.#isSaveDue && this.#isUnsaved);
+    this.#isSaveDue = false;
+    if (isSaved) {
+      const reserved = this.#next + NUMBERS_AHEAD;
       this.#isUnsaved = false;
-      const nextOutgoing = progress.nextOutgoing + NUMBERS_AHEAD;
-      await this.#options.log.record({ ...progress, nextOutgoing }, reports);
-      this.#reserved = nextOutgoing;
+      await log.record(this.#progress(reserved), reports);
+      this.#reserved = reserved;
     }
-    this.#sentProgress = progress;
-    this.#sentCount = sentCount;
-    this.#nextWritten = progress.nextOutgoing;
-    if (batch.length > 0) this.#options.write(batch.map(({ text }) => text).join(""));
+    if (all !== "") write(all);
+    if (onSent) this.#state = "closed";
+    onSent?.();
+    this.#isWanted ||= batch.length > 0 && this.#waiting.count > 0;
   }
 
-  #progress(): Progress {
-    return { nextIncoming: this.#options.firstUnanswered(), nextOutgoing: this.#next, ...this.#place };
+  /** Takes the progress of messages that are sent now. @returns true if an account has got its first place */
+  #advance(batch: readonly Waiting[]): boolean {
+    const { size } = this.#places;
+    for (const { accountId, place } of batch) {
+      if (place === undefined) continue;
+      this.#places.set(accountId!, place);
+      this.#isUnsaved = true;
+    }
+    const isAll = this.#waiting.count === 0;
+    const nextIncoming = isAll
+      ? this.#options.firstUnanswered()
+      : (batch.at(-1)?.nextIncoming ?? this.#nextIncoming);
+    this.#isUnsaved ||= nextIncoming !== this.#nextIncoming;
+    this.#nextIncoming = nextIncoming;
+    return this.#places.size > size;
   }
 
-  #compose(type: string, number: number, fields: readonly Field[]): string {
-    const { header, nowMs } = this.#options;
-    return writeMessage([
-      [Tag.MsgType, type],
-      ...header,
-      [Tag.MsgSeqNum, String(number)],
-      [Tag.SendingTime, writeTime(nowMs())],
-      ...fields,
-    ]);
+  #progress(nextOutgoing: number): Progress {
+    return { nextIncoming: this.#nextIncoming, nextOutgoing, places: this.#places };
   }
-
-  #gapFill(from: number, until: number): string {
-    const { header, nowMs } = this.#options;
-    const time = writeTime(nowMs());
-    return writeMessage([
-      [Tag.MsgType, "4"],
-      ...header,
-      [Tag.MsgSeqNum, String(from)],
-      [Tag.PossDupFlag, "Y"],
-      [Tag.SendingTime, time],
-      [Tag.OrigSendingTime, time],
-      [Tag.GapFillFlag, "Y"],
-      [Tag.NewSeqNo, String(until)],
-    ]);
-  }
-
-  /** Marks a sent message as a repetition. */
-  #repeat(text: string): string {
-    const { fields } = FixMessage.parse(text);
-    return writeMessage(
-      fields.slice(2, -1).flatMap((field) => {
-        if (field[0] !== Tag.SendingTime) return [field];
-        return [
-          [Tag.PossDupFlag, "Y"],
-          [Tag.SendingTime, writeTime(this.#options.nowMs())],
-          [Tag.OrigSendingTime, field[1]],
-        ] satisfies Field[];
-      }),
-    );
-  }
-}
-
-/** Bytes and number of messages that one command takes; it has 64 KiB at most. */
-const COMMAND_BYTES_MAX = 49_152;
-const COMMAND_REPORTS_MAX = 256;
-const ENTRY_BYTES = 32;
-
-function countThatFits(waiting: readonly Waiting[]): number {
-  let bytes = 0;
-  const end = waiting.findIndex(
-    ({ text }, at) => at === COMMAND_REPORTS_MAX || (bytes += text.length + ENTRY_BYTES) > COMMAND_BYTES_MAX,
-  );
-  return end < 0 ? waiting.length : Math.max(1, end);
 }

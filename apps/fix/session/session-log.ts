@@ -17,7 +17,12 @@ export interface SessionNames {
   readonly name: string;
 }
 
-export type Progress = Omit<access.FixSessionState, "epoch">;
+export interface Progress {
+  readonly nextIncoming: number;
+  readonly nextOutgoing: number;
+  /** `position.step` of the last event that needs no further report, by account. */
+  readonly places: ReadonlyMap<number, string>;
+}
 
 /** Part of a FIX session that the cluster's log keeps, so that any gateway can continue the session. */
 export class SessionLog {
@@ -26,52 +31,73 @@ export class SessionLog {
   readonly #client: LockstepClient;
   readonly #names: SessionNames;
   readonly #epoch: number;
+  /** Difference between the log's clock and this process's monotonic one. */
+  #offsetMs = 0;
+  #lastMs = 0;
 
-  private constructor(
-    client: LockstepClient,
-    names: SessionNames,
-    { epoch, ...begin }: access.FixSessionState,
-  ) {
+  private constructor(client: LockstepClient, names: SessionNames, state: access.FixSessionState) {
+    const { epoch, nextIncoming, nextOutgoing, timeUs } = state;
+    const places = new Map(
+      state.places.map(({ accountId, position, step }) => [accountId, `${position}.${step}`]),
+    );
     this.#client = client;
     this.#names = names;
     this.#epoch = epoch;
-    this.begin = begin;
+    this.begin = { nextIncoming, nextOutgoing, places };
+    this.#setClock(timeUs);
   }
 
   /** Opens the session here, and closes it for another gateway. @param isReset begins the numbers anew */
   static async open(client: LockstepClient, names: SessionNames, isReset: boolean): Promise<SessionLog> {
-    return new SessionLog(
-      client,
-      names,
-      await client.command("access.open-fix-session", { ...names, isReset }),
-    );
+    const state = await client.command("access.open-fix-session", { ...names, isReset });
+    return new SessionLog(client, names, state);
   }
 
-  /** Place of the last reported event; undefined before the first. */
-  get place(): string | undefined {
-    const { position, step } = this.begin;
-    return position === 0 ? undefined : `${position}.${step}`;
+  /** Returns the time of the last record and the time since then, in milliseconds since 1970. It never goes back. */
+  nowMs(): number {
+    this.#lastMs = Math.max(this.#lastMs, Math.floor(performance.now() + this.#offsetMs));
+    return this.#lastMs;
   }
 
   /** @throws LockstepError FIX_SESSION_TAKEN when another gateway has opened the session */
   async record(progress: Progress, reports: readonly KeptReport[] = []): Promise<void> {
-    const entries = reports.map(({ text, ...report }) => ({
-      ...report,
-      bytes: Buffer.from(text, "latin1").toString("base64"),
-    }));
-    const head = { ...this.#names, epoch: this.#epoch };
-    await this.#client.command("access.record-fix-reports", { ...progress, ...head, reports: entries });
+    const { timeUs } = await this.#client.command("access.record-fix-reports", {
+      accountId: this.#names.accountId,
+      name: this.#names.name,
+      epoch: this.#epoch,
+      nextIncoming: progress.nextIncoming,
+      nextOutgoing: progress.nextOutgoing,
+      places: Array.from(progress.places, ([accountId, place]) => {
+        const [position, step] = place.split(".");
+        return { accountId, position: Number(position), step: Number(step) };
+      }),
+      reports: reports.map(({ number, orderId, isOpen, text }) => {
+        return { number, orderId, isOpen, bytes: Buffer.from(text, "latin1").toString("base64") };
+      }),
+    });
+    this.#setClock(timeUs);
   }
 
-  /** Reads the recorded messages by number. Those of number 0 only report the states of open orders. */
-  async *reports(): AsyncGenerator<KeptReport> {
-    for (let skipCount = 0, isLast = false; !isLast;) {
-      const page = await this.#client.query("access.fix-reports", { ...this.#names, skipCount });
+  /**
+   * Reads the recorded messages by number. Those of number 0 only report the states of open orders. Record nothing
+   * meanwhile: that would shift the pages.
+   */
+  async reports(): Promise<KeptReport[]> {
+    const reports: KeptReport[] = [];
+    for (let isLast = false; !isLast;) {
+      const page = await this.#client.query("access.fix-reports", {
+        ...this.#names,
+        skipCount: reports.length,
+      });
       for (const { bytes, ...report } of page.reports) {
-        yield { ...report, text: Buffer.from(bytes, "base64").toString("latin1") };
+        reports.push({ ...report, text: Buffer.from(bytes, "base64").toString("latin1") });
       }
-      skipCount += page.reports.length;
       isLast = page.isLast;
     }
+    return reports;
+  }
+
+  #setClock(timeUs: number): void {
+    this.#offsetMs = timeUs / 1_000 - performance.now();
   }
 }

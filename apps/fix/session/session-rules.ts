@@ -31,6 +31,8 @@ const EARLY_BYTES_MAX = 2 ** 20;
 const CLOCK_DIFFERENCE_MS_MAX = 120_000;
 /** Factor of the heartbeat interval after which silence is suspicious, for the way of a message. */
 const PATIENCE = 1.2;
+/** Characters of a wrong message type that a Reject repeats. */
+const TYPE_LENGTH_MAX = 10;
 
 /**
  * Rules of a FIX session behind its Logon: sequence numbers, heartbeats, repeated and malformed messages (FIX 4.4,
@@ -108,7 +110,9 @@ export class SessionRules {
   #check(message: FixMessage): Step[] {
     if (isUnsupported(message.type)) return [{ do: "deliver", message }];
     const fault = faultIn(message);
-    return fault === undefined ? this.#handle(message) : [this.#reject(message, fault)];
+    if (fault !== undefined) return [this.#reject(message, fault)];
+    const wrong = message.is(Tag.PossDupFlag) && message.type !== "4" ? this.#checkRepeated(message) : [];
+    return wrong.length > 0 ? wrong : this.#handle(message);
   }
 
   #handle(message: FixMessage): Step[] {
@@ -148,6 +152,7 @@ export class SessionRules {
   /** Handles the messages that were waiting for the last one. */
   #takeEarly(): Step[] {
     const steps: Step[] = [];
+    if (this.#early.size === 0) return steps;
     for (const [sequence, message] of [...this.#early].toSorted(([one], [other]) => one - other)) {
       if (sequence > this.#expected) break;
       this.#early.delete(sequence);
@@ -163,6 +168,10 @@ export class SessionRules {
     if (!message.is(Tag.PossDupFlag)) {
       return [end(`MsgSeqNum too low, expecting ${this.#expected} but received ${message.sequence}`)];
     }
+    return this.#checkRepeated(message); // The message was handled when it first arrived.
+  }
+
+  #checkRepeated(message: FixMessage): Step[] {
     const originalMs = readTime(message.get(Tag.OrigSendingTime) ?? "");
     if (originalMs === undefined) {
       const text = "a repeated message needs OrigSendingTime";
@@ -175,7 +184,7 @@ export class SessionRules {
         end(text),
       ];
     }
-    return []; // The message was handled when it first arrived.
+    return [];
   }
 
   #fillGap(message: FixMessage): Step[] {
@@ -254,7 +263,7 @@ export function rejectFields(message: FixMessage, { reason, text, tag }: FieldFa
   return [
     [Tag.RefSeqNum, String(message.sequence || 0)],
     ...(tag === undefined ? [] : [[Tag.RefTagID, String(tag)] as const]),
-    ...(message.type === "" ? [] : [[Tag.RefMsgType, message.type] as const]),
+    ...(message.type === "" ? [] : [[Tag.RefMsgType, message.type.slice(0, TYPE_LENGTH_MAX)] as const]),
     [Tag.SessionRejectReason, String(reason)],
     [Tag.Text, text],
   ];

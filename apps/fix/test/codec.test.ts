@@ -48,6 +48,14 @@ test("data may contain separators", () => {
   expect(FixMessage.parse(found!).get(Tag.Username)).toBe("x");
 });
 
+test("beginnings that all end at one wrong checksum count as one garbled message, so that no byte is summed twice", () => {
+  let nested = "";
+  for (let count = 0; count < 2_000; count++) {
+    nested = `8=FIX.4.4\x019=${nested.length + 5}\x0135=0\x01${nested}`;
+  }
+  expect(read(`${nested}10=999\x01${heartbeat}`)).toEqual({ messages: [heartbeat], garbled: 1 });
+});
+
 describe("a garbled message is skipped, and the next one is read", () => {
   test.each([
     ["a wrong checksum", heartbeat.replace("10=186", "10=187")],

@@ -11,6 +11,10 @@ export class FixClient {
   /** Number of the next message. */
   next = 1;
   isClosed = false;
+  /** Called with each message; by default it answers TestRequests. */
+  onMessage = (message: FixMessage): void => {
+    if (message.type === "1") this.send("0", [[Tag.TestReqID, message.get(Tag.TestReqID)!]]);
+  };
   readonly #socket: Socket;
   readonly #compId: string;
   readonly #reader = new FrameReader();
@@ -26,7 +30,7 @@ export class FixClient {
         const fault = faultIn(message);
         if (fault !== undefined) throw new Error(`${fault.text}: ${text.replaceAll("\x01", "|")}`);
         this.received.push(message);
-        if (message.type === "1") this.send("0", [[Tag.TestReqID, message.get(Tag.TestReqID)!]]);
+        this.onMessage(message);
       }
       this.#onChange();
     });

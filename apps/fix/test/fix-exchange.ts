@@ -1,8 +1,13 @@
 import { beforeAll } from "vitest";
-import { startExchangeInMemory } from "../../binance/test/exchange-in-memory.ts";
+import {
+  type ExchangeInMemory,
+  OPERATOR,
+  startExchangeInMemory,
+} from "../../binance/test/exchange-in-memory.ts";
+import { DEVELOPMENT_KEY } from "../../../gateway/test/test-gateway.ts";
 import { Acceptor, type AcceptorOptions } from "../acceptor.ts";
 import { writeTime } from "../codec/fix-time.ts";
-import type { Field } from "../codec/message.ts";
+import type { Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { FixClient } from "./fix-client.ts";
 
@@ -16,10 +21,17 @@ export const bob: readonly Field[] = [
   [Tag.Password, "builder"],
 ];
 
+/** The development key, which is an operator's. */
+export const operator: readonly Field[] = [[Tag.Username, DEVELOPMENT_KEY]];
+
 export interface FixExchange {
   acceptor: Acceptor;
   /** Another gateway of the same cluster. */
   other: Acceptor;
+  cluster: ExchangeInMemory["cluster"];
+  run: ExchangeInMemory["run"];
+  /** Sends a command as the operator, by another way than FIX. */
+  send: (path: string, body: object) => Promise<unknown>;
   /** Clock that checks signatures. */
   nowMs: () => number;
   /** Opens a further gateway, which ends with the others. */
@@ -32,7 +44,10 @@ export interface FixExchange {
 export function fixExchange(): FixExchange {
   const exchange = { addresses: [] } as unknown as FixExchange;
   beforeAll(async () => {
-    const { gateway, run } = await startExchangeInMemory(3);
+    const { cluster, gateway, run } = await startExchangeInMemory(3);
+    exchange.cluster = cluster;
+    exchange.run = run;
+    exchange.send = (path, body) => gateway.app.cluster.send(OPERATOR, path, body);
     gateway.app.server.on("upgrade", ({ headers }) => {
       exchange.addresses.push(String(headers["x-forwarded-for"]));
     });
@@ -85,3 +100,25 @@ export function order(id: string, changes: Readonly<Record<number, string>> = {}
     value === "" ? [] : [[Number(tag), value] as const],
   );
 }
+
+/** Fields of a request to cancel or replace an order that buys bitcoins. */
+export const change = (id: string, original: string, more: readonly Field[] = []): Field[] => [
+  [Tag.OrigClOrdID, original],
+  [Tag.ClOrdID, id],
+  [Tag.Symbol, "BTC-USD"],
+  [Tag.Side, "1"],
+  [Tag.TransactTime, writeTime(Date.now())],
+  ...more,
+];
+
+/** Fields of a request to replace a limit order. */
+export const replacement = (id: string, original: string, price: string): Field[] =>
+  change(id, original, [
+    [Tag.OrdType, "2"],
+    [Tag.OrderQty, "0.5"],
+    [Tag.Price, price],
+  ]);
+
+/** Formats the values of a message's fields; `-` stands for a missing one. */
+export const shown = (message: FixMessage, ...names: (keyof typeof Tag)[]): string =>
+  names.map((name) => message.get(Tag[name]) ?? "-").join(" ");

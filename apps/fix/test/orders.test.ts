@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { writeTime } from "../codec/fix-time.ts";
-import type { Field, FixMessage } from "../codec/message.ts";
+import type { FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
-import { alice, bob, connected, fixExchange, order } from "./fix-exchange.ts";
+import { alice, bob, change, connected, fixExchange, order } from "./fix-exchange.ts";
 
 const exchange = fixExchange();
 
@@ -10,15 +10,6 @@ const exchange = fixExchange();
 function pick(message: FixMessage, ...names: (keyof typeof Tag)[]): object {
   return Object.fromEntries(names.map((name) => [name, message.get(Tag[name])]));
 }
-
-const change = (id: string, original: string, more: readonly Field[] = []): Field[] => [
-  [Tag.OrigClOrdID, original],
-  [Tag.ClOrdID, id],
-  [Tag.Symbol, "BTC-USD"],
-  [Tag.Side, "1"],
-  [Tag.TransactTime, writeTime(Date.now())],
-  ...more,
-];
 
 test("an order is accepted, replaced, partly filled and cancelled, and each report names the client's ids", async () => {
   const [buyer, seller] = [
@@ -80,7 +71,8 @@ test("an order is accepted, replaced, partly filled and cancelled, and each repo
     CumQty: "0.10",
   });
   buyer.send("F", change("a-4", "a-2"));
-  expect(pick(await buyer.expect("9"), "ClOrdID", "CxlRejResponseTo", "CxlRejReason")).toEqual({
+  expect(pick(await buyer.expect("9"), "ClOrdID", "CxlRejResponseTo", "CxlRejReason", "OrdStatus")).toEqual({
+    OrdStatus: "4",
     ClOrdID: "a-4",
     CxlRejResponseTo: "1",
     CxlRejReason: "0",
@@ -95,6 +87,18 @@ test.each([
     "a trailing stop",
     { [Tag.OrdType]: "P", [Tag.Price]: "", [Tag.ExecInst]: "a", [Tag.PegOffsetValue]: "10" },
   ],
+  ["a stop on the best bid", { [Tag.OrdType]: "4", [Tag.StopPx]: "500", [Tag.TriggerPriceType]: "3" }],
+  [
+    "a trailing stop for later",
+    {
+      [Tag.OrdType]: "P",
+      [Tag.Price]: "",
+      [Tag.ExecInst]: "a",
+      [Tag.PegOffsetValue]: "10",
+      [Tag.TrailsFromPx]: "80",
+    },
+  ],
+  ["an order that decrements", { [Tag.SelfTradePrevention]: "4" }],
   ["an iceberg", { [Tag.MaxFloor]: "0.1" }],
   ["a post-only order", { [Tag.ExecInst]: "6" }],
   ["a dated order", { [Tag.TimeInForce]: "6", [Tag.ExpireTime]: "20991231-00:00:00.000" }],
@@ -130,7 +134,7 @@ test("refused orders are reported with a reason", async () => {
   };
   const refused = { ExecType: "8", OrdStatus: "8" };
   expect(await reasonOf("r1", { [Tag.Symbol]: "ABC" })).toEqual({ ...refused, OrdRejReason: "1" });
-  expect(await reasonOf("r2", { [Tag.OrderQty]: "0.001" })).toEqual({ ...refused, OrdRejReason: "99" });
+  expect(await reasonOf("r2", { [Tag.OrderQty]: "0.001" })).toEqual({ ...refused, OrdRejReason: "13" });
   expect(await reasonOf("r3", { [Tag.OrderQty]: "900", [Tag.Price]: "90000" })).toEqual({
     ...refused,
     OrdRejReason: "3",

@@ -4,11 +4,13 @@ import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { writeTime } from "../codec/fix-time.ts";
 import { compileClient, QuickfixClient, withoutQuickfix } from "./quickfix/quickfix-client.ts";
 
 if (withoutQuickfix !== undefined) console.warn(withoutQuickfix);
 
 const ORDERS = 1_000;
+const GROUP = [2, 3, 4];
 let cluster: ClusterProcesses;
 let program: string;
 let directory: string;
@@ -41,6 +43,10 @@ async function fill(): Promise<void> {
   await send("accounts/open-account", { ownerPrincipalId: 1 });
   await send("accounts/deposit", { accountId: 1, assetId: 1, amount: 100_000_000_00 });
   await send("accounts/deposit", { accountId: 1, assetId: 2, amount: 1_000_00_000_000 });
+  for (const accountId of GROUP) {
+    await send("accounts/open-account", { ownerPrincipalId: 1 });
+    await send("accounts/deposit", { accountId, assetId: 1, amount: 100_000_000_00 });
+  }
   await send("exchange/create-market", {
     symbol: "BTC-USD",
     baseAssetId: 2,
@@ -60,12 +66,15 @@ async function fill(): Promise<void> {
   });
 }
 
-function connect(name: string, ports: readonly number[]): QuickfixClient {
-  const session = [`SenderCompID=${name}`, "Username=dev", "Password=any"];
+function connect(name: string, ports: readonly number[], ...more: string[]): QuickfixClient {
+  const session = [`SenderCompID=${name}`, "Username=dev", "Password=any", ...more];
   const client = new QuickfixClient(program, join(directory, name), ports, session);
   clients.push(client);
   return client;
 }
+
+/** Lists the FIX ports of all nodes, beginning with one. */
+const portsFrom = (nodeId: number): number[] => [0, 1, 2].map((more) => fixPort + ((nodeId - 1 + more) % 3));
 
 /** Waits until each order is reported as new, and expects each to be so once. */
 async function knowsEach(client: QuickfixClient, ids: readonly string[]): Promise<void> {
@@ -88,8 +97,7 @@ test.skipIf(withoutQuickfix !== undefined)(
   "a QuickFIX client trades, and continues when the leader with its connection dies under 1,000 orders",
   async () => {
     const leader = await cluster.leader();
-    const ports = [1, 2, 3].map((nodeId) => fixPort + nodeId - 1);
-    const client = connect("FUND", [ports[leader - 1]!, ...ports.filter((_, at) => at !== leader - 1)]);
+    const client = connect("FUND", portsFrom(leader));
     await until(
       () => client.lines.includes("logon"),
       () => `a logon; ${client.lines.join("; ")}`,
@@ -162,3 +170,87 @@ test.skipIf(withoutQuickfix !== undefined)("QuickFIX accepts all market data by 
   );
   expect([...watcher.faults, ...trader.faults]).toEqual([]);
 });
+
+test.skipIf(withoutQuickfix !== undefined)(
+  "a group's drop copy and its traders get each report once, when the leader with their connections dies",
+  async () => {
+    const leader = await cluster.leader();
+    const copy = connect("COPY", portsFrom(leader), "SenderSubID=2-4");
+    // The last trader's gateway lives on, so that its account has events while the drop copy is away.
+    const traders = GROUP.map((accountId) =>
+      connect(
+        `DESK${accountId}`,
+        portsFrom(accountId === 4 ? leader + 1 : leader),
+        `SenderSubID=${accountId}`,
+      ),
+    );
+    await until(() => [copy, ...traders].every(({ lines }) => lines.includes("logon")));
+    const numbers = Array.from({ length: 300 }, (_, at) => at);
+    const terms = `55=BTC-USD 54=1 60=${writeTime(Date.now())} 38=0.01 40=2`;
+    for (const nth of numbers) {
+      for (const trader of traders) {
+        trader.command(`buy new-${nth} 0.01 100`);
+        trader.command(`send G 11=dearer-${nth} 41=new-${nth} ${terms} 44=200`);
+        trader.command(`cancel end-${nth} dearer-${nth}`);
+      }
+    }
+    await until(() => copy.reports.length > 300, "some of the reports");
+    await cluster.kill(leader);
+    await until(
+      () => copy.reports.length >= 2_700 && traders.every(({ reports }) => reports.length >= 900),
+      () =>
+        `all reports; ${[copy, ...traders].map(({ reports, lines }) => `${reports.length}, ${lines.at(-1)}`).join("; ")}`,
+    );
+    const answers = numbers.flatMap((nth) => [`new-${nth} 0`, `dearer-${nth} 5`, `end-${nth} 4`]);
+    for (const [at, { reports }] of traders.entries()) {
+      expect(reports.map(({ id, execType }) => `${id} ${execType}`).toSorted()).toEqual(answers.toSorted());
+      const copies = copy.reports.filter(({ account }) => account === String(GROUP[at]));
+      expect(copies.map(({ execId }) => execId)).toEqual(reports.map(({ execId }) => execId));
+    }
+    expect(copy.lines.filter((line) => line === "logon").length).toBeGreaterThan(1);
+    expect([copy, ...traders].flatMap(({ faults }) => faults)).toEqual([]);
+    await cluster.startNodes(leader);
+  },
+);
+
+test.skipIf(withoutQuickfix !== undefined)(
+  "QuickFIX accepts the answers to all other requests by its dictionary",
+  async () => {
+    const client = connect("CERTIFIED", portsFrom(await cluster.leader()), "SenderSubID=2");
+    await until(() => client.lines.includes("logon"));
+    const time = `60=${writeTime(Date.now())}`;
+    const buy = `55=BTC-USD 54=1 ${time} 38=0.02`;
+    const bracket = `11=b-1 67=1 ${buy} 40=2 44=100 11=b-2 67=2 55=BTC-USD 54=2 38=0.02 40=2 44=9000 11=b-3 67=3 55=BTC-USD 54=2 38=0.02 40=3 99=50 1107=3`;
+    await send("exchange/place-order", {
+      accountId: 1,
+      marketId: 1,
+      side: "sell",
+      priceTicks: 6_000,
+      quantityLots: 9,
+    });
+    const steps: readonly (readonly [request: string, answer: string])[] = [
+      [`D 11=cash ${time} 55=BTC-USD 54=1 152=70 40=1`, "report cash F 2"],
+      [`D 11=trailing ${buy} 40=P 18=a 211=100 5002=200 1107=1`, "report trailing 0 0"],
+      [`D 11=twap ${buy} 40=1 847=1000 5003=2 5004=2`, "report twap D 2 0.02"],
+      [`D 11=unfilled ${buy} 40=2 44=100 847=1000 5003=2 5004=2`, "report unfilled 3 3"],
+      [`D 11=ladder ${buy} 40=2 44=200 847=1001 5003=2 5005=100`, "report ladder 0 0"],
+      [`D 11=brief ${buy} 40=2 44=100 59=6 126=${writeTime(Date.now() - 60_000)}`, "report brief 8 8"],
+      [`E 66=list 394=3 1385=2 68=3 73=3 ${bracket}`, "data N"],
+      [`K 66=list ${time}`, "report b-3 4 4"],
+      ["M 66=never", "refused j there is no list"],
+      ["S 117=quote 55=BTC-USD 132=100 134=0.01", "data AI -"],
+      ["H 11=trailing 55=BTC-USD 54=1 790=why", "report trailing I 0"],
+      [`F 11=late 41=cash ${buy}`, "refused 9 ORDER_CLOSED"],
+      ["V 262=none 263=0 264=1 267=1 269=0 146=1 55=NONE", "refused Y"],
+      [`q 11=all 530=7 ${time}`, "data r"],
+    ];
+    for (const [request, answer] of steps) {
+      client.command(`send ${request}`);
+      await until(
+        () => client.lines.some((line) => line.startsWith(answer)),
+        () => `${answer}; there is ${client.lines.slice(-5).join("; ")}`,
+      );
+    }
+    expect(client.faults.map((line) => line.slice(0, 9))).toEqual(["refused j", "refused 9", "refused Y"]);
+  },
+);

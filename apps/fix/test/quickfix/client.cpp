@@ -1,6 +1,7 @@
 // A FIX client as firms write it with QuickFIX. It takes commands from the standard input, one a line:
 //   buy ID QUANTITY PRICE | sell ID QUANTITY PRICE | cancel ID ORIGINAL-ID | logout
 //   book ID | securities ID | status ID   (market data, the list of markets, and the state of one)
+//   send TYPE TAG=VALUE …   (any other message)
 // and writes what happens: logon, logout, report …, data TYPE …, invalid … (the dictionary refuses a message), refused …
 #include <iostream>
 #include <mutex>
@@ -45,6 +46,9 @@ class Client : public FIX::Application {
       message.setField(553, settings.get(id).getString("Username"));
       message.setField(554, settings.get(id).getString("Password"));
     }
+    if (type == "A" && settings.get(id).has("SenderSubID")) {
+      message.getHeader().setField(50, settings.get(id).getString("SenderSubID"));
+    }
     if (type == "3") print("invalid " + message.toString());
   }
 
@@ -63,7 +67,7 @@ class Client : public FIX::Application {
     const bool isRefusal = type == "j" || type == "9" || type == "Y";
     if (type != "8") return print((isRefusal ? "refused " : "data ") + type + " " + valueOf(message, 58));
     print("report " + valueOf(message, 11) + " " + valueOf(message, 150) + " " + valueOf(message, 39) + " " +
-          valueOf(message, 14) + " " + valueOf(message, 17) + " " + valueOf(message, 58));
+          valueOf(message, 14) + " " + valueOf(message, 17) + " " + valueOf(message, 1) + " " + valueOf(message, 58));
   }
 
  private:
@@ -94,6 +98,16 @@ static void book(const FIX::SessionID& session, const std::string& id) {
   FIX::Session::sendToTarget(message, session);
 }
 
+static void send(const FIX::SessionID& session, std::istream& words) {
+  std::string type, field, text;
+  words >> type;
+  while (words >> field) text += field + '\001';
+  const FIX::DataDictionary& dictionary =
+      FIX::Session::lookupSession(session)->getDataDictionaryProvider().getSessionDataDictionary(session.getBeginString());
+  FIX::Message message("8=FIX.4.4\0019=0\00135=" + type + '\001' + text + "10=000\001", dictionary, false);
+  FIX::Session::sendToTarget(message, session);
+}
+
 int main(int, char** arguments) {
   FIX::SessionSettings settings(arguments[1]);
   Client client(settings);
@@ -107,6 +121,7 @@ int main(int, char** arguments) {
     words >> verb;
     if (verb == "buy") order(client.session, FIX::Side_BUY, words);
     if (verb == "sell") order(client.session, FIX::Side_SELL, words);
+    if (verb == "send") send(client.session, words);
     if (verb == "cancel") {
       std::string id, original;
       words >> id >> original;

@@ -27,6 +27,7 @@ export interface ClientReport {
   readonly status: string;
   readonly executed: string;
   readonly execId: string;
+  readonly account: string;
 }
 
 /** A program with QuickFIX, which checks every message by the published dictionary. */
@@ -70,8 +71,8 @@ export class QuickfixClient {
 
   get reports(): ClientReport[] {
     return this.lines.flatMap((line) => {
-      const [kind, id, execType, status, executed, execId] = line.split(" ") as string[];
-      return kind === "report" ? [{ id, execType, status, executed, execId } as ClientReport] : [];
+      const [kind, id, execType, status, executed, execId, account] = line.split(" ") as string[];
+      return kind === "report" ? [{ id, execType, status, executed, execId, account } as ClientReport] : [];
     });
   }
 

@@ -1,0 +1,99 @@
+import type { ChangeRequest, OrderEvent } from "./event-report.ts";
+import type { OrderReference, Terms } from "./order-terms.ts";
+
+/** Request that the report of an event will answer. */
+export interface PendingRequest {
+  readonly clientId: string;
+  /** Terms of a new order, some of which its events do not have. */
+  readonly terms?: Terms | undefined;
+  readonly change?: PendingChange | undefined;
+  /** @param isReported false if the exchange has carried out the request, and no event has followed */
+  readonly onEnd: (isReported: boolean) => void;
+}
+
+export interface PendingChange extends ChangeRequest {
+  readonly order: OrderReference;
+  /** Resolves with false if the exchange refuses the request. */
+  readonly isDone: Promise<boolean>;
+}
+
+/** Time without any event after which a request that the exchange has carried out will get none. */
+const SILENCE_MS_MAX = 30_000;
+
+/**
+ * Requests of an account between their sending and their reports. They count as unanswered, so that the client sends them
+ * to the next gateway again: only the requests have the ids that their reports must name.
+ */
+export class PendingRequests {
+  readonly #all = new Map<string, PendingRequest & { readonly sentAtMs: number }>();
+  /** Cancellations and replacements in their order, by the id with which they name the order. */
+  readonly #changes = new Map<string, PendingChange[]>();
+  /** Times of the exchange's replies, by the client's ids. */
+  readonly #doneAtMs = new Map<string, number>();
+  /** Time before which all replies had their events reported: events arrive in the order of the log. */
+  #reportedUntilMs = 0;
+
+  /** Adds a request before the reply arrives: its event may come first. */
+  add(request: PendingRequest): void {
+    const { change, clientId, onEnd, terms } = request;
+    this.remove(clientId)?.onEnd(true);
+    this.#all.set(clientId, { change, clientId, onEnd, terms, sentAtMs: performance.now() });
+    if (change === undefined) return;
+    const key = keyOf(change.order);
+    this.#changes.set(key, [...(this.#changes.get(key) ?? []), change]);
+  }
+
+  get(clientId: string | undefined): PendingRequest | undefined {
+    return clientId === undefined ? undefined : this.#all.get(clientId);
+  }
+
+  /** Notes that the exchange has carried out a request. */
+  noteDone(clientId: string): void {
+    if (this.#all.has(clientId)) this.#doneAtMs.set(clientId, performance.now());
+  }
+
+  /** Ends a request whose report was sent. */
+  end(clientId: string): void {
+    this.#reportedUntilMs = this.#all.get(clientId)?.sentAtMs ?? this.#reportedUntilMs;
+    this.remove(clientId)?.onEnd(true);
+  }
+
+  /** Removes a request without an answer. */
+  remove(clientId: string): PendingRequest | undefined {
+    const request = this.#all.get(clientId);
+    if (request === undefined) return undefined;
+    this.#all.delete(clientId);
+    this.#doneAtMs.delete(clientId);
+    if (request.change === undefined) return request;
+    const key = keyOf(request.change.order);
+    const others = this.#changes.get(key)!.filter((change) => change !== request.change);
+    if (others.length === 0) this.#changes.delete(key);
+    else this.#changes.set(key, others);
+    return request;
+  }
+
+  /** Finds the request from which an event follows: the first one of its kind that the exchange has not refused. */
+  async causeOf({ event, body }: OrderEvent): Promise<PendingChange | undefined> {
+    if (event !== "order-amended" && event !== "order-cancelled") return undefined;
+    const isReplacement = event === "order-amended" || body.reason === "amended";
+    if (!isReplacement && body.reason !== "requested" && body.reason !== "operator") return undefined;
+    const { clientOrderId, orderId } = body;
+    // A request names the order by the client's id only before its first report.
+    const early = clientOrderId === undefined ? undefined : this.#changes.get(keyOf({ clientOrderId }));
+    for (const change of [...(early ?? []), ...(this.#changes.get(orderId) ?? [])]) {
+      if ((change.changes !== undefined) === isReplacement && (await change.isDone)) return change;
+    }
+    return undefined;
+  }
+
+  /** Ends the requests whose events are overdue. @param lastEventMs time at which the account's last event arrived */
+  sweep(nowMs: number, lastEventMs: number): void {
+    for (const [clientId, doneAtMs] of this.#doneAtMs) {
+      const isOverdue =
+        doneAtMs < this.#reportedUntilMs || nowMs - Math.max(doneAtMs, lastEventMs) > SILENCE_MS_MAX;
+      if (isOverdue) this.remove(clientId)?.onEnd(false);
+    }
+  }
+}
+
+const keyOf = ({ orderId, clientOrderId }: OrderReference): string => orderId ?? `client ${clientOrderId}`;

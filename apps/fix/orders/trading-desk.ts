@@ -1,0 +1,21 @@
+import type { LockstepClient } from "@lockstep/client";
+import type { Outbox } from "../session/outbox.ts";
+import type { ClientIds } from "./client-ids.ts";
+import type { OrderLists } from "./order-lists.ts";
+import type { OrderReports } from "./order-reports.ts";
+import type { PendingRequests } from "./pending-requests.ts";
+
+/** Parts of a session that all requests for its account use. */
+export interface TradingDesk {
+  readonly client: LockstepClient;
+  readonly accountId: number;
+  readonly ids: ClientIds;
+  readonly lists: OrderLists;
+  readonly pending: PendingRequests;
+  readonly reports: OrderReports;
+  readonly outbox: Outbox;
+  /** Name of the session, without spaces; requests of two sessions never have the same idempotency key. */
+  readonly session: string;
+  /** Returns the log's time, in milliseconds since 1970. */
+  readonly nowMs: () => number;
+}

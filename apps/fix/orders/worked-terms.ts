@@ -1,0 +1,74 @@
+import type { exchange, Market } from "@lockstep/client";
+import type { Fields } from "../codec/message.ts";
+import { type FieldName, Tag } from "../dictionary/fields.ts";
+import { OrderRefusal, readLots, readSide, readTicks, UNSUPPORTED } from "./order-terms.ts";
+
+type Twap = Omit<exchange.PlaceTwap, "accountId">;
+type Ladder = Omit<exchange.PlaceLadder, "accountId">;
+
+/** Value of TargetStrategy. */
+const TWAP = "1000";
+
+/** Fields that only an order in parts has. */
+export const PART_TERMS: readonly number[] = [
+  Tag.TargetStrategy,
+  Tag.PartCount,
+  Tag.DurationSeconds,
+  Tag.LastPartPx,
+];
+/** Fields of an order in parts that its reports repeat. */
+export const WORKED_TERMS: ReadonlySet<number> = new Set([
+  Tag.Side,
+  Tag.OrdType,
+  Tag.OrderQty,
+  Tag.Price,
+  ...PART_TERMS,
+]);
+
+/** Terms that the exchange sets itself for the parts, or does not allow. */
+const OF_SINGLE_ORDERS: readonly FieldName[] = [
+  "ExecInst",
+  "MaxFloor",
+  "CashOrderQty",
+  "StopPx",
+  "PegOffsetValue",
+  "TrailsFromPx",
+  "TriggerPriceType",
+  "TimeInForce",
+  "ExpireTime",
+  "SelfTradePrevention",
+];
+
+export const isTwap = <Given extends Twap | Ladder>(terms: Given): terms is Given & Twap =>
+  "durationUs" in terms;
+
+/** Reads the terms of a TWAP or ladder. @throws OrderRefusal, UnitError */
+export function readWorkedTerms(message: Fields, market: Market): Twap | Ladder {
+  const strategy = message.get(Tag.TargetStrategy);
+  if (strategy === undefined) throw new OrderRefusal(UNSUPPORTED, "an order in parts needs TargetStrategy");
+  const [kind, own, other] =
+    strategy === TWAP
+      ? (["a TWAP", ["DurationSeconds"], "LastPartPx"] as const)
+      : (["a ladder", ["Price", "LastPartPx"], "DurationSeconds"] as const);
+  const missing = (["OrderQty", "PartCount", ...own] as const).find(
+    (name) => message.get(Tag[name]) === undefined,
+  );
+  if (missing !== undefined) throw new OrderRefusal(UNSUPPORTED, `${kind} needs ${missing}`);
+  const surplus = [...OF_SINGLE_ORDERS, other].find((name) => message.get(Tag[name]) !== undefined);
+  if (surplus !== undefined) throw new OrderRefusal(UNSUPPORTED, `${kind} has no ${surplus}`);
+  const priceTicks = readTicks(message, Tag.Price, market);
+  if (message.get(Tag.OrdType) !== (priceTicks === undefined ? "1" : "2")) {
+    throw new OrderRefusal(UNSUPPORTED, `${kind} has OrdType 2 with a Price, and 1 without`);
+  }
+  const terms = {
+    marketId: market.marketId,
+    side: readSide(message),
+    quantityLots: readLots(message, Tag.OrderQty, market)!,
+    partCount: Number(message.get(Tag.PartCount)),
+  };
+  if (strategy !== TWAP) {
+    return { ...terms, priceTicks: priceTicks!, toPriceTicks: readTicks(message, Tag.LastPartPx, market)! };
+  }
+  const durationUs = Number(message.get(Tag.DurationSeconds)) * 1_000_000;
+  return { ...terms, durationUs, ...(priceTicks === undefined ? {} : { priceTicks }) };
+}
