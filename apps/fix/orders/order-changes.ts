@@ -3,7 +3,6 @@ import type { FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import type { Request } from "../session/answers.ts";
 import { referenceOf } from "./order-entry.ts";
-import { unlessUnanswered } from "./order-reports.ts";
 import { checkAccount, keyOf, refuseChange } from "./order-requests.ts";
 import {
   type Changes,
@@ -13,7 +12,7 @@ import {
   readChanges,
   UNSUPPORTED,
 } from "./order-terms.ts";
-import { refusalOf } from "./refusals.ts";
+import { refusalOf, unlessUnanswered } from "./refusals.ts";
 import { type ReportedOrder, STATUS } from "./reported-order.ts";
 import type { TradingDesk } from "./trading-desk.ts";
 
@@ -30,11 +29,14 @@ export async function changeOrder(desk: TradingDesk, request: Request, markets: 
     if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is a request ${clientId} already`);
     checkAccount(message, accountId);
     const market = markets.market(message.get(Tag.Symbol)!);
-    const open = reports.open(order.orderId);
-    const marketId = open?.market.marketId ?? pending.get(originalId)?.terms?.marketId ?? market.marketId;
-    if (marketId !== market.marketId) throw new OrderRefusal(UNSUPPORTED, "the order has another Symbol");
-    if (open !== undefined) checkUnchanged(message, open);
-    const changes = message.type === "G" ? readChanges(message, market) : undefined;
+    let changes: Changes | undefined;
+    if (message.type === "G") {
+      const open = reports.open(order.orderId);
+      const marketId = open?.market.marketId ?? pending.get(originalId)?.terms?.marketId ?? market.marketId;
+      if (marketId !== market.marketId) throw new OrderRefusal(UNSUPPORTED, "the order has another Symbol");
+      if (open !== undefined) checkUnchanged(message, open);
+      changes = readChanges(message, market);
+    }
     const sending = send(desk, message, order, changes);
     const isDone = sending.then(
       () => true,
@@ -86,7 +88,7 @@ async function send(
   }
 }
 
-/** Terms that a request repeats and cannot change. */
+/** Terms that a replacement repeats and cannot change. */
 const FIXED = [
   "Side",
   "OrdType",
@@ -97,7 +99,7 @@ const FIXED = [
   "SelfTradePrevention",
 ] as const;
 
-/** @throws OrderRefusal if a request means other terms than an open order allows */
+/** @throws OrderRefusal if a replacement would change more than an open order allows */
 function checkUnchanged(message: FixMessage, { terms }: ReportedOrder): void {
   for (const name of FIXED) {
     const given = message.get(Tag[name]);

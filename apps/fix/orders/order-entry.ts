@@ -3,7 +3,6 @@ import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import type { Request } from "../session/answers.ts";
-import { unlessUnanswered } from "./order-reports.ts";
 import { checkAccount, checkAge, isStale, keyOf, refuse } from "./order-requests.ts";
 import {
   DUPLICATE,
@@ -13,7 +12,7 @@ import {
   readTerms,
   UNSUPPORTED,
 } from "./order-terms.ts";
-import { refusalOf } from "./refusals.ts";
+import { refusalOf, unlessUnanswered } from "./refusals.ts";
 import type { TradingDesk } from "./trading-desk.ts";
 
 const UNKNOWN_SYMBOL = 1;

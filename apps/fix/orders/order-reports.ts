@@ -11,8 +11,14 @@ import { bustedTrade, type EventReport, type OrderEvent, reducedOrder, reportOf 
 import type { OrderLists } from "./order-lists.ts";
 import type { OrderReference } from "./order-terms.ts";
 import type { PendingRequests } from "./pending-requests.ts";
-import { refusalOf } from "./refusals.ts";
-import { orderFields, orderInReport, type ReportedOrder, reportedOrder } from "./reported-order.ts";
+import { unlessUnanswered } from "./refusals.ts";
+import {
+  delistedFields,
+  orderFields,
+  orderInReport,
+  type ReportedOrder,
+  reportedOrder,
+} from "./reported-order.ts";
 
 export interface OrderReportsOptions {
   readonly client: LockstepClient;
@@ -238,32 +244,3 @@ export class OrderReports {
 /** True if an order may have conditions, which follow the event of its change. */
 const mayWait = ({ status, terms }: ReportedOrder): boolean =>
   status === "waiting" || terms.some(([tag]) => tag === Tag.StopPx || tag === Tag.PegOffsetValue);
-
-/** Turns the exchange's refusal into undefined. @throws the error if the cluster gave no answer */
-export function unlessUnanswered(error: unknown): undefined {
-  refusalOf(error);
-  return undefined;
-}
-
-/** Describes the end of an order whose market's ticks and lots the exchange no longer has, from its last report. */
-function delistedFields(last: FixMessage, nowMs: number): Field[] {
-  const same = [
-    Tag.OrderID,
-    Tag.ClOrdID,
-    Tag.Account,
-    Tag.Symbol,
-    Tag.Side,
-    Tag.OrderQty,
-    Tag.CumQty,
-    Tag.AvgPx,
-  ];
-  return [
-    ...last.fields.filter(([tag]) => same.includes(tag)),
-    [Tag.ExecID, `D${last.get(Tag.OrderID)}`],
-    [Tag.ExecType, "4"],
-    [Tag.OrdStatus, "4"],
-    [Tag.LeavesQty, "0"],
-    [Tag.TransactTime, writeTime(nowMs)],
-    [Tag.Text, "the market was delisted; the account's fills have its last trades"],
-  ];
-}

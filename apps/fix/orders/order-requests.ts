@@ -2,7 +2,7 @@ import { readTime, writeTime } from "../codec/fix-time.ts";
 import type { Field, Fields, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import type { Request } from "../session/answers.ts";
-import { DUPLICATE, OrderRefusal, UNSUPPORTED } from "./order-terms.ts";
+import { DUPLICATE, OrderRefusal, UNKNOWN_ORDER, UNSUPPORTED } from "./order-terms.ts";
 import type { Refusal } from "./refusals.ts";
 import type { TradingDesk } from "./trading-desk.ts";
 
@@ -51,7 +51,7 @@ export function refuse({ nowMs, outbox }: TradingDesk, request: Request, refusal
 }
 
 /** Values of CxlRejReason by those of OrdRejReason. */
-const CHANGE_REASONS: Readonly<Record<number, string>> = { 5: "1", [DUPLICATE]: "6" };
+const CHANGE_REASONS: Readonly<Record<number, string>> = { [UNKNOWN_ORDER]: "1", [DUPLICATE]: "6" };
 
 /**
  * Sends an OrderCancelReject.

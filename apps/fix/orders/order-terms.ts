@@ -16,6 +16,7 @@ export class OrderRefusal extends Error {
 }
 
 /** Values of OrdRejReason. */
+export const UNKNOWN_ORDER = 5;
 export const DUPLICATE = 6;
 export const UNSUPPORTED = 11;
 const WRONG_QUANTITY = 13;

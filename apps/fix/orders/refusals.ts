@@ -45,3 +45,9 @@ export function refusalOf(error: unknown): Refusal {
   if (!isAnswer && error.code !== "UNKNOWN_MARKET") throw error;
   return { reason: REASONS[error.code] ?? OTHER, text: `${error.code}: ${error.message}` };
 }
+
+/** Turns the exchange's refusal into undefined. @throws the error if the cluster gave no answer */
+export function unlessUnanswered(error: unknown): undefined {
+  refusalOf(error);
+  return undefined;
+}

@@ -1,5 +1,6 @@
 import { type exchange, type Market, readAmount, writeAmount } from "@lockstep/client";
 import { isClosed, type LivingOrder, type OrderStatusName } from "@lockstep/domain/exchange/order-life";
+import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { type KnownTerms, termFields } from "./order-terms.ts";
@@ -124,4 +125,27 @@ function averagePrice({ market, executedLots, quoteAmount }: ReportedOrder): str
   if (average === 0) return "0";
   const zeros = Math.max(0, -Math.ceil(Math.log10(average)));
   return average.toFixed(Math.min(AVERAGE_PLACES + zeros, 20)).replace(/\.?0+$/, "");
+}
+
+/** Describes the end of an order whose market's ticks and lots the exchange no longer has, from its last report. */
+export function delistedFields(last: FixMessage, nowMs: number): Field[] {
+  const same = [
+    Tag.OrderID,
+    Tag.ClOrdID,
+    Tag.Account,
+    Tag.Symbol,
+    Tag.Side,
+    Tag.OrderQty,
+    Tag.CumQty,
+    Tag.AvgPx,
+  ];
+  return [
+    ...last.fields.filter(([tag]) => same.includes(tag)),
+    [Tag.ExecID, `D${last.get(Tag.OrderID)}`],
+    [Tag.ExecType, "4"],
+    [Tag.OrdStatus, "4"],
+    [Tag.LeavesQty, "0"],
+    [Tag.TransactTime, writeTime(nowMs)],
+    [Tag.Text, "the market was delisted; the account's fills have its last trades"],
+  ];
 }

@@ -5,7 +5,7 @@ import { Tag } from "../dictionary/fields.ts";
 import type { Request } from "../session/answers.ts";
 import { restated } from "./event-report.ts";
 import { checkAccount, checkAge, keyOf, refuse, refuseChange } from "./order-requests.ts";
-import { DUPLICATE, OrderRefusal, readId, UNSUPPORTED } from "./order-terms.ts";
+import { DUPLICATE, OrderRefusal, readId, readLots, UNKNOWN_ORDER, UNSUPPORTED } from "./order-terms.ts";
 import { refusalOf } from "./refusals.ts";
 import type { TradingDesk } from "./trading-desk.ts";
 import { isTwap, readWorkedTerms, WORKED_TERMS } from "./worked-terms.ts";
@@ -50,7 +50,7 @@ export class WorkedOrders {
     const orderId = report.get(Tag.OrderID)!;
     const clientId = report.get(Tag.OrigClOrdID) ?? report.get(Tag.ClOrdID)!;
     for (const id of [clientId, report.get(Tag.ClOrdID)!]) this.#desk.ids.noteReported(id, orderId);
-    const executedLots = market.lots(report.get(Tag.CumQty)!.replace(/(\.\d*?)0+$/, "$1"));
+    const executedLots = readLots(report, Tag.CumQty, market)!;
     this.#known.set(numberIn(orderId), {
       clientId,
       market,
@@ -231,7 +231,8 @@ export class WorkedOrders {
 
 const numberIn = (orderId: string): string => orderId.slice(WORKED_PREFIX.length);
 const termsIn = ({ fields }: FixMessage): Field[] => fields.filter(([tag]) => WORKED_TERMS.has(tag));
-const unknown = (): OrderRefusal => new OrderRefusal(5, "this session has no such order in parts");
+const unknown = (): OrderRefusal =>
+  new OrderRefusal(UNKNOWN_ORDER, "this session has no such order in parts");
 
 /** Returns the value of OrdStatus. */
 function statusOf({ executedLots = 0, isCancelled, isOver, quantityLots }: State): string {

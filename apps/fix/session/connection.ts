@@ -65,6 +65,7 @@ export class Connection {
     this.#session = undefined;
     await before.close().catch(() => undefined); // The log forgets the numbers all the same.
     this.#client?.close();
+    this.#options.socket.resume();
     await this.#logOn(logon);
   }
 

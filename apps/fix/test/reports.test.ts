@@ -229,3 +229,18 @@ test("a value that no answer could repeat is rejected, and the session goes on",
   client.send("D", order("short"));
   expect((await client.expectReport("0")).get(Tag.ClOrdID)).toBe("short");
 });
+
+test("a day order is reported as one, and its replacement may repeat that", async () => {
+  const client = await connected(exchange.acceptor, "DAY", alice);
+  const opensAtUs = exchange.run.nowUs - 1_000_000;
+  await exchange.send("exchange.schedule-trading-hours", {
+    marketId: 1,
+    opensAtUs,
+    closesAtUs: opensAtUs + 3_600_000_000,
+  });
+  client.send("D", order("day-1", { [Tag.TimeInForce]: "0" }));
+  expect(shown(await client.expect("8"), "ExecType", "TimeInForce")).toBe("0 0");
+  client.send("G", [...replacement("day-2", "day-1", "101"), [Tag.TimeInForce, "0"]]);
+  expect(shown(await client.expect("8"), "ExecType", "TimeInForce", "Price")).toBe("5 0 101.00");
+  await exchange.send("exchange.clear-trading-hours", { marketId: 1 });
+});
