@@ -22,7 +22,7 @@ function begun(earlierCount: number, refusal?: Error): Begun {
       begin: { nextIncoming: 1, nextOutgoing: 1, places: new Map([[2, "1.0"]]) },
       nowMs: () => 0,
       reports: async () => [],
-      record: async ({ places }, reports = []) => {
+      record: async ({ places }, reports) => {
         if (records.push(`${reports.length} ${places.get(2)}`) > 1 && refusal) throw refusal;
       },
     },
