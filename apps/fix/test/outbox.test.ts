@@ -23,7 +23,7 @@ function begun(earlierCount: number, refusal?: Error): Begun {
       nowMs: () => 0,
       reports: async () => [],
       record: async ({ places }, reports) => {
-        if (records.push(`${reports.length} ${places.get(2)}`) > 1 && refusal) throw refusal;
+        if (records.push(`${reports?.length} ${places.get(2)}`) > 1 && refusal) throw refusal;
       },
     },
     envelope: new Envelope([[Tag.SenderCompID, "LOCKSTEP"]]),
