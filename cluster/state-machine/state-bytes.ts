@@ -172,6 +172,7 @@ export class StateBytesReader implements StateReader {
     const before = this.at;
     const number = isEnded ? -1 : this.label();
     if (this.names[number] === name) {
+      this.names[number] = name; // The caller's string: the next comparison is one of two addresses.
       const tag = this.tags[number];
       if (tag === Tag.Number) return this.varint();
       if (tag === Tag.Negative) return -this.varint();

@@ -13,7 +13,6 @@ import {
 } from "../contract/state/stored-entity.ts";
 import { partOf, StoredState } from "../contract/state/stored-state.ts";
 import { bracketFields } from "./orders/brackets.ts";
-import type { ClosedRecords } from "./orders/closed-records.ts";
 import {
   EXACT_COVER,
   KEPT_PROTECTION,
@@ -25,13 +24,9 @@ import type { Market } from "./markets/market.ts";
 import { ruleFields, rulesFrom } from "./markets/market-rules.ts";
 import type { OrdersCopy } from "./orders/orders.ts";
 import type { Trading } from "./trading/trading.ts";
-import type { OrderFields } from "./orders/order-fields.ts";
-import { MarketPhase, OrderStatus } from "./exchange-messages.ts";
-import { flagsFromStored, hasTerms, statusOf, storedFlags } from "./orders/order-flags.ts";
-import { type TermName, termNames, termNames3 } from "./orders/order-terms.ts";
+import { MarketPhase } from "./exchange-messages.ts";
 import { type RecentTradesCopy, tradeFields } from "./output/recent-trades.ts";
-import { triggersOf } from "./markets/triggers.ts";
-import type { OrderPool } from "./orders/order-pool.ts";
+import { readOrders, writeOrderById, writeOrders } from "./stored-orders.ts";
 import { storedWorkedOrders } from "./worked-orders/worked-orders.ts";
 
 /** Number that may be absent: 0 in snapshots then, else one more than its value. */
@@ -248,7 +243,7 @@ function marketOf({ markets }: Trading, marketId: number): Market {
 
 export function writeExchange(trading: Trading, writer: StateWriter, version: number): void {
   const { only } = writer;
-  if (only?.kind === "order") writeOne(trading, only.id, writer, version);
+  if (only?.kind === "order") writeOrderById(trading, only.id, writer, version);
   else state.write(trading, writer, version);
 }
 
@@ -266,159 +261,4 @@ export function copyExchange(trading: Trading, copy: ArrayCopier): ExchangeCopy 
 /** Fills an empty exchange for writing only. */
 export function adoptExchange(trading: Trading, copied: ExchangeCopy): void {
   state.adopt(trading, copied);
-}
-
-/** Writes a single order. */
-function writeOne(
-  { orders: { pool, closed } }: Trading,
-  orderId: number,
-  writer: StateWriter,
-  version: number,
-): void {
-  const slot = pool.find(orderId);
-  if (slot !== 0) return writeOrder(pool, slot, writer, version);
-  const { records } = closed;
-  const record = closed.all().find((one) => records.idOf(one) === orderId);
-  if (record !== undefined) writeOrder(records, record, writer, version);
-}
-
-/** Writes open and remembered orders, merged by sequence, and the free ids. */
-function writeOrders({ orders: { closed, pool } }: Trading, writer: StateWriter, version: number): void {
-  if (writer.only !== undefined && writer.only.kind !== "freeOrder") return; // The reader looks for another kind.
-  const { records } = closed;
-  const slots = bySequence(pool, pool.all());
-  let at = 0;
-  for (const record of bySequence(records, closed.all())) {
-    const sequence = records.sequence(record);
-    while (at < slots.length && pool.sequence(slots[at]) < sequence) {
-      writeOrder(pool, slots[at++], writer, version);
-    }
-    writeOrder(records, record, writer, version);
-  }
-  while (at < slots.length) writeOrder(pool, slots[at++], writer, version);
-  pool.freeIds().forEach((lastId, depth) => {
-    writer.entity("freeOrder", depth);
-    writer.number("lastOrderId", lastId);
-  });
-}
-
-function bySequence(fields: OrderFields, slots: Int32Array): Int32Array {
-  const sequences = new Float64Array(slots.length);
-  for (let at = 0; at < slots.length; at++) sequences[at] = fields.sequence(slots[at]);
-  sequences.sort();
-  const sorted = new Int32Array(slots.length);
-  for (const slot of slots) sorted[placeOf(fields.sequence(slot), sequences)] = slot;
-  return sorted;
-}
-
-/**
- * Finds the index of a sequence in a sorted list. Sorting numbers and searching them costs less than sorting
- * slots by them.
- */
-function placeOf(sequence: number, sequences: Float64Array): number {
-  let low = 0;
-  let high = sequences.length - 1;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (sequences[middle] < sequence) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/**
- * Fields of an order in snapshots, by the methods that return them. The links of its lists follow from the
- * order of the sequences.
- */
-const orderNames = [
-  "quantity",
-  "remaining",
-  "executed",
-  "account",
-  "market",
-  "flags",
-  "price",
-  "feeResidual",
-  "firstPrice",
-  "firstQuantity",
-  "firstExecuted",
-  "firstRemaining",
-  "clientOrderId",
-  "held",
-  "fee",
-  "notional",
-  "firstNotional",
-  "expiresAt",
-] as const;
-const termNamesOf = (version: number): readonly TermName[] =>
-  version >= EXACT_COVER ? termNames3 : termNames;
-
-function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, version: number): void {
-  writer.entity("order", pool.sequence(slot));
-  writer.number("orderId", pool.idOf(slot));
-  for (const name of orderNames) {
-    const value = pool[name](slot);
-    writer.number(name, name === "flags" && version < WIDER_STATE ? storedFlags(value) : value);
-  }
-  if (version < WIDER_STATE) return;
-  writer.number("placedAt", pool.placedAt(slot));
-  if (pool.remaining(slot) > 0) {
-    if (!hasTerms(pool.flags(slot))) return;
-    const { terms } = pool as OrderPool;
-    for (const name of termNamesOf(version)) writer.number(name, terms.get(slot, name));
-    return;
-  }
-  writer.number("closeReason", pool.closeReason(slot));
-  writer.number("closedAt", (pool as ClosedRecords).closedAt(slot));
-  if (hasTerms(pool.flags(slot))) writer.number("askedHash", (pool as ClosedRecords).askedHash(slot));
-}
-
-function readOrders(trading: Trading, reader: StateReader, version: number): void {
-  for (let key = reader.entity("order"); key !== undefined; key = reader.entity("order")) {
-    readOrder(trading, key, reader, version);
-  }
-  const { pool } = trading.orders;
-  while (reader.entity("freeOrder") !== undefined) pool.restoreFree(reader.number("lastOrderId"));
-}
-
-/** Values of the current order. A start reads millions of orders, so they share the object. */
-const order = Object.fromEntries(orderNames.map((name) => [name, 0])) as Record<
-  (typeof orderNames)[number],
-  number
->;
-
-/** Reads an order. An order with remaining lots is open. */
-function readOrder(trading: Trading, sequence: number, reader: StateReader, version: number): void {
-  const { closed, pool } = trading.orders;
-  const orderId = reader.number("orderId");
-  for (const name of orderNames) order[name] = reader.number(name);
-  const { account, market: marketId, clientOrderId, remaining } = order;
-  const flags = version < WIDER_STATE ? flagsFromStored(order.flags) : order.flags;
-  const isOpen = remaining > 0;
-  const fields = isOpen ? pool : closed.records;
-  const slot = isOpen ? pool.restore(orderId) : trading.orders.restoreClosed(account, clientOrderId);
-  fields.place(slot, account, marketId, flags, order.price, order.quantity, clientOrderId, order.held);
-  fields.setRemaining(slot, remaining);
-  fields.setSequence(slot, sequence);
-  fields.restoreDetails(slot, order);
-  fields.setPlacedAt(slot, version < WIDER_STATE ? 0 : reader.number("placedAt"));
-  if (!isOpen) {
-    closed.records.setId(slot, orderId);
-    fields.setCloseReason(slot, version < WIDER_STATE ? 0 : reader.number("closeReason"));
-    closed.records.setClosedAt(slot, version < WIDER_STATE ? 0 : reader.number("closedAt"));
-    if (hasTerms(flags)) closed.records.setAskedHash(slot, reader.number("askedHash"));
-    return;
-  }
-  const market = marketOf(trading, marketId);
-  trading.orders.restore(slot);
-  if (hasTerms(flags)) {
-    pool.terms.begin(slot);
-    for (const name of termNamesOf(version)) pool.terms.set(slot, name, reader.number(name));
-  }
-  if (statusOf(flags) === OrderStatus.Waiting) {
-    return triggersOf(market, pool).add(slot);
-  }
-  if (hasTerms(flags)) triggersOf(market, pool); // The order may be linked to a waiting one.
-  if (hasTerms(flags) && pool.terms.visible(slot) > 0) market.icebergsCount++;
-  market.book.add(slot);
 }
