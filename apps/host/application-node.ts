@@ -110,6 +110,7 @@ export async function startApplicationNode(
     secretDirectory: options.data,
     listen: addressOf(options.host, options.clientPort),
     services: () => made.pop() ?? application.services(),
+    hasCompiledPart: services.some((service) => service.compiled !== undefined),
     version: versionOf(application),
     versions: serviceVersionsOf(application, options.data),
     servicesModule: servicesModuleOf(application),

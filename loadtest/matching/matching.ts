@@ -1,6 +1,5 @@
 import { PerformanceObserver, performance } from "node:perf_hooks";
 import { setImmediate as turn } from "node:timers/promises";
-import { inlineMore } from "@lockstep/cluster/inlining";
 import { type EngineResult, runEngines } from "../engines/engines.ts";
 import { describeMachine, type Machine, machineLine } from "../bench/machine.ts";
 import { BareBook } from "./matching-book.ts";
@@ -58,7 +57,6 @@ export async function measureMatching(
   options: MatchingOptions,
   tell: (what: string) => void,
 ): Promise<MatchingReport> {
-  inlineMore(); // As in a node.
   const measurements: MatchingMeasurement[] = [];
   for (const liveOrders of options.liveOrders) {
     tell(`${liveOrders.toLocaleString("en")} live orders: making the flow`);
