@@ -225,7 +225,9 @@ withNodes(load("recovery", measureRecovery, recoveryText))
   .description(
     "how long a snapshot of many live orders holds up a node, and how long a restart from it takes",
   )
-  .option("--live-orders <n...>", "resting orders", integers(10_000, 2_000_000), [10_000, 1_000_000])
+  .option("--live-orders <n...>", "resting orders", integers(10_000, 16_000_000), [10_000, 1_000_000])
+  .option("--markets <n>", "markets", integer(1, 1_000), 100)
+  .option("--accounts <n>", "accounts, each with at most 10,000 orders", integer(1, 100_000), 1_000)
   .option("--commands <n>", "commands of log behind the snapshot", integer(10_000, 10_000_000), 4_000_000);
 
 program

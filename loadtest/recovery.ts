@@ -18,6 +18,8 @@ export interface RecoveryOptions {
   readonly liveOrders: readonly number[];
   /** Commands in the log behind the snapshot from which the node restarts. */
   readonly commands: number;
+  readonly markets: number;
+  readonly accounts: number;
   readonly nodeFlags: readonly string[];
 }
 
@@ -31,6 +33,8 @@ interface Recovery {
   readonly due: SnapshotFacts;
   /** Snapshot taken on demand, without preparation. */
   readonly onDemand: SnapshotFacts;
+  /** Speed of the commands behind the snapshots, with full books. */
+  readonly commandsPerSecond: number;
   readonly restart: Restart;
 }
 
@@ -43,9 +47,9 @@ interface Restart {
   readonly replayedCommands: number;
 }
 
-const MARKETS = 100;
-const ACCOUNTS = 1_000;
-const SECONDS_MAX = 120;
+/** Most balances of base assets: with more accounts, the markets share fewer assets. */
+const BALANCES_MAX = 1_000_000;
+const SECONDS_MAX = 600;
 
 /** Takes the commands of a flow in turn, a given number at a time; all markets begin with empty books. */
 class CountedFlow extends OrderFlow {
@@ -78,20 +82,22 @@ export async function measureRecovery(
  */
 async function measureOne(
   liveOrders: number,
-  { commands, nodeFlags }: RecoveryOptions,
+  options: RecoveryOptions,
   { workplace, tell }: Bench,
 ): Promise<Recovery> {
-  const cluster = await startCluster(workplace, 1, nodeFlags, snapshotNode(commands));
+  const { commands, markets, accounts, nodeFlags } = options;
+  // The first snapshot falls due when the books are full.
+  const setUpCommands = accounts * (sharesOf(options) + 2) + 2 * markets;
+  const dueAt = Math.max(commands, setUpCommands + liveOrders + Math.floor(commands / 4));
+  const program = { ...snapshotNode(dueAt), readySeconds: SECONDS_MAX };
+  const cluster = await startCluster(workplace, 1, nodeFlags, program);
   const client = cluster.client();
-  tell(`opening ${MARKETS} markets and funding ${ACCOUNTS} accounts`);
-  const floor = await setUpFloor(client, { markets: MARKETS, accounts: ACCOUNTS });
+  tell(`opening ${markets} markets and funding ${accounts} accounts`);
+  const floor = await setUpFloor(client, { markets, accounts, shares: sharesOf(options) });
   const send = sender(client, floor, liveOrders, commands);
   tell(`filling the books: ${liveOrders} orders`);
   await send(liveOrders);
   const filledAt = (await statusOf(client)).appliedPosition;
-  const dueAt = Math.ceil((filledAt + 1) / commands) * commands;
-  // A snapshot that falls due while another is under way is not taken.
-  if (dueAt > commands) await snapshotBehind(client, dueAt - commands - 1);
   tell("commands go on while a snapshot falls due");
   await send(dueAt - filledAt + Math.floor(commands / 20));
   const due = await snapshotBehind(client, dueAt - 1);
@@ -101,15 +107,22 @@ async function measureOne(
   const onDemand = answer.snapshot;
   tell(`${commands} more commands, a kill, and a start`);
   // No further snapshot may fall due: the node restarts from the one on demand.
-  const room = dueAt + commands - onDemand.position - 1;
-  await send(Math.min(commands, room));
+  const room = 2 * dueAt - onDemand.position - 1;
+  const count = Math.min(commands, room);
+  const beganMs = performance.now();
+  await send(count);
+  const commandsPerSecond = (1_000 * count) / (performance.now() - beganMs);
   const before = await statusOf(client);
   client.stop();
   cluster.signal(1, "SIGKILL");
   await pause(1);
   const restart = await measureStart(cluster, before);
   await cluster.stop(); // The next node has the machine to itself.
-  return { liveOrders, due, onDemand, restart };
+  return { liveOrders, due, onDemand, commandsPerSecond, restart };
+}
+
+function sharesOf({ markets, accounts }: RecoveryOptions): number {
+  return Math.min(markets, Math.floor(BALANCES_MAX / accounts));
 }
 
 async function measureStart(cluster: ClusterProcesses, before: NodeStatus): Promise<Restart> {
@@ -141,13 +154,15 @@ function sender(
   liveOrders: number,
   commands: number,
 ): (count: number) => Promise<void> {
-  const perMarket = Math.ceil(liveOrders / MARKETS);
-  const lap = drawLap(perMarket, Math.ceil((3 * commands) / MARKETS));
+  const markets = floor.marketIds.length;
+  const lap = drawLap(Math.ceil(liveOrders / markets), Math.ceil((3 * commands) / markets));
   const flow = new CountedFlow(lap, floor);
   const generator = new RunGenerator({ client, flow, runCommands: 512, window: 32_768, rate: undefined });
-  return (count) => {
+  return async (count) => {
     flow.left = count;
-    return generator.open();
+    await generator.open();
+    const refused = [...generator.refused].map(([what, times]) => `${times} times ${what}`);
+    if (refused.length > 0) throw new Error(`the node refused commands: ${refused.join(", ")}`);
   };
 }
 
@@ -172,7 +187,8 @@ export function recoveryText({ machine, options, recoveries }: RecoveryReport): 
   return [
     `machine    ${machineLine(machine)}`,
     `method     one node (log, sync before ack, gateway, snapshots) in a process, the generator in another;`,
-    `           live orders in ${MARKETS} markets, ${thousands(ACCOUNTS)} accounts; then 60 % adds, 30 % cancels, 10 % takers; a snapshot each ${thousands(options.commands)} commands.`,
+    `           live orders in ${thousands(options.markets)} markets of ${sharesOf(options)} shares, ${thousands(options.accounts)} accounts;`,
+    `           then 60 % adds, 30 % cancels, 10 % takers; about ${thousands(options.commands)} commands behind the last snapshot.`,
     `pause      how long the apply thread stands still for the copy; the rest is done by another thread while commands go on`,
     `restart    from the start of the process until it serves, after kill -9: the snapshot, with its hash compared; the log behind it;`,
     `           the runtime, the verification of the log, the gateway`,
@@ -186,8 +202,17 @@ export function recoveryText({ machine, options, recoveries }: RecoveryReport): 
     ),
     "",
     table(
-      ["live orders", "restart", "snapshot", "log", "the rest", "commands of log", "commands/s"],
-      recoveries.map(({ liveOrders, restart }) => restartRow(liveOrders, restart)),
+      [
+        "live orders",
+        "committed/s",
+        "restart",
+        "snapshot",
+        "log",
+        "the rest",
+        "commands of log",
+        "replayed/s",
+      ],
+      recoveries.map(restartRow),
     ),
   ].join("\n");
 }
@@ -204,11 +229,12 @@ function snapshotRow(liveOrders: number, name: string, facts: SnapshotFacts): st
   ];
 }
 
-function restartRow(liveOrders: number, restart: Restart): string[] {
+function restartRow({ liveOrders, commandsPerSecond, restart }: Recovery): string[] {
   const { seconds, loadSeconds, replaySeconds, replayedCommands } = restart;
   const parts = [seconds, loadSeconds, replaySeconds, seconds - loadSeconds - replaySeconds];
   return [
     thousands(liveOrders),
+    thousands(commandsPerSecond),
     ...parts.map((part) => `${part.toFixed(2)} s`),
     thousands(replayedCommands),
     thousands(replayedCommands / replaySeconds),

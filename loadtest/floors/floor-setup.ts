@@ -11,7 +11,7 @@ export const FIRST_PRINCIPAL_ID = 1_000;
 const OPERATOR = { principalId: 1, roles: Role.Operator };
 const TIMEOUT_MS = 30_000;
 /** Most commands under way while the floor is set up. */
-const DEPOSITS_AT_ONCE = 5_000;
+const COMMANDS_AT_ONCE = 5_000;
 /** Money of each account, or less where so many accounts would have too much together. */
 const QUOTE_AMOUNT_MAX = 1_000_000_000_000;
 const QUOTE_AMOUNT_OF_ALL = 2 ** 52;
@@ -21,6 +21,8 @@ const BASE_AMOUNT = 1_000_000_000;
 export interface FloorSize {
   readonly markets: number;
   readonly accounts: number;
+  /** Base assets, if the markets are to share fewer of them: each account gets money of every asset. */
+  readonly shares?: number;
 }
 
 /** Trading floor that is ready: all markets have the same currency. */
@@ -42,25 +44,25 @@ export async function setUpFloor(port: ClusterPort, size: FloorSize): Promise<Op
     done(await accounts.openAccount({ ownerPrincipalId })).accountId;
 
   const quoteAssetId = await asset("USD", 2);
-  const baseAssetIds = await Promise.all(numbers(size.markets, (n) => asset(`SHARE${n}`, 0)));
+  const baseAssetIds = await Promise.all(numbers(size.shares ?? size.markets, (n) => asset(`SHARE${n}`, 0)));
   const feeAccountId = await open(OPERATOR.principalId);
-  const accountIds = await Promise.all(numbers(size.accounts, (n) => open(FIRST_PRINCIPAL_ID + n)));
+  const accountIds = await inPortions(
+    numbers(size.accounts, (n) => FIRST_PRINCIPAL_ID + n),
+    open,
+  );
 
   const quoteAmount = Math.min(QUOTE_AMOUNT_MAX, Math.floor(QUOTE_AMOUNT_OF_ALL / size.accounts));
   const deposits = accountIds.flatMap((accountId) => [
     { accountId, assetId: quoteAssetId, amount: quoteAmount },
     ...baseAssetIds.map((assetId) => ({ accountId, assetId, amount: BASE_AMOUNT })),
   ]);
-  while (deposits.length > 0) {
-    const some = deposits.splice(-DEPOSITS_AT_ONCE);
-    for (const moved of await Promise.all(some.map((each) => accounts.deposit(each)))) done(moved);
-  }
+  await inPortions(deposits, async (deposit) => void done(await accounts.deposit(deposit)));
 
   const marketIds = await Promise.all(
-    baseAssetIds.map(async (baseAssetId, n) => {
+    numbers(size.markets, async (n) => {
       const created = await exchange.createMarket({
         symbol: `SHARE${n}-USD`,
-        baseAssetId,
+        baseAssetId: baseAssetIds[n % baseAssetIds.length],
         quoteAssetId,
         feeAccountId,
         lotSize: 1,
@@ -94,6 +96,17 @@ export class PortChannel implements ClientChannel {
       this.port.submit(OPERATOR, message, { timeoutMs: TIMEOUT_MS }, { onAnswer }, 0);
     });
   }
+}
+
+async function inPortions<Item, Result>(
+  items: readonly Item[],
+  send: (item: Item) => Promise<Result>,
+): Promise<Result[]> {
+  const results: Result[] = [];
+  for (let at = 0; at < items.length; at += COMMANDS_AT_ONCE) {
+    results.push(...(await Promise.all(items.slice(at, at + COMMANDS_AT_ONCE).map((item) => send(item)))));
+  }
+  return results;
 }
 
 function numbers<Value>(count: number, make: (n: number) => Value): Value[] {

@@ -27,6 +27,8 @@ export interface NodeProgram {
   readonly args: readonly string[];
   /** Output that shows that the node is up. */
   readonly ready: RegExp;
+  /** Longest time until it is up, if a start may take longer than a test waits. */
+  readonly readySeconds?: number;
 }
 
 /** The exchange with its gateway, as `npm start` runs it. */
@@ -130,9 +132,9 @@ export class ClusterProcesses {
   /** Starts the nodes that do not run, with their present directories, and waits until they are up. */
   async startNodes(...nodeIds: readonly number[]): Promise<void> {
     const { runningIds } = this;
-    const { ready } = this.options.program ?? exchangeNode;
+    const { ready, readySeconds } = this.options.program ?? exchangeNode;
     const stopped = nodeIds.filter((nodeId) => !runningIds.includes(nodeId));
-    await Promise.all(stopped.map((nodeId) => this.launch(nodeId).prints(ready)));
+    await Promise.all(stopped.map((nodeId) => this.launch(nodeId).prints(ready, readySeconds)));
   }
 
   /** Starts a node that is expected to fail. */
