@@ -14,6 +14,10 @@
     <type name="u32Optional" primitiveType="uint32" presence="optional"/>
     <type name="u53Optional" primitiveType="uint64" presence="optional" maxValue="9007199254740991"/>
     <type name="ascii40Optional" primitiveType="char" length="40" presence="optional" characterEncoding="US-ASCII"/>
+    <enum name="bool" encodingType="uint8" semanticType="Boolean">
+      <validValue name="False">0</validValue>
+      <validValue name="True">1</validValue>
+    </enum>
     <composite name="groupSizeMax1000">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="1000"/>
@@ -28,6 +32,10 @@
     </composite>
     <type name="i53" primitiveType="int64" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <type name="u8" primitiveType="uint8" maxValue="255"/>
+    <composite name="utf8Max400">
+      <type name="length" primitiveType="uint32" maxValue="400"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <type name="u16" primitiveType="uint16" maxValue="65535"/>
     <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <enum name="TicketStatus" encodingType="uint8">
@@ -79,12 +87,13 @@
     <field name="toUs" id="3" description="end of the time range, exclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
     <field name="timeZone" id="4" description="time zone whose clocks begin the days, such as Europe/Berlin; UTC by default" type="ascii40Optional" presence="optional"/>
   </sbe:message>
-  <sbe:message name="Receipts" id="4" description="Lists the receipts of an account in the order of their numbers." sinceVersion="3" blockLength="54">
+  <sbe:message name="Receipts" id="4" description="Lists the receipts of an account in the order of their numbers." sinceVersion="3" blockLength="55">
     <field name="accountId" id="1" description="the account that takes the money for tickets" type="u32"/>
     <field name="pageSize" id="2" description="maximum number of rows in the page, 1 to 1,000; 100 by default" type="u16Optional" presence="optional"/>
     <field name="cursor" id="3" description="`cursor` of the previous page; absent for the first page" type="ascii32Optional" presence="optional"/>
     <field name="fromUs" id="4" description="beginning of the time range, inclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
     <field name="toUs" id="5" description="end of the time range, exclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <field name="isNewestFirst" id="6" description="true for the opposite order" type="bool" presence="optional"/>
   </sbe:message>
   <sbe:message name="ReceiptSums" id="5" description="Sums the receipts of an account by tax rate and way of the money." sinceVersion="3" blockLength="20">
     <field name="accountId" id="1" description="the account that takes the money for tickets" type="u32"/>
@@ -94,6 +103,22 @@
   <sbe:message name="ClerkCash" id="6" description="Sums what each clerk took and paid at the window." sinceVersion="3" blockLength="16">
     <field name="fromUs" id="1" description="beginning of the time range, inclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
     <field name="toUs" id="2" description="end of the time range, exclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="CustomerReceipts" id="7" description="Lists the receipts of a customer, the newest first." sinceVersion="3" blockLength="38">
+    <field name="accountId" id="1" description="the customer's account" type="u32"/>
+    <field name="pageSize" id="2" description="maximum number of rows in the page, 1 to 1,000; 100 by default" type="u16Optional" presence="optional"/>
+    <field name="cursor" id="3" description="`cursor` of the previous page; absent for the first page" type="ascii32Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="WrittenInvoices" id="8" description="Lists the lines of the invoices that an account has written or cancelled, the oldest first." sinceVersion="3" blockLength="54">
+    <field name="accountId" id="1" description="the account that takes the money for tickets" type="u32"/>
+    <field name="pageSize" id="2" description="maximum number of rows in the page, 1 to 1,000; 100 by default" type="u16Optional" presence="optional"/>
+    <field name="cursor" id="3" description="`cursor` of the previous page; absent for the first page" type="ascii32Optional" presence="optional"/>
+    <field name="fromUs" id="4" description="beginning of the time range, inclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <field name="toUs" id="5" description="end of the time range, exclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="Payees" id="9" description="Lists the accounts that have receipts or invoices." sinceVersion="3" blockLength="0"/>
+  <sbe:message name="PastShow" id="10" description="Returns name and date of a show that has left memory." sinceVersion="3" blockLength="4">
+    <field name="showId" id="1" description="the show" type="u32"/>
   </sbe:message>
   <sbe:message name="TicketPage" id="40" description="Tickets with their buyers." blockLength="40">
     <field name="cursor" id="1" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
@@ -129,21 +154,49 @@
       <field name="takings" id="5" description="amounts paid on that day, less refunds (minor units)" type="i53"/>
     </group>
   </sbe:message>
+  <sbe:message name="InvoiceLinePage" id="45" description="Lines of invoices." sinceVersion="3" blockLength="40">
+    <field name="cursor" id="1" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
+    <field name="completeSinceUs" id="2" description="beginning of the known history; absent if the history is complete (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <group name="lines" id="3" description="the lines" dimensionType="groupSizeMax1000" blockLength="57">
+      <field name="invoiceNumber" id="1" description="number of the invoice, from 1 without gaps" type="u53"/>
+      <field name="issuedAtUs" id="2" description="time at which the office wrote or cancelled it (microseconds since 1970)" type="u53"/>
+      <field name="isCancelled" id="3" description="true if the line cancels that of the written invoice" type="bool"/>
+      <field name="assetId" id="4" description="asset of the amounts" type="u32"/>
+      <field name="showId" id="5" description="the show" type="u32"/>
+      <field name="amount" id="6" description="price of the seats, with tax and service fees (minor units)" type="u53"/>
+      <field name="placeCount" id="7" description="number of tickets" type="u32"/>
+      <field name="feeAmount" id="8" description="service fees in the amount, which have no tax (minor units)" type="u53"/>
+      <field name="taxPpm" id="9" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
+      <field name="taxAmount" id="10" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
+      <data name="recipient" id="11" description="name and address of the school or group" type="utf8Max400"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="PayeeList" id="46" description="Accounts that take money for tickets." sinceVersion="3" blockLength="0">
+    <group name="accounts" id="1" description="the accounts, by their ids" dimensionType="groupSizeMax1000" blockLength="4">
+      <field name="accountId" id="1" description="the account that takes the money for tickets" type="u32"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="PastShowDetails" id="47" description="A show that has left memory." sinceVersion="3" blockLength="8">
+    <field name="startsAt" id="1" description="time at which the show began (microseconds since 1970)" type="u53Optional" presence="optional"/>
+    <data name="name" id="2" description="name of the show; empty if it left memory before version 3" type="utf8Max100"/>
+  </sbe:message>
   <sbe:message name="ReceiptPage" id="42" description="Receipts." sinceVersion="3" blockLength="40">
     <field name="cursor" id="1" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
     <field name="completeSinceUs" id="2" description="beginning of the known history; absent if the history is complete (microseconds since 1970)" type="u53Optional" presence="optional"/>
-    <group name="receipts" id="3" description="the receipts" dimensionType="groupSizeMax1000" blockLength="61">
-      <field name="receiptNumber" id="1" description="number of the receipt, from 1 without gaps" type="u53"/>
-      <field name="issuedAtUs" id="2" description="time of the receipt (microseconds since 1970)" type="u53"/>
-      <field name="customerAccountId" id="3" description="account of the customer" type="u32"/>
-      <field name="showId" id="4" description="the show" type="u32"/>
-      <field name="assetId" id="5" description="asset of the amounts" type="u32"/>
-      <field name="amount" id="6" description="amount with tax; below 0 for money that went back (minor units)" type="i53"/>
-      <field name="taxPpm" id="7" description="tax contained in the amount, relative to the net amount (millionths)" type="u32"/>
-      <field name="taxAmount" id="8" description="tax contained in the amount, rounded for each ticket (minor units)" type="i53"/>
-      <field name="keptAmount" id="9" description="part of the price that the house kept of returned tickets (minor units)" type="u53"/>
-      <field name="way" id="10" description="way of the money" type="PaymentWay"/>
-      <field name="clerkPrincipalId" id="11" description="the clerk at the window" type="u32Optional" presence="optional"/>
+    <group name="receipts" id="3" description="the receipts" dimensionType="groupSizeMax1000" blockLength="66">
+      <field name="payeeAccountId" id="1" description="the account that takes the money for tickets" type="u32"/>
+      <field name="receiptNumber" id="2" description="number of the receipt, from 1 without gaps" type="u53"/>
+      <field name="issuedAtUs" id="3" description="time of the receipt (microseconds since 1970)" type="u53"/>
+      <field name="customerAccountId" id="4" description="account of the customer" type="u32"/>
+      <field name="showId" id="5" description="the show" type="u32"/>
+      <field name="assetId" id="6" description="asset of the amounts" type="u32"/>
+      <field name="amount" id="7" description="amount with tax; below 0 for money that went back (minor units)" type="i53"/>
+      <field name="taxPpm" id="8" description="tax contained in the amount, relative to the net amount (millionths)" type="u32"/>
+      <field name="taxAmount" id="9" description="tax contained in the amount, rounded for each ticket (minor units)" type="i53"/>
+      <field name="keptAmount" id="10" description="part of the price that the house kept of returned tickets (minor units)" type="u53"/>
+      <field name="way" id="11" description="way of the money" type="PaymentWay"/>
+      <field name="isFee" id="12" description="true for a service fee" type="bool"/>
+      <field name="clerkPrincipalId" id="13" description="the clerk at the window" type="u32Optional" presence="optional"/>
     </group>
   </sbe:message>
   <sbe:message name="ReceiptSumList" id="43" description="Sums of receipts." sinceVersion="3" blockLength="8">

@@ -35,6 +35,8 @@ export const ticketingHistory: Projection = {
     SoldTickets: { query: "ticketing.SalesAccess", field: "showId" },
     ShowSales: { query: "ticketing.SalesAccess", field: "showId" },
     Receipts: { query: "accounts.Account", field: "accountId" },
+    CustomerReceipts: { query: "accounts.Account", field: "accountId" },
+    WrittenInvoices: { query: "accounts.Account", field: "accountId" },
     ReceiptSums: { query: "accounts.Account", field: "accountId" },
   },
   open(history: History): OpenProjection {
@@ -52,6 +54,8 @@ export const ticketingHistory: Projection = {
         on(ticketingContract, decoders.TicketHanded, (event) => tickets.handed(event)),
         on(ticketingContract, decoders.TicketsRefunded, (event, at) => tickets.refunded(event, at)),
         on(ticketingContract, decoders.ReceiptIssued, (event, at) => receipts.issued(event, at)),
+        on(ticketingContract, decoders.InvoiceChanged, (event, at) => receipts.invoiceChanged(event, at)),
+        on(ticketingContract, decoders.ShowPutAway, (event) => receipts.putAway(event)),
         on(accountsContract, accountsDecoders.PaidOut, (event, at) => receipts.paidOut(event, at)),
       ],
     };

@@ -5,6 +5,7 @@ import { noSlot } from "./holds/hold-table.ts";
 import { noSection } from "./office/office-change.ts";
 import { nameSeat, seatNameOf } from "./seating/seat-names.ts";
 import { seatPrice } from "./prices/seat-price.ts";
+import { taxIn } from "./prices/share.ts";
 import { type Show, noSeat } from "./halls/show.ts";
 import { seatsPerCommandMax } from "./ticketing-limits.ts";
 import {
@@ -75,6 +76,11 @@ export class TicketingQueries extends Desk {
     const fromUs = times.length === 0 ? undefined : Math.min(...times);
     const prices = fromUs === undefined ? [] : lists[show.tariff.at(fromUs)].listed;
     new encoders.NextPriceDetails().reply(context).set({ showId, fromUs, prices });
+  }
+
+  onNextShowId(_query: Decoder<"NextShowId">, context: Context): void {
+    const { shows, pastShowIds } = this.office.catalogue;
+    new encoders.FreeShowId().reply(context).showId = 1 + Math.max(pastShowIds.highest(), ...shows.keys());
   }
 
   onChart(query: Decoder<"Chart">, context: Context): void {
@@ -212,7 +218,9 @@ export class TicketingQueries extends Desk {
     const { tickets } = this.office;
     const isThere = tickets.has(ticketId);
     if (isThere && this.isOwn(tickets.accountOf(ticketId), context)) {
-      new encoders.TicketDetails().reply(context).set(this.ticketOf(ticketId));
+      new encoders.TicketDetails()
+        .reply(context)
+        .set({ ...this.ticketOf(ticketId), ...this.priceParts(ticketId) });
     } else if (isThere && context.version >= DOOR_READS_TICKETS && (context.roles & ticketReaders) !== 0) {
       // Entry checks learn the state of a ticket, but not its account and price.
       new encoders.TicketDetails()
@@ -259,6 +267,16 @@ export class TicketingQueries extends Desk {
     const code = this.office.mayRead(accountId, context);
     if (code !== 0) context.reject(code, accountId);
     return code === 0;
+  }
+
+  private priceParts(
+    ticketId: number,
+  ): Pick<Message<"TicketDetails">, "priceType" | "feeAmount" | "taxAmount"> {
+    const { tickets, shows } = this.office;
+    const { showId, price, fee, priceType } = tickets.pageOf(ticketId);
+    const at = tickets.rowOf(ticketId);
+    const taxAmount = taxIn(price[at] - fee[at], shows.get(showId[at])!.terms.taxPpm);
+    return { priceType: priceType[at], feeAmount: fee[at], taxAmount };
   }
 
   private ticketOf(ticketId: number): Message<"TicketDetails"> {

@@ -478,6 +478,9 @@
   <sbe:message name="ForgetCustomer" id="331" description="Deletes name, mail address and language of all accounts with this mail address. Their tickets and receipts stay." sinceVersion="3" blockLength="0">
     <data name="mail" id="1" description="mail address of the customer; may be empty" type="utf8Max254"/>
   </sbe:message>
+  <sbe:message name="ForgetGuest" id="338" description="Deletes a name that the window has noted with sales. Their tickets and receipts stay." sinceVersion="3" blockLength="0">
+    <data name="name" id="1" description="name of the guest, in capital or small letters" type="utf8Max100"/>
+  </sbe:message>
   <sbe:message name="WriteToGuests" id="270" description="Sends a mail to all customers with valid tickets for a show and a mail address." sinceVersion="3" blockLength="4">
     <field name="showId" id="1" description="the show" type="u32"/>
     <data name="subject" id="2" description="subject of the mail" type="utf8Max200"/>
@@ -704,6 +707,7 @@
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="afterUs" id="2" description="returns the first change after this time; absent for the next one (microseconds since 1970)" type="u53Optional" presence="optional"/>
   </sbe:message>
+  <sbe:message name="NextShowId" id="336" description="Returns the id for a new show. The ids of shows that have left memory stay taken." sinceVersion="3" blockLength="0"/>
   <sbe:message name="TicketsOfShow" id="142" description="Lists the tickets of a show in the order of their ids, for devices that check tickets offline." sinceVersion="2" blockLength="12">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="afterTicketId" id="2" description="lists tickets after this one; absent for the first page" type="idOptional" presence="optional"/>
@@ -927,7 +931,7 @@
     <field name="way" id="4" description="way of the refund" type="RefundWay" presence="optional" sinceVersion="2"/>
     <field name="cashAmount" id="5" description="part of the amount that the window pays in cash, if the rest goes another way (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
   </sbe:message>
-  <sbe:message name="TicketDetails" id="66" description="A ticket and its place." blockLength="67">
+  <sbe:message name="TicketDetails" id="66" description="A ticket and its place." blockLength="84">
     <field name="ticketId" id="1" description="the ticket" type="id"/>
     <field name="showId" id="2" description="the show" type="u32"/>
     <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -940,6 +944,9 @@
     <field name="label" id="10" description="name of the seat; empty in a general-admission area" type="text8"/>
     <field name="issue" id="11" description="number of the ticket's code; it rises when the ticket changes hands" type="u32Optional" presence="optional" sinceVersion="2"/>
     <field name="enteredAt" id="12" description="cluster time of the first scan; absent before (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="2"/>
+    <field name="priceType" id="13" description="kind of guest, from 1" type="u8Optional" presence="optional" sinceVersion="3"/>
+    <field name="feeAmount" id="14" description="service fee in the price, which has no tax (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
+    <field name="taxAmount" id="15" description="tax contained in the price (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
   </sbe:message>
   <sbe:message name="TicketList" id="67" description="Tickets of an account in the order of their ids." blockLength="5">
     <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1022,6 +1029,9 @@
       <field name="priceName" id="5" description="name of the price type" type="text16"/>
     </group>
   </sbe:message>
+  <sbe:message name="FreeShowId" id="337" description="No show has this id or a higher one." sinceVersion="3" blockLength="4">
+    <field name="showId" id="1" description="the show" type="u32"/>
+  </sbe:message>
   <sbe:message name="SalesOpen" id="261" description="The caller may see the sales." sinceVersion="3" blockLength="4">
     <field name="showId" id="1" description="the show" type="u32"/>
   </sbe:message>
@@ -1083,6 +1093,9 @@
   </sbe:message>
   <sbe:message name="CustomerForgotten" id="332" description="The customer's data are deleted." sinceVersion="3" blockLength="4">
     <field name="accountCount" id="1" description="number of accounts that had the mail address" type="u32"/>
+  </sbe:message>
+  <sbe:message name="GuestForgotten" id="339" description="The guest's name is deleted." sinceVersion="3" blockLength="4">
+    <field name="saleCount" id="1" description="number of sales that had the name" type="u32"/>
   </sbe:message>
   <sbe:message name="ContactDetails" id="243" description="Name and mail address of a customer; empty if the customer gave none." sinceVersion="3" blockLength="4">
     <field name="accountId" id="1" description="the customer's account" type="u32"/>
@@ -1233,10 +1246,14 @@
     <field name="payBy" id="7" description="time until which the seats are held; 0 if they are free again (microseconds since 1970)" type="u53"/>
     <field name="status" id="8" description="`requested` until the money is there" type="PaymentStatus"/>
     <field name="reference" id="9" description="entry of the bank that paid the invoice; empty before" type="ascii40"/>
-    <group name="holds" id="10" description="the holds that it is for" dimensionType="groupSizeMax50" blockLength="20">
+    <group name="holds" id="10" description="the holds that it is for" dimensionType="groupSizeMax50" blockLength="44">
       <field name="holdId" id="1" description="the hold" type="id"/>
       <field name="showId" id="2" description="the show" type="u32"/>
-      <field name="amount" id="3" description="amount, with tax (minor units)" type="u53"/>
+      <field name="amount" id="3" description="price of the seats, with tax and service fees (minor units)" type="u53"/>
+      <field name="placeCount" id="4" description="number of tickets" type="u32"/>
+      <field name="feeAmount" id="5" description="service fees in the amount, which have no tax (minor units)" type="u53"/>
+      <field name="taxPpm" id="6" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
+      <field name="taxAmount" id="7" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
     </group>
     <data name="recipient" id="11" description="name and address of the school or group" type="utf8Max400"/>
   </sbe:message>
@@ -1425,9 +1442,11 @@
       <field name="label" id="6" description="name of the seat; empty in a general-admission area" type="text8"/>
     </group>
   </sbe:message>
-  <sbe:message name="ShowPutAway" id="127" description="A past show has left memory. The history keeps its tickets." sinceVersion="2" blockLength="8">
+  <sbe:message name="ShowPutAway" id="127" description="A past show has left memory. The history keeps its tickets." sinceVersion="2" blockLength="16">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="soldCount" id="2" description="number of valid tickets" type="u32"/>
+    <field name="startsAt" id="3" description="time at which the show began (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="3"/>
+    <data name="name" id="4" description="name of the show" type="utf8Max100" sinceVersion="3"/>
   </sbe:message>
   <sbe:message name="TicketEntered" id="145" description="A ticket was checked in or out." sinceVersion="2" blockLength="21">
     <field name="showId" id="1" description="the show" type="u32"/>
@@ -1468,7 +1487,22 @@
     <field name="amount" id="3" description="amount to pay (minor units)" type="u53"/>
     <field name="reference" id="4" description="reference of the payment service" type="ascii40"/>
   </sbe:message>
-  <sbe:message name="ReceiptIssued" id="329" description="An account has taken money for tickets, or has given some back." sinceVersion="3" blockLength="58">
+  <sbe:message name="InvoiceChanged" id="335" description="The office has written or cancelled an invoice." sinceVersion="3" blockLength="17">
+    <field name="payeeAccountId" id="1" description="the account, which has invoices of its own, numbered without gaps" type="u32"/>
+    <field name="invoiceNumber" id="2" description="number of the invoice among those of the payee, from 1" type="u53"/>
+    <field name="assetId" id="3" description="asset of the amount" type="u32"/>
+    <field name="isCancelled" id="4" description="true if the office has cancelled the invoice" type="bool"/>
+    <group name="holds" id="5" description="the holds that it is for" dimensionType="groupSizeMax50" blockLength="36">
+      <field name="showId" id="1" description="the show" type="u32"/>
+      <field name="amount" id="2" description="price of the seats, with tax and service fees (minor units)" type="u53"/>
+      <field name="placeCount" id="3" description="number of tickets" type="u32"/>
+      <field name="feeAmount" id="4" description="service fees in the amount, which have no tax (minor units)" type="u53"/>
+      <field name="taxPpm" id="5" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
+      <field name="taxAmount" id="6" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
+    </group>
+    <data name="recipient" id="6" description="name and address of the school or group" type="utf8Max400"/>
+  </sbe:message>
+  <sbe:message name="ReceiptIssued" id="329" description="An account has taken money for tickets, or has given some back." sinceVersion="3" blockLength="59">
     <field name="payeeAccountId" id="1" description="the account, which has receipts of its own, numbered without gaps" type="u32"/>
     <field name="receiptNumber" id="2" description="number of the receipt, from 1" type="u53"/>
     <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1479,8 +1513,9 @@
     <field name="taxPpm" id="8" description="tax contained in the amount, relative to the net amount (millionths)" type="u32"/>
     <field name="taxAmount" id="9" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
     <field name="isRefund" id="10" description="true if the money went back" type="bool"/>
-    <field name="way" id="11" description="way of the money" type="PaymentWay"/>
-    <field name="clerkPrincipalId" id="12" description="the clerk at the window" type="u32Optional" presence="optional"/>
+    <field name="isFee" id="11" description="true for a service fee" type="bool"/>
+    <field name="way" id="12" description="way of the money" type="PaymentWay"/>
+    <field name="clerkPrincipalId" id="13" description="the clerk at the window" type="u32Optional" presence="optional"/>
   </sbe:message>
   <sbe:message name="QueueMoved" id="214" description="The places were drawn, or the queue admitted more customers: all with places up to the count." sinceVersion="2" blockLength="12">
     <field name="showId" id="1" description="the show" type="u32"/>

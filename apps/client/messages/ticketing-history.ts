@@ -15,9 +15,16 @@ export interface ShowSales extends JsonOf<Contract, "ShowSales"> {}
 export interface Receipts extends JsonOf<Contract, "Receipts"> {}
 export interface ReceiptSums extends JsonOf<Contract, "ReceiptSums"> {}
 export interface ClerkCash extends JsonOf<Contract, "ClerkCash"> {}
+export interface CustomerReceipts extends JsonOf<Contract, "CustomerReceipts"> {}
+export interface WrittenInvoices extends JsonOf<Contract, "WrittenInvoices"> {}
+export interface Payees extends JsonOf<Contract, "Payees"> {}
+export interface PastShow extends JsonOf<Contract, "PastShow"> {}
 
 export interface TicketPage extends JsonOf<Contract, "TicketPage"> {}
 export interface SalesReport extends JsonOf<Contract, "SalesReport"> {}
 export interface ReceiptPage extends JsonOf<Contract, "ReceiptPage"> {}
 export interface ReceiptSumList extends JsonOf<Contract, "ReceiptSumList"> {}
 export interface ClerkCashList extends JsonOf<Contract, "ClerkCashList"> {}
+export interface InvoiceLinePage extends JsonOf<Contract, "InvoiceLinePage"> {}
+export interface PayeeList extends JsonOf<Contract, "PayeeList"> {}
+export interface PastShowDetails extends JsonOf<Contract, "PastShowDetails"> {}

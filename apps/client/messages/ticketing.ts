@@ -92,6 +92,7 @@ export interface SalesAccess extends JsonOf<Contract, "SalesAccess"> {}
 export interface FreePlaces extends JsonOf<Contract, "FreePlaces"> {}
 export interface Halls extends JsonOf<Contract, "Halls"> {}
 export interface NextPrices extends JsonOf<Contract, "NextPrices"> {}
+export interface NextShowId extends JsonOf<Contract, "NextShowId"> {}
 export interface TicketsOfShow extends JsonOf<Contract, "TicketsOfShow"> {}
 export interface ExchangePrice extends JsonOf<Contract, "ExchangePrice"> {}
 export interface ExchangePriceDetails extends JsonOf<Contract, "ExchangePriceDetails"> {}
@@ -128,6 +129,7 @@ export interface ShowReportDetails extends JsonOf<Contract, "ShowReportDetails">
 export interface SalesOpen extends JsonOf<Contract, "SalesOpen"> {}
 export interface FreePlaceList extends JsonOf<Contract, "FreePlaceList"> {}
 export interface HallList extends JsonOf<Contract, "HallList"> {}
+export interface FreeShowId extends JsonOf<Contract, "FreeShowId"> {}
 export interface NextPriceDetails extends JsonOf<Contract, "NextPriceDetails"> {}
 export interface TicketScanned extends JsonOf<Contract, "TicketScanned"> {}
 export interface ShowTicketList extends JsonOf<Contract, "ShowTicketList"> {}
@@ -170,6 +172,7 @@ export interface PaymentChanged extends JsonOf<Contract, "PaymentChanged"> {}
 export interface RefundDue extends JsonOf<Contract, "RefundDue"> {}
 export interface WriteInvoice extends JsonOf<Contract, "WriteInvoice"> {}
 export interface CancelInvoice extends JsonOf<Contract, "CancelInvoice"> {}
+export interface ForgetGuest extends JsonOf<Contract, "ForgetGuest"> {}
 export interface PayRefund extends JsonOf<Contract, "PayRefund"> {}
 export interface ReopenRefund extends JsonOf<Contract, "ReopenRefund"> {}
 export interface Invoice extends JsonOf<Contract, "Invoice"> {}
@@ -177,6 +180,8 @@ export interface OpenInvoices extends JsonOf<Contract, "OpenInvoices"> {}
 export interface OwedMoney extends JsonOf<Contract, "OwedMoney"> {}
 export interface InvoiceDetails extends JsonOf<Contract, "InvoiceDetails"> {}
 export interface InvoiceList extends JsonOf<Contract, "InvoiceList"> {}
+export interface GuestForgotten extends JsonOf<Contract, "GuestForgotten"> {}
+export interface InvoiceChanged extends JsonOf<Contract, "InvoiceChanged"> {}
 export interface OwedMoneyList extends JsonOf<Contract, "OwedMoneyList"> {}
 export interface ReceiptIssued extends JsonOf<Contract, "ReceiptIssued"> {}
 export interface QueueMoved extends JsonOf<Contract, "QueueMoved"> {}

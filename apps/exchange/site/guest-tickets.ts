@@ -10,6 +10,12 @@ export interface GuestTicket {
   readonly place: string;
   /** Minor units. */
   readonly price: number;
+  /** Service fee in the price. */
+  readonly feeAmount: number;
+  /** Tax in the price. */
+  readonly taxAmount: number;
+  /** Name of the kind of guest, such as `child`; empty if the price has none. */
+  readonly kind: string;
   /** Signed text of the ticket's QR code. */
   readonly code: string;
 }
@@ -45,12 +51,16 @@ export async function ticketsOf(
       const evening = await site.repertoire.evening(showId);
       const valid = tickets.filter(({ status }) => status === "valid");
       const coded = valid.map(async ({ ticketId, seat, sectionNumber, price }) => {
-        const { issue = 0 } = await office.query("ticketing.ticket", { ticketId });
+        const details = await office.query("ticketing.ticket", { ticketId });
+        const { issue = 0, priceType = 1, feeAmount = 0, taxAmount = 0 } = details;
+        const kind =
+          evening.show.prices.find((listed) => (listed.priceType ?? 1) === priceType)?.priceName ?? "";
         const place =
           seat === undefined
             ? evening.sections[sectionNumber - 1]!.name
             : (await site.repertoire.placeOf(evening, seat)).name;
-        return { ticketId, place, price, code: site.codes.codeOf({ showId, ticketId, issue }) };
+        const code = site.codes.codeOf({ showId, ticketId, issue });
+        return { ticketId, place, price, feeAmount, taxAmount, kind, code };
       });
       return { evening, tickets: await Promise.all(coded) };
     }),

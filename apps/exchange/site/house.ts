@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, parse } from "node:path";
 import { folderError } from "./folder-error.ts";
+import { readTextFile } from "@lockstep/host/files/text-file";
 import { TimeZone } from "@lockstep/host/time-zone";
 import { type PassSigner, readPassSigner } from "../tickets/pass-signer.ts";
 import { Language, type Texts } from "./language.ts";
@@ -56,6 +57,8 @@ export interface House extends Settings {
   readonly printedLogo: Picture | undefined;
   /** Path of the font of printed tickets; undefined for the usual one, which lacks Chinese, Japanese and Korean. */
   readonly printedFont: string | undefined;
+  /** Lines below receipts and invoices, such as the bank account and the tax number; may be empty. */
+  readonly invoiceTerms: string;
   /** Undefined if the house has no certificate for passes in the wallets of phones. */
   readonly passSigner: PassSigner | undefined;
   /** Returns the text about a show in this language, or else the text for all languages. */
@@ -73,7 +76,7 @@ const PICTURES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Reads the folder of a house: `site.json`, `logo.svg`, `font.ttf`, `shows/othello.txt` and `.jpg`, `languages/it.json`,
+ * Reads the folder of a house: `site.json`, `logo.svg`, `font.ttf`, `invoice.txt`, `shows/othello.txt` and `.jpg`, `languages/it.json`,
  * `wallet/certificate.pem`. All files are optional.
  *
  * @throws CodedError SITE_FOLDER with the file and the wrong value
@@ -96,6 +99,7 @@ export function readHouse(folder: string): House {
   const ofShows = new Map(filesIn(join(folder, "shows")).map((file) => [parse(file).base, file]));
   const logos = filesIn(folder).filter((file) => parse(file).name === "logo" && typeOf(file) !== undefined);
   const [logo] = logos;
+  const invoiceTerms = join(folder, "invoice.txt");
   const printedLogo = logos.find((file) => /^image\/(png|jpeg)$/.test(typeOf(file)!));
   return {
     ...settings,
@@ -103,10 +107,11 @@ export function readHouse(folder: string): House {
     logo: logo === undefined ? undefined : pictureAt(logo),
     printedLogo: printedLogo === undefined ? undefined : pictureAt(printedLogo),
     printedFont: filesIn(folder).find((file) => /^font\.(ttf|otf|woff2?)$/.test(parse(file).base)),
+    invoiceTerms: existsSync(invoiceTerms) ? readTextFile(invoiceTerms).trim() : "",
     passSigner: readPassSigner(join(folder, "wallet")),
     textOf(show, { code }) {
       const file = ofShows.get(`${slugOf(show)}.${code}.txt`) ?? ofShows.get(`${slugOf(show)}.txt`);
-      return file === undefined ? undefined : readFileSync(file, "utf8").trim();
+      return file === undefined ? undefined : readTextFile(file).trim();
     },
     pictureOf(show) {
       const file = Object.keys(PICTURES)

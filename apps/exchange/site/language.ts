@@ -49,6 +49,24 @@ export class Language {
     return this.#date({ dateStyle: "full", timeStyle: "short", timeZone }, timeUs);
   }
 
+  /** Such as `7%`. @param ppm millionths */
+  percent(ppm: number): string {
+    return new Intl.NumberFormat(this.code, { style: "percent", maximumFractionDigits: 4 }).format(
+      ppm / 1_000_000,
+    );
+  }
+
+  /** Such as `2 March 2027`. */
+  day(timeUs: number, timeZone: string): string {
+    return this.#date({ dateStyle: "long", timeZone }, timeUs);
+  }
+
+  /** Writes a deadline: the time alone if it is today, else with its day. */
+  deadline(timeUs: number, nowUs: number, timeZone: string): string {
+    const isToday = this.day(timeUs, timeZone) === this.day(nowUs, timeZone);
+    return isToday ? this.time(timeUs, timeZone) : this.moment(timeUs, timeZone);
+  }
+
   /** Such as `19:30`. */
   time(timeUs: number, timeZone: string): string {
     return this.#date({ timeStyle: "short", timeZone }, timeUs);

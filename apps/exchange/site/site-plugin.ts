@@ -14,6 +14,7 @@ import { offerRoutes } from "./other-ways/offers.ts";
 import { subscriptionRoutes } from "./other-ways/subscriptions.ts";
 import { waitingListRoutes } from "./other-ways/waiting-list.ts";
 import { programmePage } from "./pages/programme.ts";
+import { receiptRoutes } from "./receipt-routes.ts";
 import { PAGE } from "./route-options.ts";
 import { showRoutes } from "./show-routes.ts";
 import { Site } from "./site.ts";
@@ -59,6 +60,7 @@ export function theatreSite(folder: string): GatewayPlugin {
     });
     showRoutes(app, site);
     cartRoutes(app, site);
+    receiptRoutes(app, site);
     const gifts = new Gifts(app.secretFor("gifts of tickets"));
     ticketRoutes(app, site, gifts);
     exchangeRoutes(app, site);

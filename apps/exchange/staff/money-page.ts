@@ -1,5 +1,6 @@
 import type { accounts, ticketing, ticketingHistory } from "@lockstep/client";
-import { taxIn } from "@lockstep/domain/ticketing/prices/share";
+import type { Receipt } from "../books/bills.ts";
+import type { NamedShow } from "../books/show-names.ts";
 import type { MatchedTransfer, TransferResult } from "../payments/bank/match-transfers.ts";
 import { referenceOf } from "../payments/bank/transfer-reference.ts";
 import { type Html, html } from "../site/html.ts";
@@ -27,6 +28,15 @@ export interface MoneyFacts {
   readonly owed: ticketing.OwedMoneyList;
   readonly invoices: ticketing.InvoiceList["invoices"];
   readonly clerks: ticketingHistory.ClerkCashList["clerks"];
+  /** Names of the clerks, by their principals. */
+  readonly people: ReadonlyMap<number, string>;
+  readonly shows: ReadonlyMap<number, NamedShow>;
+  /** Accounts that take money for tickets. */
+  readonly payees: readonly number[];
+  /** Latest receipts of the day, the newest first. */
+  readonly receipts: readonly Receipt[];
+  /** Hold for which the clerk wants to write an invoice; may be empty. */
+  readonly holdId: string;
   /** Day of the clerks' cash, such as `2027-03-02`. */
   readonly day: string;
   /** Transfers of the bank's file that was just read. */
@@ -36,7 +46,26 @@ export interface MoneyFacts {
 }
 
 /** Money of the ticket office: what is open, the bank's file, the cash of each clerk, and the books of a month. */
-export function moneyPage({ assets, clock, owed, invoices, clerks, day, transfers, said }: MoneyFacts): Html {
+export function moneyPage(facts: MoneyFacts): Html {
+  const {
+    assets,
+    clock,
+    owed,
+    invoices,
+    clerks,
+    people,
+    shows,
+    payees,
+    receipts,
+    holdId,
+    day,
+    transfers,
+    said,
+  } = facts;
+  const titleOf = (showId: number): string => {
+    const { name = "", startsAt } = shows.get(showId) ?? {};
+    return startsAt === undefined ? name : `${name}, ${clock.text(startsAt)}`;
+  };
   const money = (assetId: number, amount: number): string => {
     const { code, decimals } = assets.find((asset) => asset.assetId === assetId) ?? { code: "", decimals: 0 };
     return `${decimal(amount, decimals)} ${code}`;
@@ -45,11 +74,11 @@ export function moneyPage({ assets, clock, owed, invoices, clerks, day, transfer
     ${transfers !== undefined && transferList(transfers)}
     <h2>Guests get money back</h2>
     ${table(
-      ["Guest", "Show", "Amount", "Way", ""],
+      ["Guest", "Show", "Amount", "Way", "Action"],
       [
         ...owed.refunds.map(({ refundId, name, accountId, showId, assetId, amount, way, isRefused }) => [
           name || `account ${accountId}`,
-          showId,
+          titleOf(showId),
           money(assetId, amount),
           isRefused ? "the card could not take it" : WAYS[way],
           (isRefused || way === "transfer") &&
@@ -68,9 +97,9 @@ export function moneyPage({ assets, clock, owed, invoices, clerks, day, transfer
             <button name="amount" value="${amount}">Paid in cash</button>
           </form>`,
         ]),
-        ...owed.shows.map(({ showId, name, assetId, amount, ticketCount }) => [
-          `${ticketCount} tickets of ${name}`,
-          showId,
+        ...owed.shows.map(({ showId, assetId, amount, ticketCount }) => [
+          ticketCount === 1 ? "1 ticket" : `${ticketCount} tickets`,
+          titleOf(showId),
           money(assetId, amount),
           "cash, for the tickets",
           "",
@@ -79,7 +108,7 @@ export function moneyPage({ assets, clock, owed, invoices, clerks, day, transfer
     )}
     <h2>Invoices</h2>
     ${table(
-      ["Invoice", "For", "Amount", "Reference", "Seats held until", ""],
+      ["Invoice", "For", "Amount", "Reference", "Seats held until", "Action"],
       invoices.map(({ paymentId, invoiceNumber, recipient, assetId, amount, payBy }) => [
         html`<a href="/staff/money/invoices/${paymentId}">${invoiceNumber}</a>`,
         recipient.split("\n", 1)[0],
@@ -89,10 +118,10 @@ export function moneyPage({ assets, clock, owed, invoices, clerks, day, transfer
         html`<form method="post" action="/staff/money/invoices/${paymentId}"><button>Cancel</button></form>`,
       ]),
     )}
-    <details>
+    <details id="invoice" ${holdId !== "" && "open"}>
       <summary>Write an invoice</summary>
       <form method="post" action="/staff/money/invoices">
-        <label>Number of the hold <input name="hold" inputmode="numeric" required /></label>
+        <label>Number of the hold <input name="hold" value="${holdId}" inputmode="numeric" required /></label>
         <label>Seats wait until <input type="date" name="until" min="${day}" required /></label>
         <label
           >Name and address <textarea name="recipient" rows="4" maxlength="200" required></textarea>
@@ -111,50 +140,47 @@ export function moneyPage({ assets, clock, owed, invoices, clerks, day, transfer
     ${table(
       ["Clerk", "Cash", "Paid out of accounts", "Card terminal"],
       clerks.map(({ clerkPrincipalId, assetId, cashAmount, paidOutAmount, terminalAmount }) => [
-        clerkPrincipalId,
+        people.get(clerkPrincipalId),
         money(assetId, cashAmount),
         money(assetId, paidOutAmount),
         money(assetId, terminalAmount),
       ]),
     )}
+    <h2>Latest receipts of the day</h2>
+    ${table(
+      ["Receipt", "Time", "Show", "Amount", "Way"],
+      receipts.map(({ payeeAccountId, receiptNumber, issuedAtUs, showId, assetId, amount, way }) => [
+        html`<a href="/staff/money/receipts/${payeeAccountId}?time=${issuedAtUs}&number=${receiptNumber}"
+          >${receiptNumber}</a
+        >`,
+        clock.text(issuedAtUs).slice(11),
+        titleOf(showId),
+        money(assetId, amount),
+        WAYS[way],
+      ]),
+    )}
     <h2>Books</h2>
-    <form action="/staff/money/month">
-      <label>Account that takes the money <input name="account" inputmode="numeric" required /></label>
-      <label>Month <input type="month" name="month" value="${day.slice(0, 7)}" required /></label>
-      <button>Download</button>
-    </form>
+    ${booksForm(payees, day)}
     <h2>Delete a guest's data</h2>
     <form method="post" action="/staff/money/forget">
-      <label>Mail address <input type="email" name="mail" required /></label>
+      <label>Mail address, or the name that the window noted <input name="guest" required /></label>
       <button>Delete name and address</button>
     </form>`;
 }
 
-/**
- * A printable invoice.
- * @param shows the shows of its holds
- * @param terms lines of the house: bank account, tax number
- */
-export function invoicePage(
-  { invoiceNumber, writtenAt, paymentId, recipient, amount, assetId, payBy, holds }: ticketing.InvoiceDetails,
-  shows: readonly ticketing.ShowDetails[],
-  { assets, clock }: Pick<MoneyFacts, "assets" | "clock">,
-  terms: string,
-): Html {
-  const { code, decimals } = assets.find((asset) => asset.assetId === assetId)!;
-  const money = (minorUnits: number): string => `${decimal(minorUnits, decimals)} ${code}`;
-  const lines = shows.map(({ showId, name, startsAt, taxPpm = 0 }) => {
-    const ofShow = holds.filter((hold) => hold.showId === showId);
-    const price = ofShow.reduce((sum, hold) => sum + hold.amount, 0);
-    const date = startsAt === undefined ? "" : clock.text(startsAt);
-    return [name, date, money(price), `${taxPpm / 10_000} %: ${money(taxIn(price, taxPpm))}`];
-  });
-  return html`<p style="white-space: pre-line">${recipient}</p>
-    <p>Invoice ${invoiceNumber}, ${clock.text(writtenAt).slice(0, 10)}</p>
-    ${table(["Tickets for", "Date", "Price", "Tax in the price"], [...lines, ["Total", "", money(amount), ""]])}
-    <p>Please transfer the amount with the reference <b>${referenceOf(paymentId)}</b>.</p>
-    ${payBy > 0 && html`<p>We keep the seats until ${clock.text(payBy)}.</p>`}
-    <p style="white-space: pre-line">${terms}</p>`;
+/** Form for the books of a month. @param accountIds the accounts that take money for tickets */
+export function booksForm(accountIds: readonly number[], day: string): Html {
+  if (accountIds.length === 0) return html`<p>The books have no receipt yet.</p>`;
+  return html`<form action="/staff/money/month">
+    <label>
+      Account that takes the money
+      <select name="account">
+        ${accountIds.map((accountId) => html`<option>${accountId}</option>`)}
+      </select>
+    </label>
+    <label>Month <input type="month" name="month" value="${day.slice(0, 7)}" required /></label>
+    <button>Download</button>
+  </form>`;
 }
 
 function transferList(transfers: readonly MatchedTransfer[]): Html {

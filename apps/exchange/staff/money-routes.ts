@@ -1,5 +1,3 @@
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { Role } from "@lockstep/domain/contract/context";
 import { refuseOtherSites } from "@lockstep/gateway/access/session-cookie";
@@ -7,24 +5,28 @@ import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { Problem } from "@lockstep/gateway/problem";
 import { TextFileError } from "@lockstep/host/files/text-file";
 import type {} from "@lockstep/host/node-plugin"; // app.nodeOptions
+import { allPages } from "../books/all-pages.ts";
+import { Bills, type Issuer } from "../books/bills.ts";
 import { BankFileError } from "../payments/bank/bank-entry.ts";
 import { readBankFile } from "../payments/bank/bank-file.ts";
 import { type MatchedTransfer, matchTransfers } from "../payments/bank/match-transfers.ts";
 import { readHouse } from "../site/house.ts";
+import { type Html, html } from "../site/html.ts";
+import { Language } from "../site/language.ts";
 import { type Office, officeFor } from "../site/office.ts";
 import { HouseClock } from "./house-clock.ts";
-import { invoicePage, moneyPage } from "./money-page.ts";
+import { moneyFacts } from "./money-facts.ts";
+import { booksForm, moneyPage } from "./money-page.ts";
 import { monthFile } from "./month-file.ts";
-import { sendPage, staffOnly } from "./staff-pages.ts";
+import { explainErrors, sendPage, staffOnly } from "./staff-pages.ts";
 
-/** The page opens also while the history of a started node is still behind. */
-const ROWS_THERE = { consistency: "local" } as const;
 const FILE_BYTES_MAX = 20_000_000;
-/** File in the house's folder with the lines below each invoice. */
-const INVOICE_TERMS = "invoice.txt";
+const OFFICE = Role.Operator | Role.Clerk;
 
 interface MoneyRoute {
-  readonly Querystring: { readonly day?: string; readonly account?: string; readonly month?: string };
+  readonly Querystring: Partial<
+    Readonly<Record<"day" | "hold" | "account" | "month" | "time" | "number", string>>
+  >;
   readonly Params: { readonly id: string };
   readonly Body: FormData;
 }
@@ -33,12 +35,25 @@ interface MoneyRoute {
 export const moneyRoutes: GatewayPlugin = async (app) => {
   const { site, history: hasHistory = true } = app.nodeOptions;
   const house = site === undefined ? undefined : readHouse(site);
-  const clock = new HouseClock(house?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone);
-  const roles = Role.Operator | Role.Clerk;
-  const page = staffOnly(app, roles, "Only the box office sees the money.");
+  const timeZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const issuer: Issuer = house ?? { name: "", timeZone, invoiceTerms: "" };
+  const clock = new HouseClock(issuer.timeZone);
+  const page = staffOnly(app, OFFICE, "Only the box office sees the money.");
+  const books = staffOnly(app, OFFICE | Role.Organiser, "Only the box office and organisers see the money.");
   const form = { ...page, onRequest: refuseOtherSites, bodyLimit: FILE_BYTES_MAX };
   const operator = officeFor(app.cluster, { principalId: 0, roles: Role.Operator });
   const officeOf = ({ principal }: FastifyRequest): Office => officeFor(app.cluster, principal!);
+  const isOffice = ({ principal }: FastifyRequest): boolean => (principal!.roles & OFFICE) !== 0;
+  const bills = new Bills(operator, issuer, house?.languages.get(house.language) ?? new Language("en", {}));
+  const today = (): string => clock.text(Date.now() * 1_000).slice(0, 10);
+  const sendBill = (reply: FastifyReply, bill: Html): FastifyReply =>
+    sendPage(
+      reply,
+      issuer.name || "Box office",
+      html`<nav><a href="/staff/money">Money</a></nav>
+        ${bill}`,
+    );
+  explainErrors(app, "/staff/money");
 
   app.addContentTypeParser<Buffer<ArrayBuffer>>(
     ["application/x-www-form-urlencoded", "multipart/form-data"],
@@ -52,20 +67,30 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     reply: FastifyReply,
     { said, transfers }: { readonly said?: string; readonly transfers?: readonly MatchedTransfer[] } = {},
   ): Promise<FastifyReply> {
-    const office = officeOf(request);
-    const today = clock.text(Date.now() * 1_000).slice(0, 10);
-    const day = dayIn(request.query.day ?? today);
-    const [{ assets }, owed, { invoices }, { clerks }] = await Promise.all([
-      office.query("accounts.assets", {}),
-      office.query("ticketing.owed-money", {}),
-      office.query("ticketing.open-invoices", {}),
-      hasHistory ? office.query("ticketing.clerk-cash", clock.day(day), ROWS_THERE) : { clerks: [] },
-    ]);
-    const facts = { assets, clock, owed, invoices, clerks, day, transfers, said };
-    return sendPage(reply, "Money", moneyPage(facts));
+    const { day = today(), hold: holdId = "" } = request.query;
+    const facts = await moneyFacts(operator, clock, dayIn(day), hasHistory);
+    const body = moneyPage({ ...facts, holdId, transfers, said });
+    return sendPage(
+      reply,
+      "Money",
+      html`<nav><a href="/staff/#office">Office</a></nav>
+        ${body}`,
+    );
   }
 
-  app.get<MoneyRoute>("/staff/money", page, (request, reply) => send(request, reply));
+  app.get<MoneyRoute>("/staff/money", books, async (request, reply) => {
+    if (isOffice(request)) return send(request, reply);
+    // An organiser has the books of its own accounts.
+    const { accounts } = await officeOf(request).query("accounts.my-accounts", {});
+    return sendPage(
+      reply,
+      "Books",
+      booksForm(
+        accounts.map(({ accountId }) => accountId),
+        today(),
+      ),
+    );
+  });
 
   app.post<MoneyRoute>("/staff/money/bank", form, async (request, reply) => {
     const file = request.body.get("file");
@@ -104,30 +129,43 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     return reply.redirect("/staff/money", 303);
   });
   app.post<MoneyRoute>("/staff/money/forget", form, async (request, reply) => {
-    const mail = textOf(request.body, "mail");
-    const { accountCount } = await officeOf(request).command("ticketing.forget-customer", { mail });
-    return send(request, reply, {
-      said: accountCount === 0 ? "No guest has this address." : "The data are deleted.",
-    });
+    const [office, guest] = [officeOf(request), textOf(request.body, "guest")];
+    const count = guest.includes("@")
+      ? (await office.command("ticketing.forget-customer", { mail: guest })).accountCount
+      : (await office.command("ticketing.forget-guest", { name: guest })).saleCount;
+    const unknown = guest.includes("@")
+      ? "No guest has this address."
+      : "The window has noted no such name. For a guest of the site, type the mail address.";
+    return send(request, reply, { said: count === 0 ? unknown : "The data are deleted." });
   });
 
   app.get<MoneyRoute>("/staff/money/invoices/:id", page, async (request, reply) => {
-    const office = officeOf(request);
-    const invoice = await office.query("ticketing.invoice", { paymentId: request.params.id });
-    const { assets } = await office.query("accounts.assets", {});
-    const showIds = [...new Set(invoice.holds.map(({ showId }) => showId))];
-    const shows = await Promise.all(showIds.map((showId) => office.query("ticketing.show", { showId })));
-    const path = join(site ?? "", INVOICE_TERMS);
-    const terms = site !== undefined && existsSync(path) ? readFileSync(path, "utf8") : "";
-    return sendPage(reply, house?.name ?? "Invoice", invoicePage(invoice, shows, { assets, clock }, terms));
+    const invoice = await officeOf(request).query("ticketing.invoice", { paymentId: request.params.id });
+    return sendBill(reply, await bills.invoice(invoice));
   });
 
-  app.get<MoneyRoute>("/staff/money/month", page, async (request, reply) => {
+  app.get<MoneyRoute>("/staff/money/receipts/:id", page, async ({ params, query }, reply) => {
+    const fromUs = Number(query.time);
+    const moment = { accountId: Number(params.id), fromUs, toUs: fromUs + 1 };
+    const pages = await allPages((paging) => operator.query("ticketing.receipts", { ...moment, ...paging }));
+    const receipt = pages
+      .flatMap((each) => each.receipts)
+      .find(({ receiptNumber }) => `${receiptNumber}` === query.number);
+    if (receipt === undefined) throw new Problem("NOT_FOUND", "The books have no such receipt.");
+    return sendBill(reply, html`${await bills.receipts([receipt])}`);
+  });
+
+  app.get<MoneyRoute>("/staff/money/month", books, async (request, reply) => {
     const { account = "", month = "" } = request.query;
     if (!/^\d+$/.test(account) || !/^\d{4}-(0[1-9]|1[0-2])$/.test(month)) {
       throw new Problem("OUT_OF_RANGE", "Name an account and a month, such as ?account=3&month=2027-03.");
     }
-    const table = await monthFile(officeOf(request), Number(account), month, clock);
+    const table = await monthFile(
+      isOffice(request) ? operator : officeOf(request),
+      Number(account),
+      month,
+      clock,
+    );
     return reply
       .type("text/csv; charset=utf-8")
       .header("content-disposition", `attachment; filename="tickets-${month}.csv"`)

@@ -1,5 +1,7 @@
 import type { ticketingHistory } from "@lockstep/client";
 import { csvTable } from "@lockstep/gateway/http/csv";
+import { allPages } from "../books/all-pages.ts";
+import { showNames } from "../books/show-names.ts";
 import type { Office } from "../site/office.ts";
 import type { HouseClock } from "./house-clock.ts";
 
@@ -12,23 +14,13 @@ export const WAYS: Readonly<Record<ticketingHistory.PaymentWay, string>> = {
   transfer: "bank transfer",
 };
 
-const COLUMNS = [
-  "kind",
-  "receipt",
-  "date",
-  "show",
-  "way",
-  "currency",
-  "amount",
-  "taxRate",
-  "tax",
-  "kept",
-  "clerk",
-];
-const PAGE_ROWS = 1_000;
+const COLUMNS =
+  "kind number date show showDate way currency amount taxRate tax kept taken givenBack clerk recipient".split(
+    " ",
+  );
 
 /**
- * Writes the books of a month as a table: a row for each receipt, then the totals by tax rate and way.
+ * Writes the books of a month as a table: a row for each receipt, the totals by tax rate and way, and the invoices.
  *
  * @param office requests of an owner of the account, or of an operator
  * @param accountId the account that takes the money for tickets
@@ -42,65 +34,74 @@ export async function monthFile(
 ): Promise<string> {
   const period = { accountId, ...clock.month(month) };
   const { assets } = await office.query("accounts.assets", {});
-  const money = (assetId: number, amount: number): object => {
-    const { code, decimals } = assets.find((asset) => asset.assetId === assetId)!;
-    return { currency: code, amount: decimal(amount, decimals) };
-  };
-  const decimalsOf = (assetId: number): number => assets.find((asset) => asset.assetId === assetId)!.decimals;
-  const names = new Map<number, string>();
-  const nameOf = async (showId: number): Promise<string> => {
-    const known = names.get(showId);
-    if (known !== undefined) return known;
-    const show = await office.query("ticketing.show", { showId }).catch(() => undefined);
-    names.set(showId, show?.name ?? `show ${showId}`);
-    return names.get(showId)!;
-  };
-  const rows: object[] = [];
-  for (
-    let cursor: string | undefined = "", page: ticketingHistory.ReceiptPage;
-    cursor !== undefined;
-    { cursor } = page
-  ) {
-    page = await office.query("ticketing.receipts", {
-      ...period,
-      pageSize: PAGE_ROWS,
-      ...(cursor !== "" && { cursor }),
-    });
-    for (const {
-      receiptNumber,
-      issuedAtUs,
-      showId,
-      assetId,
-      amount,
-      way,
-      clerkPrincipalId,
-      ...row
-    } of page.receipts) {
-      const decimals = decimalsOf(assetId);
-      rows.push({
-        kind: "receipt",
-        receipt: receiptNumber,
-        date: clock.text(issuedAtUs),
-        show: await nameOf(showId),
-        way: WAYS[way],
-        ...money(assetId, amount),
-        taxRate: rateText(row.taxPpm),
-        tax: decimal(row.taxAmount, decimals),
-        kept: decimal(row.keptAmount, decimals),
-        clerk: clerkPrincipalId,
-      });
-    }
-  }
+  const receiptPages = await allPages((paging) =>
+    office.query("ticketing.receipts", { ...period, ...paging }),
+  );
+  const invoicePages = await allPages((paging) =>
+    office.query("ticketing.written-invoices", { ...period, ...paging }),
+  );
+  const receipts = receiptPages.flatMap((page) => page.receipts);
+  const lines = invoicePages.flatMap((page) => page.lines);
   const { sums } = await office.query("ticketing.receipt-sums", period);
-  const totals = sums.map(({ assetId, takenAmount, returnedAmount, taxPpm, taxAmount, keptAmount, way }) => ({
-    kind: "total",
-    way: WAYS[way],
-    ...money(assetId, takenAmount - returnedAmount),
-    taxRate: rateText(taxPpm),
-    tax: decimal(taxAmount, decimalsOf(assetId)),
-    kept: decimal(keptAmount, decimalsOf(assetId)),
-  }));
-  return csvTable(COLUMNS, [...rows, ...totals] as Readonly<Record<string, unknown>>[]);
+  const shows = await showNames(
+    office,
+    [...receipts, ...lines].map(({ showId }) => showId),
+  );
+
+  const money = (assetId: number, taxPpm: number, amounts: Readonly<Record<string, number>>): object => {
+    const { code, decimals } = assets.find((asset) => asset.assetId === assetId)!;
+    const written = Object.entries(amounts).map(([column, amount]) => [column, decimal(amount, decimals)]);
+    return { currency: code, taxRate: rateText(taxPpm), ...Object.fromEntries(written) };
+  };
+  const about = ({
+    showId,
+    issuedAtUs,
+  }: {
+    readonly showId: number;
+    readonly issuedAtUs: number;
+  }): object => {
+    const { name, startsAt } = shows.get(showId)!;
+    return { date: clock.text(issuedAtUs), show: name, showDate: startsAt && clock.text(startsAt) };
+  };
+  return csvTable(COLUMNS, [
+    ...receipts.map((row) => ({
+      kind: row.isFee ? "fee receipt" : "receipt",
+      number: row.receiptNumber,
+      ...about(row),
+      way: WAYS[row.way],
+      ...money(row.assetId, row.taxPpm, { amount: row.amount, tax: row.taxAmount, kept: row.keptAmount }),
+      clerk: row.clerkPrincipalId,
+    })),
+    ...sums.map(
+      ({
+        assetId,
+        taxPpm,
+        way,
+        takenAmount: taken,
+        returnedAmount: givenBack,
+        taxAmount: tax,
+        keptAmount: kept,
+      }) => ({
+        kind: "total",
+        way: WAYS[way],
+        ...money(assetId, taxPpm, { amount: taken - givenBack, tax, kept, taken, givenBack }),
+      }),
+    ),
+    ...lines.flatMap((line) => {
+      const { invoiceNumber: number, isCancelled, assetId, amount, feeAmount, taxPpm, taxAmount } = line;
+      const sign = isCancelled ? -1 : 1;
+      const recipient = line.recipient.replaceAll("\n", ", ");
+      const invoice = {
+        kind: isCancelled ? "cancelled invoice" : "invoice",
+        number,
+        ...about(line),
+        recipient,
+      };
+      const price = money(assetId, taxPpm, { amount: sign * (amount - feeAmount), tax: sign * taxAmount });
+      const fee = money(assetId, 0, { amount: sign * feeAmount, tax: 0 });
+      return (feeAmount === 0 ? [price] : [price, fee]).map((amounts) => ({ ...invoice, ...amounts }));
+    }),
+  ]);
 }
 
 const rateText = (ppm: number): string => `${ppm / 10_000} %`;

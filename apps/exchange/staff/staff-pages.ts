@@ -1,8 +1,10 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
 import { WELL_KNOWN_KEY } from "@lockstep/gateway/access/authenticator";
 import type {} from "@lockstep/gateway/access/authentication-plugin"; // app.authenticator
 import { KEY_HEADER } from "@lockstep/gateway/access/request-signature";
-import { Problem } from "@lockstep/gateway/problem";
+import { Problem, RejectedError } from "@lockstep/gateway/problem";
+import { toProblem } from "@lockstep/gateway/requests/to-problem";
 import { UNLISTED_ROUTE } from "@lockstep/web/unlisted-route";
 import { type Html, html } from "../site/html.ts";
 
@@ -38,6 +40,19 @@ export function staffOnly(app: FastifyInstance, roles: number, refusal: string):
     if (reply.statusCode === 401) reply.header("www-authenticate", 'Basic realm="key of an operator"');
   });
   return { ...UNLISTED_ROUTE, preValidation: [authenticate, refuseOthers] };
+}
+
+/** Answers a browser's failed request with a page that names the cause. Programs get the problem as JSON. */
+export function explainErrors(app: FastifyInstance, back: string): void {
+  app.setErrorHandler((error, { headers }, reply) => {
+    const isKnown =
+      error instanceof Problem || error instanceof RejectedError || error instanceof ContractError;
+    if (!isKnown || headers.accept?.includes("text/html") !== true) throw error;
+    const { status, detail } = toProblem(error, app.log);
+    const body = html`<p role="alert">${detail}</p>
+      <p><a href="${back}">Back</a></p>`;
+    return sendPage(reply.code(status), "This did not work", body);
+  });
 }
 
 /** Sends a page without scripts. */
@@ -82,8 +97,25 @@ export function sendPage(reply: FastifyReply, title: string, body: Html): Fastif
               height: 70vh;
               border: 1px solid #999;
             }
-            pre {
+            pre,
+            .lines {
               white-space: pre-wrap;
+            }
+            textarea {
+              display: block;
+              width: min(100%, 25rem);
+            }
+            .bill {
+              break-inside: avoid;
+            }
+            .bill :is(th, td):last-child {
+              text-align: end;
+              white-space: nowrap;
+            }
+            @media print {
+              nav {
+                display: none;
+              }
             }
           </style>
           <h1>${title}</h1>

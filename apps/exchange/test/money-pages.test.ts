@@ -113,6 +113,13 @@ test("a clerk uploads the bank's file, which pays invoices and lists other trans
   expect(page).toContain(referenceOf(other.paymentId));
 });
 
+test("a form that the office refuses leads to a page with the cause", async () => {
+  const fields = { hold: "999999", until: "2099-01-01", recipient: "School" };
+  const { statusCode, headers, body } = await submit("/staff/money/invoices", fields);
+  expect([statusCode >= 400, headers["content-type"]]).toEqual([true, "text/html; charset=utf-8"]);
+  expect(body).toMatch(/role="alert">[^<]*no such hold/i);
+});
+
 test("a file that is no statement is refused with its cause", async () => {
   const { statusCode, body } = await submit("/staff/money/bank", { file: new Blob(["Hello"]) });
   expect(statusCode).toBe(400);
@@ -137,17 +144,22 @@ test("the month has each receipt by the house's clock, and totals by tax rate an
   const month = inTokyo.slice(0, 7);
   const download = (): Promise<LightMyRequestResponse> =>
     open(`/staff/money/month?account=${house}&month=${month}`);
-  await vi.waitFor(async () => expect((await download()).body).toContain(",5.00,1\r\n"), PATIENCE);
+  await vi.waitFor(async () => expect((await download()).body).toContain(",5.00,,,1,\r\n"), PATIENCE);
   const { body, headers } = await download();
   expect(headers["content-disposition"]).toContain(`tickets-${month}.csv`);
   const lines = body.trim().split("\r\n");
-  expect(lines[0]).toBe("kind,receipt,date,show,way,currency,amount,taxRate,tax,kept,clerk");
+  expect(lines[0]).toBe(
+    "kind,number,date,show,showDate,way,currency,amount,taxRate,tax,kept,taken,givenBack,clerk,recipient",
+  );
   const numbers = lines
-    .filter((line) => line.startsWith("receipt,"))
+    .filter((line) => /^(fee )?receipt,/.test(line))
     .map((line) => Number(line.split(",")[1]));
   expect(numbers).toEqual(numbers.map((_, at) => at + 1));
   expect(lines.find((line) => line.includes("bank transfer"))).toContain(`,${inTokyo},`);
-  expect(lines.at(-1)).toMatch(/^total,/);
+  const [, taken, givenBack] =
+    /^total,,,,,cash,USD,5\.00,0 %,0\.00,5\.00,([\d.]+),([\d.]+),,/m.exec(body) ?? [];
+  expect(Number(taken) - Number(givenBack)).toBe(5);
+  expect(lines.at(-1)).toMatch(/^invoice,2,.*,"Riverside School, Mill Lane 4"$/);
   expect((await open(`/staff/money/month?account=${house}&month=2027-13`)).statusCode).toBe(400);
 });
 
@@ -170,10 +182,43 @@ test("a clerk pays out the money on an account, and it is missing in the drawer"
   expect((await open("/staff/money")).body).not.toContain(`action="/staff/money/accounts/${accountId}"`);
 });
 
+test("an invoice and its receipts show the same tax, which leaves out the service fee", async () => {
+  const { accountId: payeeAccountId } = await client.command("accounts.open-account", {
+    ownerPrincipalId: 1,
+  });
+  await client.command("ticketing.build-chart", { chartId: 90, name: "Barn", plan: "Floor, 50 places" });
+  const show = {
+    showId: 90,
+    chartId: 90,
+    assetId: 1,
+    payeeAccountId,
+    name: "Faust",
+    taxPpm: 70_000,
+    feeAmount: 150,
+  };
+  await client.command("ticketing.create-show", { ...show, prices: [{ category: 1, price: 1_001 }] });
+  const places = { showId: 90, accountId, sectionNumber: 1, seatCount: 25 };
+  const { holdId } = await client.command("ticketing.hold-places", places);
+  const wish = { holdId, payBy: (Date.now() + DAY_MS) * 1_000, recipient: "School" };
+  const { paymentId } = await client.command("ticketing.write-invoice", wish);
+  const textAt = async (url: string): Promise<string> =>
+    (await open(url)).body.replaceAll(/<[^>]*>/g, " ").replaceAll(/\s+/g, " ");
+  expect(await textAt(`/staff/money/invoices/${paymentId}`)).toContain(
+    "25 tickets for Faust $250.25 Service fee $37.50 Total $287.75 Without tax $271.50 Tax, 7% $16.25 Please transfer",
+  );
+  await client.command("ticketing.report-payment", { paymentId, outcome: "captured", reference: "entry" });
+  expect(await textAt(`/staff/money/invoices/${paymentId}`)).toContain("$16.25 This invoice is paid.");
+  const link = new RegExp(`/staff/money/receipts/${payeeAccountId}\\?time=\\d+&number=1`);
+  const url = await vi.waitFor(async () => link.exec((await open("/staff/money")).body)![0], PATIENCE);
+  expect(await textAt(url)).toMatch(
+    /Receipt 1 .* Bank transfer .* Total \$250\.25 Without tax \$234\.00 Tax, 7% \$16\.25/,
+  );
+});
+
 test("a guest's name and address are deleted on request, and the tickets stay", async () => {
   await client.command("ticketing.store-contact", { accountId, name: "Ann Lee", mail: "ann@example.org" });
   const forget = async (): Promise<string> =>
-    (await submit("/staff/money/forget", { mail: "Ann@example.org" })).body;
+    (await submit("/staff/money/forget", { guest: "Ann@example.org" })).body;
   expect(await forget()).toContain("The data are deleted.");
   expect(await client.query("ticketing.contact", { accountId })).toMatchObject({ name: "", mail: "" });
   expect(await forget()).toContain("No guest has this address.");

@@ -2,17 +2,19 @@ import type { House } from "../site/house.ts";
 import type { TicketsOfEvening } from "../site/guest-tickets.ts";
 import type { Language } from "../site/language.ts";
 import type { Site } from "../site/site.ts";
-import { taxIn } from "@lockstep/domain/ticketing/prices/share";
 import { type CalendarEntry, calendarFile } from "./calendar-entry.ts";
 import { type Letterhead, type PrintedTicket, ticketDocument } from "./ticket-document.ts";
 
 /** Makes the PDF with a guest's tickets. */
-export async function printTickets(
+export function printTickets(
   site: Site,
   language: Language,
   evenings: readonly TicketsOfEvening[],
 ): Promise<Buffer> {
-  return ticketDocument(letterheadOf(site, language), await printedTickets(site, language, evenings));
+  return ticketDocument(
+    letterheadOf(site, language),
+    evenings.flatMap((one) => printedOf(language, one)),
+  );
 }
 
 /** Makes the file with a guest's tickets for Apple Wallet; undefined if the house has no certificate for it. */
@@ -24,7 +26,7 @@ export async function passesOf(
   const { passSigner } = site.house;
   if (passSigner === undefined) return undefined;
   const { walletPasses } = await import("./wallet-passes.ts");
-  const tickets = await printedTickets(site, language, evenings);
+  const tickets = evenings.flatMap((one) => printedOf(language, one));
   return walletPasses(passSigner, letterheadOf(site, language), tickets);
 }
 
@@ -55,33 +57,15 @@ function inLanguage(text: House["terms"], { code }: Language, { language }: Hous
   return typeof text === "object" ? (text[code] ?? text[language]) : text;
 }
 
-async function printedTickets(
-  site: Site,
-  language: Language,
-  evenings: readonly TicketsOfEvening[],
-): Promise<PrintedTicket[]> {
-  return (await Promise.all(evenings.map((one) => printedOf(site, language, one)))).flat();
-}
-
-async function printedOf(
-  { staff }: Site,
-  language: Language,
-  { evening, tickets }: TicketsOfEvening,
-): Promise<PrintedTicket[]> {
+function printedOf(language: Language, { evening, tickets }: TicketsOfEvening): PrintedTicket[] {
   const { show, hall, asset, timeZone } = evening;
-  const { showId, startsAt, taxPpm = 0 } = show;
-  const kinds = new Map<string, number>();
-  for (const { ticketId } of tickets) {
-    if (kinds.has(ticketId)) continue;
-    const afterTicketId = `${Number(ticketId) - 1}`;
-    const page = await staff.query("ticketing.tickets-of-show", { showId, afterTicketId });
-    for (const { ticketId: id, priceType } of page.tickets) kinds.set(id, priceType);
-  }
-  return tickets.map(({ ticketId, place, price, code }) => {
-    const kind = show.prices.find(({ priceType }) => priceType === kinds.get(ticketId))?.priceName ?? "";
-    const amount = language.money(taxIn(price, taxPpm), asset);
-    const rate = new Intl.NumberFormat(language.code, { style: "percent", maximumFractionDigits: 2 });
-    const tax = language.say("ticketTaxValue", { amount, rate: rate.format(taxPpm / 1_000_000) });
+  const { startsAt, taxPpm = 0 } = show;
+  return tickets.map(({ ticketId, place, price, feeAmount, taxAmount, kind, code }) => {
+    const fee = language.say("feeIncluded", { amount: language.money(feeAmount, asset) });
+    const tax = language.say("ticketTaxValue", {
+      amount: language.money(taxAmount, asset),
+      rate: language.percent(taxPpm),
+    });
     return {
       show: show.name,
       when: startsAt === undefined ? language.say("withoutDate") : language.moment(startsAt, timeZone),
@@ -91,6 +75,7 @@ async function printedOf(
       facts: [
         [language.say("ticketPrice"), language.money(price, asset)],
         [language.say("ticketKind"), kind === "" ? language.say("normalPrice") : kind],
+        ...(feeAmount > 0 ? [[language.say("serviceFee"), fee] as const] : []),
         ...(taxPpm > 0 && price > 0 ? [[language.say("ticketTax"), tax] as const] : []),
       ],
       code,

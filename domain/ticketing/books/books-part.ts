@@ -35,6 +35,16 @@ const invoice = {
   status: enumOf("PaymentStatus", "`requested` until the money is there"),
 };
 
+/** Line of an invoice: the seats of one hold. */
+export const invoiceLine = {
+  showId,
+  amount: u53("price of the seats, with tax and service fees", "minor units"),
+  placeCount: u32("number of tickets"),
+  feeAmount: u53("service fees in the amount, which have no tax", "minor units"),
+  taxPpm: u32("tax contained in the price of each ticket, relative to the net price", "millionths"),
+  taxAmount: u53("tax contained in the amount: the sum of that of each ticket", "minor units"),
+};
+
 /** Books part of the contract: receipts, invoices, and money that the house owes its guests. */
 export const booksPart = addedIn(BOOKS, {
   enums: {
@@ -122,7 +132,7 @@ export const booksPart = addedIn(BOOKS, {
       fields: {
         ...invoice,
         reference: ascii(40, "entry of the bank that paid the invoice; empty before"),
-        holds: group(50, "the holds that it is for", { holdId, showId, amount }),
+        holds: group(50, "the holds that it is for", { holdId, ...invoiceLine }),
         recipient,
       },
     },
@@ -162,6 +172,19 @@ export const booksPart = addedIn(BOOKS, {
     },
   },
   events: {
+    InvoiceChanged: {
+      id: 335,
+      doc: "The office has written or cancelled an invoice.",
+      channel: "books",
+      fields: {
+        payeeAccountId: u32("the account, which has invoices of its own, numbered without gaps"),
+        invoiceNumber: invoice.invoiceNumber,
+        assetId,
+        isCancelled: bool("true if the office has cancelled the invoice"),
+        holds: group(50, "the holds that it is for", invoiceLine),
+        recipient,
+      },
+    },
     ReceiptIssued: {
       id: 329,
       doc: "An account has taken money for tickets, or has given some back.",
@@ -180,6 +203,7 @@ export const booksPart = addedIn(BOOKS, {
         taxPpm: u32("tax contained in the amount, relative to the net amount", "millionths"),
         taxAmount: u53("tax contained in the amount: the sum of that of each ticket", "minor units"),
         isRefund: bool("true if the money went back"),
+        isFee: bool("true for a service fee"),
         way: enumOf("PaymentWay", "way of the money"),
         clerkPrincipalId: optional(u32("the clerk at the window")),
       },

@@ -1,7 +1,8 @@
 import type { Context } from "../../contract/context.ts";
 import { Desk } from "../desk.ts";
 import { noSlot } from "../holds/hold-table.ts";
-import type { Payment } from "../payments/payment-book.ts";
+import type { PaidPlaces, Payment } from "../payments/payment-book.ts";
+import { holdFee, holdTax } from "../prices/seat-price.ts";
 import { type Decoder, encoders, HoldStatus, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
 
 const listMax = 500;
@@ -28,24 +29,26 @@ export class InvoiceDesk extends Desk {
     const invoiceNumber = payments.invoiceNumbers.next(payees[0]);
     const invoice = paymentDesk.add({
       ...asked,
+      places: asked.places.map((places) => this.withTax(places)),
       cardToken: "",
       invoiceNumber,
+      payeeAccountId: payees[0],
       writtenAt: context.now,
       recipient,
     });
     this.details.reply(context).set(this.describe(invoice));
-    paymentDesk.publish(invoice, context);
+    this.publish(invoice, context);
   }
 
   onCancelInvoice({ paymentId }: Decoder<"CancelInvoice">, context: Context): void {
-    const { payments, paymentDesk } = this.office;
+    const { payments } = this.office;
     const invoice = payments.open.get(paymentId);
     if (invoice === undefined || invoice.invoiceNumber === 0) {
       return context.reject(RejectionCode.UnknownPayment, paymentId);
     }
     const cancelled = payments.change(invoice, { status: PaymentStatus.Failed });
     this.details.reply(context).set(this.describe(cancelled));
-    paymentDesk.publish(cancelled, context);
+    this.publish(cancelled, context);
   }
 
   onInvoice({ paymentId }: Decoder<"Invoice">, context: Context): void {
@@ -59,6 +62,20 @@ export class InvoiceDesk extends Desk {
   onOpenInvoices(_query: Decoder<"OpenInvoices">, context: Context): void {
     const invoices = [...this.office.payments.open.values()].filter(({ invoiceNumber }) => invoiceNumber > 0);
     this.list.reply(context).set({ invoices: invoices.slice(0, listMax).map((each) => this.describe(each)) });
+  }
+
+  private withTax(places: PaidPlaces): PaidPlaces {
+    const { holds } = this.office;
+    const slot = holds.find(places.holdId);
+    const show = this.office.showOf(slot);
+    const [feeAmount, taxAmount] = [holdFee(show, holds, slot), holdTax(show, holds, slot)];
+    return { ...places, feeAmount, taxPpm: show.terms.taxPpm, taxAmount };
+  }
+
+  private publish(invoice: Payment, context: Context): void {
+    this.office.paymentDesk.publish(invoice, context);
+    const isCancelled = invoice.status === PaymentStatus.Failed;
+    new encoders.InvoiceChanged().publish(context).set({ ...this.describe(invoice), isCancelled });
   }
 
   private describe(invoice: Payment) {

@@ -4,7 +4,7 @@ import type { Show } from "../halls/show.ts";
 import { type Charge, sumOf } from "../payments/ticket-charges.ts";
 import { divideAmong, taxIn } from "../prices/share.ts";
 import { earnedWith } from "../shows/takings.ts";
-import { encoders, PaymentWay, RefundWay } from "../ticketing-messages.ts";
+import { type Encoder, encoders, PaymentWay, RefundWay } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
 import { BOOKS } from "../ticketing-versions.ts";
 
@@ -124,7 +124,8 @@ export class ReceiptBook extends Desk {
     isRefund: boolean,
     context: Context,
   ): void {
-    if (fee > 0) this.publish(terms.feeAccountId, terms, 0, accountId, way, fee, 0, isRefund, 0, context);
+    if (fee === 0) return;
+    this.publish(terms.feeAccountId, terms, 0, accountId, way, fee, 0, isRefund, 0, context).isFee = true;
   }
 
   private issue(
@@ -153,7 +154,7 @@ export class ReceiptBook extends Desk {
     isRefund: boolean,
     kept: number,
     context: Context,
-  ): void {
+  ): Encoder<"ReceiptIssued"> {
     const receipt = this.issued.publish(context);
     receipt.payeeAccountId = payeeAccountId;
     receipt.receiptNumber = this.office.payments.receiptNumbers.next(payeeAccountId);
@@ -165,8 +166,10 @@ export class ReceiptBook extends Desk {
     receipt.taxPpm = taxPpm;
     receipt.taxAmount = tax;
     receipt.isRefund = isRefund;
+    receipt.isFee = false;
     receipt.way = way;
     const isAtWindow = way === PaymentWay.Cash || way === PaymentWay.Terminal;
     if (isAtWindow && isOffice(context)) receipt.clerkPrincipalId = context.principalId;
+    return receipt;
   }
 }

@@ -1,7 +1,8 @@
-import { enumOf, group, i53, optional, u32, u53 } from "../../contract/fields.ts";
+import { bool, enumOf, group, i53, optional, u32, u53, utf8 } from "../../contract/fields.ts";
 import { completeSinceUs, cursor, PAGE_ROWS_MAX, pageFields } from "../../contract/history-page.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { office } from "../ticketing-roles.ts";
+import { invoiceLine } from "./books-part.ts";
 
 const { cursor: cursorOfQuery, fromUs, pageSize, toUs } = pageFields;
 const payee = u32("the account that takes the money for tickets");
@@ -17,7 +18,14 @@ export const receiptsPart = addedIn(3, {
       id: 4,
       doc: "Lists the receipts of an account in the order of their numbers.",
       reply: "ReceiptPage",
-      fields: { accountId: payee, pageSize, cursor: cursorOfQuery, fromUs, toUs },
+      fields: {
+        accountId: payee,
+        pageSize,
+        cursor: cursorOfQuery,
+        fromUs,
+        toUs,
+        isNewestFirst: optional(bool("true for the opposite order")),
+      },
     },
     ReceiptSums: {
       id: 5,
@@ -32,8 +40,62 @@ export const receiptsPart = addedIn(3, {
       reply: "ClerkCashList",
       fields: { fromUs, toUs },
     },
+    CustomerReceipts: {
+      id: 7,
+      doc: "Lists the receipts of a customer, the newest first.",
+      reply: "ReceiptPage",
+      fields: { accountId: u32("the customer's account"), pageSize, cursor: cursorOfQuery },
+    },
+    WrittenInvoices: {
+      id: 8,
+      doc: "Lists the lines of the invoices that an account has written or cancelled, the oldest first.",
+      reply: "InvoiceLinePage",
+      fields: { accountId: payee, pageSize, cursor: cursorOfQuery, fromUs, toUs },
+    },
+    Payees: {
+      id: 9,
+      doc: "Lists the accounts that have receipts or invoices.",
+      roles: office,
+      reply: "PayeeList",
+      fields: {},
+    },
+    PastShow: {
+      id: 10,
+      doc: "Returns name and date of a show that has left memory.",
+      reply: "PastShowDetails",
+      fields: { showId: u32("the show") },
+    },
   },
   replies: {
+    InvoiceLinePage: {
+      id: 45,
+      doc: "Lines of invoices.",
+      fields: {
+        cursor,
+        completeSinceUs,
+        lines: group(PAGE_ROWS_MAX, "the lines", {
+          invoiceNumber: u53("number of the invoice, from 1 without gaps"),
+          issuedAtUs: u53("time at which the office wrote or cancelled it", "microseconds since 1970"),
+          isCancelled: bool("true if the line cancels that of the written invoice"),
+          assetId,
+          ...invoiceLine,
+          recipient: utf8(400, "name and address of the school or group"),
+        }),
+      },
+    },
+    PayeeList: {
+      id: 46,
+      doc: "Accounts that take money for tickets.",
+      fields: { accounts: group(PAGE_ROWS_MAX, "the accounts, by their ids", { accountId: payee }) },
+    },
+    PastShowDetails: {
+      id: 47,
+      doc: "A show that has left memory.",
+      fields: {
+        startsAt: optional(u53("time at which the show began", "microseconds since 1970")),
+        name: utf8(100, "name of the show; empty if it left memory before version 3"),
+      },
+    },
     ReceiptPage: {
       id: 42,
       doc: "Receipts.",
@@ -41,6 +103,7 @@ export const receiptsPart = addedIn(3, {
         cursor,
         completeSinceUs,
         receipts: group(PAGE_ROWS_MAX, "the receipts", {
+          payeeAccountId: payee,
           receiptNumber: u53("number of the receipt, from 1 without gaps"),
           issuedAtUs: u53("time of the receipt", "microseconds since 1970"),
           customerAccountId: u32("account of the customer"),
@@ -51,6 +114,7 @@ export const receiptsPart = addedIn(3, {
           taxAmount,
           keptAmount: u53("part of the price that the house kept of returned tickets", "minor units"),
           way,
+          isFee: bool("true for a service fee"),
           clerkPrincipalId: optional(u32("the clerk at the window")),
         }),
       },

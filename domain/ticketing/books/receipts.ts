@@ -1,47 +1,71 @@
 import type { Decoder as AccountsDecoder } from "../../accounts/accounts-messages.ts";
 import type { Context } from "../../contract/context.ts";
-import { type PageQuery, PAGE_ROWS_MAX, readRows, tellGap } from "../../contract/history-page.ts";
-import type { EventTime, History, Table } from "../../contract/projection.ts";
+import {
+  type PageQuery,
+  PAGE_ROWS_MAX,
+  readRows,
+  type RowPage,
+  tellGap,
+} from "../../contract/history-page.ts";
+import type { EventTime, History, RowKey, RowRange, Table } from "../../contract/projection.ts";
 import { type Decoder as TicketingDecoder, PaymentWay } from "../ticketing-messages.ts";
-import { type Decoder, encoders, type Message } from "../ticketing-history-messages.ts";
+import { type Decoder, encoders, type Message, RejectionCode } from "../ticketing-history-messages.ts";
 
 type Receipt = Message<"ReceiptPage">["receipts"][number];
 type ReceiptSum = Message<"ReceiptSumList">["sums"][number];
 type ClerkSum = Message<"ClerkCashList">["clerks"][number];
+type InvoiceLine = Message<"InvoiceLinePage">["lines"][number];
 type Period = Pick<PageQuery, "hasFromUs" | "fromUs" | "hasToUs" | "toUs">;
 
-/** Tables of the receipts, and of the money at the window. */
+/** Tables of the receipts and invoices, and of the money at the window. */
 export class ReceiptRows {
   /** Receipts by payee, time and number. */
   readonly receipts: Table<Receipt>;
   /** Amounts by time, payee and number of the receipt. Pay-outs have payee 0, and their position in the log. */
   readonly window: Table<ClerkSum>;
+  /** Key in `receipts` of each receipt, by customer, time, payee and number. */
+  readonly byCustomer: Table<{ readonly receipt: RowKey }>;
+  /** Lines of invoices by payee, time, number, cancellation and line. */
+  readonly invoices: Table<InvoiceLine>;
+  /** Shows that have left memory. The books name them for years. */
+  readonly pastShows: Table<Message<"PastShowDetails">>;
 
   constructor(history: History) {
     this.receipts = history.table("receipts");
     this.window = history.table("window-money");
+    this.byCustomer = history.table("customer-receipts");
+    this.invoices = history.table("invoice-lines");
+    this.pastShows = history.table("past-shows");
   }
 
   issued(event: TicketingDecoder<"ReceiptIssued">, { timeUs }: EventTime): void {
-    const {
-      payeeAccountId,
-      accountId,
-      isRefund,
-      amount: paid,
-      taxAmount: tax,
-      ...receipt
-    } = event.toObject();
-    const { receiptNumber, assetId, way, clerkPrincipalId } = receipt;
+    const { accountId, isRefund, amount: paid, taxAmount: tax, ...receipt } = event.toObject();
+    const { payeeAccountId, receiptNumber, assetId, way, clerkPrincipalId } = receipt;
     const sign = isRefund ? -1 : 1;
     const amount = sign * paid || 0; // No -0.
     const taxAmount = sign * tax || 0;
     const row = { ...receipt, customerAccountId: accountId, issuedAtUs: timeUs, amount, taxAmount };
-    this.receipts.set([payeeAccountId, timeUs, receiptNumber], row);
+    const key = [payeeAccountId, timeUs, receiptNumber];
+    this.receipts.set(key, row);
+    this.byCustomer.set([accountId, timeUs, payeeAccountId, receiptNumber], { receipt: key });
     if (clerkPrincipalId === undefined || amount === 0) return;
     const cashAmount = way === PaymentWay.Cash ? amount : 0;
     const terminalAmount = amount - cashAmount;
     const sum = { clerkPrincipalId, assetId, cashAmount, terminalAmount, paidOutAmount: 0 };
     this.window.set([timeUs, payeeAccountId, receiptNumber], sum);
+  }
+
+  invoiceChanged(event: TicketingDecoder<"InvoiceChanged">, { timeUs }: EventTime): void {
+    const { payeeAccountId, holds, ...invoice } = event.toObject();
+    const key = [payeeAccountId, timeUs, invoice.invoiceNumber, Number(invoice.isCancelled)];
+    for (const [nth, line] of holds.entries()) {
+      this.invoices.set([...key, nth], { ...invoice, ...line, issuedAtUs: timeUs });
+    }
+  }
+
+  putAway(event: TicketingDecoder<"ShowPutAway">): void {
+    const { showId, startsAt, name = "" } = event.toObject();
+    this.pastShows.set([showId], startsAt === undefined ? { name } : { name, startsAt });
   }
 
   /** Adds cash that a clerk paid out of an account. The refund to the account has the receipt. */
@@ -62,18 +86,40 @@ export class ReceiptQueries {
   ) {}
 
   onReceipts(query: Decoder<"Receipts">, context: Context): void {
-    const { accountId, hasPageSize, pageSize, hasCursor } = query;
-    const { from, to } = rangeOf(query);
-    // The keys go on with the time, so the first page begins there.
-    const cursor = hasCursor ? query.cursor : `${from}`;
-    const paging = { hasPageSize, pageSize, hasCursor: true, cursor };
-    const isWanted = ({ issuedAtUs }: Receipt): boolean => issuedAtUs < to;
-    const page = readRows(this.book.receipts, [accountId], paging, context, isWanted);
+    this.answerReceipts(
+      readPeriod(this.book.receipts, query, context, query.hasIsNewestFirst && query.isNewestFirst),
+      context,
+    );
+  }
+
+  onCustomerReceipts(query: Decoder<"CustomerReceipts">, context: Context): void {
+    const { byCustomer, receipts } = this.book;
+    const page = readRows(byCustomer, [query.accountId], query, context, () => true, true);
+    this.answerReceipts(
+      page && { ...page, rows: page.rows.map(({ receipt }) => receipts.get(receipt)!) },
+      context,
+    );
+  }
+
+  onWrittenInvoices(query: Decoder<"WrittenInvoices">, context: Context): void {
+    const page = readPeriod(this.book.invoices, query, context);
     if (page === undefined) return;
-    const reply = new encoders.ReceiptPage().reply(context);
+    const reply = new encoders.InvoiceLinePage().reply(context);
     if (page.cursor !== undefined) reply.cursor = page.cursor;
     tellGap(reply, this.history);
-    for (const row of page.rows) Object.assign(reply.receipts.add(), row);
+    for (const row of page.rows) Object.assign(reply.lines.add(), row);
+  }
+
+  onPayees(_query: Decoder<"Payees">, context: Context): void {
+    const accountIds = new Set([...payeesIn(this.book.receipts), ...payeesIn(this.book.invoices)]);
+    const inOrder = [...accountIds].sort((a, b) => a - b).slice(0, PAGE_ROWS_MAX);
+    new encoders.PayeeList().reply(context).set({ accounts: inOrder.map((accountId) => ({ accountId })) });
+  }
+
+  onPastShow({ showId }: Decoder<"PastShow">, context: Context): void {
+    const show = this.book.pastShows.get([showId]);
+    if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
+    new encoders.PastShowDetails().reply(context).set(show);
   }
 
   onReceiptSums(query: Decoder<"ReceiptSums">, context: Context): void {
@@ -125,6 +171,43 @@ export class ReceiptQueries {
     );
     for (const sum of inOrder.slice(0, PAGE_ROWS_MAX)) Object.assign(reply.clerks.add(), sum);
   }
+
+  private answerReceipts(page: RowPage<Receipt> | undefined, context: Context): void {
+    if (page === undefined) return;
+    const reply = new encoders.ReceiptPage().reply(context);
+    if (page.cursor !== undefined) reply.cursor = page.cursor;
+    tellGap(reply, this.history);
+    for (const row of page.rows) Object.assign(reply.receipts.add(), row);
+  }
+}
+
+/** Reads a page of a table whose keys begin with payee and time. @returns undefined if the query is rejected */
+function readPeriod<Row extends object>(
+  table: Table<Row>,
+  query: PageQuery & { readonly accountId: number },
+  context: Context,
+  isReverse = false,
+): RowPage<Row> | undefined {
+  const { accountId, hasCursor } = query;
+  const { from, to } = rangeOf(query);
+  const range = (place: RowRange): ReturnType<Table<Row>["range"]> =>
+    table.range({
+      from: hasCursor && !isReverse ? place.from : [accountId, from],
+      to: hasCursor && isReverse ? place.to : [accountId, to],
+      isReverse,
+    });
+  return readRows({ range }, [accountId], query, context, () => true, isReverse);
+}
+
+/** Lists the first parts of a table's keys. It reads one row for each. */
+function payeesIn(table: Pick<Table<object>, "range">): number[] {
+  const payees: number[] = [];
+  while (payees.length < PAGE_ROWS_MAX) {
+    const [first] = table.range({ from: [(payees.at(-1) ?? -1) + 1], to: [Number.MAX_SAFE_INTEGER] });
+    if (first === undefined) break;
+    payees.push(first.key[0] as number);
+  }
+  return payees;
 }
 
 function rangeOf({ hasFromUs, fromUs, hasToUs, toUs }: Period): {

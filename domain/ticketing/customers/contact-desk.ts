@@ -1,5 +1,6 @@
 import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
+import type { BoxOffice } from "../office/box-office.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
 
 /** Keeps the names and mail addresses that customers give with a purchase. Cold path. */
@@ -29,6 +30,18 @@ export class ContactDesk extends Desk {
     this.forgotten.reply(context).accountCount = accountIds.length;
   }
 
+  onForgetGuest({ name }: Decoder<"ForgetGuest">, context: Context): void {
+    const { guests, tickets } = this.office;
+    const wanted = comparable(name);
+    const holdIds = new Set(
+      [...guests].filter(([, guest]) => comparable(guest) === wanted).map(([holdId]) => holdId),
+    );
+    new encoders.GuestForgotten().reply(context).saleCount = holdIds.size;
+    for (let id = tickets.next(0); id !== 0 && holdIds.size > 0; id = tickets.next(id)) {
+      if (holdIds.delete(tickets.holdOf(id))) forgetGuest(this.office, id, context);
+    }
+  }
+
   onContact({ accountId }: Decoder<"Contact">, context: Context): void {
     const code = this.office.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
@@ -36,3 +49,15 @@ export class ContactDesk extends Desk {
     this.details.reply(context).set({ accountId, name, mail });
   }
 }
+
+/** Deletes the name that the window noted with the sale of a ticket, in the history too. */
+export function forgetGuest(
+  { guests, tickets, events }: BoxOffice,
+  ticketId: number,
+  context: Context,
+): void {
+  const holdId = tickets.holdOf(ticketId);
+  if (guests.delete(holdId)) events.guest(tickets.accountOf(ticketId), holdId, "", context);
+}
+
+const comparable = (name: string): string => name.trim().replaceAll(/\s+/g, " ").toLowerCase();

@@ -26,6 +26,14 @@ export const customersPart = addedIn(CONTACTS, {
       reply: "CustomerForgotten",
       fields: { mail },
     },
+    ForgetGuest: {
+      id: 338,
+      doc: "Deletes a name that the window has noted with sales. Their tickets and receipts stay.",
+      example: { name: "Ann Lee" },
+      roles: office,
+      reply: "GuestForgotten",
+      fields: { name: utf8(100, "name of the guest, in capital or small letters") },
+    },
   },
   queries: {
     Contact: {
@@ -41,6 +49,11 @@ export const customersPart = addedIn(CONTACTS, {
       id: 332,
       doc: "The customer's data are deleted.",
       fields: { accountCount: u32("number of accounts that had the mail address") },
+    },
+    GuestForgotten: {
+      id: 339,
+      doc: "The guest's name is deleted.",
+      fields: { saleCount: u32("number of sales that had the name") },
     },
     ContactDetails: {
       id: 243,

@@ -30,6 +30,11 @@ const placesFields = {
   discountedSeats: since(ALLOCATION_DISCOUNTS, numbers("discountedSeat"), []),
   seats: numbers("seat"),
   priceTypes: numbers("priceType"),
+  /** Service fees in the amount. Only an invoice notes them and the tax; other payments have 0. */
+  feeAmount: since(BOOKS, number, 0),
+  taxPpm: since(BOOKS, number, 0),
+  /** Tax in the amount: the sum of that of each ticket. */
+  taxAmount: since(BOOKS, number, 0),
 };
 export type PaidPlaces = Unchanged<StateOf<typeof placesFields>>;
 
@@ -46,6 +51,9 @@ export const noPlaces: PaidPlaces = {
   discountedSeats: [],
   seats: [],
   priceTypes: [],
+  feeAmount: 0,
+  taxPpm: 0,
+  taxAmount: 0,
 };
 
 /** Payment through a payment service, for one or more holds. */
@@ -68,6 +76,8 @@ const storedPayments = new StoredEntity("payment", {
   offeredId: since(WAYS_BACK, number, 0),
   /** Number of the invoice that a school or group pays by bank transfer; 0 for a payment by card. */
   invoiceNumber: since(BOOKS, number, 0),
+  /** Account among whose invoices the number counts. */
+  payeeAccountId: since(BOOKS, number, 0),
   /** Date of the invoice in microseconds since 1970. */
   writtenAt: since(BOOKS, number, 0),
   /** Name and address on the invoice. */

@@ -15,10 +15,15 @@ import {
 } from "../ticketing-messages.ts";
 import { checkHolds } from "./held-together.ts";
 import { BOOKS } from "../ticketing-versions.ts";
-import { type DueRefund, isOpen, type PaidPlaces, type Payment } from "./payment-book.ts";
+import { type DueRefund, isOpen, noPlaces, type PaidPlaces, type Payment } from "./payment-book.ts";
 
 type AskedPayment = Pick<Payment, "accountId" | "assetId" | "amount" | "cardToken" | "places"> &
-  Partial<Pick<Payment, "exchangedIds" | "offeredId" | "invoiceNumber" | "writtenAt" | "recipient">>;
+  Partial<
+    Pick<
+      Payment,
+      "exchangedIds" | "offeredId" | "invoiceNumber" | "payeeAccountId" | "writtenAt" | "recipient"
+    >
+  >;
 
 const listMax = 500;
 /**
@@ -55,17 +60,14 @@ export class PaymentDesk extends Desk {
   onSellHold(command: Decoder<"SellHold">, context: Context): void {
     const { holdId, isByCard = false, guestName, others } = command.toObject();
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
-    const { change, holds, guests } = this.office;
+    const { change, holds } = this.office;
     if (this.isRefused(checkHolds(this.office, holdIds, context), context)) return;
     let amount = 0;
     let ticketCount = 0;
     for (const sold of holdIds) {
       const slot = holds.find(sold);
       this.sell(slot, 0, isByCard, context);
-      if (guestName !== "") {
-        guests.set(sold, guestName);
-        this.events.guest(holds.accountId[slot], sold, guestName, context);
-      }
+      this.nameGuest(slot, guestName, context);
       amount += change.paidAmount;
       ticketCount += holds.count[slot];
     }
@@ -110,7 +112,7 @@ export class PaymentDesk extends Desk {
   add(asked: AskedPayment): Payment {
     const status = PaymentStatus.Requested;
     const noTickets = { exchangedIds: [], offeredId: 0, firstTicketId: 0 };
-    const noInvoice = { invoiceNumber: 0, writtenAt: 0, recipient: "" };
+    const noInvoice = { invoiceNumber: 0, payeeAccountId: 0, writtenAt: 0, recipient: "" };
     const none = { ...noTickets, ...noInvoice, reference: "", reopenedIds: [] };
     return this.office.payments.add({ ...none, ...asked, status });
   }
@@ -195,6 +197,7 @@ export class PaymentDesk extends Desk {
     const show = this.office.showOf(slot);
     const { priceTypes, discountPpm, discountedCount, discountedSeats } = holds.noteOf(slot);
     return {
+      ...noPlaces,
       holdId: holds.id[slot],
       showId: show.terms.id,
       amount: holds.amount[slot],
@@ -238,7 +241,10 @@ export class PaymentDesk extends Desk {
       this.giveBack(paymentId, taken, reference, context);
       return payments.change(payment, { status: PaymentStatus.Refunded, reference });
     }
-    for (const slot of slots) this.sell(slot, paymentId, false, context);
+    for (const slot of slots) {
+      this.sell(slot, paymentId, false, context);
+      this.nameGuest(slot, nameIn(payment.recipient), context);
+    }
     const firstTicketId = holds.firstTicketId[slots[0]];
     return payments.change(payment, { status: PaymentStatus.Bought, reference, firstTicketId });
   }
@@ -292,6 +298,14 @@ export class PaymentDesk extends Desk {
     this.events.purchase(context);
   }
 
+  /** Notes the name by which the window finds the tickets of a sold hold. @param name may be empty */
+  private nameGuest(slot: number, name: string, context: Context): void {
+    if (name === "") return;
+    const { guests, holds } = this.office;
+    guests.set(holds.id[slot], name);
+    this.events.guest(holds.accountId[slot], holds.id[slot], name, context);
+  }
+
   private giveBack(paymentId: number, amount: number, reference: string, context: Context): void {
     const due = this.office.payments.giveBack(paymentId, amount, reference);
     if (!due.isForOffice) new encoders.RefundDue().publish(context).set(due);
@@ -300,6 +314,13 @@ export class PaymentDesk extends Desk {
   publish({ accountId, paymentId, status }: Payment, context: Context): void {
     new encoders.PaymentChanged().publish(context).set({ accountId, paymentId, status });
   }
+}
+
+/** Returns the first line of an invoice's recipient, as far as a guest's name of 100 bytes has room for it. */
+function nameIn(recipient: string): string {
+  const letters = Array.from(recipient.trim().split("\n", 1)[0]);
+  const isPlain = letters.every((letter) => letter < "\u0800"); // These letters have two bytes at most.
+  return letters.slice(0, isPlain ? 50 : 25).join("");
 }
 
 function firstOf<Entry>(entries: Iterable<Entry>, isWanted: (entry: Entry) => boolean): Entry[] {

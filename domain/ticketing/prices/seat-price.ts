@@ -1,6 +1,6 @@
 import type { HoldNote, HoldTable } from "../holds/hold-table.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import { shareOf } from "./share.ts";
+import { shareOf, taxIn } from "./share.ts";
 import { feeOf, normalPriceType } from "./tariff.ts";
 
 /**
@@ -50,6 +50,11 @@ export function holdAmount(show: Show, holds: HoldTable, slot: number): number {
 /** Calculates the service fees in `holdAmount`. */
 export function holdFee(show: Show, holds: HoldTable, slot: number): number {
   return show.tariff.lists[holds.priceList[slot]].isWithoutFee ? 0 : sum(show, holds, slot, seatFee);
+}
+
+/** Calculates the tax in `holdAmount`, as the receipts do: for each seat, and without the service fee. */
+export function holdTax(show: Show, holds: HoldTable, slot: number): number {
+  return sum(show, holds, slot, (...seat) => taxIn(seatPrice(...seat) - seatFee(...seat), show.terms.taxPpm));
 }
 
 function sum(show: Show, holds: HoldTable, slot: number, of: typeof seatPrice): number {

@@ -21,6 +21,13 @@ export class IdSet {
     this.blocks.set(number, block);
   }
 
+  /** @returns 0 for an empty set */
+  highest(): number {
+    let id = (Math.max(-1, ...this.blocks.keys()) + 1) * idsPerBlock;
+    while (id > 0 && !this.has(id)) id--;
+    return id;
+  }
+
   /** Returns the bits as text, in blocks. */
   toTexts(): { readonly block: number; readonly bits: string }[] {
     return Array.from(this.blocks, ([block, bits]) => ({ block, bits: hexOfBytes(bits) }));

@@ -1,5 +1,6 @@
 import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
+import { forgetGuest } from "../customers/contact-desk.ts";
 import { leaveSeries } from "../series/series-desk.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, SalePhase, TicketStatus } from "../ticketing-messages.ts";
@@ -77,14 +78,14 @@ export class ShowArchive extends Desk {
   }
 
   private remove(show: Show, context: Context): void {
-    const { tickets, guests, offers, payments, series, ticketCosts, charges } = this.office;
-    const showId = show.terms.id;
+    const { tickets, offers, payments, series, ticketCosts, charges } = this.office;
+    const { id: showId, startsAt, name } = show.terms;
     // The organiser receives the amount due now, as far as the payee's balance allows.
     this.office.settlement.settle(show, context);
     let soldCount = 0;
     for (const id of tickets.ofShow(showId)) {
       if (tickets.statusOf(id) === TicketStatus.Valid) soldCount++;
-      guests.delete(tickets.holdOf(id));
+      forgetGuest(this.office, id, context);
       offers.delete(id);
       ticketCosts.byTicket.delete(id);
       charges.byTicket.delete(id);
@@ -93,6 +94,8 @@ export class ShowArchive extends Desk {
     this.office.catalogue.putAway(showId);
     leaveSeries(series, showId);
     payments.forgetWithout(this.office.catalogue.shows);
-    new encoders.ShowPutAway().publish(context).set({ showId, soldCount });
+    new encoders.ShowPutAway()
+      .publish(context)
+      .set({ showId, soldCount, startsAt: startsAt || undefined, name });
   }
 }

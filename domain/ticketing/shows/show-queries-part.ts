@@ -38,8 +38,15 @@ export const showQueriesPart = addedIn(SHOW_QUERIES, {
         ),
       },
     },
+    NextShowId: {
+      id: 336,
+      doc: "Returns the id for a new show. The ids of shows that have left memory stay taken.",
+      reply: "FreeShowId",
+      fields: {},
+    },
   },
   replies: {
+    FreeShowId: { id: 337, doc: "No show has this id or a higher one.", fields: { showId } },
     SalesOpen: { id: 261, doc: "The caller may see the sales.", fields: { showId } },
     FreePlaceList: {
       id: 263,

@@ -11,7 +11,7 @@ import {
 } from "../messages/ticketing-fields.ts";
 import { pricesPerListMax, seatsPerHoldMax } from "../ticketing-limits.ts";
 import { organisers } from "../ticketing-roles.ts";
-import { KEPT_AMOUNTS, WAYS_BACK } from "../ticketing-versions.ts";
+import { BOOKS, KEPT_AMOUNTS, WAYS_BACK } from "../ticketing-versions.ts";
 
 const paidAmount = u53("revenue of valid tickets, and what the payee kept of refunded ones", "minor units");
 const taxAmount = u53("tax contained in the revenue, rounded half up for each ticket", "minor units");
@@ -277,7 +277,12 @@ export const showsPart = addedIn(2, {
       id: 127,
       doc: "A past show has left memory. The history keeps its tickets.",
       channel: "shows",
-      fields: { showId, soldCount: u32("number of valid tickets") },
+      fields: {
+        showId,
+        soldCount: u32("number of valid tickets"),
+        startsAt: since(BOOKS, optional(u53("time at which the show began", "microseconds since 1970"))),
+        name: since(BOOKS, utf8(100, "name of the show")),
+      },
     },
   },
 });

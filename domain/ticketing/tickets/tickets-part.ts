@@ -4,11 +4,13 @@ import {
   enumeration,
   group,
   id,
+  laterFields,
   optional,
   since,
   u16,
   u32,
   u53,
+  u8,
 } from "../../contract/fields.ts";
 import type { ContractPart } from "../messages/contract-part.ts";
 import {
@@ -22,7 +24,7 @@ import {
 } from "../messages/ticketing-fields.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { organisers } from "../ticketing-roles.ts";
-import { WAYS_BACK } from "../ticketing-versions.ts";
+import { BOOKS, WAYS_BACK } from "../ticketing-versions.ts";
 
 /** Tickets part of the contract: purchased tickets and their refunds. */
 export const ticketsPart = {
@@ -106,6 +108,11 @@ export const ticketsPart = {
           2,
           optional(u53("cluster time of the first scan; absent before", "microseconds since 1970")),
         ),
+        ...laterFields(BOOKS, {
+          priceType: u8("kind of guest, from 1"),
+          feeAmount: u53("service fee in the price, which has no tax", "minor units"),
+          taxAmount: u53("tax contained in the price", "minor units"),
+        }),
       },
     },
     TicketList: {

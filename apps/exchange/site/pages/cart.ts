@@ -66,7 +66,7 @@ export const hasKinds = ({ evening, places }: HeldEvening): boolean =>
 function heldPart({ language }: Visit, { hold, evening, places }: HeldEvening, nowUs: number): Html {
   const { holdId, deadline, isExtended } = hold;
   const { show, asset } = evening;
-  const time = language.time(deadline, evening.timeZone);
+  const time = language.deadline(deadline, nowUs, evening.timeZone);
   const leftS = Math.max(0, Math.floor((deadline - nowUs) / 1_000_000));
   return html`<fieldset>
     <legend><a href="/shows/${show.showId}">${show.name}</a></legend>

@@ -50,13 +50,13 @@ export function ticketsPage(
           ${show.phase === "cancelled" && notice(language.say("cancelledTicket"))}
           <ul class="tickets">
             ${tickets.map(
-              ({ place, price, code, ticketId }) =>
+              ({ place, price, kind, code, ticketId }) =>
                 html`<li>
                   <div role="img" aria-label="${language.say("codeOf", { place })}">
                     ${new Html(renderSVG(code, { ecc: "M" }))}
                   </div>
                   <b>${place}</b>
-                  <span>${language.money(price, asset)}</span>
+                  <span>${language.money(price, asset)} ${kind}</span>
                   <small>${ticketId}</small>
                 </li>`,
             )}
@@ -67,6 +67,7 @@ export function ticketsPage(
           }
         </section>`;
       })}
+      ${contact.mail !== "" && html`<p class="files"><a href="/receipts">${language.say("receipts")}</a></p>`}
       ${signedIn(visit, contact)}
     `,
   };

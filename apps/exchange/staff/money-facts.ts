@@ -1,0 +1,52 @@
+import type { Receipt } from "../books/bills.ts";
+import { showNames } from "../books/show-names.ts";
+import type { Office } from "../site/office.ts";
+import type { HouseClock } from "./house-clock.ts";
+import type { MoneyFacts } from "./money-page.ts";
+
+/** The page opens also while the history of a started node is still behind. */
+const ROWS_THERE = { consistency: "local" } as const;
+const RECEIPTS_MAX = 50;
+
+/**
+ * Reads what the page about money shows.
+ *
+ * @param office requests of an operator
+ * @param day such as `2027-03-02`
+ */
+export async function moneyFacts(
+  office: Office,
+  clock: HouseClock,
+  day: string,
+  hasHistory: boolean,
+): Promise<Omit<MoneyFacts, "holdId" | "transfers" | "said">> {
+  const [{ assets }, owed, { invoices }, { clerks }, { accounts }] = await Promise.all([
+    office.query("accounts.assets", {}),
+    office.query("ticketing.owed-money", {}),
+    office.query("ticketing.open-invoices", {}),
+    hasHistory ? office.query("ticketing.clerk-cash", clock.day(day), ROWS_THERE) : { clerks: [] },
+    hasHistory ? office.query("ticketing.payees", {}, ROWS_THERE) : { accounts: [] },
+  ]);
+  const payees = accounts.map(({ accountId }) => accountId);
+  const receipts = await latestReceipts(office, payees, clock.day(day));
+  const shows = await showNames(
+    office,
+    [...owed.refunds, ...owed.shows, ...receipts].map(({ showId }) => showId),
+  );
+  const people = new Map<number, string>();
+  for (const { clerkPrincipalId: principalId } of clerks) {
+    // The principal of the development key may have no entry.
+    const clerk = await office.query("access.principal", { principalId }).catch(() => undefined);
+    people.set(principalId, clerk === undefined ? `${principalId}` : `${clerk.name} (${principalId})`);
+  }
+  return { assets, clock, owed, invoices, clerks, people, shows, payees, receipts, day };
+}
+
+async function latestReceipts(office: Office, payees: readonly number[], period: object): Promise<Receipt[]> {
+  const latest: Receipt[] = [];
+  for (const accountId of payees) {
+    const wish = { accountId, ...period, pageSize: RECEIPTS_MAX, isNewestFirst: true };
+    latest.push(...(await office.query("ticketing.receipts", wish, ROWS_THERE)).receipts);
+  }
+  return latest.toSorted((one, other) => other.issuedAtUs - one.issuedAtUs).slice(0, RECEIPTS_MAX);
+}
