@@ -124,6 +124,10 @@ export const accountsContract = defineContract({
       reply: "AccountList",
       fields: {
         afterAccountId: since(2, optional(u32("lists accounts after this one; absent for the first page"))),
+        ownerPrincipalId: since(
+          3,
+          optional(u32("lists the accounts of this principal, for an operator; absent for the caller's")),
+        ),
       },
     },
     Conservation: {

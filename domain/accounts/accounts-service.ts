@@ -151,7 +151,10 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
 
   onMyAccounts(query: Decoder<"MyAccounts">, context: Context): void {
     const after = query.hasAfterAccountId ? query.afterAccountId : 0;
-    const own = this.ledger.accountsOf(context.principalId).filter((accountId) => accountId > after);
+    const owner = query.hasOwnerPrincipalId ? query.ownerPrincipalId : context.principalId;
+    const mayList = owner === context.principalId || (context.roles & Role.Operator) !== 0;
+    if (!mayList) return context.reject(RejectionCode.Forbidden);
+    const own = this.ledger.accountsOf(owner).filter((accountId) => accountId > after);
     new encoders.AccountList().reply(context).set({
       isLast: own.length <= LISTED_ACCOUNTS_MAX,
       accounts: own.slice(0, LISTED_ACCOUNTS_MAX).map((accountId) => {

@@ -96,8 +96,9 @@
   <sbe:message name="Account" id="22" description="Returns the owner of an account." blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
   </sbe:message>
-  <sbe:message name="MyAccounts" id="23" description="Lists the accounts of the caller's principal." blockLength="4">
+  <sbe:message name="MyAccounts" id="23" description="Lists the accounts of the caller's principal." blockLength="8">
     <field name="afterAccountId" id="1" description="lists accounts after this one; absent for the first page" type="u32Optional" presence="optional" sinceVersion="2"/>
+    <field name="ownerPrincipalId" id="2" description="lists the accounts of this principal, for an operator; absent for the caller's" type="u32Optional" presence="optional" sinceVersion="3"/>
   </sbe:message>
   <sbe:message name="Conservation" id="24" description="Compares, for each asset, the net deposits with the sum of all balances. The two are equal." blockLength="0"/>
   <sbe:message name="WithdrawalLimits" id="25" description="Lists the assets whose withdrawals have a limit." sinceVersion="3" blockLength="0"/>

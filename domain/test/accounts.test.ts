@@ -231,6 +231,15 @@ describe("the accounts service", () => {
     expect(rest).toMatchObject({ isLast: true, accounts: [{ accountId: 1_002 }] });
   });
 
+  test("only an operator lists the accounts of another principal", () => {
+    const { scenario } = opened();
+    scenario.activate(3);
+    const wish = { ownerPrincipalId: OWNER };
+    scenario.as(OTHER, Role.Trader).ask("MyAccounts", wish).isRejected("Forbidden");
+    const accounts = [{ accountId: 1, suspended: false }];
+    scenario.as(OTHER, Role.Operator).ask("MyAccounts", wish).replies("AccountList", { accounts });
+  });
+
   test("balances, assets and accounts are shown only to principals with the right to see them", () => {
     const { scenario, ledger } = opened();
     ledger.hold(1, 1, 30);

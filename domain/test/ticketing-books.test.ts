@@ -85,6 +85,15 @@ test("a cancelled invoice keeps its number, and a late transfer goes back by tra
   expect(host.send("OwedMoney", {}, clerk)[0].refunds).toEqual([]);
 });
 
+test("a show that is cancelled takes its unpaid invoices along", () => {
+  const host = open();
+  const { paymentId } = invoiced(host);
+  const cancelled = host.send("CancelShow", { showId: 7 });
+  expect(cancelled).toContainEqual(expect.objectContaining({ message: "InvoiceChanged", isCancelled: true }));
+  expect(host.send("OpenInvoices", {}, clerk)[0].invoices).toEqual([]);
+  expect(transfer(host, paymentId)[0]).toMatchObject({ status: PaymentStatus.Refunded });
+});
+
 /** Sells a seat by card, and takes it back. The payment service has to pay refund 1. */
 function returnedToCard(): BoxOfficeHost {
   const host = open();

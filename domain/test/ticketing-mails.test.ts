@@ -39,6 +39,20 @@ test("tickets of one purchase are one mail, and a customer without an address ge
   ]);
 });
 
+test("exchanged and resold tickets come by mail, because their former codes are void", () => {
+  const host = withGuests();
+  buy(host, holdSeats(host, [0, 1])[0].holdId);
+  sendAll(host);
+  const tickets = [{ ticketId: 1 }, { ticketId: 2 }];
+  host.send("ExchangeTickets", { showId: 7, tickets, seats: [{ seat: 6 }, { seat: 7 }] }, customer(2));
+  host.send("OfferTicket", { ticketId: 2, price: 500 }, customer(2));
+  host.send("BuyOffer", { ticketId: 2, accountId: 3, price: 500 }, customer(3));
+  expect(take(host)).toMatchObject([
+    { kind: "tickets", accountId: 2, firstTicketId: 1, ticketCount: 2 },
+    { kind: "tickets", accountId: 3, firstTicketId: 2, ticketCount: 1 },
+  ]);
+});
+
 test("tickets are sent again to the address that bought them, in one mail for each account", () => {
   const host = withGuests();
   buy(host, holdSeats(host, [0])[0].holdId);

@@ -2,7 +2,7 @@ import type { Accounts } from "../accounts/accounts.ts";
 import type { ArrayCopier, Bound, Context, StateReader, StateWriter } from "../contract/context.ts";
 import type { Lifecycle } from "../contract/service.ts";
 import { StoredState } from "../contract/state/stored-state.ts";
-import { InvoiceDesk } from "./books/invoice-desk.ts";
+import type { InvoiceDesk } from "./books/invoice-desk.ts";
 import { OwedMoneyDesk } from "./books/owed-money-desk.ts";
 import { BoxOffice } from "./office/box-office.ts";
 import { Catalogue } from "./halls/catalogue.ts";
@@ -76,7 +76,7 @@ export class Ticketing implements Lifecycle {
       new TakingsReport(office),
       new ContactDesk(office),
       office.mailDesk,
-      new InvoiceDesk(office),
+      office.invoiceDesk,
       new OwedMoneyDesk(office),
       new TicketingQueries(office),
     ];

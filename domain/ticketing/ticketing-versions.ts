@@ -97,3 +97,5 @@ export const BOOKS = 3;
 export const ORGANISERS_HALLS = 3;
 /** Names of rows, seats and kinds of guests and voucher codes may have accents, and letters of all alphabets. */
 export const ALL_ALPHABETS = 3;
+/** A clerk or operator that owns the account which a show pays sells for the house with it, and is no customer. */
+export const OWNERS_SELL = 3;

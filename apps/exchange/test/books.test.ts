@@ -43,8 +43,9 @@ class Theatre {
     const { given, now } = play;
     given(operator, "CreateAsset", { code: "EUR", decimals: 2 });
     given(operator, "OpenAccount", { ownerPrincipalId: operator.principalId });
-    for (const _ of [customer, guest, school])
+    for (const _ of [customer, guest, school]) {
       given(operator, "OpenAccount", { ownerPrincipalId: alice.principalId });
+    }
     given(operator, "Deposit", { accountId: customer, assetId: 1, amount: 100_000 });
     given(operator, "BuildChart", { chartId: 1, name: "Hall", plan: "Floor, 90 places" });
     const terms = { chartId: 1, assetId: 1, payeeAccountId: house, onSaleAt: 0, extensionUs: 0 };
@@ -60,7 +61,7 @@ class Theatre {
     }
   }
 
-  hold(by: typeof alice, showId: number, seatCount: number, accountId = customer): number {
+  hold(by: typeof alice | typeof clerk, showId: number, seatCount: number, accountId = customer): number {
     return this.play.given(by, "HoldPlaces", { showId, accountId, sectionNumber: 1, seatCount }).holdId;
   }
 
@@ -122,30 +123,44 @@ class Theatre {
     this.play.given(operator, "ChangeShow", { showId, startsAt: this.play.now + days * DAY_US, name: "" });
   }
 
-  /** Checks the receipts against the report of each show, and against the balance of the house. */
-  checkBooks(): void {
+  /** Sums the receipts, in the form of `reported`. */
+  receipted(): object {
     const { answer } = this.play;
     const { receipts } = answer(operator, "Receipts", { accountId: house });
-    expect(receipts.map(({ receiptNumber }) => receiptNumber)).toEqual(receipts.map((_, at) => at + 1));
-    for (const { showId, taxPpm } of SHOWS) {
-      const prices = receipts.filter((receipt) => receipt.showId === showId && !receipt.isFee);
-      expect(prices.filter((receipt) => receipt.taxPpm !== taxPpm)).toEqual([]);
-      expect(answer(operator, "ShowReport", { showId })).toMatchObject({
-        showId,
-        paidAmount: total(prices.map(({ amount }) => amount)),
-        taxAmount: total(prices.map(({ taxAmount }) => taxAmount)),
-      });
-    }
-    // A fee has one receipt, and moves to the report of another show with an exchange.
-    expect(total(receipts.filter(({ isFee }) => isFee).map(({ amount }) => amount))).toBe(
-      total(SHOWS.map(({ showId }) => answer(operator, "ShowReport", { showId }).feeAmount)),
-    );
     const { sums } = answer(operator, "ReceiptSums", { accountId: house });
-    expect(total(sums.map(({ taxAmount }) => taxAmount))).toBe(
-      total(receipts.map(({ taxAmount }) => taxAmount)),
-    );
-    const free = total(sums.map(({ takenAmount, returnedAmount }) => takenAmount - returnedAmount));
-    expect(answer(operator, "Balances", { accountId: house }).balances).toMatchObject([{ free }]);
+    const shows = SHOWS.map(({ showId, taxPpm }) => {
+      const own = receipts.filter((receipt) => receipt.showId === showId && receipt.taxPpm === taxPpm);
+      return {
+        showId,
+        paid: total(own.map(({ amount }) => amount)),
+        tax: total(own.map(({ taxAmount }) => taxAmount)),
+      };
+    });
+    return {
+      shows,
+      // A fee has one receipt, and moves to the report of another show with an exchange.
+      fees: total(receipts.filter(({ isFee }) => isFee).map(({ amount }) => amount)),
+      tax: total(sums.map(({ taxAmount }) => taxAmount)),
+      balance: total(sums.map(({ takenAmount, returnedAmount }) => takenAmount - returnedAmount)),
+      gaps: receipts.filter(({ receiptNumber }, at) => receiptNumber !== at + 1),
+    };
+  }
+
+  /** Reads the report of each show, and the balance of the house. */
+  reported(): object {
+    const { answer } = this.play;
+    const reports = SHOWS.map(({ showId }) => answer(operator, "ShowReport", { showId }));
+    return {
+      shows: reports.map(({ showId, paidAmount, taxAmount }) => ({
+        showId,
+        paid: paidAmount,
+        tax: taxAmount,
+      })),
+      fees: total(reports.map(({ feeAmount }) => feeAmount)),
+      tax: total(reports.map(({ taxAmount }) => taxAmount)),
+      balance: answer(operator, "Balances", { accountId: house }).balances[0]!.free,
+      gaps: [],
+    };
   }
 }
 
@@ -162,7 +177,7 @@ test("receipts, reports and the balance of the house agree after returns and exc
     theatre.takeBack([cash, cash + 1], 250);
     theatre.exchange([byAccount + 1, byAccount + 2], 8);
     theatre.exchange([card], 7);
-    theatre.checkBooks();
+    expect(theatre.receipted()).toEqual(theatre.reported());
   }));
 
 test("the books agree after vouchers, whose tickets have the tax of the lower price", () =>
@@ -176,11 +191,11 @@ test("the books agree after vouchers, whose tickets have the tax of the lower pr
         { price: 1_051, feeAmount: 50, taxAmount: 65 },
       ],
     );
-    theatre.checkBooks();
+    expect(theatre.receipted()).toEqual(theatre.reported());
     theatre.takeBack([byAccount], 100);
     theatre.exchange([byAccount + 1], 8);
     theatre.exchange([card, card + 2], 9);
-    theatre.checkBooks();
+    expect(theatre.receipted()).toEqual(theatre.reported());
   }));
 
 test("the books agree after tickets were passed on or resold, and then returned or exchanged", () =>
@@ -191,12 +206,12 @@ test("the books agree after tickets were passed on or resold, and then returned 
       given(alice, "OfferTicket", { ticketId, price: 999 });
       given(alice, "BuyOffer", { ticketId, accountId: customer, price: 999 });
     }
-    theatre.checkBooks();
+    expect(theatre.receipted()).toEqual(theatre.reported());
     theatre.takeBack([byAccount], 111);
     theatre.takeBack([card], 111);
     theatre.exchange([byAccount + 1], 8);
     theatre.exchange([card + 1], 9);
-    theatre.checkBooks();
+    expect(theatre.receipted()).toEqual(theatre.reported());
   }));
 
 test("an invoice has the fees and the tax of the receipts that its bank transfer leads to", () =>
@@ -225,7 +240,7 @@ test("an invoice has the fees and the tax of the receipts that its bank transfer
       guestName: "Riverside School",
     });
     theatre.takeBack([first, first + 5], 50);
-    theatre.checkBooks();
+    expect(theatre.receipted()).toEqual(theatre.reported());
   }));
 
 test("the books agree after shows have moved, and after one is cancelled", () =>
@@ -237,10 +252,10 @@ test("the books agree after shows have moved, and after one is cancelled", () =>
     theatre.paid(paymentId);
     theatre.takeBack([byAccount], 200);
     theatre.exchange([card], 7);
-    theatre.checkBooks();
+    expect(theatre.receipted()).toEqual(theatre.reported());
     given(operator, "CancelShow", { showId: 8 });
     after("1h");
-    theatre.checkBooks();
+    expect(theatre.receipted()).toEqual(theatre.reported());
   }));
 
 test("the books keep invoices and the names of shows that have left memory, but not the names of guests", () =>
@@ -279,7 +294,7 @@ test("the office deletes a name that the window has noted, and the books stay", 
         "",
       ]);
     }
-    theatre.checkBooks();
+    expect(theatre.receipted()).toEqual(theatre.reported());
   }));
 
 test("a customer reads its own receipts, and the office the latest of a period, page by page", () =>

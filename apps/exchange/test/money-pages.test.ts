@@ -1,3 +1,4 @@
+import { createHmac } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LockstepClient } from "@lockstep/client";
@@ -223,6 +224,39 @@ test("a guest's name and address are deleted on request, and the tickets stay", 
   expect(await client.query("ticketing.contact", { accountId })).toMatchObject({ name: "", mail: "" });
   expect(await forget()).toContain("No guest has this address.");
 });
+
+test.each([
+  { role: "clerk", principalId: 101, statuses: [200, 200] },
+  { role: "organiser", principalId: 102, statuses: [200, 403] },
+  { role: "usher", principalId: 103, statuses: [403, 403] },
+] as const)(
+  "the role $role gets $statuses for the page and for the month of the house",
+  async ({ role, principalId, statuses }) => {
+    await client.command("access.create-principal", { principalId, name: role, roles: [role] });
+    const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
+    const made = await node.gateway.app.inject({
+      method: "POST",
+      url: "/v1/keys",
+      headers,
+      payload: { principalId },
+    });
+    const { keyId, secret } = made.json<{ keyId: string; secret: string }>();
+    const statusOf = async (url: string): Promise<number> => {
+      const time = `${Date.now()}`;
+      const signature = createHmac("sha256", secret).update(`${time}\nGET\n${url}\n\n`).digest("hex");
+      const signed = {
+        "x-lockstep-key": keyId,
+        "x-lockstep-timestamp": time,
+        "x-lockstep-signature": signature,
+      };
+      return (await open(url, signed)).statusCode;
+    };
+    expect([
+      await statusOf("/staff/money"),
+      await statusOf(`/staff/money/month?account=${house}&month=2027-01`),
+    ]).toEqual(statuses);
+  },
+);
 
 test("a form of another site changes nothing, and only people with a key see the page", async () => {
   const headers = { "x-lockstep-key": DEVELOPMENT_KEY, "sec-fetch-site": "cross-site" };

@@ -150,6 +150,7 @@ export class AfterSaleDesk extends Desk {
     this.events.receipts.changed(show, [proceeds], true, context);
     this.events.receipts.changed(show, [[charge]], false, context);
     this.hand(ticketId, charge.accountId, charge.amount, context);
+    this.office.mailDesk.newCodes([ticketId], context);
     return true;
   }
 

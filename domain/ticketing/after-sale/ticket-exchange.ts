@@ -371,5 +371,6 @@ export class TicketExchange extends Desk {
       new encoders.TicketHanded().publish(context).set({ ...handed, ...place });
       this.events.places(ticketId, 1, context);
     }
+    this.office.mailDesk.newCodes(selected.ticketIds, context);
   }
 }

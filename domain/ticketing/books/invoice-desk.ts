@@ -51,6 +51,17 @@ export class InvoiceDesk extends Desk {
     this.publish(cancelled, context);
   }
 
+  /** Cancels the unpaid invoices with seats of a cancelled show, because no transfer can buy these. */
+  cancelOfShow(showId: number, context: Context): void {
+    const { payments } = this.office;
+    const invoices = [...payments.open.values()].filter(({ invoiceNumber, places }) => {
+      return invoiceNumber > 0 && places.some((place) => place.showId === showId);
+    });
+    for (const invoice of invoices) {
+      this.publish(payments.change(invoice, { status: PaymentStatus.Failed }), context);
+    }
+  }
+
   onInvoice({ paymentId }: Decoder<"Invoice">, context: Context): void {
     const invoice = this.office.payments.get(paymentId);
     if (invoice === undefined || invoice.invoiceNumber === 0) {

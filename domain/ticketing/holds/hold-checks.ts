@@ -11,6 +11,7 @@ import {
   DISCREET_REFUSALS,
   LARGER_HOUSES,
   OFFICE_AT_ANY_TIME,
+  OWNERS_SELL,
   PATIENCE,
   PAYMENTS_FIRST,
   WHEELCHAIR_PLACES,
@@ -22,7 +23,7 @@ import {
  *
  * The office sells to others before and after the public sale. The limits of customers and the single-seat
  * rule do not apply to these sales. When clerks and operators buy for their own accounts, the usual rules
- * apply, except that operators may buy at any time. Hot path.
+ * apply, except that operators may buy at any time. The account that a show pays is the house's. Hot path.
  */
 export class HoldChecks extends Desk {
   /** True if the caller of the current command sells for the house; `owner` sets the field. */
@@ -57,6 +58,7 @@ export class HoldChecks extends Desk {
    * Checks that the customer may hold `count` more seats of the show. `owner` must have accepted the caller.
    */
   customer(show: Show, accountId: number, count: number, context: Context): number {
+    this.notePayee(show, accountId, context);
     const { isForHouse } = this;
     const { change } = this.office;
     if (this.office.accounts.isSuspended(accountId)) {
@@ -169,6 +171,7 @@ export class HoldChecks extends Desk {
         return change.refuse(RejectionCode.HoldTimedOut, holds.deadline[slot]);
       default:
         change.show = this.office.shows.get(holds.showId[slot])!; // A show with pending holds stays in memory.
+        this.notePayee(change.show, holds.accountId[slot], context);
         return change.show.phase === SalePhase.Cancelled ? change.refuse(RejectionCode.ShowCancelled) : 0;
     }
   }
@@ -179,6 +182,12 @@ export class HoldChecks extends Desk {
     const paymentId = this.office.payments.underWayFor(holdId);
     if (code !== 0 || paymentId === undefined || context.version < PAYMENTS_FIRST) return code;
     return this.office.change.refuse(RejectionCode.PaymentUnderWay, paymentId);
+  }
+
+  /** The window holds seats with the account that the show pays. In a small theatre its owner sits there. */
+  private notePayee({ terms }: Show, accountId: number, context: Context): void {
+    if (accountId !== terms.payeeAccountId || context.version < OWNERS_SELL) return;
+    if (isOffice(context)) this.isForHouse = true;
   }
 
   /**

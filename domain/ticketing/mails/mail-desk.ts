@@ -59,6 +59,15 @@ export class MailDesk extends Desk {
     if (this.hasMail(accountId)) this.office.mails.add({ kind, accountId, showId, ...facts }, now);
   }
 
+  /** Notes a mail with tickets of one account whose former codes are void: exchanged ones, or a resold one. */
+  newCodes(ticketIds: readonly number[], context: Context): void {
+    const { tickets } = this.office;
+    for (const firstTicketId of [...ticketIds].sort((a, b) => a - b)) {
+      const ticket = { firstTicketId, ticketCount: 1 }; // The book joins consecutive ones.
+      this.note("tickets", tickets.accountOf(firstTicketId), tickets.showOf(firstTicketId), context, ticket);
+    }
+  }
+
   /** Notes a mail about seats that are held after the customer has left the page. */
   seatsHeld(slot: number, context: Context): void {
     const { accountId, showId, deadline } = this.office.holds;

@@ -14,6 +14,7 @@ import { HoldDesk } from "../holds/hold-desk.ts";
 import { HoldTable } from "../holds/hold-table.ts";
 import { MailBook } from "../mails/mail-book.ts";
 import { MailedEvents } from "../mails/mailed-events.ts";
+import { InvoiceDesk } from "../books/invoice-desk.ts";
 import { MailDesk } from "../mails/mail-desk.ts";
 import { OfficeChange } from "./office-change.ts";
 import { OutageWatch } from "../holds/outage-watch.ts";
@@ -53,6 +54,7 @@ export class BoxOffice {
   /** Result of the last command, or the reason of its refusal. */
   readonly change: OfficeChange = new OfficeChange();
   readonly events: OfficeEvents = new MailedEvents(this);
+  readonly invoiceDesk: InvoiceDesk = new InvoiceDesk(this);
   readonly mailDesk: MailDesk = new MailDesk(this);
   readonly outageWatch: OutageWatch = new OutageWatch(this);
   readonly checks: HoldChecks = new HoldChecks(this);

@@ -1,5 +1,5 @@
 import type { HallPlan, RowPlan, SeatPlan } from "../halls/hall-plan.ts";
-import { readHallText, seatLetters } from "./hall-text.ts";
+import { aisleWidth, readHallText, seatLetters, seatWidth } from "./hall-text.ts";
 
 /**
  * Writes the text from which `readHallText` makes the same hall, so that an organiser can change it.
@@ -51,7 +51,8 @@ function seatsText(seats: readonly SeatPlan[], usual: number): string {
   let category = usual;
   for (const run of runsOf(seats)) {
     const { from, to, step, like } = run;
-    if (text !== "") text += like.besidePrevious ? " " : " | ";
+    const previous = seats[seats.indexOf(like) - 1];
+    if (text !== "") text += ` ${aisles(like.x - previous!.x - seatWidth)}`;
     if (like.category !== category) text += `category ${like.category} `;
     ({ category } = like);
     const letters = Object.entries(seatLetters).filter(([, bit]) => (like.attributes & bit) !== 0);
@@ -60,8 +61,13 @@ function seatsText(seats: readonly SeatPlan[], usual: number): string {
     const isRange = step !== 0 || seats.length === 1;
     text += `${from}${isRange ? `-${to}` : ""}${letters.map(([letter]) => letter).join("")}${parity}`;
   }
-  return text;
+  // Aisles at an end move the row away from the middle.
+  const shift = seats[0]!.x + seats.at(-1)!.x;
+  return `${aisles(shift)}${text} ${aisles(-shift)}`.trim();
 }
+
+/** Writes the aisles that fill a width; none for a width below 0. */
+const aisles = (width: number): string => "| ".repeat(Math.max(0, Math.round(width / aisleWidth)));
 
 function runsOf(seats: readonly SeatPlan[]): readonly Run[] {
   const runs: Run[] = [];

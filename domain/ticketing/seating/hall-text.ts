@@ -9,8 +9,8 @@ import { numberIn, readSectionLine } from "./section-line.ts";
 
 const ROW_NAME_BYTES = 8;
 /** Width of a seat in centimetres. The stage is at the origin, and the house is above it. */
-const seatWidth = 55;
-const aisleWidth = 65;
+export const seatWidth = 55;
+export const aisleWidth = 65;
 const rowDepth = 90;
 const sectionGap = 200;
 const firstRowAt = 400;

@@ -223,6 +223,7 @@ export class ShowDesk extends Desk {
     this.office.mailDesk.writeToAll("show-cancelled", show, context);
     if (context.version >= MOVED_SHOWS) show.waiting.clear();
     this.answer(undefined, showId, context);
+    this.office.invoiceDesk.cancelOfShow(showId, context);
     this.goOnCancelling(show, context);
     this.office.showArchive.plan(show, context);
   }
