@@ -12,6 +12,12 @@ declare module "fastify" {
   }
 }
 
+/** Let the service worker of a theatre's site answer for all its pages, and ask this node for them. */
+const WORKER_HEADERS = {
+  "service-worker-allowed": "/",
+  "content-security-policy": "default-src 'none'; connect-src 'self'",
+} as const;
+
 export interface PageOptions {
   /** Name of the application. */
   readonly title?: string;
@@ -54,6 +60,7 @@ export function pagePlugin(
       const { name: file } = request.params;
       if (!/^\w[\w.-]*$/.test(file)) return reply.callNotFound();
       variesWithEncoding(reply);
+      if (file.startsWith("offline-worker")) reply.headers(WORKER_HEADERS);
       return reply.sendFile(`assets/${file}`, { maxAge: "365d", immutable: true });
     });
   };

@@ -129,8 +129,9 @@ export class Bills {
   /** Asks for the money, unless the invoice is paid or cancelled. */
   #stateOf({ status, paymentId, payBy }: ticketing.InvoiceDetails): string[] {
     const language = this.#language;
-    if (status !== "requested")
+    if (status !== "requested") {
       return [language.say(status === "bought" ? "invoicePaid" : "invoiceCancelled")];
+    }
     const transfer = language.say("invoiceTransfer", { reference: referenceOf(paymentId) });
     if (payBy === 0) return [transfer];
     return [transfer, language.say("invoiceHeld", { time: language.moment(payBy, this.#house.timeZone) })];

@@ -37,6 +37,7 @@ const SAID = {
   ticketsNotPaid: false,
   ticketsPaidLate: false,
   refused: false,
+  keptCopy: true,
   thanks: true,
   ticketsSent: true,
   givenBack: true,

@@ -61,12 +61,6 @@ export class Language {
     return this.#date({ dateStyle: "long", timeZone }, timeUs);
   }
 
-  /** Writes a deadline: the time alone if it is today, else with its day. */
-  deadline(timeUs: number, nowUs: number, timeZone: string): string {
-    const isToday = this.day(timeUs, timeZone) === this.day(nowUs, timeZone);
-    return isToday ? this.time(timeUs, timeZone) : this.moment(timeUs, timeZone);
-  }
-
   /** Such as `19:30`. */
   time(timeUs: number, timeZone: string): string {
     return this.#date({ timeStyle: "short", timeZone }, timeUs);

@@ -20,17 +20,16 @@ export interface Page {
   readonly picture?: string | undefined;
   /** Facts about the page in the vocabulary of schema.org, for search engines. */
   readonly facts?: object;
-  /** Seconds after which the browser loads the page again. */
+  /** Seconds between the page's requests for its own news. */
   readonly refreshS?: number | undefined;
-  /** Page that the browser loads then; absent for the same page. */
-  readonly refreshUrl?: string | undefined;
+  /** Address that the browser opens at once. */
+  readonly leadsTo?: string | undefined;
 }
 
 /** @param assets elements that load the site's script and styles */
 export function layout(visit: Visit, page: Page, assets: string): string {
   const { house, language, origin, path } = visit;
-  const { title, description = house.name, picture, facts, refreshS, refreshUrl } = page;
-  const refresh = refreshUrl === undefined ? refreshS : `${refreshS}; url=${refreshUrl}`;
+  const { title, description = house.name, picture, facts, refreshS, leadsTo } = page;
   const others = [...house.languages.values()];
   const facing = html`
     <meta property="og:type" content="website" />
@@ -59,7 +58,8 @@ export function layout(visit: Visit, page: Page, assets: string): string {
         <meta name="viewport" content="width=device-width, initial-scale=1" />
         <title>${title === house.name ? title : `${title} · ${house.name}`}</title>
         <meta name="description" content="${description}" />
-        ${refreshS !== undefined && html`<meta http-equiv="refresh" content="${refresh}" />`} ${facing}
+        ${refreshS !== undefined && html`<noscript><meta http-equiv="refresh" content="${refreshS}" /></noscript>`}
+        ${leadsTo !== undefined && html`<meta http-equiv="refresh" content="0; url=${leadsTo}" />`} ${facing}
         ${house.logo !== undefined && html`<link rel="icon" href="/logo" />`} ${new Html(assets)}
       </head>
       <body>
@@ -73,7 +73,7 @@ export function layout(visit: Visit, page: Page, assets: string): string {
             <a href="/tickets">${language.say("yourTickets")}</a>
           </nav>
         </header>
-        <main>
+        <main ${refreshS !== undefined && html`data-refresh="${refreshS}"`}>
           <h1>${title}</h1>
           ${page.body}
         </main>

@@ -28,6 +28,8 @@ export interface Evening {
   readonly asset: Asset;
   /** Zone of the hall, in which all times of the show are. */
   readonly timeZone: string;
+  /** True if the show began so long ago that the site sells nothing for it, also if its sale has no end. */
+  readonly isOver: boolean;
 }
 
 /** Lifetime of an answer that all guests share, so that a crowd costs the node no more than a few guests. */
@@ -103,6 +105,7 @@ export class Repertoire {
         hall,
         sections,
         timeZone,
+        isOver: (show.startsAt ?? Infinity) + LATE_US <= this.#nowUs(),
         asset: assets.find(({ assetId }) => assetId === show.assetId)!,
       };
     });

@@ -3,9 +3,9 @@ import { connectionOf } from "@lockstep/gateway/http/connection-of";
 import type { Guest } from "./guests.ts";
 import { notice } from "./layout.ts";
 import { waitingOf } from "./other-ways/waiting-list.ts";
-import { proofPage } from "./pages/proof.ts";
 import { type DrawnSection, freeSeats } from "./pages/seat-plan.ts";
 import { type ShowPage, showPage } from "./pages/show.ts";
+import { answerProved } from "./proved-request.ts";
 import { explain, refusalQuery } from "./refusals.ts";
 import type { Evening } from "./repertoire.ts";
 import { GUEST_FORM, PAGE } from "./route-options.ts";
@@ -44,6 +44,7 @@ export function showRoutes(app: FastifyInstance, site: Site): void {
   app.post<ShowRoute>("/shows/:showId/hold", GUEST_FORM, async (request, reply) => {
     const { body: form } = request;
     const evening = await eveningOf(request);
+    if (evening.isOver) return back(reply, evening);
     const seats = form.getAll("seat").map(Number);
     const wanted = seats.length === 0 ? Number(form.get("count")) : seats.length;
     const address = connectionOf(request);
@@ -51,22 +52,19 @@ export function showRoutes(app: FastifyInstance, site: Site): void {
       return back(reply, evening, new URLSearchParams({ refused: "RATE_LIMITED" }));
     }
     const guest = await guests.welcome(request, reply);
-    if (site.proofs.check(guest.accountId, form.get("proof") ?? "")) await guests.confirm(guest);
-    try {
-      const { holdId, seatCount, deadline } = await hold(guest, evening, seats, form);
-      heldSeats.add(holdId, { address, seatCount, untilUs: deadline });
-      return await reply.redirect("/cart", 303);
-    } catch (error) {
-      const query = refusalQuery(error);
-      if (query.get("refused") === "PROOF_NEEDED") {
-        const task = site.proofs.challenge(guest.accountId);
-        return site.send(request, reply, proofPage(site.visit(request), form, task));
-      }
-      for (const seat of seats) query.append("seat", String(seat));
-      const part = form.get("part");
-      if (part !== null) query.set("part", part);
-      return back(reply, evening, query);
-    }
+    return answerProved(site, request, reply, guest, {
+      async act() {
+        const { holdId, seatCount, deadline } = await hold(guest, evening, seats, form);
+        heldSeats.add(holdId, { address, seatCount, untilUs: deadline });
+        return "/cart";
+      },
+      refused(query) {
+        for (const seat of seats) query.append("seat", String(seat));
+        const part = form.get("part");
+        if (part !== null) query.set("part", part);
+        return `/shows/${evening.show.showId}?${query.toString()}`;
+      },
+    });
   });
 
   app.post<ShowRoute>("/shows/:showId/code", GUEST_FORM, async (request, reply) => {

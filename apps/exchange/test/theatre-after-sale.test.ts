@@ -211,6 +211,73 @@ test("a subscription has the same seats on every evening, and one payment", asyn
   expect(new Set(cart.match(/Stalls [A-C] \d+/g)).size).toBe(2);
 });
 
+/** Announces a show in the large hall, with 40.00 for a seat. */
+async function announceMore(showId: number, terms: object): Promise<void> {
+  const { assetId, payeeAccountId } = await client.query("ticketing.show", { showId: FIRST! });
+  const show = { showId, chartId: 1, assetId, payeeAccountId, name: `Play ${showId}`, ...terms };
+  await client.command("ticketing.create-show", { ...show, prices: [{ category: 1, price: 4_000 }] });
+}
+
+test("a form without a chosen ticket gives none back, also for a show without a date", async () => {
+  await announceMore(10, { feeAmount: 150 });
+  const visitor = newVisitor();
+  const ticketIds = await buy(visitor, "ida", 10, ["0", "1"]);
+  const page = await read(visitor, await visitor.submit("/tickets/10/return"));
+  expect(page).toContain("Please choose at least one ticket.");
+  expect(page).toContain("for each ticket. The service fee does not go back.</small>");
+  expect(ticketsIn(page)).toEqual(ticketIds);
+});
+
+test("a guest has a numbered receipt for each payment and refund, with the tax of the books", async () => {
+  await announceMore(11, { taxPpm: 70_000, feeAmount: 150 });
+  const visitor = newVisitor();
+  const [ticket] = await buy(visitor, "rex", 11, ["0", "1"]);
+  await visitor.submit("/tickets/11/return", { ticket: ticket! });
+  const text = async (): Promise<string> =>
+    (await read(visitor, "/receipts")).replaceAll(/<[^>]*>/g, " ").replaceAll(/\s+/g, " ");
+  await expect.poll(text, SOON).toMatch(/Receipt \d+ .* Money back for Play 11 -€37\.50 .* Tax, 7% -€2\.46/);
+  expect(await text()).toContain("Service fee · Tickets for Play 11 €3.00 Total €3.00 Receipt");
+  expect(await text()).toContain("Play 11 €80.00 Total €80.00 Without tax €74.76 Tax, 7% €5.24");
+  expect(await read(newVisitor(), "/receipts")).toContain("You have no receipts in this browser.");
+});
+
+test("each form that takes seats of a show which keeps programs out leads to the task", async () => {
+  const startsAt = Date.now() * 1_000 + 30 * DAY_US;
+  await announceMore(12, { startsAt, proofUs: DAY_US });
+  await client.command("ticketing.store-series", { seriesId: 2, name: "Rush", shows: [{ showId: 12 }] });
+  const visitor = newVisitor();
+  const [ticket] = await buy(visitor, "pia", FIRST!, ["24"]);
+  const forms = {
+    "/series/2": "count=2",
+    "/shows/12/join-list": "count=2&name=Pia&mail=pia@example.org",
+    "/shows/12/exchange": `ticket=${ticket}&seat=0&difference=0`,
+  };
+  const headers = { "content-type": "application/x-www-form-urlencoded" };
+  for (const [url, payload] of Object.entries(forms)) {
+    const { body } = await visitor.send({ url, method: "POST", headers, payload });
+    expect(body).toContain(`action="${url}" data-challenge=`);
+  }
+});
+
+test("the site sells and exchanges nothing of a show that is over, also if its sale has no end", async () => {
+  await announceMore(14, { startsAt: Date.now() * 1_000 + DAY_US });
+  const visitor = newVisitor();
+  const [ticket] = await buy(visitor, "leo", 14, ["0"]);
+  await client.command("ticketing.change-show", { showId: 14, startsAt: Date.now() * 1_000 - DAY_US / 12 });
+  await expect.poll(() => read(visitor, "/shows/14"), SOON).toContain("The sale is closed.");
+  expect(await visitor.submit("/shows/14/hold", { count: "2" })).toBe("/shows/14");
+  expect(await read(visitor, "/tickets/14")).not.toContain("/tickets/14/exchange");
+  const exchange = { ticket: ticket!, seat: "12", difference: "0" };
+  expect(await visitor.submit(`/shows/${FIRST}/exchange`, exchange)).toBe("/tickets?said=refused");
+});
+
+test("the cart names the day on which seats are free again, if that is not today", async () => {
+  await announceMore(13, { holdDurationUs: 3 * DAY_US });
+  const visitor = newVisitor();
+  await visitor.submit("/shows/13/hold", { seat: "0" });
+  expect(await read(visitor, "/cart")).toMatch(/Held for you until \w+day,? \d+ \w+ \d{4} at /);
+});
+
 test("the page names the guest, who can sign out", async () => {
   const visitor = newVisitor();
   await buy(visitor, "zoe", SECOND!, ["30"]);

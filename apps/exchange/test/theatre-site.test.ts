@@ -274,6 +274,6 @@ test("a waiting room admits guests in the order of the draw", async () => {
   expect((await visitor.open(show)).body).toContain("Join the queue");
   expect(await visitor.submit(`${show}/queue`)).toBe(show);
   const { body } = await visitor.open(show);
-  expect(body).toMatch(/All places are drawn at \d\d:\d\d\./);
+  expect(body).toMatch(/The draw of all places is on .* at \d\d:\d\d\./);
   expect(body).not.toContain("Find seats");
 });

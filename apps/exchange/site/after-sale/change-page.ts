@@ -6,8 +6,10 @@ import type { Evening } from "../repertoire.ts";
 interface ChangePage {
   readonly held: TicketsOfEvening;
   readonly said: Html | undefined;
-  /** Time until which the guest may give tickets back; undefined if that is not possible any more. */
+  /** Time until which the guest may give tickets back; undefined if that has passed, infinite without a date. */
   readonly returnableUntil: number | undefined;
+  /** False when the show has begun: the guest can no longer exchange or offer tickets. */
+  readonly isChangeable: boolean;
   /** Amount that the house keeps of each returned ticket, in minor units. */
   readonly fee: number;
   /** Tickets that the guest offers to others. */
@@ -16,7 +18,7 @@ interface ChangePage {
 
 /** Page on which a guest gives back, exchanges, passes on or offers the tickets for a show. */
 export function changePage({ language }: Visit, change: ChangePage): Page {
-  const { held, said, returnableUntil, fee, offeredIds } = change;
+  const { held, said, returnableUntil, isChangeable, fee, offeredIds } = change;
   const { evening, tickets } = held;
   const { show, asset, timeZone } = evening;
   const action = (name: string, explanation: string, button: string): Html =>
@@ -24,7 +26,13 @@ export function changePage({ language }: Visit, change: ChangePage): Page {
       <button class="quiet" formaction="/tickets/${show.showId}/${name}">${button}</button>
       <small>${explanation}</small>
     </p>`;
-  const until = returnableUntil === undefined ? "" : language.moment(returnableUntil, timeZone);
+  const terms = (untilUs: number): readonly (string | false)[] => [
+    fee === 0
+      ? language.say("giveBackText")
+      : language.say("giveBackFee", { fee: language.money(fee, asset) }),
+    tickets.some(({ feeAmount }) => feeAmount > 0) && language.say("giveBackServiceFee"),
+    untilUs < Infinity && language.say("giveBackUntil", { time: language.moment(untilUs, timeZone) }),
+  ];
   return {
     title: language.say("changeTitle"),
     body: html`
@@ -48,17 +56,11 @@ export function changePage({ language }: Visit, change: ChangePage): Page {
         </fieldset>
         ${
           returnableUntil !== undefined &&
-          action(
-            "return",
-            fee === 0
-              ? language.say("giveBackText", { time: until })
-              : language.say("giveBackFee", { time: until, fee: language.money(fee, asset) }),
-            language.say("giveBack"),
-          )
+          action("return", terms(returnableUntil).filter(Boolean).join(" "), language.say("giveBack"))
         }
-        ${action("exchange", language.say("exchangeText"), language.say("exchange"))}
+        ${isChangeable && action("exchange", language.say("exchangeText"), language.say("exchange"))}
         ${action("gift", language.say("passOnText"), language.say("passOn"))}
-        ${action("offer", language.say("offerText"), language.say("offer"))}
+        ${isChangeable && tickets.some(({ price }) => price > 0) && action("offer", language.say("offerText"), language.say("offer"))}
         ${offeredIds.size > 0 && action("withdraw", language.say("offered"), language.say("withdraw"))}
       </form>
     `,

@@ -1,11 +1,12 @@
 import type { FastifyInstance } from "fastify";
-import { RejectedError } from "@lockstep/gateway/problem";
 import { ticketsOf } from "../guest-tickets.ts";
 import { notice } from "../layout.ts";
+import { answerProved } from "../proved-request.ts";
 import { refusalQuery } from "../refusals.ts";
 import { FORM, PAGE } from "../route-options.ts";
 import type { Site } from "../site.ts";
 import { confirmPage } from "./exchange-page.ts";
+import { isChangeable } from "./returns.ts";
 
 interface ExchangeRoute {
   readonly Params: { readonly showId: string };
@@ -52,18 +53,22 @@ export function exchangeRoutes(app: FastifyInstance, site: Site): void {
     const difference = Number(request.body.get("difference") ?? Number.NaN);
     const unconfirmed = addressOf(`${showId}/exchange`, wish, new URLSearchParams({ changed: "" }));
     if (!Number.isSafeInteger(difference)) return reply.redirect(unconfirmed, 303);
-    try {
-      const { paymentId } = await guest.office.command("ticketing.exchange-tickets", {
-        showId,
-        difference,
-        ...placesOf(wish),
-      });
-      const next = paymentId === undefined ? "/tickets?said=exchanged" : `/payments/${paymentId}`;
-      return await reply.redirect(next, 303);
-    } catch (error) {
-      const hasChanged = error instanceof RejectedError && error.code === "PRICE_CHANGED";
-      return reply.redirect(hasChanged ? unconfirmed : addressOf(showId, wish, refusalQuery(error)), 303);
-    }
+    const changeable = (await ticketsOf(site, guest)).filter(({ evening }) =>
+      isChangeable(evening, site.nowUs),
+    );
+    const ownIds = changeable.flatMap(({ tickets }) => tickets.map(({ ticketId }) => ticketId));
+    const isPossible =
+      wish.ticket.every((id) => ownIds.includes(id)) && !(await repertoire.evening(showId)).isOver;
+    if (!isPossible) return reply.redirect("/tickets?said=refused", 303);
+    return answerProved(site, request, reply, guest, {
+      async act() {
+        const exchange = { showId, difference, ...placesOf(wish) };
+        const { paymentId } = await guest.office.command("ticketing.exchange-tickets", exchange);
+        return paymentId === undefined ? "/tickets?said=exchanged" : `/payments/${paymentId}`;
+      },
+      refused: (query) =>
+        query.get("refused") === "PRICE_CHANGED" ? unconfirmed : addressOf(showId, wish, query),
+    });
   });
 }
 

@@ -11,6 +11,10 @@ export function returnableUntil({ returns }: House, { show }: Evening, nowUs: nu
   return until > nowUs ? until : undefined;
 }
 
+/** True if guests may still exchange or offer their tickets for a show: until it begins. */
+export const isChangeable = ({ show }: Evening, nowUs: number): boolean =>
+  (show.startsAt ?? Infinity) > nowUs;
+
 /** Returns the amount that the house keeps of each ticket, in minor units. */
 export function returnFee({ returns }: House, { asset }: Evening): number {
   return returns === false ? 0 : Math.round((returns.fee ?? 0) * 10 ** asset.decimals);

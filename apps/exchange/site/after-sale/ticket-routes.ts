@@ -8,7 +8,7 @@ import { FORM, PAGE } from "../route-options.ts";
 import type { Site } from "../site.ts";
 import { changePage, exchangePage, giftLinkPage } from "./change-page.ts";
 import type { Gifts } from "./gifts.ts";
-import { returnableUntil, returnFee, takeBack } from "./returns.ts";
+import { isChangeable, returnableUntil, returnFee, takeBack } from "./returns.ts";
 
 interface TicketRoute {
   readonly Params: { readonly showId: string };
@@ -47,10 +47,15 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     const { showId } = held.evening.show;
     const { offers } = await site.staff.query("ticketing.offers", { showId });
     const visit = site.visit(request);
+    const { said } = request.query;
     const page = changePage(visit, {
       held,
-      said: request.query.said === undefined ? undefined : notice(visit.language.say("refused")),
+      said:
+        said === undefined
+          ? undefined
+          : notice(visit.language.say(said === "none" ? "noneChosen" : "refused")),
       returnableUntil: returnableUntil(house, held.evening, site.nowUs),
+      isChangeable: isChangeable(held.evening, site.nowUs),
       fee: returnFee(house, held.evening),
       offeredIds: new Set(offers.map(({ ticketId }) => ticketId).filter((id) => ticketIds.includes(id))),
     });
@@ -63,7 +68,9 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     act: (choice: Choice, request: FastifyRequest<TicketRoute>) => Promise<string>,
   ): void => {
     app.post<TicketRoute>(`/tickets/:showId/${name}`, FORM, async (request, reply) => {
-      const choice = await choiceIn(request, request.body.getAll("ticket"));
+      const named = request.body.getAll("ticket");
+      if (named.length === 0) return reply.redirect(`/tickets/${request.params.showId}?said=none`, 303);
+      const choice = await choiceIn(request, named);
       if (choice === undefined) return reply.redirect("/tickets", 303);
       try {
         return await reply.redirect(await act(choice, request), 303);

@@ -46,13 +46,14 @@ export const de: Texts = {
   queueText:
     "Viele Menschen möchten diese Vorstellung sehen. Stellen Sie sich an; Ihr Platz in der Schlange bleibt erhalten, auch wenn Sie die Seite schließen.",
   joinQueue: "Anstellen",
-  queueDraw: "Die Reihenfolge wird um {time} ausgelost. Wann Sie gekommen sind, spielt keine Rolle.",
+  queueDraw: "Die Reihenfolge wird am {time} ausgelost. Wann Sie gekommen sind, spielt keine Rolle.",
   queueNext: "Sie sind gleich an der Reihe.",
   queueAhead: "Vor Ihnen wartet {count} Person. | Vor Ihnen warten {count} Personen.",
   proofTitle: "Einen Moment, bitte",
   proofText:
     "Die Seite prüft, dass Sie ein Mensch sind und kein Programm. Das dauert ein paar Sekunden, danach werden Ihre Plätze gesucht.",
   heldUntil: "Für Sie reserviert bis {time}",
+  heldUntilDay: "Für Sie reserviert bis {time}",
   timeLeft: "noch {time}",
   cartEmpty: "Sie haben keine Plätze gewählt.",
   toProgramme: "Zum Spielplan",
@@ -91,6 +92,7 @@ export const de: Texts = {
   noTickets: "In diesem Browser haben Sie keine Karten.",
   ticketsKept:
     "Dieser Browser bewahrt Ihre Karten auf. Zeigen Sie den Code am Einlass, auf dem Handy oder gedruckt.",
+  keptCopy: "Die Seite antwortet gerade nicht. Dies sind die Karten, die dieses Gerät gespeichert hat.",
   print: "Drucken",
   codeOf: "Code der Karte für {place}",
   cancelledTicket: "Diese Vorstellung ist abgesagt, und Ihr Geld ist auf dem Weg zurück.",

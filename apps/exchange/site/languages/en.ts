@@ -46,13 +46,14 @@ export const en = {
   queueText:
     "Many people want to see this show. Join the queue; your place is kept while this page is open or closed.",
   joinQueue: "Join the queue",
-  queueDraw: "All places are drawn at {time}. The time of your arrival does not matter.",
+  queueDraw: "The draw of all places is on {time}. The time of your arrival does not matter.",
   queueNext: "It is nearly your turn.",
   queueAhead: "There is {count} person before you. | There are {count} people before you.",
   proofTitle: "One moment, please",
   proofText:
     "The page checks that you are a person and not a program. This takes a few seconds, and then your seats are looked for.",
   heldUntil: "Held for you until {time}",
+  heldUntilDay: "Held for you until {time}",
   timeLeft: "{time} left",
   cartEmpty: "You have not chosen any seats.",
   toProgramme: "To the programme",
@@ -89,6 +90,7 @@ export const en = {
   ticketsSent: "If we know this address, your tickets are on their way.",
   noTickets: "You have no tickets in this browser.",
   ticketsKept: "This browser keeps your tickets. Show the code at the door, on the phone or printed.",
+  keptCopy: "The site does not answer just now. These are the tickets that this device has kept.",
   print: "Print",
   codeOf: "Code of the ticket for {place}",
   cancelledTicket: "This show is cancelled, and your money is on its way back.",

@@ -46,13 +46,14 @@ export const es: Texts = {
   queueText:
     "Muchas personas quieren ver esta función. Póngase en la cola; su puesto se guarda aunque cierre la página.",
   joinQueue: "Ponerse en la cola",
-  queueDraw: "El orden se sortea a las {time}. La hora de su llegada no importa.",
+  queueDraw: "El orden se sortea el {time}. La hora de su llegada no importa.",
   queueNext: "Pronto será su turno.",
   queueAhead: "Hay {count} persona antes que usted. | Hay {count} personas antes que usted.",
   proofTitle: "Un momento, por favor",
   proofText:
     "La página comprueba que usted es una persona y no un programa. Tarda unos segundos, y después se buscan sus asientos.",
   heldUntil: "Reservados para usted hasta las {time}",
+  heldUntilDay: "Reservados para usted hasta el {time}",
   timeLeft: "quedan {time}",
   cartEmpty: "No ha elegido asientos.",
   toProgramme: "Ver la programación",
@@ -88,6 +89,7 @@ export const es: Texts = {
   noTickets: "No tiene entradas en este navegador.",
   ticketsKept:
     "Este navegador guarda sus entradas. Muestre el código en la puerta, en el teléfono o impreso.",
+  keptCopy: "El sitio no responde en este momento. Estas son las entradas que este dispositivo ha guardado.",
   print: "Imprimir",
   codeOf: "Código de la entrada, {place}",
   cancelledTicket: "Esta función está cancelada, y le devolvemos su dinero.",

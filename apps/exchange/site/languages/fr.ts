@@ -46,13 +46,14 @@ export const fr: Texts = {
   queueText:
     "Beaucoup de personnes veulent voir ce spectacle. Entrez dans la file ; votre rang est gardé, même si vous fermez la page.",
   joinQueue: "Entrer dans la file",
-  queueDraw: "L’ordre est tiré au sort à {time}. L’heure de votre arrivée ne compte pas.",
+  queueDraw: "L’ordre est tiré au sort le {time}. L’heure de votre arrivée ne compte pas.",
   queueNext: "C’est bientôt votre tour.",
   queueAhead: "Il y a {count} personne avant vous. | Il y a {count} personnes avant vous.",
   proofTitle: "Un instant, s’il vous plaît",
   proofText:
     "La page vérifie que vous êtes une personne et non un programme. Cela prend quelques secondes, puis vos places sont cherchées.",
   heldUntil: "Réservées pour vous jusqu’à {time}",
+  heldUntilDay: "Réservées pour vous jusqu’au {time}",
   timeLeft: "encore {time}",
   cartEmpty: "Vous n’avez pas choisi de places.",
   toProgramme: "Voir le programme",
@@ -89,6 +90,7 @@ export const fr: Texts = {
   ticketsSent: "Si nous connaissons cette adresse, vos billets sont en route.",
   noTickets: "Vous n’avez pas de billets dans ce navigateur.",
   ticketsKept: "Ce navigateur garde vos billets. Montrez le code à l’entrée, sur le téléphone ou imprimé.",
+  keptCopy: "Le site ne répond pas pour le moment. Voici les billets que cet appareil a gardés.",
   print: "Imprimer",
   codeOf: "Code du billet, {place}",
   cancelledTicket: "Ce spectacle est annulé, et votre argent vous est rendu.",

@@ -3,7 +3,7 @@ import type { ticketing } from "@lockstep/client";
 import { type Html, html } from "../html.ts";
 import type { Visit } from "../layout.ts";
 import { type Contact, contactFields, contactIn, isComplete } from "../pages/contact.ts";
-import { refusalQuery } from "../refusals.ts";
+import { answerProved } from "../proved-request.ts";
 import type { Evening } from "../repertoire.ts";
 import { GUEST_FORM } from "../route-options.ts";
 import type { Site } from "../site.ts";
@@ -41,21 +41,20 @@ export function offerRoutes(app: FastifyInstance, site: Site): void {
     const contact = contactIn(form);
     const page = `/shows/${params.showId}`;
     if (!isComplete(contact)) return reply.redirect(page, 303); // The browser checks the fields.
+    if ((await site.repertoire.evening(Number(params.showId))).isOver) return reply.redirect(page, 303);
     const guest = await site.guests.welcome(request, reply);
     await site.guests.introduce(guest, contact, site.visit(request).language);
     const { accountId, office } = guest;
-    try {
-      const { paymentId } = await office.command("ticketing.buy-offer", {
-        ticketId,
-        accountId,
-        price: Number(price),
-      });
-      return await reply.redirect(
-        paymentId === undefined ? "/tickets?said=thanks" : `/payments/${paymentId}`,
-        303,
-      );
-    } catch (error) {
-      return reply.redirect(`${page}?${refusalQuery(error).toString()}`, 303);
-    }
+    return answerProved(site, request, reply, guest, {
+      async act() {
+        const { paymentId } = await office.command("ticketing.buy-offer", {
+          ticketId,
+          accountId,
+          price: Number(price),
+        });
+        return paymentId === undefined ? "/tickets?said=thanks" : `/payments/${paymentId}`;
+      },
+      refused: (query) => `${page}?${query.toString()}`,
+    });
   });
 }

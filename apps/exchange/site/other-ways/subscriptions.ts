@@ -3,7 +3,8 @@ import type { ticketing } from "@lockstep/client";
 import { connectionOf } from "@lockstep/gateway/http/connection-of";
 import { type Content, type Html, html } from "../html.ts";
 import type { Page, Visit } from "../layout.ts";
-import { explain, refusalQuery } from "../refusals.ts";
+import { answerProved } from "../proved-request.ts";
+import { explain } from "../refusals.ts";
 import type { Evening } from "../repertoire.ts";
 import { GUEST_FORM, PAGE } from "../route-options.ts";
 import type { Site } from "../site.ts";
@@ -32,10 +33,7 @@ function seriesPage(
   evenings: readonly Evening[],
   said: Html | undefined,
 ): Page {
-  const discount = new Intl.NumberFormat(language.code, {
-    style: "percent",
-    maximumFractionDigits: 1,
-  }).format(discountPpm / 1_000_000);
+  const discount = language.percent(discountPpm);
   const [first] = evenings;
   return {
     title: name,
@@ -85,7 +83,9 @@ export function subscriptionRoutes(app: FastifyInstance, site: Site): void {
     const { seriesId } = request.params;
     const series = await site.staff.query("ticketing.series", { seriesId: Number(seriesId) });
     const all = await Promise.all(series.shows.map(({ showId }) => repertoire.evening(showId)));
-    const coming = all.filter(({ show: { startsAt = Infinity } }) => startsAt > site.nowUs);
+    const coming = all.filter(
+      ({ show: { startsAt = Infinity, phase } }) => startsAt > site.nowUs && phase !== "cancelled",
+    );
     const visit = site.visit(request);
     const said = coming[0] && (await explain(visit, request.query, repertoire, coming[0]));
     return site.send(request, reply, seriesPage(visit, series, coming, said));
@@ -99,19 +99,20 @@ export function subscriptionRoutes(app: FastifyInstance, site: Site): void {
     if (!heldSeats.mayHold(address, seatCount, site.nowUs)) {
       return reply.redirect(`${page}?refused=RATE_LIMITED`, 303);
     }
-    const { accountId, office } = await guests.welcome(request, reply);
+    const guest = await guests.welcome(request, reply);
     const section = form.get("section") ?? "";
-    try {
-      const { holds, deadline } = await office.command("ticketing.hold-series", {
-        seriesId: Number(params.seriesId),
-        accountId,
-        seatCount,
-        ...(section !== "" && { sectionNumber: Number(section) }),
-      });
-      for (const { holdId } of holds) heldSeats.add(holdId, { address, seatCount, untilUs: deadline });
-      return await reply.redirect("/cart", 303);
-    } catch (error) {
-      return reply.redirect(`${page}?${refusalQuery(error).toString()}`, 303);
-    }
+    return answerProved(site, request, reply, guest, {
+      async act() {
+        const { holds, deadline } = await guest.office.command("ticketing.hold-series", {
+          seriesId: Number(params.seriesId),
+          accountId: guest.accountId,
+          seatCount,
+          ...(section !== "" && { sectionNumber: Number(section) }),
+        });
+        for (const { holdId } of holds) heldSeats.add(holdId, { address, seatCount, untilUs: deadline });
+        return "/cart";
+      },
+      refused: (query) => `${page}?${query.toString()}`,
+    });
   });
 }

@@ -4,7 +4,7 @@ import type { Guest } from "../guests.ts";
 import { type Html, html } from "../html.ts";
 import type { Visit } from "../layout.ts";
 import { type Contact, contactFields, contactIn, isComplete, NO_CONTACT } from "../pages/contact.ts";
-import { refusalQuery } from "../refusals.ts";
+import { answerProved } from "../proved-request.ts";
 import type { Evening } from "../repertoire.ts";
 import { FORM, GUEST_FORM } from "../route-options.ts";
 import type { Site } from "../site.ts";
@@ -64,12 +64,13 @@ export function waitingListRoutes(app: FastifyInstance, site: Site): void {
       accountId: guest.accountId,
       seatCount: Number(form.get("count")),
     };
-    try {
-      const { holdId } = await guest.office.command("ticketing.join-waiting-list", wish);
-      return await reply.redirect(holdId === undefined ? page : "/cart", 303);
-    } catch (error) {
-      return reply.redirect(`${page}?${refusalQuery(error).toString()}`, 303);
-    }
+    return answerProved(site, request, reply, guest, {
+      async act() {
+        const { holdId } = await guest.office.command("ticketing.join-waiting-list", wish);
+        return holdId === undefined ? page : "/cart";
+      },
+      refused: (query) => `${page}?${query.toString()}`,
+    });
   });
 
   app.post<ListRoute>("/shows/:showId/leave-list", FORM, async (request, reply) => {

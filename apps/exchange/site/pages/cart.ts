@@ -66,7 +66,11 @@ export const hasKinds = ({ evening, places }: HeldEvening): boolean =>
 function heldPart({ language }: Visit, { hold, evening, places }: HeldEvening, nowUs: number): Html {
   const { holdId, deadline, isExtended } = hold;
   const { show, asset } = evening;
-  const time = language.deadline(deadline, nowUs, evening.timeZone);
+  const { timeZone } = evening;
+  const until =
+    language.day(deadline, timeZone) === language.day(nowUs, timeZone)
+      ? language.say("heldUntil", { time: language.time(deadline, timeZone) })
+      : language.say("heldUntilDay", { time: language.moment(deadline, timeZone) });
   const leftS = Math.max(0, Math.floor((deadline - nowUs) / 1_000_000));
   return html`<fieldset>
     <legend><a href="/shows/${show.showId}">${show.name}</a></legend>
@@ -98,7 +102,7 @@ function heldPart({ language }: Visit, { hold, evening, places }: HeldEvening, n
       })}
     </ul>
     <p>
-      ${language.say("heldUntil", { time })}
+      ${until}
       <span class="left" data-left="${leftS}" data-text="${language.say("timeLeft", { time: "#" })}"></span>
     </p>
     <p class="more">

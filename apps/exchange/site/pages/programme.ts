@@ -55,6 +55,7 @@ function entry(visit: Visit, evening: Evening): Html {
 export function saleText({ language }: Visit, evening: Evening): string {
   const { phase, freeCount, onSaleAt, prices } = evening.show;
   if (phase === "cancelled") return language.say("cancelled");
+  if (evening.isOver) return language.say("saleClosed");
   if (phase === "announced") {
     return language.say("onSaleFrom", { time: language.moment(onSaleAt, evening.timeZone) });
   }

@@ -55,8 +55,8 @@ export function showPage(visit: Visit, show: ShowPage): Page {
       ${hasPicture && html`<img class="picture" src="/shows/${showId}/picture" alt="" />`}
       ${text !== undefined && text.split(/\n\s*\n/).map((paragraph) => html`<p class="about">${paragraph}</p>`)}
       ${priceTable(visit, evening)} ${saleOf(visit, show)}
-      ${offers.length > 0 && offersForm(visit, evening, offers, waiting?.contact ?? NO_CONTACT)}
-      ${(phase === "onSale" || phase === "announced") && codeForm(visit, showId)}
+      ${!evening.isOver && offers.length > 0 && offersForm(visit, evening, offers, waiting?.contact ?? NO_CONTACT)}
+      ${!evening.isOver && (phase === "onSale" || phase === "announced") && codeForm(visit, showId)}
     `,
   };
 }
@@ -67,6 +67,7 @@ function saleOf(visit: Visit, show: ShowPage): Content {
   const { evening, queue } = show;
   const { phase, freeCount } = evening.show;
   if (phase === "cancelled") return notice(language.say("cancelledLong"));
+  if (evening.isOver) return html`<p>${saleText(visit, evening)}</p>`;
   if (phase === "onSale" && freeCount === 0 && show.waiting !== undefined && !show.isInCart) {
     return html`<p>${saleText(visit, evening)}</p>
       ${waitingForm(visit, evening, show.waiting)}`;
@@ -255,7 +256,7 @@ function waitingRoom(
               <button>${language.say("joinQueue")}</button>
             </form>`
         : html`<p role="status">
-            ${place.place === undefined ? language.say("queueDraw", { time: language.time(drawAt, timeZone) }) : position}
+            ${place.place === undefined ? language.say("queueDraw", { time: language.moment(drawAt, timeZone) }) : position}
           </p>`
     }
   </section>`;

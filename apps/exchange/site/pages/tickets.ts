@@ -99,7 +99,7 @@ export function paymentPage(
   const isFramed = house.frames.length > 0;
   return {
     title,
-    ...(!isBack && !isFramed && { refreshS: 0, refreshUrl: url }),
+    ...(!isBack && !isFramed && { leadsTo: url }),
     body: html`<form class="cart" method="post" action="/payments/${paymentId}/give-up">
       <p><a class="button" href="${url}" target="_top">${language.say("pay", { amount: money })}</a></p>
       <button class="quiet">${language.say("backToSeats")}</button>

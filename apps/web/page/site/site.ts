@@ -1,14 +1,20 @@
+import { keepTickets } from "./kept-tickets.ts";
+import { followNews } from "./page-news.ts";
 import { enlivenPlan } from "./plan.ts";
 import { solveProof } from "./proof.ts";
 import "./site.css";
 
-// All pages except the proof work without this script, but do not update themselves.
+// All pages except the proof work without this script.
 
 showCountdowns();
 const plan = document.querySelector<HTMLFormElement>("form.pick");
 if (plan !== null) enlivenPlan(plan);
 const task = document.querySelector<HTMLFormElement>("[data-challenge]");
 if (task !== null) void solveProof(task);
+const waiting = document.querySelector<HTMLElement>("main[data-refresh]");
+if (waiting !== null) void followNews(waiting);
+// Without a network, the device has the page already.
+if (location.pathname === "/tickets") keepTickets().catch(() => undefined);
 
 const updates = document.querySelector<HTMLButtonElement>("[data-updates]");
 if (updates !== null) updates.hidden = true; // The choice of a price sends the form.

@@ -7,9 +7,11 @@ export const de: typeof en = {
   changeTitle: "Ihre Karten ändern",
   whichTickets: "Welche Karten?",
   giveBack: "Zurückgeben",
-  giveBackText: "Sie bekommen den Preis so zurück, wie Sie bezahlt haben. Das geht bis {time}.",
-  giveBackFee:
-    "Sie bekommen den Preis so zurück, wie Sie bezahlt haben, abzüglich {fee} je Karte. Das geht bis {time}.",
+  giveBackText: "Sie bekommen den Preis so zurück, wie Sie bezahlt haben.",
+  giveBackFee: "Sie bekommen den Preis so zurück, wie Sie bezahlt haben, abzüglich {fee} je Karte.",
+  giveBackServiceFee: "Die Servicegebühr wird nicht erstattet.",
+  giveBackUntil: "Das geht bis {time}.",
+  noneChosen: "Bitte wählen Sie mindestens eine Karte.",
   givenBack: "Ihre Karten sind zurückgegeben, und das Geld ist auf dem Weg.",
   exchange: "Tauschen",
   exchangeText:

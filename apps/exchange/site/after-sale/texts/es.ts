@@ -7,9 +7,11 @@ export const es: typeof en = {
   changeTitle: "Cambiar sus entradas",
   whichTickets: "¿Qué entradas?",
   giveBack: "Devolver",
-  giveBackText: "Le devolvemos el precio por el medio de su pago. Es posible hasta el {time}.",
-  giveBackFee:
-    "Le devolvemos el precio por el medio de su pago, menos {fee} por entrada. Es posible hasta el {time}.",
+  giveBackText: "Le devolvemos el precio por el medio de su pago.",
+  giveBackFee: "Le devolvemos el precio por el medio de su pago, menos {fee} por entrada.",
+  giveBackServiceFee: "Los gastos de gestión no se devuelven.",
+  giveBackUntil: "Es posible hasta el {time}.",
+  noneChosen: "Elija al menos una entrada.",
   givenBack: "Sus entradas están devueltas, y su dinero está en camino.",
   exchange: "Cambiar",
   exchangeText:

@@ -7,9 +7,11 @@ export const fr: typeof en = {
   changeTitle: "Modifier vos billets",
   whichTickets: "Quels billets ?",
   giveBack: "Rendre",
-  giveBackText: "Nous vous rendons le prix par le moyen de votre paiement. C’est possible jusqu’au {time}.",
-  giveBackFee:
-    "Nous vous rendons le prix par le moyen de votre paiement, moins {fee} par billet. C’est possible jusqu’au {time}.",
+  giveBackText: "Nous vous rendons le prix par le moyen de votre paiement.",
+  giveBackFee: "Nous vous rendons le prix par le moyen de votre paiement, moins {fee} par billet.",
+  giveBackServiceFee: "Les frais de service ne sont pas remboursés.",
+  giveBackUntil: "C’est possible jusqu’au {time}.",
+  noneChosen: "Veuillez choisir au moins un billet.",
   givenBack: "Vos billets sont rendus, et votre argent est en route.",
   exchange: "Échanger",
   exchangeText:

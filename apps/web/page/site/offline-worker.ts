@@ -1,0 +1,47 @@
+// Service worker of the site. It answers with the kept page of tickets when the network does not.
+
+interface FetchEvent extends Event {
+  readonly request: Request;
+  respondWith(response: Promise<Response>): void;
+  waitUntil(work: Promise<unknown>): void;
+}
+
+declare function skipWaiting(): Promise<void>;
+
+/** Longest wait for a weak network in front of the door. */
+const PATIENCE_MS = 4_000;
+/** Addresses at which a guest looks for tickets: their page, and the link in a mail. */
+const TICKETS = /^\/(guests\/[^/]+\/)?tickets$/;
+
+addEventListener("install", () => void skipWaiting());
+addEventListener("fetch", (event) => answer(event as FetchEvent));
+
+function answer(event: FetchEvent): void {
+  const { request } = event;
+  const { origin, pathname, search } = new URL(request.url);
+  if (origin !== location.origin) return;
+  if (pathname === "/sign-out") return event.waitUntil(caches.delete("tickets"));
+  if (request.method !== "GET") return;
+  if (request.mode === "navigate") {
+    // An address with a query follows a change of the tickets, for which the guest waits.
+    if (TICKETS.test(pathname)) {
+      event.respondWith(orKept(request, "/tickets", search === "" ? PATIENCE_MS : undefined));
+    } else if (pathname === "/") event.respondWith(orKept(request, "/tickets"));
+  } else if (pathname === "/logo") event.respondWith(orKept(request, pathname, PATIENCE_MS));
+  else if (pathname.startsWith("/assets/")) event.respondWith(orKept(request, pathname, 0)); // They never change.
+}
+
+/** Asks the network. Takes the kept file if that fails, or has not answered after `waitMs`. */
+async function orKept(request: Request, path: string, waitMs?: number): Promise<Response> {
+  const kept = await caches.match(path, { ignoreVary: true });
+  if (kept === undefined) return fetch(request);
+  if (waitMs === 0) return kept;
+  const asked = fetch(request).then(
+    (response) => (response.status >= 500 ? kept : response),
+    () => kept,
+  );
+  if (waitMs === undefined) return asked;
+  return Promise.race([asked, new Promise<Response>((resolve) => setTimeout(resolve, waitMs, kept))]);
+}
+
+export type { FetchEvent };
