@@ -22,6 +22,11 @@ const config: UserConfig = defineConfig({
         contract: `${page}/contract.html`,
         site: `${page}/site.html`,
       },
+      // The first load names about fifty files, and their hashes do not compress.
+      output: {
+        chunkFileNames: "assets/[name]-[hash:6].js",
+        assetFileNames: "assets/[name]-[hash:6][extname]",
+      },
     },
   },
   server: { proxy: { "/v1": { target: "http://127.0.0.1:8080", ws: true } } },

@@ -7,6 +7,7 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { violations } from "../../web/test/accessibility.ts";
 import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
+import { addCamera } from "../../web/test/camera.ts";
 import { Language } from "../site/language.ts";
 import { de } from "../site/languages/de.ts";
 import { en } from "../site/languages/en.ts";
@@ -17,6 +18,9 @@ const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch:
 const SHOW = "A Midsummer Night's Dream";
 const USD = { code: "USD", decimals: 2 };
 const DEVELOPER = { "x-lockstep-key": "dev" };
+/** True when the phone has the page of the tickets, and the worker that shows it without a network. */
+const IS_KEPT = `navigator.serviceWorker.ready.then(async ({ active }) =>
+  active.state === "activated" && (await caches.match("/tickets", { ignoreVary: true })) !== undefined)`;
 
 interface Member {
   readonly nodeId: number;
@@ -78,36 +82,46 @@ describe.skipIf(!hasBrowser)("a theatre's site on three nodes", () => {
       await until(() => mailsOfGuest().length > 0, "the mail with the tickets arrives");
       const [link] = /http:\/\/[\w.:]+\/guests\/[\w.-]+\/tickets/.exec(decoded(mailsOfGuest()[0]!))!;
       const secondDevice = await theatre.open("", { ...phone, address: link! });
+      await expect.poll(() => secondDevice.evaluate(IS_KEPT)).toBe(true);
+      await secondDevice.context().setOffline(true);
+      await secondDevice.goto(link!); // In front of the door, the link of the mail opens without a network.
+      await secondDevice.getByText(language.say("keptCopy")).waitFor();
       const codes = secondDevice.locator(".tickets li");
-      expect(await codes.count()).toBe(2);
       const ticketIds = await codes.locator("small").allInnerTexts();
-      await secondDevice.getByRole("link", { name: language.say("changeTickets") }).click();
-      await readable(secondDevice);
-      await secondDevice.getByRole("checkbox").first().uncheck();
-      await secondDevice.getByRole("button", { name: language.say("giveBack") }).click();
-      await secondDevice.getByText(language.say("givenBack")).waitFor();
-      expect(await codes.locator("small").allInnerTexts()).toEqual([ticketIds[0]]);
-      await until(() => mailsOfGuest().length > 1, "the mail about the money arrives");
-      expect(mailsOfGuest().map((text) => text.includes("filename=tickets.pdf"))).toEqual([true, false]);
+      expect(ticketIds).toHaveLength(2);
+      const pictures = [await codes.first().screenshot(), await codes.last().screenshot()];
 
-      const texts = await Promise.all(ticketIds.map((ticketId) => codeOf(other, ticketId)));
-      const door = await theatre.open("door", { address: `${other}/staff/` });
+      const door = await theatre.open("door", { ...PHONE, address: `${other}/staff/` });
+      const reads = (text: RegExp): Promise<void> =>
+        door.getByRole("list", { name: "Scans" }).getByRole("listitem").filter({ hasText: text }).waitFor();
+      const film = await addCamera(door);
       await door.getByRole("combobox").selectOption({ label: SHOW });
       await door.getByText(/^The page knows \d+ tickets/).waitFor();
+      await door.getByRole("button", { name: "Scan with the camera" }).click();
+      await expect.poll(() => door.evaluate("document.querySelector('video')?.videoWidth > 0")).toBe(true);
       await door.context().setOffline(true);
-      for (const [text, answer] of [
-        [texts[0]!, /^Welcome: Stalls /],
-        [texts[1]!, /^Refused: this ticket was returned\.$/],
-      ] as const) {
-        await door.getByLabel("Code").fill(text);
-        await door.keyboard.press("Enter");
-        await door
-          .getByRole("list", { name: "Scans" })
-          .getByRole("listitem")
-          .first()
-          .filter({ hasText: answer })
-          .waitFor();
+      for (const [nth, picture] of pictures.entries()) {
+        await film(picture);
+        await reads(new RegExp(`^Welcome: Stalls .*, ticket ${ticketIds[nth]}$`));
       }
+      await door.getByRole("button", { name: "Stop the camera" }).click();
+      await door.context().setOffline(false);
+      await reads(/^2 scans without network are reported/);
+      await door.getByRole("radio", { name: "Out" }).click(); // The ticket of a guest in the hall cannot go back.
+      await door.getByLabel("Code").fill(await codeOf(other, ticketIds[1]!));
+      await door.keyboard.press("Enter");
+      await reads(/^Goodbye: /);
+
+      const atHome = await theatre.open("", { ...phone, address: link! });
+      await atHome.getByRole("link", { name: language.say("changeTickets") }).click();
+      await readable(atHome);
+      await atHome.getByRole("checkbox").first().uncheck();
+      await atHome.getByRole("button", { name: language.say("giveBack") }).click();
+      await atHome.getByText(language.say("givenBack")).waitFor();
+      expect(await atHome.locator(".tickets small").allInnerTexts()).toEqual([ticketIds[0]]);
+      await until(() => mailsOfGuest().length > 1, "the mail about the money arrives");
+      expect(mailsOfGuest().map((text) => text.includes("filename=tickets.pdf"))).toEqual([true, false]);
+      expect(decoded(mailsOfGuest()[1]!)).toMatch(/65[.,]00/);
 
       await control(other, leaderId, "start");
       const isBack = async (): Promise<boolean> =>

@@ -1,18 +1,20 @@
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { ActionButton } from "../controls/buttons.tsx";
 import { comingShows, followShows, titleOf } from "../box-office/show-feed.ts";
 import { chosenInto, submitted, typedInto } from "../controls/bound.ts";
 import { Choice } from "../controls/choice.tsx";
 import { optionsOf, Segments } from "../controls/segments.tsx";
 import { TextField } from "../controls/text-field.tsx";
+import { canScan, followCamera, loadReader } from "./camera.ts";
 import {
   answers,
   ANY_SHOW,
   chosenShowId,
   followDoor,
   knownCount,
+  note,
   scan,
   scanPicture,
   showAtDoor,
@@ -25,10 +27,7 @@ const isFilming = signal(false);
 
 /** Screen that checks tickets in and out: by camera, or by a code that a person or a hand scanner types. */
 export function DoorScreen(): JSX.Element {
-  useEffect(
-    () => (isFilming.value ? followCamera("door-camera", scanPicture) : undefined),
-    [isFilming.value],
-  );
+  useEffect(() => void (canScan && loadReader()), []);
   useEffect(() => {
     document.addEventListener("keydown", typeIntoField);
     return () => document.removeEventListener("keydown", typeIntoField);
@@ -70,7 +69,7 @@ export function DoorScreen(): JSX.Element {
         {knownCount.value !== undefined && (
           <p class="dim">The page knows {knownCount.value} tickets, and checks them without a network too.</p>
         )}
-        {isFilming.value && <video id="door-camera" muted playsInline aria-label="Camera" />}
+        {isFilming.value && <Camera />}
       </section>
       <ol class="panel scans" aria-live="polite" aria-label="Scans">
         {answers.value.map(({ isGood, text }, at) => (
@@ -94,44 +93,12 @@ function typeIntoField({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent)
   document.querySelector<HTMLInputElement>(".tickets-screen form input")?.focus();
 }
 
-interface Detector {
-  detect(source: HTMLVideoElement): Promise<{ readonly rawValue: string }[]>;
-}
-
-declare const BarcodeDetector: { new (options: { formats: string[] }): Detector } | undefined;
-
-const INTERVAL_MS = 200;
-
-/** True if the browser can read QR codes; most phones' browsers can. Elsewhere codes are typed. */
-const canScan: boolean = "BarcodeDetector" in globalThis && "mediaDevices" in navigator;
-
-/**
- * Reads codes from the camera until the returned function is called. @param videoId of the element that shows the
- * camera's picture
- */
-function followCamera(videoId: string, onCode: (text: string) => void): () => void {
-  const detector = new BarcodeDetector!({ formats: ["qr_code"] });
-  let stream: MediaStream | undefined;
-  let timer: ReturnType<typeof setInterval> | undefined;
-  let isOver = false;
-  const begin = async (): Promise<void> => {
-    stream = await navigator.mediaDevices.getUserMedia({ video: { facingMode: "environment" } });
-    const video = document.getElementById(videoId) as HTMLVideoElement | null;
-    if (isOver || video === null) return stop();
-    video.srcObject = stream;
-    await video.play();
-    timer = setInterval(() => {
-      detector.detect(video).then(
-        ([found]) => found !== undefined && onCode(found.rawValue),
-        () => undefined, // There is no picture yet.
-      );
-    }, INTERVAL_MS);
+function Camera(): JSX.Element {
+  const video = useRef<HTMLVideoElement>(null);
+  const onFailure = (text: string): void => {
+    note({ isGood: false, text });
+    isFilming.value = false;
   };
-  const stop = (): void => {
-    isOver = true;
-    clearInterval(timer);
-    for (const track of stream?.getTracks() ?? []) track.stop();
-  };
-  begin().catch(stop); // The user refused the camera; codes can be typed.
-  return stop;
+  useEffect(() => followCamera(video.current!, scanPicture, onFailure), []);
+  return <video id="door-camera" ref={video} muted playsInline aria-label="Camera" />;
 }

@@ -17,7 +17,7 @@ interface Answer {
 }
 
 const KEPT_MAX = 20;
-/** Time during which a repeated code is ignored, because it may stay before the camera. */
+/** Time for which a code has to be out of the camera's picture before it counts again. */
 const SAME_CODE_MS = 4_000;
 /** Longest distance between now and a show at this door: doors open hours earlier, and guests also arrive late. */
 const AT_HAND_US = 12 * 3_600_000_000;
@@ -61,9 +61,9 @@ function showsAtHand(): readonly ShowSummary[] {
 
 export function scanPicture(text: string): void {
   const atMs = performance.now();
-  if (text === last.text && atMs - last.atMs < SAME_CODE_MS) return;
+  const isRepeated = text === last.text && atMs - last.atMs < SAME_CODE_MS;
   last = { text, atMs };
-  void scan(text);
+  if (!isRepeated) void scan(text);
 }
 
 export async function scan(text: string): Promise<void> {
@@ -190,6 +190,7 @@ function reasonText(reason: string, value: number, message: string): string {
   return `Refused: ${message}`;
 }
 
-function note(answer: Answer): void {
+/** Shows a result to the usher. */
+export function note(answer: Answer): void {
   answers.value = [answer, ...answers.peek()].slice(0, KEPT_MAX);
 }
