@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { hallTimeValue, readHallTime } from "../page/units/hall-time.ts";
+import { chosenHallTime, hallTimeValue, readHallTime } from "../page/units/hall-time.ts";
 
 const us = (text: string): number => Date.parse(text) * 1_000;
 
@@ -18,4 +18,9 @@ test.each([
 test("an hour that the clock skips, and an empty field, are no times", () => {
   expect(readHallTime("2027-03-28T02:30", "Europe/Berlin")).toBeUndefined();
   expect(readHallTime("", "Europe/Berlin")).toBeUndefined();
+});
+
+test("a form refuses an hour that the clock skips, and does not take it for an empty field", () => {
+  expect(() => chosenHallTime("2027-03-28T02:30", "Europe/Berlin")).toThrow("skip 2027-03-28 02:30");
+  expect(chosenHallTime("", "Europe/Berlin")).toBeUndefined();
 });

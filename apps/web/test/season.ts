@@ -7,6 +7,7 @@ type Look = (page: Page, picture?: string) => Promise<void>;
 /** Date in the summer of next year, so that the season lies ahead whenever the steps run. */
 const year = new Date().getFullYear() + 1;
 const evening = (day: string): string => `${year}-06-${day}T19:30`;
+const GRID_COLUMNS = 32;
 
 /** Sets up the season of a small theatre in an empty cluster, on its page alone. */
 export async function setUpSeason(theatre: PageInBrowser, look: Look): Promise<void> {
@@ -86,4 +87,68 @@ export async function setUpSeason(theatre: PageInBrowser, look: Look): Promise<v
   await press("Add to the staff");
   await reads("Ann can sign in with ann@theatre.example.");
   await look(page);
+
+  await page.getByLabel("Name", { exact: true }).fill("Touring Players");
+  await page.getByLabel("Mail address").fill("office@players.example");
+  await page.getByLabel("Work").selectOption("organiser");
+  await press("Add to the staff");
+  await reads("Touring Players can sign in");
+  await page.getByRole("listitem").filter({ hasText: "Ann" }).getByRole("button").dblclick();
+  await reads("Ann can no longer sign in.");
+
+  await part("Halls");
+  await part("Draw the hall");
+  await page.getByLabel("Name of the hall").fill("Barn");
+  await drag(page, [0, 8], [5, 22]);
+  await part("Category 2");
+  await drag(page, [7, 6], [8, 24]);
+  await part("No seat");
+  await drag(page, [0, 15], [8, 15]);
+  await reads("120 seats");
+  await look(page, "drawing");
+  await press("Build the hall");
+  await reads("Barn has 120 seats.");
+
+  await part("New show");
+  await page.getByLabel("Name of the show").fill("Faust");
+  await page.getByLabel("Begins").fill(evening("10"));
+  await page.getByLabel("Normal price of category 1").fill("40");
+  await page.getByLabel("Normal price of category 2").fill("25");
+  await open("Fee, limits and guest company");
+  await page.getByLabel("Service fee").fill("1,50");
+  await page.getByLabel("Most seats for one guest").fill("1");
+  await page.getByLabel("Earnings go to").selectOption({ label: "Touring Players" });
+  await page.getByLabel("Commission").fill("15");
+  await look(page);
+  await press("Announce the show");
+  await reads(/^Faust is announced/);
+
+  await page.getByRole("link", { name: "Office", exact: true }).click();
+  await press("Find 2 places");
+  await press("Take 83.00 EUR in cash");
+  await reads("Sold for 83.00 EUR");
+  await page.getByRole("link", { name: "Theatre", exact: true }).click();
+  await open("Settlement");
+  await press("Settle the show");
+  await reads(/^68\.00 EUR was paid/);
+
+  await page.getByRole("link", { name: "Office", exact: true }).click();
+  await press("Find 2 places");
+  await page.getByRole("link", { name: "Write an invoice for these places" }).click();
+  await page.getByLabel("Seats wait until").fill(`${year}-05-01`);
+  await page.getByLabel("Name and address").fill("Riverside School\nMill Lane 4");
+  await press("Write");
+  await page.getByRole("row", { name: "Total €83.00" }).waitFor();
+}
+
+/** Drags over the grid of a hall, between two places given as row and column. */
+async function drag(
+  page: Page,
+  ...corners: readonly (readonly [row: number, column: number])[]
+): Promise<void> {
+  const places = page.getByRole("img", { name: "Grid of seats" }).locator("rect");
+  for (const [nth, [row, column]] of corners.entries()) {
+    await places.nth(row * GRID_COLUMNS + column).hover({ force: true });
+    await (nth === 0 ? page.mouse.down() : page.mouse.up());
+  }
 }

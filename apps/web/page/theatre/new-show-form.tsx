@@ -1,6 +1,6 @@
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { knownHalls } from "../box-office/hall/hall.ts";
 import { selectedShowId, showFeed } from "../box-office/show-feed.ts";
 import { submitted, typedInto } from "../controls/bound.ts";
@@ -14,6 +14,7 @@ import { act } from "../tickets/office.ts";
 import { hallDateText } from "../units/time.ts";
 import { readHallTime } from "../units/hall-time.ts";
 import { categoriesOf, halls } from "./halls.ts";
+import { hasMoreTerms, MoreTermsFields, readMoreTerms } from "./more-terms.tsx";
 import { announceShow, currencyNamed } from "./new-show.ts";
 import { NORMAL_ROW, type PriceRow, readPercent, readPrices, rowsOf } from "./price-rows.ts";
 import { PriceTable } from "./price-table.tsx";
@@ -31,6 +32,7 @@ const currencies = Intl.supportedValuesOf("currency");
 /** Form that announces a show in one of the theatre's halls. */
 export function NewShowForm({ onAnnounced }: { readonly onAnnounced: () => void }): JSX.Element {
   const hall = halls.value.find(({ chartId }) => chartId === chosenChartId.value) ?? halls.value.at(-1);
+  const [isUnusual] = useState(hasMoreTerms);
   const like = showFeed.value?.show;
   useEffect(() => {
     const asset = assets.peek().get(like?.assetId ?? 0);
@@ -48,13 +50,16 @@ export function NewShowForm({ onAnnounced }: { readonly onAnnounced: () => void 
     const startsAt = readHallTime(begins.peek(), timeZone);
     const onSaleAt = onSale.peek() === "" ? clusterNowUs() : readHallTime(onSale.peek(), timeZone);
     const taxPpm = readPercent(tax.peek());
+    const terms = readMoreTerms(currency);
     complaint.value = undefined;
     if (typeof prices === "string") complaint.value = prices;
+    else if (typeof terms === "string") complaint.value = terms;
     else if (startsAt === undefined || onSaleAt === undefined) {
       complaint.value = "The show needs a date and a time that the clock of the hall shows.";
     } else if (taxPpm === undefined) complaint.value = "The tax is a percentage, such as 7 or 5.5.";
     else {
       const show = {
+        ...terms,
         name: name.peek().trim(),
         chartId: hall.chartId,
         startsAt,
@@ -91,6 +96,12 @@ export function NewShowForm({ onAnnounced }: { readonly onAnnounced: () => void 
       />
       <PriceTable rows={rows} categories={categories} currency={code} />
       <TextField label="Tax in the prices" unit="%" inputMode="decimal" placeholder="0" {...typedInto(tax)} />
+      <details class="fold" open={isUnusual}>
+        <summary>Fee, limits and guest company</summary>
+        <div class="form-column">
+          <MoreTermsFields currency={code} />
+        </div>
+      </details>
       {complaint.value !== undefined && (
         <p role="alert" class="complaint">
           {complaint.value}

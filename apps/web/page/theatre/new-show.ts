@@ -1,14 +1,15 @@
 import type { Asset, ticketing } from "@lockstep/client";
-import { showFeed, shows } from "../box-office/show-feed.ts";
+import { showFeed } from "../box-office/show-feed.ts";
 import { person } from "../session/person.ts";
 import { accountId, assets, loadReferenceData, roles } from "../session/reference-data.ts";
 import { client } from "../session/session.ts";
+import type { MoreTerms } from "./more-terms.tsx";
 
 /** Principal of the first operator. It owns a new theatre's account if the page was opened with a key. */
 const FIRST_OPERATOR = 1;
 
 /** Terms of a show that the organiser chooses. */
-export interface NewShow {
+export interface NewShow extends MoreTerms {
   readonly name: string;
   readonly chartId: number;
   readonly startsAt: number;
@@ -33,14 +34,15 @@ export function currencyNamed(code: string): Asset {
  *
  * @returns the id of the show
  */
-export async function announceShow({ currency, ...terms }: NewShow): Promise<number> {
+export async function announceShow({ currency, companyId, ...terms }: NewShow): Promise<number> {
   const from = client.peek()!;
   const { code, decimals } = currency;
   const assetId =
     currency.assetId || (await from.command("accounts.create-asset", { code, decimals })).assetId;
   const payeeAccountId = await theatreAccount();
-  const showId = 1 + Math.max(0, ...shows.peek().map((show) => show.showId));
-  await from.command("ticketing.create-show", { ...terms, showId, assetId, payeeAccountId });
+  const { showId } = await from.query("ticketing.next-show-id", {});
+  const company = companyId === undefined ? {} : { organiserAccountId: await accountOf(companyId) };
+  await from.command("ticketing.create-show", { ...terms, ...company, showId, assetId, payeeAccountId });
   return showId;
 }
 
@@ -54,4 +56,11 @@ async function theatreAccount(): Promise<number> {
   const opened = await from.command("accounts.open-account", { ownerPrincipalId });
   await loadReferenceData(from);
   return opened.accountId;
+}
+
+/** Finds the first account of an organiser, or opens one. */
+async function accountOf(ownerPrincipalId: number): Promise<number> {
+  const from = client.peek()!;
+  const { accounts } = await from.query("accounts.my-accounts", { ownerPrincipalId });
+  return (accounts[0] ?? (await from.command("accounts.open-account", { ownerPrincipalId }))).accountId;
 }

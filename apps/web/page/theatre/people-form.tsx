@@ -1,16 +1,14 @@
-import { type Signal, useSignal } from "@preact/signals";
+import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
 import { submitted, typedInto } from "../controls/bound.ts";
 import { ActionButton } from "../controls/buttons.tsx";
 import { Choice } from "../controls/choice.tsx";
+import { ConfirmButton } from "../controls/confirm-button.tsx";
 import { optionsOf } from "../controls/segments.tsx";
 import { TextField } from "../controls/text-field.tsx";
-import type { Reply } from "../session/reply.ts";
 import { client, isOnline } from "../session/session.ts";
 import { act } from "../tickets/office.ts";
-
-type Member = Reply<"access.principals">["principals"][number];
+import { loadStaff, type Member, staff, useStaff } from "./staff.ts";
 
 const ROLES = {
   clerk: "sells and takes back tickets",
@@ -22,15 +20,18 @@ const ROLES = {
 /** Principal of the development key. */
 const DEVELOPER = 1;
 
+async function switchAccess(member: Member): Promise<string> {
+  const from = client.peek()!;
+  await from.command("access.change-principal", { ...member, isEnabled: !member.isEnabled });
+  await loadStaff(from);
+  return `${member.name} ${member.isEnabled ? "can no longer sign in" : "can sign in again"}.`;
+}
+
 /** Form that lets a member of the staff sign in with a mail address. */
 export function PeopleForm(): JSX.Element {
   const [name, mail] = [useSignal(""), useSignal("")];
   const role = useSignal<keyof typeof ROLES>("clerk");
-  const staff: Signal<readonly Member[]> = useSignal([]);
-  const load = async (): Promise<void> => {
-    staff.value = (await client.peek()!.query("access.principals", {})).principals;
-  };
-  useEffect(() => void load().catch(() => undefined), [isOnline.value]); // Only operators see the list.
+  const members = useStaff();
   const submit = (): void =>
     void act(async () => {
       const from = client.peek()!;
@@ -42,7 +43,7 @@ export function PeopleForm(): JSX.Element {
         // The money of an organiser's shows goes to this account.
         await from.command("accounts.open-account", { ownerPrincipalId: principalId });
       }
-      await load();
+      await loadStaff(from);
       name.value = "";
       mail.value = "";
       return `${person} can sign in with ${identity}.`;
@@ -50,9 +51,16 @@ export function PeopleForm(): JSX.Element {
   return (
     <>
       <ul class="plain-list">
-        {staff.value.map(({ principalId, name: person, roles }) => (
-          <li key={principalId}>
-            {person} <span class="dim">{roles.join(", ")}</span>
+        {members.map((member) => (
+          <li key={member.principalId}>
+            {member.name} <span class="dim">{member.isEnabled ? member.roles.join(", ") : "locked out"}</span>
+            {member.principalId !== DEVELOPER && (
+              <ConfirmButton
+                text={member.isEnabled ? "Lock out" : "Let in again"}
+                question={`${member.name}?`}
+                onConfirm={() => void act(() => switchAccess(member))}
+              />
+            )}
           </li>
         ))}
       </ul>

@@ -23,10 +23,14 @@ import "./theatre.css";
 
 const PARTS = { show: "Show", newShow: "New show", halls: "Halls", series: "Series", people: "People" };
 
+const VIEWS = { plan: "Plan of the list", grid: "Draw the hall" };
+
+const view = signal<keyof typeof VIEWS>("plan");
 const part = signal<keyof typeof PARTS>("show");
 
 /** The reader of hall texts comes with the codecs of the box office, which no other screen needs. */
 const HallPreview = later(import("./hall-preview.tsx").then((preview) => preview.HallPreview));
+const HallGrid = later(import("./drawing/hall-grid.tsx").then((grid) => grid.HallGrid));
 
 /** Screen of the organiser: halls, shows, series and staff. */
 export function TheatreScreen(): JSX.Element {
@@ -58,7 +62,10 @@ export function TheatreScreen(): JSX.Element {
       </section>
       <section class="panel hall" aria-label="Plan">
         {part.value === "halls" ? (
-          <HallPreview plan={plan.value} />
+          <>
+            <Segments label="View" options={optionsOf(VIEWS)} {...chosenInto(view)} />
+            {view.value === "plan" ? <HallPreview plan={plan.value} /> : <HallGrid />}
+          </>
         ) : (
           feed !== undefined && <SeatMap feed={feed} onPick={togglePicked} />
         )}

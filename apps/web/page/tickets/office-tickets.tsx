@@ -3,13 +3,14 @@ import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { showFeed, type ShowFeed } from "../box-office/show-feed.ts";
 import { typedInto } from "../controls/bound.ts";
+import { SmallButton } from "../controls/buttons.tsx";
 import { ColumnHeads } from "../controls/column-heads.tsx";
 import { ConfirmButton } from "../controls/confirm-button.tsx";
 import { PanelHead } from "../controls/panel-head.tsx";
 import { TextField } from "../controls/text-field.tsx";
 import { act, type OfficeTicket, refund } from "./office.ts";
 import { TicketCode } from "./ticket-code.tsx";
-import type { PrintableTicket } from "./ticket-sheet.tsx";
+import { type PrintableTicket, printTickets } from "./ticket-sheet.tsx";
 
 /** Greatest number of rows; a search finds the others. */
 const ROWS_MAX = 200;
@@ -35,10 +36,16 @@ export function OfficeTickets({ tickets, feed }: OfficeTicketsProps): JSX.Elemen
     const text = searchable(textOf(ticket));
     return words.every((word) => text.includes(word)) || namesOf(ticket).has(seat);
   });
+  const valid = found.filter(({ status }) => status === "valid");
   return (
     <section class="panel office-tickets" aria-label="Tickets of the show">
       <PanelHead title={`${tickets.length.toLocaleString("en")} tickets`}>
         <TextField label="Find" placeholder="guest, seat or ticket" {...typedInto(wanted)} />
+        {wanted.value.trim() !== "" && valid.length > 0 && valid.length <= ROWS_MAX && (
+          <SmallButton onClick={() => void printTickets(valid.map(printable))}>
+            Print {valid.length}
+          </SmallButton>
+        )}
       </PanelHead>
       <div class="scroll" tabIndex={0} role="group" aria-label="List of tickets">
         {found.length === 0 && (

@@ -102,6 +102,11 @@ export async function sell(
   return `Sold for ${moneyText(feed, amount)}: ${places.join(", ")}.`;
 }
 
+/** Frees the window for the next guest. The seats stay held. */
+export function handOver(): void {
+  keepOffer(undefined);
+}
+
 export async function release({ holdId }: Hold): Promise<string> {
   keepOffer(undefined);
   await client.peek()!.command("ticketing.release-hold", { holdId });

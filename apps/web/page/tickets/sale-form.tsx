@@ -12,7 +12,7 @@ import { TextField } from "../controls/text-field.tsx";
 import { useClusterNow } from "../session/cluster-clock.ts";
 import { isOnline } from "../session/session.ts";
 import { countdownText } from "../units/time.ts";
-import { act, chooseGuests, findPlaces, offer, release, sell } from "./office.ts";
+import { act, chooseGuests, findPlaces, handOver, offer, release, sell } from "./office.ts";
 import { submitted, typedInto } from "../controls/bound.ts";
 
 const ANYWHERE = 0;
@@ -97,6 +97,9 @@ function Payment({ feed, hold }: { readonly feed: ShowFeed; readonly hold: Hold 
       <ActionButton class="quiet" onClick={() => void act(() => release(hold))}>
         Other places
       </ActionButton>
+      <a href={`/staff/money?hold=${hold.holdId}#invoice`} onClick={handOver}>
+        Write an invoice for these places
+      </a>
     </form>
   );
 }

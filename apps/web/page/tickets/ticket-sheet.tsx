@@ -1,7 +1,8 @@
 import { type JSX, render } from "preact";
 import { hallOf } from "../box-office/hall/hall.ts";
-import { beginningOf, shows } from "../box-office/show-feed.ts";
-import { client, http } from "../session/session.ts";
+import { moneyText } from "../box-office/purchase/money.ts";
+import { beginningOf, showFeed, shows } from "../box-office/show-feed.ts";
+import { client, http, isOnline } from "../session/session.ts";
 import { isUnanswered } from "../session/unanswered.ts";
 
 /** A ticket with the details for its holder. */
@@ -63,6 +64,7 @@ export async function printTickets(tickets: readonly PrintableTicket[]): Promise
         show: show?.name ?? "",
         hall: hall?.name ?? "",
         when,
+        price: await priceOf(ticket),
         code: await codeOf(ticket.ticketId),
       };
     }),
@@ -77,14 +79,32 @@ export async function printTickets(tickets: readonly PrintableTicket[]): Promise
   print();
 }
 
+/** Writes the price of a ticket with its kind of guest, fee and tax. Empty if the caller may not see it. */
+async function priceOf({ ticketId, showId }: PrintableTicket): Promise<string> {
+  const [from, feed] = [client.peek()!, showFeed.peek()];
+  if (feed?.show.showId !== showId || !isOnline.peek()) return "";
+  const ticket = await from.query("ticketing.ticket", { ticketId }).catch(() => undefined);
+  if (ticket?.priceType === undefined) return "";
+  const { price, priceType, feeAmount = 0, taxAmount = 0 } = ticket;
+  const { prices, taxPpm = 0 } = feed.show;
+  const parts = [
+    moneyText(feed, price),
+    prices.find((listed) => (listed.priceType ?? 1) === priceType)?.priceName,
+    feeAmount > 0 && `fee ${moneyText(feed, feeAmount)} included`,
+    taxAmount > 0 && `tax ${moneyText(feed, taxAmount)} (${taxPpm / 10_000} %) included`,
+  ];
+  return parts.filter(Boolean).join(" · ");
+}
+
 interface PrintedTicket extends PrintableTicket {
   readonly show: string;
   readonly hall: string;
   readonly when: string;
+  readonly price: string;
   readonly code: Code;
 }
 
-function Ticket({ ticketId, show, hall, when, place, guest, code }: PrintedTicket): JSX.Element {
+function Ticket({ ticketId, show, hall, when, place, price, guest, code }: PrintedTicket): JSX.Element {
   return (
     <section key={ticketId}>
       <img alt="" src={pictureOf(code)} />
@@ -93,6 +113,7 @@ function Ticket({ ticketId, show, hall, when, place, guest, code }: PrintedTicke
         <p>{when}</p>
         <p>{hall}</p>
         <h3>{place}</h3>
+        <p>{price}</p>
         <p>{guest}</p>
         <p>Ticket {ticketId}</p>
         <code>{code.code}</code>

@@ -17,6 +17,18 @@ export function readHallTime(text: string, timeZone: string): number | undefined
   return found.length === 0 ? undefined : Math.min(...found) * 1_000;
 }
 
+/**
+ * Parses a date field that may be empty.
+ *
+ * @returns undefined for an empty field
+ * @throws Error for a time that the clock of the hall skips
+ */
+export function chosenHallTime(text: string, timeZone: string): number | undefined {
+  const timeUs = readHallTime(text, timeZone);
+  if (timeUs !== undefined || text === "") return timeUs;
+  throw new Error(`The clocks of ${timeZone} skip ${text.replace("T", " ")}. Choose another time.`);
+}
+
 /** Formats a time for a browser's date field by the clock of a hall. */
 export function hallTimeValue(timeUs: number, timeZone: string): string {
   const ms = timeUs / 1_000;

@@ -1,18 +1,18 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { type ShowFeed, shows, zoneOf } from "../../box-office/show-feed.ts";
+import { type ShowFeed, zoneOf } from "../../box-office/show-feed.ts";
 import { submitted } from "../../controls/bound.ts";
 import { ActionButton } from "../../controls/buttons.tsx";
 import { TextField } from "../../controls/text-field.tsx";
 import { client, isOnline } from "../../session/session.ts";
 import { act } from "../../tickets/office.ts";
-import { readHallTime } from "../../units/hall-time.ts";
+import { chosenHallTime } from "../../units/hall-time.ts";
 
 /** Form that announces a show on more dates, with the same seats, prices and terms. */
 export function Dates({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const { showId, name } = feed.show;
   const typed = useSignal<readonly string[]>([""]);
-  const times = typed.value.flatMap((text) => readHallTime(text, zoneOf(feed)) ?? []);
+  const times = typed.value.filter((text) => text !== "");
   const type = (text: string, at: number): void => {
     const next = typed
       .peek()
@@ -22,8 +22,11 @@ export function Dates({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   };
   const submit = (): void =>
     void act(async () => {
-      const last = Math.max(...shows.peek().map((show) => show.showId));
-      const dates = times.map((startsAt, at) => ({ showId: last + 1 + at, startsAt }));
+      const { showId: first } = await client.peek()!.query("ticketing.next-show-id", {});
+      const dates = times.map((text, at) => ({
+        showId: first + at,
+        startsAt: chosenHallTime(text, zoneOf(feed))!,
+      }));
       await client.peek()!.command("ticketing.repeat-show", { showId, dates });
       typed.value = [""];
       return `${name} has ${dates.length === 1 ? "one more date" : `${dates.length} more dates`}.`;

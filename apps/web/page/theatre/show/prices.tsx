@@ -11,7 +11,7 @@ import { assets } from "../../session/reference-data.ts";
 import type { Reply } from "../../session/reply.ts";
 import { client, isOnline } from "../../session/session.ts";
 import { act } from "../../tickets/office.ts";
-import { readHallTime } from "../../units/hall-time.ts";
+import { chosenHallTime } from "../../units/hall-time.ts";
 import { hallDateText } from "../../units/time.ts";
 import { type PriceRow, readPrices, rowsOf } from "../price-rows.ts";
 import { PriceTable } from "../price-table.tsx";
@@ -32,7 +32,7 @@ export function Prices({ feed }: { readonly feed: ShowFeed }): JSX.Element {
     void act(async () => {
       const read = readPrices(rows.peek(), categories, asset);
       if (typeof read === "string") throw new Error(read);
-      const fromUs = readHallTime(from.peek(), zoneOf(feed));
+      const fromUs = chosenHallTime(from.peek(), zoneOf(feed));
       const time = fromUs === undefined ? {} : { fromUs };
       await client.peek()!.command("ticketing.change-prices", { showId, ...time, prices: read });
       from.value = "";

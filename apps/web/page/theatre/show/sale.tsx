@@ -8,7 +8,7 @@ import { ConfirmButton } from "../../controls/confirm-button.tsx";
 import { TextField } from "../../controls/text-field.tsx";
 import { client, isOnline } from "../../session/session.ts";
 import { act, loadTickets } from "../../tickets/office.ts";
-import { hallTimeValue, readHallTime } from "../../units/hall-time.ts";
+import { hallTimeValue, chosenHallTime } from "../../units/hall-time.ts";
 import { hallDateText } from "../../units/time.ts";
 
 const SALE_TEXTS: Readonly<Record<ticketing.SaleSwitch, string>> = {
@@ -65,31 +65,30 @@ function Times({ feed }: { readonly feed: ShowFeed }): JSX.Element {
     useSignal(shown(onSaleAt)),
     useSignal(shown(saleEndsAt)),
   ];
-  /** Returns the field of a command if the organiser has changed the time. */
-  const changed = (field: string, text: string, before: number | undefined): object =>
-    text === shown(before) ? {} : { [field]: readHallTime(text, timeZone) ?? 0 };
-  const changes = {
-    ...changed("startsAt", begins.value, startsAt),
-    ...changed("onSaleAt", onSale.value, onSaleAt),
-    ...changed("saleEndsAt", ends.value, saleEndsAt),
-  };
+  const changed = (
+    [
+      ["startsAt", begins.value, startsAt],
+      ["onSaleAt", onSale.value, onSaleAt],
+      ["saleEndsAt", ends.value, saleEndsAt],
+    ] as const
+  ).filter(([, text, before]) => text !== shown(before));
   const submit = (): void =>
     void act(async () => {
+      const changes = Object.fromEntries(
+        changed.map(([field, text]) => [field, chosenHallTime(text, timeZone) ?? 0]),
+      );
       await client.peek()!.command("ticketing.change-show", { showId, ...changes });
-      if (!("startsAt" in changes)) return `The times of ${name} are changed.`;
-      const date = hallDateText(readHallTime(begins.peek(), timeZone) ?? 0, timeZone);
-      return `${name} begins ${date}. All tickets stay valid, and their guests get a mail.`;
+      const moved = changes["startsAt"];
+      if (moved === undefined) return `The times of ${name} are changed.`;
+      const date = moved === 0 ? "has no date now" : `begins ${hallDateText(moved, timeZone)}`;
+      return `${name} ${date}. All tickets stay valid, and their guests get a mail.`;
     });
   return (
     <form class="form-column" aria-label="Times" onSubmit={submitted(submit)}>
       <TextField label="Begins" type="datetime-local" {...typedInto(begins)} />
       <TextField label="On sale from" type="datetime-local" {...typedInto(onSale)} />
       <TextField label="Sale ends" type="datetime-local" {...typedInto(ends)} />
-      <ActionButton
-        type="submit"
-        class="quiet"
-        disabled={Object.keys(changes).length === 0 || !isOnline.value}
-      >
+      <ActionButton type="submit" class="quiet" disabled={changed.length === 0 || !isOnline.value}>
         Change the times
       </ActionButton>
     </form>

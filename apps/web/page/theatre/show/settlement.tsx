@@ -9,7 +9,12 @@ import { act } from "../../tickets/office.ts";
 export function Settlement({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const { showId, organiserAccountId, payeeAccountId, commissionPpm = 0 } = feed.show;
   if (organiserAccountId === undefined || organiserAccountId === payeeAccountId) {
-    return <p>All money of this show is on the theatre's account. There is nothing to settle.</p>;
+    return (
+      <p>
+        All money of this show is on the theatre's account. For a company that plays in your house, add it
+        under “People”, and choose it when you announce its show.
+      </p>
+    );
   }
   const settle = (): Promise<void> =>
     act(async () => {

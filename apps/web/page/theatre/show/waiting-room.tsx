@@ -8,7 +8,7 @@ import { TextField } from "../../controls/text-field.tsx";
 import type { Reply } from "../../session/reply.ts";
 import { client, isOnline } from "../../session/session.ts";
 import { act } from "../../tickets/office.ts";
-import { readHallTime } from "../../units/hall-time.ts";
+import { chosenHallTime } from "../../units/hall-time.ts";
 import { readCount } from "../../units/market-units.ts";
 import { hallDateText } from "../../units/time.ts";
 
@@ -27,16 +27,16 @@ export function WaitingRoom({ feed }: { readonly feed: ShowFeed }): JSX.Element 
   };
   useEffect(() => void load(), [showId]);
   const timeZone = zoneOf(feed);
-  const drawAt = readHallTime(draw.value, timeZone);
   const submit = (): void =>
     void act(async () => {
+      const drawAt = chosenHallTime(draw.peek(), timeZone)!;
       const admissionsPerSecond = readCount(rate.peek());
       const admissionUs = readCount(minutes.peek()) * MINUTE_US;
       await client
         .peek()!
-        .command("ticketing.open-queue", { showId, drawAt: drawAt!, admissionsPerSecond, admissionUs });
+        .command("ticketing.open-queue", { showId, drawAt, admissionsPerSecond, admissionUs });
       await load();
-      return `The places in the queue are drawn ${hallDateText(drawAt!, timeZone)}.`;
+      return `The places in the queue are drawn ${hallDateText(drawAt, timeZone)}.`;
     });
   return (
     <form class="form-column" aria-label="Waiting room" onSubmit={submitted(submit)}>
@@ -49,7 +49,7 @@ export function WaitingRoom({ feed }: { readonly feed: ShowFeed }): JSX.Element 
       <TextField label="The places are drawn" type="datetime-local" {...typedInto(draw)} />
       <TextField label="Guests admitted per second" {...typedInto(rate)} />
       <TextField label="Time to choose seats" unit="minutes" {...typedInto(minutes)} />
-      <ActionButton type="submit" class="quiet" disabled={drawAt === undefined || !isOnline.value}>
+      <ActionButton type="submit" class="quiet" disabled={draw.value === "" || !isOnline.value}>
         Open the waiting room
       </ActionButton>
     </form>
