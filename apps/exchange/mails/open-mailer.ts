@@ -5,7 +5,6 @@ import type { NodeOptions } from "@lockstep/host/options/options";
 import { secretOf } from "@lockstep/host/options/secret";
 import { addressProblem, type Mailer } from "./mailer.ts";
 import { Outbox } from "./outbox.ts";
-import { SmtpMailer } from "./smtp-mailer.ts";
 
 type MailOptions = Pick<NodeOptions, "data" | "mail" | "mailFrom" | "mailPasswordFile">;
 
@@ -15,7 +14,10 @@ type MailOptions = Pick<NodeOptions, "data" | "mail" | "mailFrom" | "mailPasswor
  * @param house name of the sender
  * @throws CodedError MAIL_OPTIONS, SECRET_FILE
  */
-export function openMailer({ data, mail, mailFrom, mailPasswordFile }: MailOptions, house: string): Mailer {
+export async function openMailer(
+  { data, mail, mailFrom, mailPasswordFile }: MailOptions,
+  house: string,
+): Promise<Mailer> {
   if (mail === undefined) return new Outbox(join(data, "outbox"));
   const server = parseMailServer(mail);
   const password =
@@ -33,6 +35,7 @@ export function openMailer({ data, mail, mailFrom, mailPasswordFile }: MailOptio
     /^(.*)<([^<>]*)>$/.exec(mailFrom ?? "") ?? [];
   const problem = addressProblem(address);
   if (problem !== undefined) throw wrong(`--mail-from takes the address of the sender: ${problem}`);
+  const { SmtpMailer } = await import("./smtp-mailer.ts"); // Its library has 45 modules, which most nodes do without.
   return new SmtpMailer(
     { ...server, ...(password === undefined ? {} : { password }) },
     { name: name.trim() || house, address },

@@ -12,8 +12,12 @@ export class HouseClock {
 
   /** @param timeZone such as `Europe/Berlin` */
   constructor(timeZone: string) {
-    const zone = TimeZone.named(timeZone);
-    this.#clock = { offsetUs: (timeUs) => (zone?.offsetAt(timeUs / 1_000) ?? 0) * 60_000_000 };
+    let zone: TimeZone | undefined;
+    const offsetUs = (timeUs: number): number => {
+      zone ??= TimeZone.named(timeZone); // At the first use, so that a node starts without the rules of all zones.
+      return (zone?.offsetAt(timeUs / 1_000) ?? 0) * 60_000_000;
+    };
+    this.#clock = { offsetUs };
   }
 
   /** @param month such as `2027-03` */

@@ -14,7 +14,7 @@ afterEach(() => server.stop());
 
 test("a mail reaches its one receiver, whatever is in the name and the subject", async () => {
   const mail = `smtp://tickets%40theatre.example:p%40ss%3Aword@127.0.0.1:${server.port}`;
-  const mailer = openMailer({ data: "", mail }, "Theater „Zur Mühle“, Köln");
+  const mailer = await openMailer({ data: "", mail }, "Theater „Zur Mühle“, Köln");
   await mailer.send({
     to: { name: 'Müller, "Ann" <eve@example.org>', address: "ann@example.org" },
     subject: "Karten\r\nBcc: eve@example.org",
@@ -32,7 +32,7 @@ test("a mail reaches its one receiver, whatever is in the name and the subject",
 
 test("a mail that can never arrive is refused with the reason; a server that does not answer is another error", async () => {
   const options = { data: "", mail: `smtp://127.0.0.1:${server.port}`, mailFrom: "tickets@theatre.example" };
-  const mailer = openMailer(options, "Theatre");
+  const mailer = await openMailer(options, "Theatre");
   const mail = { subject: "Tickets", text: "Hello" };
   await expect(mailer.send({ ...mail, to: "gone@example.org" })).rejects.toMatchObject({
     code: "MAIL_REFUSED",
@@ -51,7 +51,7 @@ test("a mail that can never arrive is refused with the reason; a server that doe
 
 test("without a mail server the outbox keeps the newest mails, with their attachments", async () => {
   const data = makeDirectory();
-  const mailer = openMailer({ data }, "Theatre") as Outbox;
+  const mailer = (await openMailer({ data }, "Theatre")) as Outbox;
   const attachments = [{ filename: "a.txt", content: "seat", contentType: "text/plain" }];
   await mailer.send({ to: "ann@example.org", subject: "Your tickets", text: "Hello", attachments });
   const [name] = new Outbox(`${data}/outbox`).names();
@@ -81,7 +81,7 @@ test.each([
   expect(addressProblem(address) === undefined).toBe(isGood);
 });
 
-test("the options of the mail server are refused with the cause", () => {
+test("the options of the mail server are refused with the cause", async () => {
   const text = "smtp://ann@example.org:secret@mail.example";
   expect(parseMailServer(text)).toEqual({
     host: "mail.example",
@@ -100,6 +100,8 @@ test("the options of the mail server are refused with the cause", () => {
     expect(() => parseMailServer(wrong)).toThrow("it takes a mail server");
   }
   const mail = "smtp://ann@mail.example";
-  expect(() => openMailer({ data: "", mail }, "Theatre")).toThrow("ann needs a password");
-  expect(() => openMailer({ data: "", mail: "smtp://mail.example" }, "Theatre")).toThrow("--mail-from");
+  await expect(openMailer({ data: "", mail }, "Theatre")).rejects.toThrow("ann needs a password");
+  await expect(openMailer({ data: "", mail: "smtp://mail.example" }, "Theatre")).rejects.toThrow(
+    "--mail-from",
+  );
 });
