@@ -170,6 +170,7 @@ test("the core refuses an operator's order for each account that does not exist"
   for (let accountId = 0; accountId < 1_100; accountId++) {
     expectSameOutcome(hosts, "PlaceOrder", { ...order, accountId }, OPERATOR);
   }
+  expect(stateOf(hosts[1]!)).toEqual(stateOf(hosts[0]!));
 });
 
 /** Lists the ends of a field's range, and those of the signed words in which the core keeps it. */

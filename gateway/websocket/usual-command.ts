@@ -23,7 +23,7 @@ export function readUsualCommand(frame: Uint8Array, catalog: Catalog): UsualComm
   let id: unknown;
   let entry: RequestEntry | undefined;
   let bytes: Uint8Array | undefined;
-  let idempotencyKey: unknown;
+  let key: unknown;
   if (!json.wrap(frame).beginObject()) return undefined;
   do {
     const name = json.member(MEMBERS);
@@ -31,12 +31,10 @@ export function readUsualCommand(frame: Uint8Array, catalog: Catalog): UsualComm
     if (name === "id" && id === undefined) value = id = json.scalar();
     else if (name === "command" && entry === undefined) value = entry = json.word(catalog.commandWords);
     else if (name === "body" && bytes === undefined) value = bytes = entry?.encodeUsual(json);
-    else if (name === "idempotencyKey" && idempotencyKey === undefined)
-      value = idempotencyKey = json.scalar();
+    else if (name === "idempotencyKey" && key === undefined) value = key = json.scalar();
     if (value === undefined) return undefined;
   } while (json.nextMember());
   if (!json.endObject() || !json.isAtEnd || entry === undefined || bytes === undefined) return undefined;
-  if (!isRequestId(id) || (idempotencyKey !== undefined && typeof idempotencyKey !== "string"))
-    return undefined;
-  return { id, entry, bytes, idempotencyKey };
+  if (!isRequestId(id) || (key !== undefined && typeof key !== "string")) return undefined;
+  return { id, entry, bytes, idempotencyKey: key };
 }
