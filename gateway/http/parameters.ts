@@ -1,4 +1,5 @@
 import { Problem } from "../problem.ts";
+import { readJson } from "./json-body.ts";
 
 /**
  * Refuses escapes in a URL that are not UTF-8: they would be taken for the text itself.
@@ -19,7 +20,7 @@ export function checkEscapes(url: string): void {
 
 /**
  * Converts text from a URL to the JSON form of a message: numbers where its schema has integers, true and false where
- * it has booleans, arrays where it has arrays (repeated, or with commas). Text that is not such a value stays text, and
+ * it has booleans, arrays where it has arrays (repeated, with commas, or as JSON). Text that is not such a value stays text, and
  * the contract refuses it by name. A number has only one spelling, that of events: a subscription to the key 01 would
  * not find the events of shelf 1.
  */
@@ -30,14 +31,16 @@ export function parametersToJson(
   const properties = schema.properties as Readonly<Record<string, { readonly type?: unknown }>>;
   const json: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(parameters)) {
-    json[name] = Object.hasOwn(properties, name) ? convert(properties[name].type, value) : value;
+    json[name] = Object.hasOwn(properties, name) ? convert(name, properties[name].type, value) : value;
   }
   return json;
 }
 
-function convert(type: unknown, value: unknown): unknown {
+function convert(name: string, type: unknown, value: unknown): unknown {
   if (includes(type, "array")) {
-    return typeof value === "string" ? value.split(",").filter((part) => part !== "") : value;
+    if (typeof value !== "string") return value;
+    if (value.startsWith("[")) return readJson(Buffer.from(value), `parameter ${name}`);
+    return value.split(",").filter((part) => part !== "");
   }
   if (typeof value !== "string") return value;
   if (includes(type, "integer") && /^(0|-?[1-9]\d{0,19})$/.test(value)) return Number(value);

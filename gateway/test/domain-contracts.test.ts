@@ -46,6 +46,17 @@ test("every command and query of every service has its route in a valid OpenAPI 
   expect(requests.length).toBeGreaterThan(40);
 });
 
+test("a query takes a list whose entries have fields as JSON in its URL", () => {
+  const entry = new Catalog(protocols).request("query", "ticketing.exchange-price");
+  const fields = { showId: 2, tickets: [{ ticketId: "7" }, { ticketId: "8" }], seatNames: "A 1" };
+  const expected = [...entry.encode(fields)];
+  const parameters = { showId: "2", tickets: JSON.stringify(fields.tickets), seatNames: "A 1" };
+  expect([...entry.encodeParameters(parameters)]).toEqual(expected);
+  expect(() => entry.encodeParameters({ ...parameters, tickets: "[{ticketId:7}]" })).toThrow(
+    "The parameter tickets is not JSON",
+  );
+});
+
 test("every schema of every message compiles", () => {
   const ajv = new Ajv2020({ strict: false });
   for (const { messages } of protocols) {

@@ -70,7 +70,7 @@ export class HttpClient<A extends Api = LockstepApi> implements Requester<A> {
     const search = new URLSearchParams(
       Object.entries(parameters)
         .filter(([, value]) => value !== undefined && value !== null)
-        .map(([name, value]) => [name, String(value)]),
+        .map(([name, value]) => [name, hasObjects(value) ? JSON.stringify(value) : String(value)]),
     );
     const logId = position === 0 ? null : this.#logId;
     return this.#request({ method: "GET", path: `${urlPath(path)}?${search.toString()}`, logId });
@@ -178,3 +178,8 @@ const WITH_MARK = new TextDecoder("utf-8", { ignoreBOM: true });
 
 /** Converts `exchange.place-order` into `/v1/exchange/place-order`. */
 const urlPath = (path: string): string => `/v1/${path.replace(".", "/")}`;
+
+/** True for a list whose entries have fields: a URL takes it as JSON, and other lists with commas. */
+function hasObjects(value: unknown): boolean {
+  return Array.isArray(value) && typeof value[0] === "object";
+}

@@ -91,7 +91,7 @@ export async function httpRequests(): Promise<Target> {
     const json = message.toJson(view, 0);
     const url = `/${pathOf(protocol, message.name).replace(".", "/")}`;
     if (message.kind === "command") return `POST ${url}\n${JSON.stringify(json)}`;
-    const parameters = Object.entries(json).map(([name, value]) => `${name}=${encodeURIComponent(String(value))}`);
+    const parameters = Object.entries(json).map(([name, value]) => `${name}=${encodeURIComponent(Array.isArray(value) ? JSON.stringify(value) : String(value))}`);
     return `GET ${url}?${[...parameters, "consistency=local"].join("&")}\n`;
   });
   return {
