@@ -12,7 +12,7 @@ export interface EventIntakeOptions {
   readonly taker: EventTaker;
   /** Sends a message to the node. @param memory buffers to transfer with it */
   readonly tell: (word: FromTaker, memory?: ArrayBuffer[]) => void;
-  /** Called after each stretch of events; the next stretch is requested when the promise settles. */
+  /** Called after each stretch of events, and before a replay; the next stretch is requested when the promise settles. */
   readonly onTaken: () => Promise<void> | void;
   /** Called when neither log nor archive has the next events. @returns true if the taker got them elsewhere */
   readonly onGap?: () => Promise<boolean>;
@@ -49,7 +49,8 @@ export class EventIntake {
 
   /** Reads missed events from the log. Later events are in the node's memory, or in the log again. */
   private async catchUp(throughPosition: number): Promise<void> {
-    const { onGap = () => Promise.resolve(false), tell } = this.options;
+    const { onGap = () => Promise.resolve(false), onTaken, tell } = this.options;
+    await onTaken(); // A taker that cannot follow the load pauses before it verifies and replays the log.
     this.machine = await this.readLog(throughPosition, 0);
     if (this.machine === undefined && !(await onGap())) {
       this.machine = await this.readLog(throughPosition, Infinity);

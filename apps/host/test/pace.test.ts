@@ -75,6 +75,18 @@ test("it does not rest while it replays the log up to its own place", async () =
   expect((await take(0))()).toBe(true);
 });
 
+test("one that has lost the next events under load rests before it replays the log", async () => {
+  comes = 50;
+  await pace.keep(position, () => false);
+  await pass(300);
+  position += 3_000;
+  await pace.keep(position, () => false);
+  let mayGoOn = false;
+  void pace.keep(position, () => false).then(() => (mayGoOn = true));
+  await pass(5_000);
+  expect(mayGoOn).toBe(false);
+});
+
 test("it goes on when rows are awaited", async () => {
   comes = 50;
   const mayGoOn = await take(30);

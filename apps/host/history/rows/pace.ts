@@ -25,18 +25,16 @@ export class Pace {
   /** Waits if the history should pause; call it after each piece of work. @param position taken so far */
   async keep(position: number, isAwaited: () => boolean): Promise<void> {
     const now = this.look();
-    // While the history replays the log up to its own place, it takes no event, and its rate is unknown.
+    // The history takes no event while it replays the log up to its own place. That ends a measure, and begins none.
     const isReplaying = position === this.lastPosition;
     this.lastPosition = position;
-    if (isReplaying || now.end - position < NEAR_POSITIONS) {
-      this.measure = undefined;
-      return;
-    }
-    const measure = (this.measure ??= { ...now, position });
-    if (now.ms - measure.ms < MEASURE_MS) return;
+    if (now.end - position < NEAR_POSITIONS) this.measure = undefined;
+    else if (!isReplaying) this.measure ??= { ...now, position };
+    const { measure } = this;
+    if (measure === undefined || (!isReplaying && now.ms - measure.ms < MEASURE_MS)) return;
     this.measure = undefined;
     const takenRate = (position - measure.position) / (now.ms - measure.ms);
-    if (takenRate < rateBetween(measure, now)) await this.rest(takenRate, isAwaited);
+    if (takenRate > 0 && takenRate < rateBetween(measure, now)) await this.rest(takenRate, isAwaited);
   }
 
   private async rest(takenRate: number, isAwaited: () => boolean): Promise<void> {
