@@ -26,6 +26,11 @@ const config: UserConfig = defineConfig({
       output: {
         chunkFileNames: "assets/[name]-[hash:6].js",
         assetFileNames: "assets/[name]-[hash:6][extname]",
+        // Later parts of the page share these small modules, so each would be a file and a request of the first load.
+        codeSplitting: {
+          includeDependenciesRecursively: false,
+          groups: [{ name: "shared", test: /\/(answered|frame|keep-trying|order-draft)\.ts$/ }],
+        },
       },
     },
   },
