@@ -201,7 +201,7 @@ describe.skipIf(!hasBrowser)("the exchange's page, in a browser in front of thre
     const page = await openQuietMarket(exchange);
     await page.keyboard.press("b");
     await page.keyboard.type("0.01");
-    await page.getByLabel("Price").and(page.getByRole("textbox")).fill("75000");
+    await page.getByLabel("Price").and(page.getByRole("textbox")).fill("75050"); // As far from each of the first offers.
     await page.keyboard.press("Enter");
     const result = page.getByRole("form", { name: "Order" }).getByRole("status");
     await expect.poll(() => result.innerText()).toContain("The price is 15.4 % above the market's.");
