@@ -1,12 +1,13 @@
 import type { Output } from "@lockstep/domain/contract/context";
+import { writeU53 } from "@lockstep/domain/contract/values/integers";
 import {
   encoders,
   OrderType,
   SelfTradePrevention,
-  type Side,
   TimeInForce,
 } from "@lockstep/domain/exchange/exchange-messages";
 import { type MarketOrders, OrderKind } from "./market-orders.ts";
+import { MessagePattern } from "./message-pattern.ts";
 
 /** Version of an order without further terms, which is short enough for the room that the generator makes. */
 const PLAIN_ORDER_VERSION = 1;
@@ -42,8 +43,6 @@ export class OrderFlow {
   /** Place in the lap and number of finished laps, by market. */
   private readonly places: Int32Array;
   private readonly laps: Int32Array;
-  private readonly placeOrder = new encoders.PlaceOrder();
-  private readonly cancelOrder = new encoders.CancelOrder();
 
   constructor(
     private readonly lap: MarketOrders,
@@ -84,23 +83,21 @@ export class OrderFlow {
   /** Encodes the command as its SBE message. */
   encode(output: Output): void {
     const { accountIds, marketIds } = this.floor;
-    if (this.kind === OrderKind.Cancel) {
-      const cancel = this.cancelOrder.claim(output, PLAIN_ORDER_VERSION);
-      cancel.accountId = accountIds[this.account];
-      cancel.clientOrderId = this.clientOrderId;
-      return;
-    }
-    const place = this.placeOrder.claim(output, PLAIN_ORDER_VERSION);
-    place.accountId = accountIds[this.account];
-    place.marketId = marketIds[this.market];
-    place.clientOrderId = this.clientOrderId;
-    place.side = this.side as Side;
-    place.type = OrderType.Limit;
-    place.timeInForce =
+    const isCancel = this.kind === OrderKind.Cancel;
+    const pattern = isCancel ? cancelOrder : placeOrder;
+    const at = pattern.claim(output);
+    const { view } = output;
+    view.setUint32(at + pattern.offsets.accountId, accountIds[this.account], true);
+    writeU53(view, at + pattern.offsets.clientOrderId, this.clientOrderId);
+    if (isCancel) return;
+    const { offsets } = placeOrder;
+    const timeInForce =
       this.kind === OrderKind.Add ? TimeInForce.GoodTillCancelled : TimeInForce.ImmediateOrCancel;
-    place.selfTradePrevention = SelfTradePrevention.None; // The lap's own book knows no accounts.
-    place.priceTicks = this.priceTicks;
-    place.quantityLots = this.quantityLots;
+    view.setUint32(at + offsets.marketId, marketIds[this.market], true);
+    view.setUint8(at + offsets.side, this.side);
+    view.setUint8(at + offsets.timeInForce, timeInForce);
+    view.setUint32(at + offsets.priceTicks, this.priceTicks, true);
+    view.setUint32(at + offsets.quantityLots, this.quantityLots, true);
   }
 
   /** @returns false when the first market's turn comes again */
@@ -137,3 +134,18 @@ export class OrderFlow {
     }
   }
 }
+
+const placeOrder = new MessagePattern(
+  "PlaceOrder",
+  ["accountId", "clientOrderId", "marketId", "side", "timeInForce", "priceTicks", "quantityLots"],
+  (output) => {
+    const place = new encoders.PlaceOrder().claim(output, PLAIN_ORDER_VERSION);
+    place.type = OrderType.Limit;
+    place.selfTradePrevention = SelfTradePrevention.None; // The lap's own book knows no accounts.
+  },
+);
+const cancelOrder = new MessagePattern(
+  "CancelOrder",
+  ["accountId", "clientOrderId"],
+  (output) => void new encoders.CancelOrder().claim(output, PLAIN_ORDER_VERSION),
+);
