@@ -4,7 +4,7 @@ import { assert } from "../assert.ts";
 import { Batch } from "./batches/batch.ts";
 import { ARCHIVE_NAME } from "./disk/archive.ts";
 import { type InspectionOptions, inspectLog, type LogInspection } from "./log-inspection.ts";
-import type { LogPoint } from "./log-store.ts";
+import type { BatchVisitor, LogPoint } from "./log-store.ts";
 import { type FirstBad, refuse } from "./recovery/recovery.ts";
 import { type ReadableSegment, SegmentReaders } from "./segment-readers.ts";
 import { segmentPath } from "./segment.ts";
@@ -66,10 +66,10 @@ export class LogReader {
   }
 
   /** Reads batches like `LogStore.read`. */
-  read(fromIndex: number, bytesMax: number, visit: (bytes: Uint8Array, index: number) => void): number {
+  read(fromIndex: number, bytesMax: number, visit: BatchVisitor, toIndex: number = Infinity): number {
     assert(fromIndex >= this.firstIndex);
     const bytesAt = (index: number): Uint8Array => this.readers.read(this.segments, index);
-    return readBatches(bytesAt, fromIndex, this.lastIndex, bytesMax, visit);
+    return readBatches(bytesAt, fromIndex, Math.min(toIndex, this.lastIndex), bytesMax, visit);
   }
 
   close(): Promise<void> {

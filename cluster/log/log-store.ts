@@ -65,10 +65,11 @@ export interface LogStore {
    * Visits batches from `fromIndex` on, at least one if there is one, until their sizes exceed `bytesMax`. The bytes
    * are valid during the call only. Synchronous: for replay, and for followers that lag.
    *
+   * @param toIndex last batch to visit; by default the log's last
    * @returns the index after the last one visited
    * @throws LogCorruptError when a stored checksum does not match
    */
-  read(fromIndex: number, bytesMax: number, visit: (bytes: Uint8Array, index: number) => void): number;
+  read(fromIndex: number, bytesMax: number, visit: BatchVisitor, toIndex?: number): number;
 
   /**
    * Returns the term of a batch in firstIndex - 1 to lastIndex (that of the batch before the first is stored); cheap.
@@ -139,3 +140,5 @@ export interface LogListener {
 export const NO_IDENTITY: DiskIdentity = Object.freeze({ incarnation: 0, founders: [] });
 
 export const NO_POINT: Readonly<LogPoint> = { index: 0, term: 0, hash: 0 };
+
+export type BatchVisitor = (bytes: Uint8Array, index: number) => void;

@@ -1,7 +1,7 @@
 import { assert } from "../assert.ts";
 import { Batch } from "./batches/batch.ts";
 import type { BatchBuffer } from "./batches/batch-builder.ts";
-import type { LogStore } from "./log-store.ts";
+import type { BatchVisitor, LogStore } from "./log-store.ts";
 import type { Configuration } from "../raft/configuration.ts";
 import { limitSize, NO_TERM } from "../raft/storage.ts";
 import type { Entry, HardState, Snapshot, Storage } from "../raft/storage.ts";
@@ -70,11 +70,11 @@ export class RaftStorage implements Storage {
       return limitSize(this.entriesKept.slice(first, to - this.recentFrom), sizeBytesMax);
     }
     const entries: Entry[] = [];
-    this.log.read(from, sizeBytesMax, (bytes, index) => {
-      if (index >= to) return;
+    const add: BatchVisitor = (bytes, index) => {
       const batch = this.batch.wrap(bytes);
       entries.push({ index, term: batch.term, kind: batch.kind, data: new Uint8Array(bytes) });
-    });
+    };
+    this.log.read(from, sizeBytesMax, add, to - 1);
     return limitSize(entries, sizeBytesMax);
   }
 

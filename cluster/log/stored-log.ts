@@ -1,6 +1,6 @@
 import { assert } from "../assert.ts";
 import type { Batch } from "./batches/batch.ts";
-import type { DiskIdentity, HardState, LogPoint } from "./log-store.ts";
+import type { BatchVisitor, DiskIdentity, HardState, LogPoint } from "./log-store.ts";
 
 /** State that a log keeps beside its batches. */
 export interface LogState {
@@ -60,9 +60,15 @@ export abstract class StoredLog {
     this.state.peersAcknowledged = new Map(acknowledged);
   }
 
-  read(fromIndex: number, bytesMax: number, visit: (bytes: Uint8Array, index: number) => void): number {
+  read(fromIndex: number, bytesMax: number, visit: BatchVisitor, toIndex: number = Infinity): number {
     assert(fromIndex >= this.firstIndex);
-    return readBatches((index) => this.bytesAt(index), fromIndex, this.lastIndex, bytesMax, visit);
+    return readBatches(
+      (index) => this.bytesAt(index),
+      fromIndex,
+      Math.min(toIndex, this.lastIndex),
+      bytesMax,
+      visit,
+    );
   }
 
   /** Checks that a batch follows the last one. Hot path. */
@@ -98,7 +104,7 @@ export function readBatches(
   fromIndex: number,
   lastIndex: number,
   bytesMax: number,
-  visit: (bytes: Uint8Array, index: number) => void,
+  visit: BatchVisitor,
 ): number {
   let index = fromIndex;
   for (let size = 0; index <= lastIndex; index++) {

@@ -3,7 +3,7 @@ import { readU53 } from "@lockstep/domain/contract/values/integers";
 import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";
 import { Batch, BATCH_HEADER_BYTES, BatchKind } from "../log/batches/batch.ts";
 import { CommandCursor } from "../log/batches/command-cursor.ts";
-import type { LogStore } from "../log/log-store.ts";
+import type { BatchVisitor, LogStore } from "../log/log-store.ts";
 import type { Outputs } from "./tables/outputs.ts";
 import type { VersionStep } from "./services/service-versions.ts";
 import { Skips } from "./tables/skips.ts";
@@ -41,14 +41,12 @@ export function replay(options: ReplayOptions): void {
   const batch = new Batch();
   const isDone = (index: number): boolean =>
     index > toIndex || machine.halt !== undefined || machine.appliedPosition >= toPosition;
-  let next = machine.appliedIndex + 1;
-  while (!isDone(next)) {
-    next = log.read(next, READ_BYTES, (bytes, index) => {
-      if (isDone(index)) return;
-      const outputs = machine.apply(batch.wrap(bytes), toPosition);
-      if (outputs !== undefined) onOutputs?.(outputs, batch);
-    });
-  }
+  const apply: BatchVisitor = (bytes, index) => {
+    if (isDone(index)) return;
+    const outputs = machine.apply(batch.wrap(bytes), toPosition);
+    if (outputs !== undefined) onOutputs?.(outputs, batch);
+  };
+  for (let next = machine.appliedIndex + 1; !isDone(next);) next = log.read(next, READ_BYTES, apply, toIndex);
 }
 
 export interface ReplayOptions {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import type { Batch } from "../log/batches/batch.ts";
+import { readBatches } from "../log/stored-log.ts";
 import { findSkips, replay, type ReplayLog, ReplayGapError, skipsIn } from "../state-machine/replay.ts";
 import type { StateMachineOptions } from "../state-machine/state-machine.ts";
 import { skipFor } from "../state-machine/state-machine-halt.ts";
@@ -62,6 +63,23 @@ function history(): Batch[] {
 }
 
 describe("a replay", () => {
+  test("in slices reads each batch once", () => {
+    const batches = history();
+    const read: number[] = [];
+    const bytesAt = (index: number): Uint8Array => {
+      read.push(index);
+      return batches[index - 1].bytes;
+    };
+    const log: ReplayLog = {
+      ...logOf(batches),
+      read: (from, bytesMax, visit, toIndex = batches.length) =>
+        readBatches(bytesAt, from, toIndex, bytesMax, visit),
+    };
+    const machine = newMachine();
+    for (const toIndex of [2, 4, 7]) replay({ log, machine, toIndex });
+    expect(read).toEqual([1, 2, 3, 4, 5, 6, 7]);
+  });
+
   test("gives the state and the digest of the machine that ran, at every index", () => {
     const batches = history();
     const running = newMachine();

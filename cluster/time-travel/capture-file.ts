@@ -1,6 +1,7 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { closeSync, fsyncSync, openSync, readFileSync, writeSync } from "node:fs";
 import { Batch, verifyBatch } from "../log/batches/batch.ts";
+import type { BatchVisitor } from "../log/log-store.ts";
 import type { Build, BuildNote } from "../maintenance/build-notes.ts";
 import { checksum } from "../checksum.ts";
 import { readBatches } from "../log/stored-log.ts";
@@ -209,9 +210,9 @@ class LogSlice implements PastLog {
     this.lastIndex = this.firstIndex + batches.length - 1;
   }
 
-  read(fromIndex: number, bytesMax: number, visit: (bytes: Uint8Array, index: number) => void): number {
+  read(fromIndex: number, bytesMax: number, visit: BatchVisitor, toIndex: number = Infinity): number {
     const bytesAt = (index: number): Uint8Array => this.batches[index - this.firstIndex];
-    return readBatches(bytesAt, fromIndex, this.lastIndex, bytesMax, visit);
+    return readBatches(bytesAt, fromIndex, Math.min(toIndex, this.lastIndex), bytesMax, visit);
   }
 
   hashAt(index: number): number {

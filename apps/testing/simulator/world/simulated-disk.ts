@@ -2,7 +2,13 @@ import { Batch, BatchKind, verifyBatch } from "@lockstep/cluster/log/batches/bat
 import { type DamagedMemoryLog, recoverMemoryDisk } from "../../memory/damaged-memory-log.ts";
 import { LogCorruptError } from "@lockstep/cluster/log/log-errors";
 import { MemoryLog, MemoryLogDisk } from "@lockstep/cluster/log/memory-log";
-import type { DiskIdentity, HardState, LogListener, LogPoint } from "@lockstep/cluster/log/log-store";
+import type {
+  BatchVisitor,
+  DiskIdentity,
+  HardState,
+  LogListener,
+  LogPoint,
+} from "@lockstep/cluster/log/log-store";
 import type { NodeMutant } from "../faults/node-mutants.ts";
 import { Random } from "../../drawing/random.ts";
 import type { FaultCounts } from "../faults/cluster-faults.ts";
@@ -328,15 +334,12 @@ export class SimulatedLog extends MemoryLog {
     super.acknowledge(this.device.mutant === undefined ? index : Math.min(index, super.durableIndex));
   }
 
-  override read(
-    fromIndex: number,
-    bytesMax: number,
-    visit: (bytes: Uint8Array, index: number) => void,
-  ): number {
-    return super.read(fromIndex, bytesMax, (bytes, index) => {
+  override read(fromIndex: number, bytesMax: number, visit: BatchVisitor, toIndex?: number): number {
+    const checked: BatchVisitor = (bytes, index) => {
       if (this.device.isRotten) checkBatch(bytes, index);
       visit(bytes, index);
-    });
+    };
+    return super.read(fromIndex, bytesMax, checked, toIndex);
   }
 
   kindAt(index: number): BatchKind {
