@@ -82,18 +82,27 @@ export class MemberInbox {
 
   /** Handles everything that has arrived since the last turn. */
   receive(): void {
-    const { raft, members, agree } = this.parts;
+    const { raft, members } = this.parts;
     members.handleIntroductions();
-    for (const message of this.messages.splice(0)) {
+    const messages = this.messages.splice(0);
+    if (this.closed.length === 0) return this.handle(messages);
+    // A follower ignores a request for its vote until it knows that the leader is gone.
+    const closed = this.closed.splice(0);
+    const isOfClosed = ({ from }: Message): boolean => closed.includes(memberOf(from));
+    this.handle(messages.filter(isOfClosed));
+    if (closed.includes(memberOf(raft.leader))) raft.leaderConnectionClosed(TICKS_PER_RANK);
+    this.handle(messages.filter((message) => !isOfClosed(message)));
+  }
+
+  private handle(messages: readonly Message[]): void {
+    const { raft, agree } = this.parts;
+    for (const message of messages) {
       if (isForNode(message.type)) this.handOn(message);
       else if (this.isForCore(message)) {
         raft.step(message);
         // The log follows at once: the next sealed batch is chained to the received ones.
         if (message.entries.length > 0) agree();
       }
-    }
-    for (const nodeId of this.closed.splice(0)) {
-      if (nodeId === memberOf(raft.leader)) raft.leaderConnectionClosed(TICKS_PER_RANK);
     }
   }
 

@@ -186,8 +186,9 @@ export class Raft {
 
   /**
    * The connection to the leader closed, most likely because its process ended. The follower forgets the leader and
-   * campaigns after its rank among the remaining voters times `ticksPerRank`, so that they do not collide. Each failed
-   * attempt doubles the wait, up to an ordinary election time-out. A message from a leader ends this.
+   * campaigns after its rank among the remaining voters times `ticksPerRank`, so that they do not collide. The first
+   * in rank also tries at once, which succeeds if the others have lost their connections already. Each failed attempt
+   * doubles the wait, up to an ordinary election time-out. A message from a leader ends this.
    */
   leaderConnectionClosed(ticksPerRank: number): void {
     const { core } = this;
@@ -196,6 +197,7 @@ export class Raft {
     this.forgetLeader();
     const rank = 1 + allVoters(core.configuration).filter((id) => id !== lost && id < core.id).length;
     hastenElection(core, rank * ticksPerRank, "leader-disconnected");
+    if (rank === 1 && !core.isBarredFromLead && !core.defersToOthers) campaign(core, "leader-disconnected");
   }
 
   /**

@@ -241,6 +241,13 @@ describe("a closed connection is a signal", () => {
     expect([group.leaders, group.raft(2).term]).toEqual([[1, 2], 2]);
   });
 
+  test("the first in rank asks for votes before its next tick", () => {
+    const group = Group.of([1, 2, 3]).elect(1).isolate(1);
+    for (const id of [3, 2]) group.raft(id).leaderConnectionClosed(TICKS_PER_RANK);
+    group.tick([3], 1);
+    expect(group.raft(2).isLeader).toBe(true);
+  });
+
   test("the next in rank is elected when the first has a shorter log", () => {
     const group = Group.of([1, 2, 3]).elect(1).isolate(2).propose(1, "a").isolate(1);
     for (const id of [2, 3]) group.raft(id).leaderConnectionClosed(TICKS_PER_RANK);
