@@ -90,6 +90,14 @@ interface PendingRequest {
   readonly deadlineMs: number;
 }
 
+interface SentRequest extends PendingRequest {
+  readonly link: NodeLink;
+  /** Number of the link's connection: a node answers only on the connection of the request. */
+  readonly epoch: number;
+  /** True if the request makes the node stand still, for a time that grows with its state. */
+  readonly holdsUpNode: boolean;
+}
+
 /**
  * Client of the cluster, over sockets or inside a node's process. Commands go to the leader, in a session; queries and
  * events come from the nearest node. Sessions, requests and subscriptions survive reconnects.
@@ -98,7 +106,7 @@ export class ClusterClient implements ClusterPort {
   private readonly commands: CommandChannel;
   private readonly reads: ReadChannel;
   private readonly stopTicking: () => void;
-  private readonly requests = new Map<number, PendingRequest>();
+  private readonly requests = new Map<number, SentRequest>();
   /** Refused requests. Their listeners are called at the end of the turn, never from within the call. */
   private readonly refused: Refusal[] = [];
   /** Adapters, one for each listener, so that a command costs no object. */
@@ -248,12 +256,13 @@ export class ClusterClient implements ClusterPort {
 
   private tick(): void {
     const { world, statusSource } = this.options;
+    for (const { link, holdsUpNode } of this.requests.values()) if (holdsUpNode) link.excuseSilence();
     this.commands.tick();
     this.reads.tick();
     const nowMs = world.nowMs();
     if (statusSource === undefined && nowMs - this.statusAskedMs > STATUS_MS) this.askStatus();
     for (const [requestId, request] of this.requests) {
-      if (request.deadlineMs >= nowMs) continue;
+      if (request.deadlineMs >= nowMs && request.epoch === request.link.epoch) continue;
       this.requests.delete(requestId);
       request.reject(new NoAnswerError(this.lastError || "the node is silent"));
     }
@@ -284,17 +293,20 @@ export class ClusterClient implements ClusterPort {
   }
 
   private askStatus(): void {
-    if (!this.reads.link.isReady || this.options.statusSource !== undefined) return;
+    const { link } = this.reads;
+    const { epoch } = link;
+    if (!link.isReady || this.options.statusSource !== undefined) return;
     this.statusAskedMs = this.options.world.nowMs();
     this.sendRequest(
-      this.reads.link,
+      link,
       { ask: "status" },
       {
         resolve: (answer) => {
           if ("status" in answer) this.lastStatus = answer.status;
         },
         reject: () => {
-          this.lastStatus = NO_STATUS;
+          const hasNewerConnection = link.isReady && link.epoch !== epoch;
+          if (!hasNewerConnection) this.lastStatus = NO_STATUS;
         },
         deadlineMs: this.options.world.nowMs() + 4 * STATUS_MS,
       },
@@ -303,7 +315,8 @@ export class ClusterClient implements ClusterPort {
 
   private sendRequest(link: NodeLink, request: AdminRequest, pending: PendingRequest): void {
     const requestId = ++this.lastRequestId;
-    this.requests.set(requestId, pending);
+    const holdsUpNode = request.ask === "snapshot";
+    this.requests.set(requestId, { ...pending, link, epoch: link.epoch, holdsUpNode });
     link.send(frames.Request.encode({ requestId, text: JSON.stringify(request) }));
     link.flush();
   }

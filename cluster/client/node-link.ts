@@ -60,7 +60,7 @@ export class NodeLink {
   private outbox: Outbox | undefined;
   private reader: FrameReader | undefined;
   /** Number of the connection; frames of an older one are ignored. */
-  private epoch = 0;
+  epoch = 0;
   private nextEndpoint = 0;
   private leaderAddress = "";
   private nodeId = 0;
@@ -100,6 +100,11 @@ export class NodeLink {
 
   flush(): void {
     this.outbox?.flush();
+  }
+
+  /** Begins to count the node's silence anew, because the owner expects it. */
+  excuseSilence(): void {
+    this.receivedAtMs = this.options.nowMs();
   }
 
   /** Dials when an attempt is due, and gives up a silent node. Called about every ten milliseconds. */

@@ -475,6 +475,25 @@ test("an answer that is not JSON is no answer", async () => {
   await expect(asked).rejects.toMatchObject({ code: "NO_ANSWER" });
 });
 
+test("a request for a snapshot outlasts the node's pause", async () => {
+  const node = new ScriptedNode();
+  node.submit(1);
+  node.run(5);
+  const asked = node.client.ask({ ask: "snapshot" }, "leader", 60_000);
+  node.run(5);
+  const { requestId } = node;
+  node.run(4_000);
+  node.say(frames.Answer.encode({ requestId, text: '{"snapshot":{"position":7}}' }));
+  await expect(asked).resolves.toEqual({ snapshot: { position: 7 } });
+});
+
+test("a request fails as soon as its connection ends", async () => {
+  const node = new ScriptedNode();
+  const asked = node.client.ask({ ask: "versions" }, "leader", 60_000);
+  node.run(2_000);
+  await expect(asked).rejects.toThrow("the node is silent");
+});
+
 test("a node that greeted while this process was held up is not left", () => {
   const node = new ScriptedNode();
   const { world } = node;
