@@ -1,6 +1,8 @@
-import { parentPort, workerData } from "node:worker_threads";
+import { workerData } from "node:worker_threads";
 
-/* Memory is there only when it is touched, which takes longer than copying into it: commands are not to wait for that. */
-const memory = new SharedArrayBuffer(workerData as number);
-new Uint8Array(memory).fill(0);
-parentPort!.postMessage(memory);
+// Touches each page of the memory for a copy, so that commands need not wait for the pages. The node may begin to copy
+// meanwhile: adding 0 atomically changes no byte.
+const PAGE_BYTES = 4_096;
+
+const added = workerData as Uint8Array;
+for (let at = 0; at < added.length; at += PAGE_BYTES) Atomics.add(added, at, 0);

@@ -49,8 +49,10 @@ export interface FileSnapshotsOptions {
 const SLOW_US = 1_000;
 /** Smallest state whose copy gets prepared memory. A smaller one is copied in a few milliseconds anyway. */
 const READY_BYTES_MIN = 16_777_216;
-/** Factor by which a state may grow before its copy needs other memory. */
-const READY_RATIO = 1.5;
+/** Size of the memory for copies, as a multiple of the state's. */
+const READY_RATIO = 1.3;
+/** Multiple below which the memory grows: the state keeps growing while a thread prepares the pages. */
+const READY_RATIO_MIN = 1.15;
 
 interface Receiving {
   readonly offered: OfferedSnapshot;
@@ -65,9 +67,8 @@ export class FileSnapshots implements SnapshotStore {
   private readonly directory: string;
   /** Thread of the current task. */
   private worker: Worker | undefined;
-  /** Memory for copies, kept from one snapshot to the next. */
-  private memory: SharedArrayBuffer | undefined;
-  /** Thread that prepares more memory. */
+  private readonly memory = new CopyMemory();
+  /** Thread that prepares the pages of more memory. */
   private memoryWorker: Worker | undefined;
   private task: { readonly paths: SnapshotPaths; readonly cost: () => SnapshotCost } | undefined;
   private receiving: Receiving | undefined;
@@ -107,19 +108,21 @@ export class FileSnapshots implements SnapshotStore {
 
   /** Size of the largest state whose copy has memory. */
   get readyBytes(): number {
-    return this.memory?.byteLength ?? 0;
+    return this.memory.bytes;
   }
 
   prepare(machine: StateMachine): void {
     const bytes = copiedBytes(machine);
-    if (bytes < READY_BYTES_MIN || bytes <= this.readyBytes || this.memoryWorker !== undefined) return;
+    if (bytes < READY_BYTES_MIN || bytes * READY_RATIO_MIN <= this.readyBytes) return;
+    if (this.memoryWorker !== undefined) return;
+    const added = this.memory.grow(Math.ceil(bytes * READY_RATIO));
+    if (added.length === 0) return;
     const worker = new Worker(compiledBeside(import.meta.url, "copy-memory-thread.js"), {
-      workerData: Math.ceil(bytes * READY_RATIO),
+      workerData: added,
       execArgv: THREAD_OPTIONS,
     });
     worker.unref();
     this.memoryWorker = worker;
-    worker.on("message", (memory: SharedArrayBuffer) => (this.memory = memory));
     worker.on("error", (error) => this.options.notice?.(`no memory for snapshots: ${error.message}`));
     worker.on("exit", () => (this.memoryWorker = undefined));
   }
@@ -127,7 +130,9 @@ export class FileSnapshots implements SnapshotStore {
   take(machine: StateMachine, place: SnapshotPlace, turn = 0): void {
     assert(!this.isBusy);
     const beganUs = nowUs();
-    const copy = copyState(machine, new CopyMemory(this.memory).copy, nowUs);
+    const bytes = copiedBytes(machine);
+    if (bytes >= READY_BYTES_MIN) this.memory.grow(bytes);
+    const copy = copyState(machine, this.memory.copier(), nowUs);
     const final = snapshotPath(this.directory, machine.appliedIndex);
     const paths = { temporary: `${final}.writing`, final };
     const write = (): void => this.send({ kind: "write", paths, copy, place });

@@ -281,8 +281,8 @@ test("memory grows with the state, and the snapshot is the same as without", asy
   };
   store.prepare(machine);
   store.prepare(machine); // Once is enough.
-  while (store.readyBytes < large.length) await new Promise(setImmediate);
-  store.take(machine, PLACE);
+  expect(store.readyBytes).toBeGreaterThan(large.length);
+  store.take(machine, PLACE); // The other thread is still preparing the pages.
   await reports.settle();
   expect(reports.errors).toEqual([]);
   expect(new Set(reports.snapshots.map(({ checksum }) => checksum)).size).toBe(1);

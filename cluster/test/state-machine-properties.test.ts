@@ -176,7 +176,7 @@ test("machines that apply the same batches have the same state and outputs, also
           expect(loaded.stateHash()).toBe(third.stateHash());
           expect(savedBy(loaded)).toEqual(savedBy(third));
           const adopted = newMachine({ limits, versionMax: 5 });
-          const copy = copyState(third, new CopyMemory().copy, () => 0);
+          const copy = copyState(third, new CopyMemory().copier(), () => 0);
           adoptState(adopted, structuredClone(copy));
           expect(savedBy(adopted)).toEqual(savedBy(third));
           third = loaded;
