@@ -1,4 +1,4 @@
-import type { FailoverReport } from "./failover.ts";
+import { type FailoverReport, summary } from "./failover.ts";
 import { machineLine } from "../bench/machine.ts";
 import { table } from "../bench/table.ts";
 
@@ -6,25 +6,31 @@ const COUNTS = ["sent", "acknowledged", "lost", "appliedTwice", "rejected", "unk
 
 /** Formats the report for display. */
 export function failoverText(report: FailoverReport): string {
-  const { options, gapsMs, kills, counts, digests, reads } = report;
+  const { options, kills, counts, digests, reads } = report;
   const ms = (value: number): string => `${value.toFixed(0)} ms`;
   const taken =
     options.pause === true
       ? "paused with SIGSTOP for three seconds"
       : "killed with SIGKILL and started again a second later";
   const latencies = kills.map(({ latencyMsMax }) => latencyMsMax);
+  const times = {
+    "service gap": kills.map(({ gapMs }) => gapMs),
+    "until the sockets close": kills.flatMap(({ closeMs }) => closeMs ?? []),
+    "after that": kills.flatMap(({ gapMs, closeMs }) => (closeMs === undefined ? [] : gapMs - closeMs)),
+    "until the node is back": kills.map(({ rejoinSeconds }) => 1_000 * rejoinSeconds),
+  };
+  const rows = Object.entries(times)
+    .filter(([, values]) => values.length > 0)
+    .map(([name, values]) => [name, ...Object.values(summary(values)).map(ms)]);
   return [
     `machine    ${machineLine(report.machine)}`,
     `load       average of a minute before ${report.loadBefore.toFixed(1)}, after ${report.loadAfter.toFixed(1)}`,
     `method     ${options.nodes} nodes with their gateways, a process each, and a client that offers ${options.rate} deposits a second`,
     `           whatever the answers do. ${options.kills} times the leader is ${taken}.`,
-    `gap        the longest time without an answer around it`,
+    `gap        the longest time without an answer around it; the system frees a process's memory before it closes the sockets`,
     `reads      of the balance, linearizable, from every node: stale ones miss what was acknowledged before they were asked`,
     ``,
-    table(
-      ["", "min", "median", "p99", "max"],
-      [["service gap", ...[gapsMs.min, gapsMs.median, gapsMs.p99, gapsMs.max].map(ms)]],
-    ),
+    table(["", "min", "median", "p99", "max"], rows),
     `the command that waited longest: ${ms(Math.max(...latencies))}`,
     ``,
     table(

@@ -5,6 +5,7 @@ import { exchangeNode, sharedLogNode, startCluster } from "../bench/cluster-proc
 import { DepositLedger, type LedgerCount } from "@lockstep/test-kit/processes/deposit-ledger";
 import { LedgerReads, type ReadCount } from "./ledger-reads.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
+import { watchSocket } from "./socket-close.ts";
 import { pause } from "../bench/pause.ts";
 
 const TICK_MS = 2;
@@ -30,6 +31,8 @@ export interface Kill {
   readonly leaderId: number;
   /** Longest time without an answer around the kill. */
   readonly gapMs: number;
+  /** Floor of the gap: the time until the system closed the leader's sockets; `undefined` for a pause. */
+  readonly closeMs: number | undefined;
   /** Latency of the command that waited longest. */
   readonly latencyMsMax: number;
   /** Time from the restart, or the end of the pause, until the node had applied all committed commands. */
@@ -103,7 +106,9 @@ export async function measureFailover(
 
 async function takeLeader(cluster: ClusterProcesses, ledger: DepositLedger, isPause: boolean): Promise<Kill> {
   const leaderId = await cluster.leader();
-  await pause(STEADY_SECONDS + Math.random() / 10); // At a random moment of a heartbeat's interval.
+  await pause(STEADY_SECONDS);
+  const socket = isPause ? undefined : await watchSocket(cluster.addressOf(leaderId));
+  await pause(Math.random() / 10); // At a random moment of a heartbeat's interval.
   ledger.gapMsMax = ledger.latencyMsMax = 0;
   ledger.acknowledgedMs = performance.now();
   const sentBefore = ledger.sent;
@@ -124,7 +129,9 @@ async function takeLeader(cluster: ClusterProcesses, ledger: DepositLedger, isPa
   const { gapMsMax: gapMs, latencyMsMax } = ledger;
   if (!isPause) await cluster.startNodes(leaderId);
   await cluster.caughtUp(leaderId);
-  return { leaderId, gapMs, latencyMsMax, rejoinSeconds: (performance.now() - startedAtMs) / 1_000 };
+  const rejoinSeconds = (performance.now() - startedAtMs) / 1_000;
+  const closeMs = socket && (await socket.closedAtMs) - killedAtMs;
+  return { leaderId, gapMs, closeMs, latencyMsMax, rejoinSeconds };
 }
 
 /** Offers commands at a rate. @returns a function that stops it */
@@ -138,7 +145,7 @@ function startLoad(ledger: DepositLedger, rate: number): () => void {
   return () => clearInterval(timer);
 }
 
-function summary(values: readonly number[]): FailoverReport["gapsMs"] {
+export function summary(values: readonly number[]): FailoverReport["gapsMs"] {
   const sorted = [...values].sort((a, b) => a - b);
   const at = (share: number): number =>
     sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))];
