@@ -4,6 +4,8 @@ import type { OrderFields } from "./order-fields.ts";
 // Indices in `counters`.
 const COUNT = 0;
 const MASK = 1;
+/** Size of a pool from which the table grows in one step to the size for all of its orders. */
+const MANY_SLOTS = 1 << 20;
 
 /**
  * Finds the open order of an account with a client order id, by open addressing over pairs of hash and slot.
@@ -88,8 +90,12 @@ export class ClientOrderIds {
 
   private grow(): void {
     const before = this.cells;
-    this.cells = this.memory.ints(before.length * 2, "clientOrderIds");
-    this.mask = before.length - 1;
+    const { slots } = this.pool;
+    // Many more orders are likely to follow, and moving millions of pairs would hold up the node for seconds.
+    const isForAll = slots >= MANY_SLOTS && 32 * this.count >= slots;
+    const cells = Math.max(before.length, isForAll ? 2 * slots : 0);
+    this.cells = this.memory.ints(2 * cells, "clientOrderIds");
+    this.mask = cells - 1;
     for (let at = 0; at < before.length; at += 2) {
       if (before[at + 1] !== 0) this.put(before[at], before[at + 1]);
     }
