@@ -95,6 +95,7 @@ timed(load("binary", measureBinary, binaryText, plot))
   .option("--no-echo", "leave out the echo service")
   .option("--no-log-off", "leave out the exchange with its log switched off")
   .option("--log <url>", "measure it with its log on NATS servers, too: nats://host:4222, with --nodes 3")
+  .option("--no-catch-up", "do not wait for the history after the load")
   .option("--history-off", "measure the exchange without its history, too");
 
 timed(load("http", measureHttp, httpText))

@@ -24,7 +24,7 @@ export interface AgainstOptions {
 /** A load of both builds, with the processor time that it shows for a command. */
 interface Load {
   readonly name: string;
-  readonly args: (options: AgainstOptions) => readonly string[];
+  readonly args: (options: AgainstOptions, isThisBuild: boolean) => readonly string[];
   readonly costNs: (report: never) => number;
 }
 
@@ -36,7 +36,8 @@ const LOADS: readonly Load[] = [
   },
   {
     name: "binary",
-    args: ({ seconds, markets, accounts }) => [
+    args: ({ seconds, markets, accounts }, isThisBuild) => [
+      ...(isThisBuild ? ["--no-catch-up"] : []), // Released builds lack the option.
       "--no-echo",
       "--no-log-off",
       `--seconds=${seconds}`,
@@ -110,7 +111,12 @@ async function costOf(
   const program = join(directory, "loadtest/dist/main.js");
   for (let runs = 1; ; runs++) {
     try {
-      const output = await run(directory, process.execPath, [program, name, "--json", ...args(options)]);
+      const output = await run(directory, process.execPath, [
+        program,
+        name,
+        "--json",
+        ...args(options, directory === PROJECT),
+      ]);
       return costNs(JSON.parse(output) as never);
     } catch (error) {
       if (runs === RUNS_MAX) throw error;

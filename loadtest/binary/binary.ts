@@ -52,6 +52,8 @@ export interface BinaryOptions {
   readonly historyOff?: boolean;
   /** and the exchange with its log on these NATS servers. */
   readonly log?: string;
+  /** False to end without waiting for the nodes' histories to catch up. */
+  readonly catchUp?: boolean;
   /** File to draw latency and throughput in, as SVG. */
   readonly plot?: string;
 }
@@ -255,7 +257,7 @@ async function measure(
 async function measureLoad(
   { client, cluster, workplace: { directory } }: Stage,
   generator: RunGenerator,
-  { seconds, warmupSeconds }: BinaryOptions,
+  { seconds, warmupSeconds, catchUp }: BinaryOptions,
   tell: (what: string) => void,
 ): Promise<BinaryMeasurement> {
   tell(`warming up for ${warmupSeconds} s, measuring for ${seconds} s`);
@@ -281,7 +283,7 @@ async function measureLoad(
   const refused = Object.fromEntries(generator.refused);
   const stages = latenciesBetween(stagesBefore, await readStages(client));
   await generator.stop();
-  const historyLag = await measureHistoryLag(cluster);
+  const historyLag = catchUp === false ? undefined : await measureHistoryLag(cluster);
   await diskWatch.stop();
 
   const committed = after.position - before.position;

@@ -10,6 +10,8 @@ const ERROR_KIND = 130;
 const REQUEST_HEADER_BYTES = 16;
 const ANSWER_HEADER_BYTES = 24;
 const REJECTED_TEMPLATE_ID = 65_535;
+const REPLY_HEAD = /^\{"type":"reply","id":(\d+),/;
+const REPLY_HEAD_BYTES_MAX = 40;
 const TWO_TO_32 = 4_294_967_296;
 /** Size of the longest command of a flow with its header. */
 const ITEM_BYTES_MAX = 256;
@@ -104,6 +106,9 @@ export class JsonFormat implements SocketFormat {
   }
 
   read(data: Buffer, onAnswer: OnAnswer): void {
+    // The generator does not parse the echo, so it reads no more than the id of a reply: both share the cores with a server.
+    const replyId = REPLY_HEAD.exec(data.toString("latin1", 0, REPLY_HEAD_BYTES_MAX))?.[1];
+    if (replyId !== undefined) return onAnswer(Number(replyId), "");
     const answer = JSON.parse(data.toString()) as JsonAnswer;
     if (answer.type === "reply") onAnswer(answer.id, "");
     else if (answer.type === "rejection") onAnswer(answer.id, answer.rejection.code);
