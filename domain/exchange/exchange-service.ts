@@ -6,6 +6,7 @@ import { AccountAgreements } from "./commands/account-agreements.ts";
 import { Connections } from "./commands/connections.ts";
 import { STANDING_PRICE } from "./exchange-versions.ts";
 import { Core } from "./core/core.ts";
+import type { CoreBuild } from "./core/core-build.ts";
 import type { CoreMemory } from "./core/core-memory.ts";
 import { violations } from "./exchange-invariants.ts";
 import { type ExchangeLimits, exchangeLimits } from "./exchange-limits.ts";
@@ -35,12 +36,13 @@ import { WorkedOrderCommands } from "./worked-orders/worked-order-commands.ts";
  * Makes the exchange as a service of a cluster.
  *
  * @param accounts accounts from which traders pay
- * @param memory memory in which compiled code executes plain orders, for the nodes that serve clients. Without it, a
- *   debugger stops at every line
+ * @param memory memory in which compiled code executes plain orders, for the nodes that serve clients. Without it, the
+ *   classes of the exchange execute every command
+ * @param build build of that code; WebAssembly by default
  */
-export function createExchange(accounts: Accounts, memory?: CoreMemory): Service {
+export function createExchange(accounts: Accounts, memory?: CoreMemory, build?: CoreBuild): Service {
   if (memory !== undefined) accounts.moveTo?.(memory);
-  return exchangeService(new Exchange(accounts));
+  return exchangeService(new Exchange(accounts, exchangeLimits, build));
 }
 
 /** Keeps the state of the exchange, and lists the objects that handle its messages. */
@@ -55,9 +57,9 @@ export class Exchange implements Lifecycle {
   private readonly marketCreated = new encoders.MarketCreated();
   private readonly marketAdded = new encoders.MarketAdded();
 
-  constructor(accounts: Accounts, limits: ExchangeLimits = exchangeLimits) {
+  constructor(accounts: Accounts, limits: ExchangeLimits = exchangeLimits, build?: CoreBuild) {
     this.trading = new Trading(accounts, limits);
-    this.compiled = Core.of(this.trading);
+    this.compiled = Core.of(this.trading, build);
     const entry = new OrderEntry(this.trading);
     const changes = new OrderChanges(this.trading);
     this.handledBy = [

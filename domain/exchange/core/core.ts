@@ -6,6 +6,7 @@ import { CHANGED_TRIGGERS, ORDER_TIMES } from "../exchange-versions.ts";
 import { bookChecksum } from "../markets/book-checksum.ts";
 import type { Market } from "../markets/market.ts";
 import type { Trading } from "../trading/trading.ts";
+import type { CompiledCore, CoreBuild, RareFunctions } from "./core-build.ts";
 import { coreCode } from "./core-code.ts";
 import { CoreMemory } from "./core-memory.ts";
 import { webAssembly } from "./web-assembly.ts";
@@ -41,10 +42,6 @@ const OUTPUT_BYTES = 65_536;
 /** Size of most batches in words. */
 const BATCH_WORDS = 65_536;
 
-interface CompiledCore {
-  run(count: number): number;
-}
-
 /**
  * The compiled core of an exchange: it places, amends and cancels plain orders, on the same memory and with the
  * same result as the classes of the exchange, which handle all other commands. Its source is in `assembly/`.
@@ -64,12 +61,12 @@ export class Core implements CompiledPart {
   private context!: Context;
 
   /** @returns the core of an exchange whose accounts are in a `CoreMemory`; else undefined */
-  static of(trading: Trading): Core | undefined {
+  static of(trading: Trading, build: CoreBuild = webAssemblyBuild): Core | undefined {
     const { memory } = trading.accounts;
-    return memory instanceof CoreMemory ? new Core(memory, trading) : undefined;
+    return memory instanceof CoreMemory ? new Core(memory, trading, build) : undefined;
   }
 
-  private constructor(memory: CoreMemory, trading: Trading) {
+  private constructor(memory: CoreMemory, trading: Trading, build: CoreBuild) {
     const { limits } = trading;
     this.memory = memory;
     this.trading = trading;
@@ -85,12 +82,7 @@ export class Core implements CompiledPart {
     this.turnFloats[BAND_RESTS_US] = limits.bandRestsUs;
     this.turnFloats[REMEMBERED_US] = limits.rememberedUs;
     this.outputBytes = OUTPUT_BYTES + limits.matchesMax * OUTPUT_BYTES_PER_MATCH;
-    module ??= new webAssembly.Module(base64Decode(coreCode)!);
-    const instance = new webAssembly.Instance(module, {
-      env: { memory: memory.memory },
-      exchange: this.rareFunctions(),
-    });
-    this.compiled = instance.exports as CompiledCore;
+    this.compiled = build(memory.memory, this.rareFunctions());
   }
 
   begin(batch: Uint8Array): void {
@@ -152,8 +144,7 @@ export class Core implements CompiledPart {
     events.takeBack(turn[EVENTS], turn[RECORDS] - executed);
   }
 
-  /** Functions that the core calls in rare cases; see assembly/exchange.ts. */
-  private rareFunctions(): Record<string, (...values: number[]) => number | void> {
+  private rareFunctions(): RareFunctions {
     const { accounts, markets, orders } = this.trading;
     const bookOf = (marketId: number): Market["book"] => markets.find(marketId)!.book;
     return {
@@ -175,6 +166,13 @@ export class Core implements CompiledPart {
 
 /** Module that all exchanges of the process share. */
 let module: object | undefined;
+
+/** The build that nodes run. */
+export const webAssemblyBuild: CoreBuild = (memory, rareFunctions) => {
+  module ??= new webAssembly.Module(base64Decode(coreCode)!);
+  const instance = new webAssembly.Instance(module, { env: { memory }, exchange: rareFunctions });
+  return instance.exports as CompiledCore;
+};
 
 /** Address behind the bytes of an output. */
 function endOf({ view }: CompiledOutput): number {
