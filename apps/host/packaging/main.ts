@@ -7,7 +7,7 @@ import { partsOf, SCOPE } from "./parts.ts";
 
 /** Modules that only a clone uses. */
 const OF_CLONE =
-  /(^|[/\\])(dist|node_modules|test|example|packaging|fuzz|torture|plays|processes)[/\\]|(vite\.config|build-page|page-build|manual-build|markdown)\.ts$/;
+  /(^|[/\\])(dist|node_modules|test|example|packaging|translator|fuzz|torture|plays|processes)[/\\]|(vite\.config|build-page|page-build|manual-build|markdown)\.ts$/;
 
 /**
  * Build step of `npm pack`: puts the compiled parts of the clone into `dist`, as one package. Imports of
