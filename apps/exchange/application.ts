@@ -12,6 +12,7 @@ import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
 import { positions } from "@lockstep/domain/history/positions";
 import { statement } from "@lockstep/domain/history/statement";
 import { exchangeCodecs } from "@lockstep/domain/exchange/exchange-messages";
+import type { CoreBuild } from "@lockstep/domain/exchange/core/core-build";
 import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
 import { createExchange } from "@lockstep/domain/exchange/exchange-service";
 import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
@@ -44,12 +45,12 @@ const theatre =
     await app.register(theatreSite(directory));
   };
 
-/** @param isCompiled executes plain orders in WebAssembly; see `createExchange` */
-function makeServices(isCompiled = false): Service[] {
+/** @param isCompiled executes plain orders in the core; see `createExchange` */
+function makeServices(isCompiled = false, build?: CoreBuild): Service[] {
   const ledger = new Ledger();
   return [
     createAccounts(ledger),
-    createExchange(ledger, isCompiled ? CoreMemory.reserve() : undefined),
+    createExchange(ledger, isCompiled ? CoreMemory.reserve() : undefined, build),
     ticketingService(new Ticketing(ledger)),
     accessService(new Access()),
   ];
@@ -61,6 +62,10 @@ export const application: Application = {
   description: "The exchange and ticket office.",
   module: import.meta.url,
   services: makeServices,
+  async javaScriptServices(stopsAt) {
+    const { javaScriptBuild } = await import("./javascript-core/javascript-core.ts");
+    return () => makeServices(true, javaScriptBuild(stopsAt));
+  },
   protocols: [
     protocol(accountsContract, accountsCodecs),
     protocol(exchangeContract, exchangeCodecs),

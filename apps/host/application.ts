@@ -42,6 +42,13 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
    *   debugger shows no lines of it.
    */
   services(isCompiled?: boolean): Service[];
+  /**
+   * Loads the JavaScript build of the services' compiled core, whose lines a debugger shows.
+   *
+   * @param stopsAt gets the position of each command that the core begins; true stops a debugger there
+   * @returns a function like `services`
+   */
+  javaScriptServices?(stopsAt?: (position: number) => boolean): Promise<() => Service[]>;
   /** Contracts of the services, with their codecs. */
   readonly protocols: readonly Protocol<Types>[];
   /**
@@ -127,6 +134,27 @@ export function dataDirectoryOf({ name, dataDirectory }: Application): string {
 /** Makes the services of an application compiled, as a node runs them. Tools and debuggers run TypeScript. */
 export function compiled(application: Application): Application {
   return { ...application, services: () => application.services(true) };
+}
+
+/** Builds of a compiled core. With `none`, the TypeScript handlers execute every command. */
+export const coreChoices = ["webassembly", "javascript", "none"] as const;
+export type CoreChoice = (typeof coreChoices)[number];
+
+/**
+ * Makes the services of an application run one build of their core.
+ *
+ * @param stopsAt see `javaScriptServices`
+ * @throws RangeError if the application has no core in JavaScript
+ */
+export async function withCore(
+  application: Application,
+  core: CoreChoice,
+  stopsAt?: (position: number) => boolean,
+): Promise<Application> {
+  if (core !== "javascript") return core === "none" ? application : compiled(application);
+  const services = await application.javaScriptServices?.(stopsAt);
+  if (services === undefined) throw new RangeError(`${application.name} has no core in JavaScript`);
+  return { ...application, services };
 }
 
 /**

@@ -44,6 +44,12 @@ test("npx lockstep start in an empty folder runs the exchange, with its page", a
   await folder.stopNodes();
 });
 
+test("npx lockstep replay runs the core of the exchange as JavaScript, without the translator", async () => {
+  const stateHashWith = async (core: string): Promise<string> =>
+    /^state hash .*/m.exec(await folder.run("npx", "lockstep", "replay", "--core", core))![0];
+  expect(await stateHashWith("javascript")).toBe(await stateHashWith("none"));
+});
+
 test("npx lockstep start --partitions 2 runs two logs, with markets in each and one gateway in front", async () => {
   const printed = await folder.startNodes("", LOCKSTEP, "start", "--partitions", "2");
   expect(printed).toContain("2 partitions are ready");

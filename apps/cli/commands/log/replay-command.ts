@@ -11,13 +11,20 @@ import { findSkips, replay } from "@lockstep/cluster/state-machine/replay";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { Service } from "@lockstep/domain/contract/context";
-import type { Application, StateQuery } from "@lockstep/host/application";
+import {
+  type Application,
+  type CoreChoice,
+  coreChoices,
+  type StateQuery,
+  withCore,
+} from "@lockstep/host/application";
 import { replayableOf } from "@lockstep/host/versions/service-versions";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import {
   type BreakPoint,
   INSPECTOR_ADDRESS,
   stopping,
+  stoppingCore,
   waitForDebugger,
 } from "../../node-data/break-point.ts";
 import { decodedCommandAt, messageText, senderText } from "../../node-data/decoded-commands.ts";
@@ -34,6 +41,7 @@ interface ReplayOptions {
   readonly from?: string;
   readonly to?: number;
   readonly breakAt?: number;
+  readonly core: CoreChoice;
   /** True for the default address. */
   readonly inspect?: string | true;
 }
@@ -59,22 +67,47 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       "stop in a debugger just before the service handles this command; starts from the nearest earlier snapshot",
       positiveInteger,
     )
+    .addOption(
+      new Option(
+        "--core <build>",
+        "execute plain orders in this build of the compiled core; a debugger shows the lines of javascript",
+      )
+        .choices(coreChoices)
+        .default("none"),
+    )
     .option("--inspect [address]", `wait for a debugger at this address; default ${INSPECTOR_ADDRESS}`)
     .action((capture: string | undefined, options: ReplayOptions) =>
       withPast(cluster, (opened) => replayPast(cluster.application, opened, options), capture),
     );
 }
 
-function replayPast(application: Application, opened: OpenedPast, options: ReplayOptions): void {
+async function replayPast(
+  application: Application,
+  opened: OpenedPast,
+  options: ReplayOptions,
+): Promise<void> {
   const { past, capture } = opened;
-  const { breakAt } = options;
+  const { breakAt, core } = options;
+  if (breakAt !== undefined && core === "webassembly") {
+    throw new RangeError(
+      "--break-at cannot stop in WebAssembly: use --core javascript, which runs the same text",
+    );
+  }
   const { protocols } = application;
   const breakPoint: BreakPoint | undefined =
     breakAt === undefined ? undefined : { position: breakAt, protocols, stops: [] };
-  const replayable = replayableOf(application, past);
+  const replayable = replayableOf(
+    await withCore(application, core, breakPoint && stoppingCore(breakPoint)),
+    past,
+  );
   const replayed = breakPoint === undefined ? replayable : stoppingAt(breakPoint, replayable);
   const target = breakAt === undefined ? undefined : decodedCommandAt(past, breakAt, protocols);
   const machine = machineToBeginWith(past, replayed, options);
+  if (core !== "none" && machine.services.served.every(({ service }) => service.compiled === undefined)) {
+    throw new RangeError(
+      `${application.name} has no compiled core, or the system refuses its memory: leave out --core`,
+    );
+  }
   const comparisons =
     capture === undefined
       ? [new NotedAnswersComparison(past, application), new SnapshotComparison(past, application)]
