@@ -6,6 +6,7 @@ import { createAccounts } from "../accounts/accounts-service.ts";
 import { EXTERNAL_ACCOUNT } from "../accounts/accounts.ts";
 import { Ledger } from "../accounts/ledger.ts";
 import { Role } from "../contract/context.ts";
+import type { CoreBuild } from "../exchange/core/core-build.ts";
 import { CoreMemory } from "../exchange/core/core-memory.ts";
 import { findAuctionPrice } from "../exchange/markets/auction-price.ts";
 import { exchangeContract } from "../exchange/exchange-contract.ts";
@@ -70,10 +71,14 @@ export class OracleRun {
   private readonly told = new Map<number, Map<string, [number, number]>>();
   private readonly sequences = new Map<number, number>();
 
-  /** @param isCompiled runs the exchange with its core */
-  constructor(coverage: CoverageCount, version: number, isCompiled: boolean) {
-    if (isCompiled) this.ledger.moveTo(new CoreMemory(2 ** 26));
-    this.exchange = new Exchange(this.ledger, limits);
+  /** @param build build of the core; undefined for an exchange without one */
+  constructor(
+    coverage: CoverageCount,
+    version: number,
+    private readonly build: CoreBuild | undefined,
+  ) {
+    if (build !== undefined) this.ledger.moveTo(new CoreMemory(2 ** 26));
+    this.exchange = new Exchange(this.ledger, limits, build);
     this.scenario = new Scenario(
       { service: createAccounts(this.ledger), contract: accountsContract, codecs: accountsCodecs },
       { service: hostedExchange(this.exchange), contract: exchangeContract, codecs: exchangeCodecs },
@@ -138,17 +143,18 @@ export class OracleRun {
   /** Checks at the end that a snapshot has the whole state. */
   finish(): void {
     const state = recordState(this.exchange);
+    same(recordCopy(this.exchange, new Exchange(new Ledger(), limits)), state);
+    same(recordCopy(this.ledger, new Ledger()), recordState(this.ledger));
+    // This comes last, because a new exchange in the same memory ends the present one.
     const loaded = loadState(new Exchange(this.ledger, limits), state);
     same(recordState(loaded), state);
     same(violations(loaded.trading), []);
-    same(recordCopy(this.exchange, new Exchange(new Ledger(), limits)), state);
-    same(recordCopy(this.ledger, new Ledger()), recordState(this.ledger));
   }
 
   /** Continues with an exchange that was loaded from a snapshot. */
   private restart(): void {
     const state = recordState(this.exchange); // A new exchange in the same memory ends this one.
-    this.exchange = loadState(new Exchange(this.ledger, limits), state);
+    this.exchange = loadState(new Exchange(this.ledger, limits, this.build), state);
     this.scenario.replace(hostedExchange(this.exchange));
   }
 

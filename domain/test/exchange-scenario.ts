@@ -3,6 +3,7 @@ import { accountsCodecs } from "../accounts/accounts-messages.ts";
 import { createAccounts } from "../accounts/accounts-service.ts";
 import { Ledger } from "../accounts/ledger.ts";
 import { Role } from "../contract/context.ts";
+import type { CoreBuild } from "../exchange/core/core-build.ts";
 import { CoreMemory } from "../exchange/core/core-memory.ts";
 import { exchangeContract } from "../exchange/exchange-contract.ts";
 import {
@@ -57,15 +58,17 @@ export class ExchangeScenario {
   /**
    * @param loaded services with a loaded state
    * @param isCompiled runs the exchange with its core
+   * @param core its build and memory; WebAssembly in 64 MiB by default
    */
   constructor(
     market: Partial<Message<"CreateMarket">> = {},
     loaded?: { ledger: Ledger; exchange: Exchange },
     isCompiled = false,
+    core: { readonly build?: CoreBuild | undefined; readonly memory?: CoreMemory | undefined } = {},
   ) {
     this.ledger = loaded?.ledger ?? new Ledger();
-    if (isCompiled) this.ledger.moveTo(new CoreMemory(2 ** 26));
-    this.exchange = loaded?.exchange ?? new Exchange(this.ledger);
+    if (isCompiled) this.ledger.moveTo(core.memory ?? new CoreMemory(2 ** 26));
+    this.exchange = loaded?.exchange ?? new Exchange(this.ledger, undefined, core.build);
     this.scenario = new Scenario(
       { service: createAccounts(this.ledger), contract: accountsContract, codecs: accountsCodecs },
       { service: hostedExchange(this.exchange), contract: exchangeContract, codecs: exchangeCodecs },
