@@ -1,0 +1,45 @@
+import { expect, test } from "vitest";
+import { simulateCluster } from "../simulator/cluster-simulation.ts";
+import type { Workload } from "../simulator/workloads/workload.ts";
+import { WORKLOADS } from "../simulator/workloads/workloads.ts";
+
+/** Order in which the workload gives its exchanges a core. */
+const turns = ["WebAssembly", "none", "JavaScript"];
+
+test("simulated nodes execute orders in both builds of the core, and agree with nodes that have none", () => {
+  const executing = new Set<string>();
+  const conditions = {
+    clients: 3,
+    thinkMeanMs: 20,
+    burstMax: 3,
+    crashEveryMeanMs: 0,
+    partitionEveryMeanMs: 0,
+  };
+  // The core runs only after a seed has deployed the second version to all nodes.
+  for (let seed = 1; seed <= 20 && executing.size < 2; seed++) {
+    const result = simulateCluster(seed, { workload: observed(executing), seconds: 8, nodes: 3, conditions });
+    expect(result.violation?.message).toBeUndefined();
+  }
+  expect([...executing].toSorted()).toEqual(["JavaScript", "WebAssembly"]);
+});
+
+/** Makes a workload of traders that notes each build whose core executes a command. */
+function observed(executing: Set<string>): Workload {
+  const workload = WORKLOADS["trading"]!();
+  const makeServices = workload.makeServices.bind(workload);
+  let made = 0;
+  workload.makeServices = (build) => {
+    const services = makeServices(build);
+    const turn = turns[made++ % turns.length]!;
+    for (const core of services.flatMap(({ compiled }) => compiled ?? [])) {
+      const run = core.run.bind(core);
+      core.run = (offset, ...others) => {
+        const end = run(offset, ...others);
+        if (end > offset) executing.add(turn);
+        return end;
+      };
+    }
+    return services;
+  };
+  return workload;
+}
