@@ -46,6 +46,11 @@ function anyOrder({ exchange }: ExchangeScenario, random: Random): number {
 /** Most clients count up their ids. */
 let lastClientOrderId = 9;
 
+/** Draws the next id, or an earlier one, which an order of the account may have had. */
+function anyNewId(random: Random): number {
+  return ++lastClientOrderId - (random.chance(0.25) ? random.below(10) : 0);
+}
+
 /** Draws one of the two ids of an order. */
 function anyReference(host: ExchangeScenario, random: Random): object {
   return random.chance(0.5)
@@ -88,7 +93,7 @@ function anyPlainOrder(random: Random): object {
     timeInForce: random.pick([GoodTillCancelled, GoodTillCancelled, ImmediateOrCancel]),
     selfTradePrevention: random.pick([None, CancelNewest, CancelNewest, CancelOldest]),
     postOnly: random.chance(0.1),
-    ...(random.chance(0.3) ? { clientOrderId: ++lastClientOrderId - (random.chance(0.03) ? 9 : 0) } : {}),
+    ...(random.chance(0.3) ? { clientOrderId: anyNewId(random) } : {}),
   };
 }
 
@@ -178,6 +183,27 @@ function usualFieldsOf(name: string, host: ExchangeScenario, random: Random): ob
   const { orders } = host.exchange.trading;
   return [any, { accountId, orderId: orders.pool.idOf(orders.firstOpenOf(accountId)), quantityLots: 5 }];
 }
+
+test("the core places orders whose ids come in any order, and leaves repeated ids to the classes", () => {
+  const hosts = openedAll(1_000_000);
+  const run = vi.spyOn(hosts[1]!.exchange.compiled!, "run");
+  const { accountId, principalId } = alice;
+  const isOfCore = (clientOrderId: number, timeInForce: TimeInForce): boolean => {
+    const terms = { side: Side.Buy, priceTicks: 1_020, postOnly: false, clientOrderId, timeInForce };
+    expectSameOutcome(
+      hosts,
+      "PlaceOrder",
+      { accountId, ...anyPlainOrder(new Random(1)), ...terms },
+      principalId,
+    );
+    return run.mock.results.at(-1)!.value > 0;
+  };
+  const { GoodTillCancelled: rests, ImmediateOrCancel: closes } = TimeInForce;
+  for (const id of [900, 800]) isOfCore(id, rests); // The classes make the account's index.
+  expect([isOfCore(500, rests), isOfCore(400, closes), isOfCore(700, rests)]).toEqual([true, true, true]);
+  expect([500, 400, 900, 0].map((id) => isOfCore(id, rests))).toEqual([false, false, false, false]);
+  expect(differencesOf(hosts)).toEqual([]);
+});
 
 test("the core refuses an operator's order for each account that does not exist", () => {
   const hosts = openedAll(1_000_000);

@@ -1,4 +1,5 @@
 // Index of open orders by client order id, as `ClientOrderIds` explains it.
+import { mayRemember } from "./closed-orders";
 import { accountAt, idCounters, orderAt, places, slotOf } from "./memory";
 import { IdCell, Order } from "./records";
 
@@ -6,17 +7,19 @@ function cellAt(number: i32): IdCell {
   return changetype<IdCell>(places.clientOrderIds + (number << 3));
 }
 
-/** True if no other order of the account has had the id, and the index has room for one more. */
+/** True if no open or remembered order of the account has the id, and the index has room for one more. */
 export function isNewId(accountId: i32, clientOrderId: i64): bool {
   const account = accountAt(accountId);
-  if (<f64>clientOrderId <= account.highestClientOrderId) return false;
-  return account.indexed == 0 || 2 * idCounters().count < idCounters().mask;
+  const isHighest = <f64>clientOrderId > account.highestClientOrderId;
+  if (account.indexed == 0) return isHighest;
+  if (2 * idCounters().count >= idCounters().mask || clientOrderId == 0) return false;
+  return isHighest || (slotOfId(accountId, clientOrderId) == 0 && !mayRemember(accountId, clientOrderId));
 }
 
 /** Notes the client order id of a new order. */
 export function noteId(order: Order): void {
   const account = accountAt(order.account);
-  account.highestClientOrderId = order.clientOrderId;
+  account.highestClientOrderId = max(account.highestClientOrderId, order.clientOrderId);
   if (account.indexed == 0) return;
   const mask = idCounters().mask;
   const hash = hashOf(order.account, <i64>order.clientOrderId);

@@ -7,10 +7,28 @@ function recordAt(number: i32): ClosedOrder {
   return changetype<ClosedOrder>(places.closedOrders + (number << 6));
 }
 
+function ringOf(account: i32): ClosedRing {
+  return changetype<ClosedRing>(places.closedRings + (account << 4));
+}
+
+/** False if no remembered order of the account has this id; true if one has its hash. */
+export function mayRemember(account: i32, clientOrderId: i64): bool {
+  if (<u32>account >= <u32>closedCounters().accountsEnd) return false;
+  const ring = ringOf(account);
+  const hash = <i32>hashOf(clientOrderId);
+  let zeros = 0;
+  for (let number = ring.first; number < ring.first + ring.size; number += 2) {
+    // A word has two hashes. Bit 15 or 31 of the result is set if one half of `differences` is 0.
+    const differences = load<i32>(places.closedHashes + (number << 1)) ^ (hash | (hash << 16));
+    zeros |= (differences - 0x1_0001) & ~differences;
+  }
+  return (zeros & (0x8000 | (0x8000 << 16))) != 0;
+}
+
 /** Remembers an order that closes. @returns false, with nothing done, if its account needs a larger ring */
 export function remember(order: Order): bool {
   if (hasTerms(order) || <u32>order.account >= <u32>closedCounters().accountsEnd) return false;
-  const ring = changetype<ClosedRing>(places.closedRings + (order.account << 4));
+  const ring = ringOf(order.account);
   const last = ring.size - 1;
   if (!mayRememberMore(ring)) ring.oldest = (ring.oldest + 1) & last;
   else if (ring.count > last) return false;
