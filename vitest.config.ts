@@ -9,6 +9,11 @@ const isSlowRun = process.env["SLOW_TESTS"] === "1";
 const MEMORY_DISK = "/dev/shm";
 const MEMORY_DISK_BYTES_MIN = 4 * 2 ** 30;
 
+/** Later versions of V8 have another option for this, and refuse that of Node 20. */
+const LATE_OPTIMIZATION = process.versions.node.startsWith("20.")
+  ? "--interrupt-budget=1000000"
+  : "--invocation-count-for-turbofan=20000";
+
 export default defineConfig({
   ssr: { resolve: { conditions: ["source"] } },
   resolve: { conditions: ["source"] },
@@ -21,7 +26,7 @@ export default defineConfig({
     pool: "forks",
     // V8 optimizes a function when it has run for longer: most tests are over by then, and a third of their time went into it.
     // The workers keep all processors busy: further threads for the garbage collector only cost.
-    execArgv: ["--interrupt-budget=1000000", "--single-threaded-gc"],
+    execArgv: [LATE_OPTIMIZATION, "--single-threaded-gc"],
     // Compiled sources are kept in node_modules from one run to the next, by their content.
     experimental: { fsModuleCache: true },
     // Files share a worker's modules: none keeps state in them, and loading them anew cost a fifth of the time.
