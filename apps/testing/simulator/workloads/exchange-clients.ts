@@ -7,6 +7,7 @@ import { decodeExchangeReply } from "@lockstep/domain/exchange/exchange-messages
 import { createExchange } from "@lockstep/domain/exchange/exchange-service";
 import { javaScriptBuild } from "@lockstep/exchange/javascript-core/javascript-core";
 import type { Random } from "../../drawing/random.ts";
+import type { Historian } from "../history/historian.ts";
 import { accountOf, accountsSetup, HOUSE_ACCOUNT, byOperator } from "./accounts-setup.ts";
 import type { WorkloadCommand } from "./workload.ts";
 
@@ -23,6 +24,14 @@ export interface KnownOrder {
   readonly accountId: number;
   readonly orderId: number;
 }
+
+/** Checks the invariants of all services that `makeServices` creates; no model compares the answers. */
+export const noHistorian: Historian = {
+  partsOf: () => [],
+  modelOf: (object) => {
+    throw new Error(`no model knows ${object}`);
+  },
+};
 
 /** Traders of an exchange. */
 export class ExchangeClients {

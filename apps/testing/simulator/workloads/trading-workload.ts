@@ -11,19 +11,11 @@ import {
 import type { Random } from "../../drawing/random.ts";
 import type { Historian } from "../history/historian.ts";
 import { by, byOperator, FIRST_ACCOUNT, LAST_ACCOUNT } from "./accounts-setup.ts";
-import { EPOCH_US, ExchangeClients } from "./exchange-clients.ts";
+import { EPOCH_US, ExchangeClients, noHistorian } from "./exchange-clients.ts";
 import type { Workload, WorkloadCommand } from "./workload.ts";
 
 const MARKETS = 3;
 const SECOND_US = 1_000_000;
-
-/** Checks the invariants of all services that `makeServices` creates; no model compares the answers. */
-const noHistorian: Historian = {
-  partsOf: () => [],
-  modelOf: (object) => {
-    throw new Error(`no model knows ${object}`);
-  },
-};
 
 /**
  * All features of the exchange's second version: waiting, hidden and linked orders, orders for auctions, quotes and

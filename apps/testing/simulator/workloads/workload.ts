@@ -14,6 +14,8 @@ export interface WorkloadCommand {
 export interface Workload {
   /** Number of builds of the services: each supports the versions up to its number. Default: 1. */
   readonly builds?: number;
+  /** Build that the nodes start with. Default: 1. */
+  readonly firstBuild?: number;
   /** Creates the services of one machine. @param build the newest by default */
   makeServices(build?: number): readonly Service[];
   /** Commands that are sent one after the other before the trouble begins. */

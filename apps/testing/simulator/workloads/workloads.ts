@@ -1,5 +1,6 @@
 import type { Workload } from "./workload.ts";
 import { ExchangeWorkload } from "./exchange-workload.ts";
+import { QuotingWorkload } from "./quoting-workload.ts";
 import { RegisterWorkload } from "./register-workload.ts";
 import { TradingWorkload } from "./trading-workload.ts";
 import { TicketingWorkload } from "./ticketing-workload.ts";
@@ -10,4 +11,5 @@ export const WORKLOADS: Readonly<Record<string, () => Workload>> = {
   trading: () => new TradingWorkload(),
   ticketing: () => new TicketingWorkload(),
   register: () => new RegisterWorkload(),
+  quoting: () => new QuotingWorkload(),
 };

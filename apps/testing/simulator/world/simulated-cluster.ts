@@ -326,7 +326,7 @@ export class SimulatedCluster implements TroubledCluster {
       () => this.onTurn(nodeId),
       () => this.crash(nodeId),
     );
-    const build = this.deployed.get(nodeId) ?? 1;
+    const build = this.deployed.get(nodeId) ?? this.options.workload.firstBuild ?? 1;
     const node = this.begin(nodeId, build, process);
     if (node === undefined) return this.startNode(nodeId);
     this.note(`node ${nodeId} starts at index ${node.log.lastIndex}, term ${node.log.hardState.term}`);

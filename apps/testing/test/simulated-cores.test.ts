@@ -15,17 +15,14 @@ test("simulated nodes execute orders in both builds of the core, and agree with 
     crashEveryMeanMs: 0,
     partitionEveryMeanMs: 0,
   };
-  // The core runs only after a seed has deployed the second version to all nodes.
-  for (let seed = 1; seed <= 20 && executing.size < 2; seed++) {
-    const result = simulateCluster(seed, { workload: observed(executing), seconds: 8, nodes: 3, conditions });
-    expect(result.violation?.message).toBeUndefined();
-  }
+  const result = simulateCluster(1, { workload: observed(executing), seconds: 8, nodes: 3, conditions });
+  expect(result.violation?.message).toBeUndefined();
   expect([...executing].toSorted()).toEqual(["JavaScript", "WebAssembly"]);
 });
 
 /** Makes a workload of traders that notes each build whose core executes a command. */
 function observed(executing: Set<string>): Workload {
-  const workload = WORKLOADS["trading"]!();
+  const workload = WORKLOADS["quoting"]!();
   const makeServices = workload.makeServices.bind(workload);
   let made = 0;
   workload.makeServices = (build) => {
