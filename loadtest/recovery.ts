@@ -9,6 +9,7 @@ import { machineLine } from "./bench/machine.ts";
 import { drawLap } from "./orders/market-orders.ts";
 import { OrderFlow, type TradingFloor } from "./orders/order-flow.ts";
 import { pause } from "./bench/pause.ts";
+import { residentBytesOf } from "./bench/process-usage.ts";
 import { thousands } from "./bench/report.ts";
 import { RunGenerator } from "./bench/run-generator.ts";
 import { table } from "./bench/table.ts";
@@ -35,6 +36,8 @@ interface Recovery {
   readonly onDemand: SnapshotFacts;
   /** Speed of the commands behind the snapshots, with full books. */
   readonly commandsPerSecond: number;
+  /** Most memory of the node before the kill, with the threads for snapshots and history. */
+  readonly residentBytesMax: number;
   readonly restart: Restart;
 }
 
@@ -45,6 +48,8 @@ interface Restart {
   readonly loadSeconds: number;
   readonly replaySeconds: number;
   readonly replayedCommands: number;
+  /** Memory of the node when it answers. */
+  readonly residentBytes: number;
 }
 
 /** Most balances of base assets: with more accounts, the markets share fewer assets. */
@@ -114,11 +119,11 @@ async function measureOne(
   const commandsPerSecond = (1_000 * count) / (performance.now() - beganMs);
   const before = await statusOf(client);
   client.stop();
-  cluster.signal(1, "SIGKILL");
-  await pause(1);
+  const residentBytesMax = residentBytesOf(cluster.programOf(1).pid, "VmHWM");
+  await cluster.kill(1);
   const restart = await measureStart(cluster, before);
   await cluster.stop(); // The next node has the machine to itself.
-  return { liveOrders, due, onDemand, commandsPerSecond, restart };
+  return { liveOrders, due, onDemand, commandsPerSecond, residentBytesMax, restart };
 }
 
 function sharesOf({ markets, accounts }: RecoveryOptions): number {
@@ -129,6 +134,7 @@ async function measureStart(cluster: ClusterProcesses, before: NodeStatus): Prom
   const beganMs = performance.now();
   await cluster.startNodes(1);
   const seconds = (performance.now() - beganMs) / 1_000;
+  const residentBytes = residentBytesOf(cluster.programOf(1).pid);
   const greeting = cluster.outputOf(1);
   const line = greeting.split("\n").find((each) => each.includes("the state is recovered"));
   if (line === undefined) throw new Error(`the node does not say how it was recovered:\n${greeting}`);
@@ -144,6 +150,7 @@ async function measureStart(cluster: ClusterProcesses, before: NodeStatus): Prom
     loadSeconds: loadSeconds!,
     replaySeconds: replaySeconds!,
     replayedCommands: position! - snapshotPosition!,
+    residentBytes,
   };
 }
 
@@ -192,6 +199,7 @@ export function recoveryText({ machine, options, recoveries }: RecoveryReport): 
     `pause      how long the apply thread stands still for the copy; the rest is done by another thread while commands go on`,
     `restart    from the start of the process until it serves, after kill -9: the snapshot, with its hash compared; the log behind it;`,
     `           the runtime, the verification of the log, the gateway`,
+    `memory     after the restart; the most before it, with the threads for snapshots and history, and mapped files`,
     "",
     table(
       ["live orders", "snapshot", "position", "pause", "until it counts", "size", "state hash"],
@@ -211,6 +219,8 @@ export function recoveryText({ machine, options, recoveries }: RecoveryReport): 
         "the rest",
         "commands of log",
         "replayed/s",
+        "memory",
+        "most memory",
       ],
       recoveries.map(restartRow),
     ),
@@ -229,7 +239,7 @@ function snapshotRow(liveOrders: number, name: string, facts: SnapshotFacts): st
   ];
 }
 
-function restartRow({ liveOrders, commandsPerSecond, restart }: Recovery): string[] {
+function restartRow({ liveOrders, commandsPerSecond, residentBytesMax, restart }: Recovery): string[] {
   const { seconds, loadSeconds, replaySeconds, replayedCommands } = restart;
   const parts = [seconds, loadSeconds, replaySeconds, seconds - loadSeconds - replaySeconds];
   return [
@@ -238,5 +248,6 @@ function restartRow({ liveOrders, commandsPerSecond, restart }: Recovery): strin
     ...parts.map((part) => `${part.toFixed(2)} s`),
     thousands(replayedCommands),
     thousands(replayedCommands / replaySeconds),
+    ...[restart.residentBytes, residentBytesMax].map((bytes) => `${(bytes / 2 ** 30).toFixed(1)} GiB`),
   ];
 }

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 
 /** Resources that a process has used since it began. */
 export interface ProcessUsage {
@@ -36,6 +36,18 @@ function readDiskBytes(pid: number): number | undefined {
   } catch {
     return undefined; // Only the owner of a process may see this.
   }
+}
+
+/**
+ * Reads the memory of a process, with the mapped pages of its files.
+ *
+ * @param line `VmHWM` for the highest value so far
+ * @returns 0 where the system does not report it
+ */
+export function residentBytesOf(pid: number, line: "VmRSS" | "VmHWM" = "VmRSS"): number {
+  const path = `/proc/${pid}/status`;
+  const status = existsSync(path) ? readFileSync(path, "utf8") : "";
+  return Number(new RegExp(`^${line}:\\s+(\\d+) kB$`, "m").exec(status)?.[1] ?? 0) * 1_024;
 }
 
 /** Duration of a run, and what processes used meanwhile. */

@@ -1,7 +1,7 @@
-import { readFileSync } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { NodeStatus } from "@lockstep/cluster/client/admin-messages";
+import { residentBytesOf } from "../bench/process-usage.ts";
 
 /** Measurements of a node at one moment. */
 export interface NodeSample {
@@ -81,9 +81,4 @@ async function sizeOf(directory: string): Promise<number> {
     bytes += (found?.blocks ?? 0) * 512;
   }
   return bytes;
-}
-
-function residentBytesOf(pid: number): number {
-  const found = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"));
-  return Number(found?.[1] ?? 0) * 1_024;
 }
