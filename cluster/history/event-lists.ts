@@ -1,4 +1,4 @@
-import { bytesAt, viewOf } from "@lockstep/domain/contract/codec/layout";
+import { viewOf } from "@lockstep/domain/contract/codec/layout";
 import { readU53 } from "@lockstep/domain/contract/values/integers";
 import type { RowKey, EventPlace, EventTime, KeptEvent, OwnList } from "@lockstep/domain/contract/projection";
 import type { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
@@ -25,19 +25,20 @@ export class EventLists implements OwnList {
     return this.gathered.bytes;
   }
 
-  append(key: number, { view, length }: MessageBuffer, at: EventTime): void {
-    this.gathered.append(key, view, 0, length, at);
+  append(key: number, { words, length }: MessageBuffer, at: EventTime): void {
+    this.gathered.append(key, words, 0, length, at);
   }
 
-  /** Appends a message from a view. */
-  appendFrom(view: DataView, offset: number, length: number, key: number, at: EventTime): void {
-    this.gathered.append(key, view, offset, length, at);
+  /** Appends a message from a memory. @param offset in bytes, a multiple of 8 */
+  appendFrom(words: Int32Array, offset: number, length: number, key: number, at: EventTime): void {
+    this.gathered.append(key, words, offset >> 2, length, at);
   }
 
   /** Writes the gathered events. Called within a transaction. */
   write(): void {
-    this.gathered.drain((key, { position, step }, events) => {
-      this.events.set([this.channel, key, position, step], bytesOf(events));
+    this.gathered.drain((key, events) => {
+      const { position, step } = eventAt(viewOf(events), 0);
+      this.events.set([this.channel, key, position, step], events);
     });
   }
 
@@ -68,8 +69,7 @@ export class EventLists implements OwnList {
 
   /** Reads all events, newest first; also those that are not committed. */
   *taken(key: number): Iterable<KeptEvent> {
-    const gathered = this.gathered.of(key);
-    if (gathered !== undefined) yield* backwards(viewOf(bytesOf(gathered).slice()));
+    yield* backwards(viewOf(this.gathered.copyOf(key)));
     yield* this.newest(key);
   }
 
@@ -94,8 +94,6 @@ export class EventLists implements OwnList {
     }
   }
 }
-
-const bytesOf = (view: DataView): Uint8Array => bytesAt(view, 0, view.byteLength);
 
 function* backwards(stretch: DataView): Iterable<KeptEvent> {
   const offsets: number[] = [];

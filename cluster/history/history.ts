@@ -32,7 +32,7 @@ export interface HistoryDefinition {
 
 /** Use of the events of one template. */
 interface Taking {
-  readonly kept: (KeptEventKind & { readonly list: EventLists }) | undefined;
+  kept: { readonly list: EventLists; readonly readKey: KeptEventKind["readKey"] } | undefined;
   readonly handlers: EventHandler[];
 }
 
@@ -43,6 +43,9 @@ interface Progress extends EventPlace {
   readonly completeSinceUs: number;
 }
 
+/** Size of gathered events at which a commit is due. Each commit writes the rows of all busy accounts, so few cost less. */
+export const GATHERED_BYTES_MAX = 67_108_864;
+
 /** Step of a position whose events are all there. */
 export const LAST_STEP: number = STEPS_MAX - 1;
 
@@ -51,7 +54,7 @@ const PROGRESS_KEY = ["", "progress"];
 /** Key of the notes of what each commit reached, by time. */
 const TIMES = ["", "times"];
 const TIMES_APART_US = 1_000_000;
-const TEMPLATES = 65_536;
+const NO_WORDS = new Int32Array(0);
 /** Version in which queries are answered. No version limits a history: nodes need not agree on its answers. */
 const VERSION_MAX = 65_534;
 
@@ -65,8 +68,10 @@ export class History implements ProjectionRows, EventTaker {
   private readonly definition: HistoryDefinition;
   private readonly tables = new Map<string, Table>();
   private readonly lists = new Map<string, EventLists>();
-  /** Uses by schema id x 65,536 + template id. */
-  private readonly takings = new Map<number, Taking>();
+  /** Uses by schema id, then by template id. */
+  private readonly takings: (Taking | undefined)[][] = [];
+  /** Records of the stretch that is being taken. */
+  private words: Int32Array = NO_WORDS;
   private readonly queries: QueryRunner;
   /** Present time for the current query. */
   private askedUs = 0;
@@ -82,15 +87,11 @@ export class History implements ProjectionRows, EventTaker {
     this.committed = (store.rows.get(PROGRESS_KEY) as Progress | undefined) ?? NOTHING;
     this.reached = this.committed;
     for (const kind of definition.kept) {
-      const kept = { ...kind, list: this.listOf(kind.channel) };
-      this.takings.set(kind.schemaId * TEMPLATES + kind.templateId, { kept, handlers: [] });
+      this.takingOf(kind).kept = { list: this.listOf(kind.channel), readKey: kind.readKey };
     }
     this.opened = definition.projections.map((projection) => projection.open(this));
     for (const handler of this.opened.flatMap(({ handlers }) => handlers)) {
-      const id = handler.schemaId * TEMPLATES + handler.templateId;
-      const taking = this.takings.get(id);
-      if (taking === undefined) this.takings.set(id, { kept: undefined, handlers: [handler] });
-      else taking.handlers.push(handler);
+      this.takingOf(handler).handlers.push(handler);
     }
     this.queries = new QueryRunner(
       this.asState(this.opened.flatMap(({ service, remembering = [] }) => [service, ...remembering])),
@@ -231,6 +232,8 @@ export class History implements ProjectionRows, EventTaker {
   /** Makes rows of events, and skips those that it has taken before. Hot path of the history's own thread. */
   take(stretch: EventStretch): void {
     const { reached } = this;
+    const { buffer, byteOffset, length } = stretch.records;
+    this.words = new Int32Array(buffer, byteOffset, length >> 2);
     const end = takeStretch(stretch, reached, this.takeRecord);
     if (end === reached) return;
     this.reached = { ...reached, ...end, timeUs: endTimeOf(stretch) ?? reached.timeUs };
@@ -270,16 +273,19 @@ export class History implements ProjectionRows, EventTaker {
 
   private readonly takeRecord: OnRecord = (view, record, at) => {
     const offset = record + RECORD_HEADER_BYTES;
-    const id = view.getUint16(offset + 4, true) * TEMPLATES + view.getUint16(offset + 2, true);
-    const taking = this.takings.get(id);
+    const taking = this.takings[view.getUint16(offset + 4, true)]?.[view.getUint16(offset + 2, true)];
     if (taking === undefined) return;
     const { kept, handlers } = taking;
     if (kept !== undefined) {
       const length = recordLength(view, record) - RECORD_HEADER_BYTES;
-      kept.list.appendFrom(view, offset, length, kept.readKey(view, offset), at);
+      kept.list.appendFrom(this.words, offset, length, kept.readKey(view, offset), at);
     }
     for (const handler of handlers) handler.handle(view, offset, at);
   };
+
+  private takingOf({ schemaId, templateId }: EventHandler | KeptEventKind): Taking {
+    return ((this.takings[schemaId] ??= [])[templateId] ??= { kept: undefined, handlers: [] });
+  }
 
   private listOf(channel: string): EventLists {
     let list = this.lists.get(channel);

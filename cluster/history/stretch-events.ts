@@ -15,13 +15,14 @@ export function takeStretch(stretch: EventStretch, after: EventPlace, onRecord: 
   const { records, times, through } = stretch;
   const view = new DataView(records.buffer, records.byteOffset, records.byteLength);
   const at = { position: 0, step: 0, timeUs: 0 };
+  const { position: afterPosition, step: afterStep } = after; // Places have many shapes, which V8 reads slowly.
   let time = 0;
-  for (let record = 0; record < records.byteLength; record += recordLength(view, record)) {
+  for (let record = 0; record < records.length; record += recordLength(view, record)) {
     at.position = recordPosition(view, record);
     at.step = recordStep(view, record);
     while (times[time] < at.position) time += 2;
     at.timeUs = times[time + 1];
-    if (isAfter(at, after)) onRecord(view, record, at);
+    if (comparePlaces(at.position, at.step, afterPosition, afterStep) > 0) onRecord(view, record, at);
   }
   const { position, step } = through ?? at;
   return isAfter({ position, step }, after) ? { position, step } : after;

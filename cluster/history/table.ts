@@ -1,15 +1,9 @@
 import type { RowKey, RowRange, Table as RowTable } from "@lockstep/domain/contract/projection";
+import { IdMap } from "@lockstep/domain/contract/values/id-map";
 import type { SortedValues } from "./history-store.ts";
 
 /** Most rows kept in memory, so that the next event that changes them need not read them again. */
 const KEPT_MAX = 131_072;
-
-/** Places for the rows that events change again and again; a power of two. */
-const RECENT_MAX = 4_096;
-
-const INT32_MAX = 2 ** 31 - 1;
-/** Makes a 32-bit number of a time in microseconds: V8 is slow with the low bits of larger numbers. */
-const MICRO = 1e-6;
 
 /** Row in its present state. */
 class KeptRow {
@@ -36,11 +30,8 @@ class Branch {
 export class Table implements RowTable<object> {
   private root = new Branch();
   private keptCount = 0;
-  /** Rows that were used lately, each at the place that its key gives. */
-  private recent: (KeptRow | undefined)[] = newRecent();
-  /** Row that was read last. Most rows that are set were read just before, by the same key. */
-  private last = new KeptRow([]);
-  private lastKey: RowKey = [];
+  /** Rows whose key has one part: most of those that events use again and again. */
+  private byId = new IdMap<KeptRow>();
   private readonly changed: KeptRow[] = [];
 
   constructor(
@@ -86,8 +77,7 @@ export class Table implements RowTable<object> {
   private forget(): void {
     this.root = new Branch();
     this.keptCount = 0;
-    this.recent = newRecent();
-    this.lastKey = [];
+    this.byId = new IdMap();
   }
 
   private change(key: RowKey, row: object | undefined): void {
@@ -101,16 +91,7 @@ export class Table implements RowTable<object> {
 
   /** Hot path of the history's thread. */
   private keptAt(key: RowKey): KeptRow {
-    if (key === this.lastKey) return this.last;
-    const place = placeOf(key);
-    let kept = this.recent[place];
-    if (kept === undefined || !isSame(kept.key, key)) {
-      kept = this.find(key);
-      this.recent[place] = kept;
-    }
-    this.lastKey = key;
-    this.last = kept;
-    return kept;
+    return (key.length === 1 ? this.byId.get(key[0]) : undefined) ?? this.find(key);
   }
 
   private find(key: RowKey): KeptRow {
@@ -127,25 +108,8 @@ export class Table implements RowTable<object> {
     if (branch.kept === undefined) {
       branch.kept = new KeptRow(key);
       this.keptCount++;
+      if (key.length === 1) this.byId.set(key[0], branch.kept);
     }
     return branch.kept;
   }
-}
-
-const newRecent = (): (KeptRow | undefined)[] => Array.from({ length: RECENT_MAX });
-
-function placeOf(key: RowKey): number {
-  let hash = 0;
-  for (let at = 0; at < key.length; at++) {
-    const part = key[at];
-    const word = typeof part === "string" ? part.length : part < INT32_MAX ? part : part * MICRO;
-    hash = (Math.imul(hash, 31) + word) | 0;
-  }
-  return (hash ^ (hash >>> 12)) & (RECENT_MAX - 1);
-}
-
-function isSame(one: RowKey, other: RowKey): boolean {
-  if (one.length !== other.length) return false;
-  for (let at = 0; at < one.length; at++) if (one[at] !== other[at]) return false;
-  return true;
 }

@@ -1,10 +1,10 @@
+import { GATHERED_BYTES_MAX } from "@lockstep/cluster/history/history";
+
 /** Share of the time that commits may take, unless rows would wait longer than the next bound. */
 const SHARE = 0.1;
 const WAIT_MS_MAX = 1_000;
 /** Time for which rows that no query waits for are collected: a page that many of them change is then written once. */
 const GATHER_MS = 1_000;
-/** Events in memory before they are written. Above this size, a larger commit saves nothing per event. */
-const GATHERED_BYTES_MAX = 33_554_432;
 
 /**
  * Decides when the history commits: at once after a pause or when a query waits, and less often under load and after
