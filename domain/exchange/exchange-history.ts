@@ -36,6 +36,7 @@ import {
   SelfTradePrevention,
 } from "./exchange-messages.ts";
 import { ExchangeRows } from "./history/exchange-rows.ts";
+import { onFill } from "./history/fill.ts";
 import { answerOrderTerms, answerPreventedTrades } from "./history/order-change-rows.ts";
 import { readPlacedOrders } from "./history/placed-order-rows.ts";
 
@@ -67,6 +68,7 @@ export const exchangeHistory: Projection = {
             answerOrder(history, orders, order.wrap(view, offset), context),
         }),
       ],
+      writeRows: () => rows.candles.release(),
       forget: (beforeUs, rowsMax) => rows.candles.forget(beforeUs, rowsMax),
       service: exchangeHistoryService(new ExchangeHistory(history, rows)),
       handlers: [
@@ -76,7 +78,7 @@ export const exchangeHistory: Projection = {
         }),
         on(exchangeContract, decoders.MarketRulesChanged, (market) => rows.history.changed(market)),
         on(exchangeContract, decoders.MarketDelisted, ({ marketId }) => rows.history.delisted(marketId)),
-        on(exchangeContract, decoders.OrderFilled, (fill, at) => rows.filled(fill, at)),
+        onFill((fill, at) => rows.filled(fill, at)),
         on(exchangeContract, decoders.FillBusted, (fill, at) => rows.busted(fill, at)),
         on(exchangeContract, decoders.TopOfBookChanged, (book) => rows.topOfBookChanged(book)),
       ],

@@ -69,7 +69,7 @@ export class BalanceRows {
   forget(accountId: number): void {
     const account = this.records.of(accountId);
     account.isWhole = false;
-    account.count = 0;
+    this.records.clear(account);
     account.early = undefined;
     this.records.noteChange(account);
   }
@@ -84,15 +84,12 @@ export class BalanceRows {
     this.records.writeRows((account) => this.table.set([account.accountId], this.makeRow(account)));
   }
 
-  private makeRow({ isWhole, begin, count, early }: OpenAccount): BalanceRow {
-    const { numbers } = this.records;
-    const assetIds: number[] = [];
+  private makeRow(account: OpenAccount): BalanceRow {
+    const { records } = this;
+    const { isWhole, ids, early } = account;
     const totals: number[] = [];
-    for (let at = begin; at < begin + WIDTH * count; at += WIDTH) {
-      assetIds.push(numbers[at]!);
-      totals.push(numbers[at + 1]!);
-    }
-    const row = { isWhole, assetIds, totals };
+    for (const assetId of ids) totals.push(records.numbers[records.find(account, assetId) + 1]!);
+    const row = { isWhole, assetIds: ids.slice(), totals };
     return early === undefined ? row : { ...row, early };
   }
 

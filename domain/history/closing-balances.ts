@@ -1,5 +1,6 @@
 import { MessageBuffer } from "../contract/message-buffer.ts";
 import type { EventTime, History, OwnList } from "../contract/projection.ts";
+import { IdMap } from "../contract/values/id-map.ts";
 import { HOUR_US } from "../contract/values/wall-clock.ts";
 import type { BalanceRow, BalanceRows } from "./balance-rows.ts";
 import { decoders, encoders } from "./statement-messages.ts";
@@ -18,7 +19,7 @@ export class ClosingBalances {
   private readonly encoder = new encoders.ClosingBalances();
   private readonly buffer = new MessageBuffer();
   /** Accounts whose balances were noted in the present hour. */
-  private noted = new Set<number>();
+  private noted = new IdMap<true>();
   private hourEndsUs = 0;
 
   constructor(history: History) {
@@ -27,12 +28,17 @@ export class ClosingBalances {
 
   /** Notes an account's balances before a change, if it is the account's first one in the hour. */
   note(accountId: number, balances: BalanceRows, at: EventTime): void {
+    if (at.timeUs >= this.hourEndsUs || this.noted.get(accountId) === undefined) {
+      this.noteFirst(accountId, balances, at);
+    }
+  }
+
+  private noteFirst(accountId: number, balances: BalanceRows, at: EventTime): void {
     if (at.timeUs >= this.hourEndsUs) {
-      this.noted = new Set();
+      this.noted = new IdMap();
       this.hourEndsUs = at.timeUs - (at.timeUs % HOUR_US) + HOUR_US;
     }
-    if (this.noted.has(accountId)) return;
-    this.noted.add(accountId);
+    this.noted.set(accountId, true);
     const hourUs = this.hourEndsUs - HOUR_US;
     for (const { timeUs } of this.list.taken(accountId)) {
       if (timeUs >= hourUs) return; // Noted before the last start.

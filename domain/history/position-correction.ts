@@ -1,8 +1,7 @@
 import type { ChannelEvents } from "../contract/projection.ts";
 import { type Decoder, decoders, Side } from "../exchange/exchange-messages.ts";
+import type { Fill } from "../exchange/history/fill.ts";
 import { addTrade, noPosition, type Position, type PositionTrade, proportionOf } from "./position.ts";
-
-type Fill = Decoder<"OrderFilled"> | Decoder<"FillBusted">;
 
 export function tradeOf(
   { side, quantityLots, quoteAmount, feeAmount }: Fill,

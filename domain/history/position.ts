@@ -47,6 +47,6 @@ export function addTrade(position: Position, { quantity, quoteAmount, feeAmount 
 export function proportionOf(amount: number, part: number, whole: number): number {
   if (part === whole) return amount;
   const product = amount * part;
-  if (product <= Number.MAX_SAFE_INTEGER) return (product - (product % whole)) / whole;
+  if (product <= Number.MAX_SAFE_INTEGER) return Math.trunc(product / whole); // Never rounded up to an integer.
   return Number((BigInt(amount) * BigInt(part)) / BigInt(whole));
 }

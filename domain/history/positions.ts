@@ -12,7 +12,8 @@ import {
 } from "../contract/projection.ts";
 import { protocol } from "../contract/protocol.ts";
 import { exchangeContract } from "../exchange/exchange-contract.ts";
-import { type Decoder as ExchangeDecoder, decoders, Liquidity } from "../exchange/exchange-messages.ts";
+import { type Decoder as ExchangeDecoder, decoders } from "../exchange/exchange-messages.ts";
+import { type NewFill, onFill } from "../exchange/history/fill.ts";
 import { StandingTrades } from "../exchange/history/standing-trades.ts";
 import { type Position, proportionOf } from "./position.ts";
 import { tradeOf, withoutTrade } from "./position-correction.ts";
@@ -33,8 +34,8 @@ const OWNER: Guard = { query: "accounts.Account", field: "accountId" };
 /** Profit and loss of every account's trades, and the worth of its balances. */
 export const positions: Projection = {
   name: "positions",
-  version: 2,
-  layout: 2,
+  version: 3,
+  layout: 3,
   protocol: protocol(positionsContract, positionsCodecs),
   guards: { Positions: OWNER, Worth: OWNER },
   open(history: History): OpenProjection {
@@ -45,7 +46,7 @@ export const positions: Projection = {
       handlers: [
         on(exchangeContract, decoders.MarketAdded, (market) => book.unitsChanged(market)),
         on(exchangeContract, decoders.MarketRulesChanged, (market) => book.unitsChanged(market)),
-        on(exchangeContract, decoders.OrderFilled, (fill) => book.filled(fill)),
+        onFill((fill) => book.filled(fill)),
         on(exchangeContract, decoders.FillBusted, (fill) => book.busted(fill)),
         on(exchangeContract, decoders.TradeBusted, (trade, { timeUs }) => book.tradeBusted(trade, timeUs)),
       ],
@@ -74,17 +75,17 @@ class PositionBook {
   }
 
   unitsChanged({ marketId, lotSize }: { readonly marketId: number; readonly lotSize: number }): void {
-    const market = this.markets.get([marketId]) ?? { tickSize: 0, lastTicks: 0 };
-    if (lotSize > 0) this.markets.set([marketId], { ...market, lotSize });
+    const { tickSize, lastTicks } = this.markets.get([marketId]) ?? { tickSize: 0, lastTicks: 0 };
+    if (lotSize > 0) this.markets.set([marketId], { tickSize, lastTicks, lotSize });
   }
 
-  filled(fill: ExchangeDecoder<"OrderFilled">): void {
+  filled(fill: NewFill): void {
     const { accountId, marketId } = fill;
     const key = [marketId];
     const market = this.markets.get(key);
     if (market === undefined) return; // Events of version 1 have no lot size.
     this.positions.add(accountId, marketId, tradeOf(fill, market.lotSize));
-    if (fill.liquidity !== Liquidity.Taker) return;
+    if (!fill.isTaker) return;
     const { priceTicks, quantityLots, quoteAmount } = fill;
     market.tickSize = quoteAmount / quantityLots / priceTicks;
     market.lastTicks = priceTicks;
@@ -94,10 +95,10 @@ class PositionBook {
   busted(fill: ExchangeDecoder<"FillBusted">): void {
     const { accountId, marketId } = fill;
     const market = this.markets.get([marketId]);
-    const position = this.positions.get(accountId, marketId);
-    if (market === undefined || position === undefined) return;
-    const left = withoutTrade(position, fill, this.orders, market.lotSize);
-    this.positions.replace(accountId, marketId, left);
+    if (market === undefined) return;
+    this.positions.change(accountId, marketId, (position) =>
+      withoutTrade(position, fill, this.orders, market.lotSize),
+    );
   }
 
   tradeBusted({ marketId, tradeId }: ExchangeDecoder<"TradeBusted">, timeUs: number): void {

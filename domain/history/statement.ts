@@ -6,7 +6,6 @@ import {
 } from "../accounts/accounts-messages.ts";
 import type { Context } from "../contract/context.ts";
 import { readPage, tellGap } from "../contract/history-page.ts";
-import { MessageBuffer } from "../contract/message-buffer.ts";
 import {
   type EventTime,
   type History,
@@ -25,6 +24,7 @@ import {
   decoders as exchangeDecoders,
   Side,
 } from "../exchange/exchange-messages.ts";
+import { type Fill, onFill } from "../exchange/history/fill.ts";
 import { ticketingContract } from "../ticketing/ticketing-contract.ts";
 import {
   type Decoder as TicketingDecoder,
@@ -33,6 +33,7 @@ import {
 import { BalanceRows } from "./balance-rows.ts";
 import { ClosingBalances } from "./closing-balances.ts";
 import { statementContract } from "./statement-contract.ts";
+import { StatementLineWriter } from "./statement-line.ts";
 import {
   type Decoder,
   decoders,
@@ -59,7 +60,7 @@ export const statement: Projection = {
         on(accountsContract, accountsDecoders.BalanceChanged, (event, at) => book.moved(event, at)),
         on(exchangeContract, exchangeDecoders.MarketAdded, (event) => book.marketAdded(event)),
         on(exchangeContract, exchangeDecoders.MarketRulesChanged, (event) => book.rulesChanged(event)),
-        on(exchangeContract, exchangeDecoders.OrderFilled, (event, at) => book.filled(event, 1, at)),
+        onFill((fill, at) => book.filled(fill, 1, at)),
         on(exchangeContract, exchangeDecoders.FillBusted, (event, at) => book.filled(event, -1, at)),
         on(ticketingContract, ticketingDecoders.TicketsPaid, (event, at) => book.paid(event, at)),
       ],
@@ -90,8 +91,7 @@ class StatementBook {
   readonly balances: BalanceRows;
   private readonly closings: ClosingBalances;
   private readonly markets: Table<MarketTerms>;
-  private readonly encoder = new encoders.StatementLine();
-  private readonly buffer = new MessageBuffer();
+  private readonly line = new StatementLineWriter();
 
   constructor(history: History) {
     this.lines = history.list("statement.lines");
@@ -118,15 +118,12 @@ class StatementBook {
     this.closings.note(accountId, this.balances, at);
     // The event has the whole balance, which includes unknown earlier changes.
     this.balances.set(accountId, assetId, free + held);
-    this.write(accountId, assetId, REASONS[reason], isOut ? -amount : amount, 0, free + held, at);
+    const line = this.line.write(assetId, REASONS[reason], isOut ? -amount : amount, 0, free + held);
+    this.lines.append(accountId, line, at);
   }
 
   /** @param factor -1 for a busted trade */
-  filled(
-    fill: ExchangeDecoder<"OrderFilled"> | ExchangeDecoder<"FillBusted">,
-    factor: 1 | -1,
-    at: EventTime,
-  ): void {
+  filled(fill: Fill, factor: 1 | -1, at: EventTime): void {
     const { accountId, quoteAmount, feeAmount } = fill;
     const terms = this.markets.get([fill.marketId]);
     // Before version 2, a market's events did not name its assets: any balance may have changed.
@@ -158,25 +155,8 @@ class StatementBook {
     at: EventTime,
   ): void {
     this.closings.note(accountId, this.balances, at);
-    this.write(accountId, assetId, reason, change, fee, this.balances.add(accountId, assetId, change), at);
-  }
-
-  private write(
-    accountId: number,
-    assetId: number,
-    reason: StatementReason,
-    change: number,
-    fee: number,
-    balance: number | undefined,
-    at: EventTime,
-  ): void {
-    const line = this.encoder.claim(this.buffer);
-    line.assetId = assetId;
-    line.reason = reason;
-    line.change = change;
-    line.feeAmount = fee;
-    if (balance !== undefined) line.balance = balance;
-    this.lines.append(accountId, this.buffer, at);
+    const balance = this.balances.add(accountId, assetId, change);
+    this.lines.append(accountId, this.line.write(assetId, reason, change, fee, balance), at);
   }
 }
 

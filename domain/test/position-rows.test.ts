@@ -43,10 +43,30 @@ test("each market has its own position, also after the rows are read again", () 
         expected.set(name, position);
         addTrade(position, { ...rest, feeAmount: 1 });
         rows.add(accountId, marketId, { ...rest, feeAmount: 1 });
-        expect(rows.get(accountId, marketId)).toEqual(position);
       }
+      rows.writeRows();
+      const written = [1, 2, 5_000_000_000].flatMap((accountId) =>
+        Array.from(
+          rows.of(accountId).range({ from: [], to: [Infinity] }),
+          ({ value: { marketId, ...position } }) => [`${accountId} ${marketId}`, position] as const,
+        ),
+      );
+      expect(new Map(written)).toEqual(expected);
     }),
   );
+});
+
+test("a change of a position follows the trades that wait for a commit, and needs an earlier trade", () => {
+  const rows = open(new Map());
+  rows.add(1, 7, { quantity: 3, quoteAmount: 30, feeAmount: 1 });
+  for (const marketId of [7, 8]) {
+    rows.change(1, marketId, (position) => ({ ...position, quantity: 2 * position.quantity }));
+  }
+  rows.add(1, 7, { quantity: 1, quoteAmount: 10, feeAmount: 1 });
+  rows.writeRows();
+  expect(Array.from(rows.of(1).range({ from: [], to: [Infinity] }), ({ value }) => value)).toEqual([
+    { marketId: 7, quantity: 7, entryAmount: 40, realisedAmount: 0, feeAmount: 2 },
+  ]);
 });
 
 test("a query reads written positions by market, from any market on", () => {

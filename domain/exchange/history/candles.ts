@@ -1,4 +1,5 @@
 import type { History, Table } from "../../contract/projection.ts";
+import { IdMap } from "../../contract/values/id-map.ts";
 import {
   beginOf,
   DAY_US,
@@ -77,22 +78,45 @@ export interface CandleRange {
  */
 export class Candles {
   private readonly table: Table<Candle>;
+  /** Candles of each market's last trade, one of each length. The next commit writes them with all further trades. */
+  private latest = new IdMap<readonly Candle[]>();
 
   constructor(history: History) {
     this.table = history.table<Candle>("candles");
   }
 
   add(marketId: number, timeUs: number, execution: Execution): void {
-    for (const length of KEPT) {
+    const candles = this.latest.get(marketId);
+    if (candles === undefined || timeUs >= candles[0].beginsUs + SECOND_US) {
+      return this.addFirst(marketId, timeUs, execution);
+    }
+    const { side, priceTicks, quantityLots, quoteAmount } = execution;
+    for (const candle of candles) extend(candle, side, priceTicks, quantityLots, quoteAmount);
+  }
+
+  /** Adds a market's first trade of a second, or since a commit. */
+  private addFirst(marketId: number, timeUs: number, execution: Execution): void {
+    const { side, priceTicks, quantityLots, quoteAmount } = execution;
+    const candles = KEPT.map((length) => {
       const beginsUs = timeUs - (timeUs % length);
       const key = [marketId, length, beginsUs];
-      const candle = this.table.get(key);
-      this.table.set(key, candle === undefined ? begin(beginsUs, execution) : extended(candle, execution));
-    }
+      const stored = this.table.get(key);
+      if (stored !== undefined) extend(stored, side, priceTicks, quantityLots, quoteAmount);
+      const candle = stored ?? begin(beginsUs, execution);
+      this.table.set(key, candle);
+      return candle;
+    });
+    this.latest.set(marketId, candles);
+  }
+
+  /** Makes the next trade of each market set its rows again; call it before each commit. */
+  release(): void {
+    this.latest = new IdMap();
   }
 
   /** Removes a busted trade. @param prices prices of the other trades in its second, in order */
   takeBack(marketId: number, timeUs: number, execution: Execution, prices: readonly number[]): void {
+    this.latest.delete(marketId);
     let parts = prices.map((priceTicks) => begin(timeUs, { ...execution, priceTicks }));
     for (const length of KEPT) {
       const beginsUs = timeUs - (timeUs % length);
@@ -160,6 +184,7 @@ export class Candles {
    * `OpenProjection.forget`.
    */
   forget(beforeUs: number, rowsMax: number): boolean {
+    this.release();
     let count = 0;
     for (const marketId of this.markets()) {
       for (const length of [SECOND_US, MINUTE_US]) {
@@ -219,7 +244,13 @@ function begin(beginsUs: number, { side, priceTicks, quantityLots, quoteAmount }
   };
 }
 
-function extended(candle: Candle, { side, priceTicks, quantityLots, quoteAmount }: Execution): Candle {
+function extend(
+  candle: Candle,
+  side: Side,
+  priceTicks: number,
+  quantityLots: number,
+  quoteAmount: number,
+): void {
   candle.highTicks = Math.max(candle.highTicks, priceTicks);
   candle.lowTicks = Math.min(candle.lowTicks, priceTicks);
   candle.closeTicks = priceTicks;
@@ -230,7 +261,6 @@ function extended(candle: Candle, { side, priceTicks, quantityLots, quoteAmount 
     candle.boughtLots += quantityLots;
     candle.boughtAmount! += quoteAmount;
   }
-  return candle;
 }
 
 /** Subtracts a trade from a candle. The new prices are those of its parts, if all parts are stored. */

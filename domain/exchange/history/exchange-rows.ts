@@ -2,7 +2,8 @@ import { KnownIds } from "../../contract/json/known-ids.ts";
 import type { EventTime, History, Table } from "../../contract/projection.ts";
 import { SECOND_US } from "../../contract/values/wall-clock.ts";
 import { Candles } from "./candles.ts";
-import { type Decoder, Liquidity, Side } from "../exchange-messages.ts";
+import { type Decoder, Side } from "../exchange-messages.ts";
+import type { NewFill } from "./fill.ts";
 import { MarketHistory } from "./market-history.ts";
 import { StandingTrades } from "./standing-trades.ts";
 
@@ -32,8 +33,8 @@ export class ExchangeRows {
   }
 
   /** Counts a trade by the fill of its taker: unlike the event of the trade, the fill has the paid amount. */
-  filled(fill: Decoder<"OrderFilled">, { timeUs }: EventTime): void {
-    if (fill.liquidity !== Liquidity.Taker) return;
+  filled(fill: NewFill, { timeUs }: EventTime): void {
+    if (!fill.isTaker) return;
     const { marketId, priceTicks } = fill;
     this.history.filled(fill);
     this.candles.add(marketId, timeUs, fill);

@@ -1,5 +1,7 @@
 import type { History, Table } from "../../contract/projection.ts";
+import { IdMap } from "../../contract/values/id-map.ts";
 import type { Decoder } from "../exchange-messages.ts";
+import type { Fill } from "./fill.ts";
 
 /** Units of a market's trades. */
 export interface MarketTermsRow {
@@ -15,8 +17,8 @@ export interface MarketTermsRow {
 /** Markets as they were opened and changed, including delisted ones, because accounts have traded there. */
 export class MarketHistory {
   private readonly table: Table<MarketTermsRow>;
-  /** Markets with a known tick size; every trade checks this set. */
-  private readonly priced = new Set<number>();
+  /** Markets with a known tick size; every trade looks here. */
+  private readonly priced = new IdMap<true>();
 
   constructor(history: History) {
     this.table = history.table("market-terms");
@@ -33,9 +35,10 @@ export class MarketHistory {
   }
 
   /** Learns the tick size from the first trade: its amount is price times quantity. */
-  filled({ marketId, priceTicks, quantityLots, quoteAmount }: Decoder<"OrderFilled">): void {
-    if (this.priced.has(marketId)) return;
-    this.priced.add(marketId);
+  filled(fill: Fill): void {
+    if (this.priced.get(fill.marketId) === true) return;
+    const { marketId, priceTicks, quantityLots, quoteAmount } = fill;
+    this.priced.set(marketId, true);
     const isKnown = (this.table.get([marketId])?.tickSize ?? 0) > 0;
     if (!isKnown) this.change(marketId, { tickSize: quoteAmount / priceTicks / quantityLots });
   }
