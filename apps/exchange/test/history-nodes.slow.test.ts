@@ -74,3 +74,30 @@ test("old rows answer while a projection's new version makes them anew", async (
   await node.terminate();
   expect(made).toContain("rows ");
 });
+
+test("a node keeps its rows for a build with a further projection, when the log no longer has their events", async () => {
+  const args = ["--segment-mib", "1", "--snapshot-commands", "280", "--archive", "none"];
+  cluster = await ClusterProcesses.start(1, { args });
+  const directory = cluster.directoryOf(1);
+  const deposits = await DepositLedger.open(cluster.client());
+  const firstSegment = (): string => readdirSync(join(directory, "log")).sort()[0]!;
+  const begun = firstSegment();
+  deposits.startSending();
+  await until(() => firstSegment() !== begun, "the log is trimmed");
+  await deposits.stopSending();
+  await until(async () => (await cluster!.status(1))?.history?.lag === 0, "all rows are there");
+  await cluster.terminate(1);
+  const rowsNow = async (): Promise<string> => (await verify(directory)).replace(/^position \d+/, "");
+  const before = await rowsNow();
+  const note = join(directory, "history", "projections");
+  const current = readFileSync(note, "utf8");
+  writeFileSync(note, current.replace(/^positions .*\n/m, ""));
+
+  await cluster.startNodes(1);
+  await until(() => readFileSync(note, "utf8") === current, "the node has taken the rows over");
+  const isAnswered = async (): Promise<boolean> =>
+    (await cluster!.query(1, "exchange/positions?accountId=1")).status === 200;
+  await until(isAnswered, "the new projection answers");
+  await cluster.terminate(1);
+  expect(await rowsNow()).toBe(before);
+});

@@ -1,10 +1,16 @@
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
+import { viewOf } from "@lockstep/domain/contract/codec/layout";
 import type { Application } from "../application.ts";
 import { CommitSchedule } from "./rows/commit-schedule.ts";
 import { EventIntake } from "./event-intake.ts";
-import { historyDirectories, keepRows, projectionsNote } from "./rows/history-directory.ts";
+import {
+  historyDirectories,
+  keepRows,
+  projectionsLackingIn,
+  projectionsNote,
+} from "./rows/history-directory.ts";
 import { KeptRows } from "./rows/kept-rows.ts";
 import { copyFromMember } from "./rows/member-copy.ts";
 import { Pace } from "./rows/pace.ts";
@@ -45,6 +51,10 @@ const intake = new EventIntake({
 });
 /** Queries whose rows are not there yet. */
 const waiting = new Map<number, Question>();
+/** Schema ids of new projections. Their queries wait for the rebuild, because the old rows have nothing of them. */
+const unmade = new Set(
+  projectionsLackingIn(answering, application).map(({ protocol }) => protocol.contract.schemaId),
+);
 let remadePosition: number | undefined;
 let isStopping = false;
 /** Settled when no copy is being made: LMDB reads the rows meanwhile. */
@@ -60,7 +70,7 @@ port.on("message", (word: ToHistory) => {
       return;
     case "query":
     case "read":
-      if (word.minPosition <= rows.history.position) return answer(word);
+      if (hasRowsFor(word)) return answer(word);
       waiting.set(word.id, word);
       if (!rows.history.isCommitted) schedule.changed(true);
       return;
@@ -130,11 +140,15 @@ async function remake(made: string): Promise<void> {
     notice(
       "the log no longer reaches back to the first rows of the history: they stay as an earlier version made them",
     );
+    unmade.clear();
+    commit();
   }
   if (remade !== "made") return;
   await rows.replaceBy(made);
   await goOn();
   notice("rebuilt the rows of the history");
+  unmade.clear();
+  commit();
   intake.begin();
 }
 
@@ -142,10 +156,15 @@ function commit(): void {
   rows.history.commit();
   tellProgress();
   for (const [id, query] of waiting) {
-    if (query.minPosition > rows.history.position) continue;
+    if (!hasRowsFor(query)) continue;
     waiting.delete(id);
     answer(query);
   }
+}
+
+function hasRowsFor(question: Question): boolean {
+  const isUnmade = question.kind === "query" && unmade.has(viewOf(question.message).getUint16(4, true));
+  return !isUnmade && question.minPosition <= rows.history.position;
 }
 
 function answer(question: Question): void {

@@ -36,9 +36,15 @@ test("old rows answer until a projection's new version has made others", () => {
   expect(start({ name: "trades", version: 2 })).toBe("whole");
 });
 
-test("rows that lack a projection, or are laid out in another way, answer nothing", () => {
+test("old rows stay when a projection is added", () => {
   const start = starts();
   start({ name: "trades", version: 1 });
+  expect(start({ name: "trades", version: 1 }, { name: "totals", version: 1 })).toBe("old ones");
+});
+
+test("rows of other projections, or laid out in another way, answer nothing", () => {
+  const start = starts();
+  start({ name: "sales", version: 1 });
   expect(start({ name: "trades", version: 1 }, { name: "totals", version: 1 })).toBe("none");
   expect(start({ name: "trades", version: 2, layout: 2 }, { name: "totals", version: 1 })).toBe("none");
   expect(start({ name: "trades", version: 2, layout: 2 })).toBe("old ones");

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Projection } from "@lockstep/domain/contract/projection";
 import type { Application } from "../../application.ts";
 
 /** Directories of a node's history rows. */
@@ -70,15 +71,28 @@ export function hasRowsOf(directory: string, application: Projections): boolean 
   return canAnswer(noteIn(directory) ?? "", projectionsNote(application));
 }
 
+/** Lists the projections of which a directory has no rows. */
+export function projectionsLackingIn(directory: string, { projections = [] }: Projections): Projection[] {
+  const there = layoutsIn(noteIn(directory) ?? "");
+  return projections.filter(({ name }) => !there.has(name));
+}
+
 function noteIn(directory: string): string | undefined {
   const path = join(directory, "projections");
   return existsSync(path) ? readFileSync(path, "utf8") : undefined;
 }
 
-/** True if the rows of all projections exist with the same layout; versions do not matter. */
+/**
+ * True if some of the wanted projections have rows, all in the wanted layout. Versions do not matter, and a new
+ * projection does not void the rows of the others, whose events the log may no longer have.
+ */
 function canAnswer(note: string, wanted: string): boolean {
-  const layouts = (text: string): string[] =>
-    text.split("\n").map((line) => line.replace(/ \d+ (\d+)$/, " $1"));
-  const there = new Set(layouts(note));
-  return layouts(wanted).every((each) => there.has(each));
+  const there = layoutsIn(note);
+  const shared = [...layoutsIn(wanted)].filter(([name]) => there.has(name));
+  return shared.length > 0 && shared.every(([name, layout]) => there.get(name) === layout);
+}
+
+/** Reads the layout of each projection from a note. */
+function layoutsIn(note: string): Map<string, string> {
+  return new Map(Array.from(note.matchAll(/^(.+) \d+ (\d+)$/gm), ([, name, layout]) => [name, layout]));
 }
