@@ -23,6 +23,7 @@ import { pageLoadText } from "./page/page-load-report.ts";
 import { measurePeers } from "./peers/peers.ts";
 import { peersText } from "./peers/peers-report.ts";
 import { measureRecovery, recoveryText } from "./recovery.ts";
+import { measureRows, rowsText } from "./rows/rows.ts";
 import { countTouchedLines, touchedLinesText } from "./matching/touched-lines.ts";
 import { measureSizes, sizesText } from "./sizes.ts";
 import { measureSoak } from "./soak/soak.ts";
@@ -148,6 +149,18 @@ withNodes(load("history", measureHistory, historyText))
   .option("--fills <n>", "of all accounts together", integer(1_000, 100_000_000), 10_000_000)
   .option("--accounts <n>", "accounts", integer(100, 10_000), 1_000)
   .option("--requests <n>", "of each query", integer(10, 1_000_000), 2_000);
+
+load("rows", measureRows, rowsText)
+  .description("processor time of the history for a command of the order flow, beside plain puts into LMDB")
+  .option(
+    "--commands <n>",
+    "commands, whose events are all in memory",
+    integer(20_000, 10_000_000),
+    2_000_000,
+  )
+  .option("--markets <n>", "markets", integer(1, 200), 100)
+  .option("--accounts <n>", "accounts, each with money of all assets", integer(1, 10_000), 1_000)
+  .option("--rounds <n>", "the median of so many is printed", integer(1, 100), 3);
 
 withNodes(load("onsale", measureOnsale, onsaleText))
   .description("an arena on sale to a crowd that queues for it; its leader is killed in the middle")
