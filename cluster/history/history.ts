@@ -32,7 +32,7 @@ export interface HistoryDefinition {
 
 /** Use of the events of one template. */
 interface Taking {
-  kept: { readonly list: EventLists; readonly readKey: KeptEventKind["readKey"] } | undefined;
+  kept: { readonly kind: KeptEventKind; readonly list: EventLists } | undefined;
   readonly handlers: EventHandler[];
 }
 
@@ -87,7 +87,7 @@ export class History implements ProjectionRows, EventTaker {
     this.committed = (store.rows.get(PROGRESS_KEY) as Progress | undefined) ?? NOTHING;
     this.reached = this.committed;
     for (const kind of definition.kept) {
-      this.takingOf(kind).kept = { list: this.listOf(kind.channel), readKey: kind.readKey };
+      this.takingOf(kind).kept = { kind, list: this.listOf(kind.channel) };
     }
     this.opened = definition.projections.map((projection) => projection.open(this));
     for (const handler of this.opened.flatMap(({ handlers }) => handlers)) {
@@ -278,7 +278,7 @@ export class History implements ProjectionRows, EventTaker {
     const { kept, handlers } = taking;
     if (kept !== undefined) {
       const length = recordLength(view, record) - RECORD_HEADER_BYTES;
-      kept.list.appendFrom(this.words, offset, length, kept.readKey(view, offset), at);
+      kept.list.appendFrom(this.words, offset, length, kept.kind.readKey(view, offset), at);
     }
     for (const handler of handlers) handler.handle(view, offset, at);
   };
