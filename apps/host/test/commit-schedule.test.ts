@@ -55,9 +55,9 @@ test("a commit that took long is followed by a pause of ten times its length, al
   slow.stop();
 });
 
-test("what has grown to 32 MiB is committed at once", () => {
+test("gathered events of more than 64 MiB are committed at once", () => {
   schedule.changed();
-  gatheredBytes = 2 ** 25 + 1;
+  gatheredBytes = 2 ** 26 + 1;
   schedule.changed();
   expect(commits).toBe(2);
 });
