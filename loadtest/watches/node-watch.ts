@@ -62,7 +62,10 @@ export class NodeWatch {
 }
 
 async function metricsOf(gatewayUrl: string): Promise<string> {
-  return (await fetch(`${gatewayUrl}/metrics`)).text();
+  const response = await fetch(`${gatewayUrl}/metrics`);
+  const text = await response.text();
+  if (!response.ok) throw new Error(`${response.url} answered with ${response.status}: ${text}`);
+  return text;
 }
 
 /** @throws RangeError when there is no metric of that name */

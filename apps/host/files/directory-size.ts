@@ -5,7 +5,7 @@ const FRESH_MS = 5_000;
 /** Unit in which the file system reports allocated space, whatever its own block size. */
 const BLOCK_BYTES = 512;
 
-/** Disk space that a directory takes, measured every few seconds at most. */
+/** Disk space that a directory takes, measured every few seconds at most; 0 if the directory is missing or unreadable. */
 export class DirectorySize {
   private counted: Promise<number> = Promise.resolve(0);
   private countedMs = -Infinity;
@@ -22,7 +22,7 @@ export class DirectorySize {
 }
 
 async function count(directory: string): Promise<number> {
-  const entries = await readdir(directory, { withFileTypes: true, recursive: true });
+  const entries = await readdir(directory, { withFileTypes: true, recursive: true }).catch(() => []);
   const sizes = entries.map(async (entry) => {
     // A file may have been deleted since it was listed.
     const found = entry.isFile()
