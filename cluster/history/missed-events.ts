@@ -1,15 +1,14 @@
-import { Batch } from "../log/batches/batch.ts";
 import { LogReader } from "../log/log-reader.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 import { StoredSnapshots } from "../snapshots/stored-snapshots.ts";
-import { findSkips } from "../state-machine/replay.ts";
+import { findSkips, replay } from "../state-machine/replay.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { machineBefore, type Past, type Replayable } from "../time-travel/past.ts";
 import type { EventTaker } from "./event-taker.ts";
 import { LAST_STEP } from "./history.ts";
 
-/** Size of the batches in a slice. The caller does other work between two slices. */
-const SLICE_BYTES = 1_048_576;
+/** Batches in a slice. The caller does other work between two slices. */
+const SLICE_BATCHES = 16;
 
 export interface MissedEventsOptions {
   /** Directory of the node. */
@@ -35,39 +34,31 @@ export interface MissedEventsOptions {
  * @returns the machine, for the next call; `undefined` when something is missing that may not be left out
  */
 export async function takeMissedEvents(options: MissedEventsOptions): Promise<StateMachine | undefined> {
-  const { throughPosition } = options;
+  const { taker, throughPosition } = options;
   const past = await openPast(options);
   try {
     await options.onProgress();
     const machine = usableMachine(past, options) ?? makeMachine(past, options);
     while (machine !== undefined && machine.appliedPosition < throughPosition && machine.halt === undefined) {
-      replaySlice(past, machine, options);
+      replay({
+        log: past.log,
+        machine,
+        toIndex: machine.appliedIndex + SLICE_BATCHES,
+        toPosition: throughPosition,
+        onOutputs: ({ events, position: last, clusterTimeUs }) => {
+          taker.take({
+            records: events.bytes.subarray(0, events.end),
+            times: [last, clusterTimeUs],
+            through: { position: last, step: LAST_STEP },
+          });
+        },
+      });
       await options.onProgress();
     }
     return machine;
   } finally {
     await past.close();
   }
-}
-
-/** Applies the batches of one read of the log, and passes their events on. */
-function replaySlice(
-  { log }: Past,
-  machine: StateMachine,
-  { taker, throughPosition }: MissedEventsOptions,
-): void {
-  const batch = new Batch();
-  log.read(machine.appliedIndex + 1, SLICE_BYTES, (bytes) => {
-    if (machine.halt !== undefined || machine.appliedPosition >= throughPosition) return;
-    const outputs = machine.apply(batch.wrap(bytes), throughPosition);
-    if (outputs === undefined) return;
-    const { events, position, clusterTimeUs } = outputs;
-    taker.take({
-      records: events.bytes.subarray(0, events.end),
-      times: [position, clusterTimeUs],
-      through: { position, step: LAST_STEP },
-    });
-  });
 }
 
 /** Opens the log, with the archive only if that has a missed event: everything that is read is verified first. */
