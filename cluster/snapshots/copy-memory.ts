@@ -23,14 +23,18 @@ export class CopyMemory {
     return new Uint8Array(this.buffer, before, this.bytes - before);
   }
 
-  /** Returns the function for the copies of one snapshot. They overwrite those of the snapshot before. */
+  /**
+   * Returns the function for the copies of one snapshot. They overwrite those of the snapshot before, and extend the memory
+   * if the state has outgrown it. Before the first `grow`, each copy gets memory of its own.
+   */
   copier(): ArrayCopier {
     let used = 0;
     return <A extends CopiedArray>(array: A, length: number = array.length): A => {
       const Kind = array.constructor as new (buffer: SharedArrayBuffer, offset: number, length: number) => A;
       const bytes = length * array.BYTES_PER_ELEMENT;
       let copy: A;
-      if (this.buffer !== undefined && used + bytes <= this.bytes) {
+      if (this.buffer !== undefined && used + bytes <= BYTES_MAX) {
+        if (used + bytes > this.bytes) this.buffer.grow(used + bytes);
         copy = new Kind(this.buffer, used, length);
         used += (bytes + 7) & ~7;
       } else {

@@ -130,8 +130,6 @@ export class FileSnapshots implements SnapshotStore {
   take(machine: StateMachine, place: SnapshotPlace, turn = 0): void {
     assert(!this.isBusy);
     const beganUs = nowUs();
-    const bytes = copiedBytes(machine);
-    if (bytes >= READY_BYTES_MIN) this.memory.grow(bytes);
     const copy = copyState(machine, this.memory.copier(), nowUs);
     const final = snapshotPath(this.directory, machine.appliedIndex);
     const paths = { temporary: `${final}.writing`, final };
