@@ -23,13 +23,17 @@ const BARRED_TIMEOUTS = 4;
 /** A follower or candidate campaigns when its election time-out passes without a leader. (Raft, section 5.2.) */
 export function tickElection(core: RaftCore): void {
   core.electionElapsedTicks++;
-  const comesLast = core.isBarredFromLead || core.defersToOthers;
-  const timeoutTicks = core.randomizedElectionTimeoutTicks * (comesLast ? BARRED_TIMEOUTS : 1);
+  const timeoutTicks = core.randomizedElectionTimeoutTicks * (comesLast(core) ? BARRED_TIMEOUTS : 1);
   if (!core.isPromotable || core.electionElapsedTicks < timeoutTicks) return;
   core.electionElapsedTicks = 0;
   const { hasteCause } = core;
   if (hasteCause !== undefined) hastenElection(core, core.randomizedElectionTimeoutTicks * 2, hasteCause);
   campaign(core, hasteCause ?? "election-timeout");
+}
+
+/** True if the other members should campaign before this one. */
+export function comesLast(core: RaftCore): boolean {
+  return core.isBarredFromLead || core.defersToOthers;
 }
 
 /** Between one and two election time-outs, at random: split votes are rare and soon resolved. (Raft, section 5.2.) */

@@ -3,7 +3,7 @@ import { allVoters } from "./configuration.ts";
 import type { Configuration, ConfigurationChange } from "./configuration.ts";
 import { RaftCore, Role } from "./core.ts";
 import type { StepResult } from "./core.ts";
-import { campaign, hastenElection } from "./election.ts";
+import { campaign, comesLast, hastenElection } from "./election.ts";
 import { createMessage, isLocal, isReply, LOCAL_APPEND, LOCAL_APPLY, MessageType } from "./message.ts";
 import type { Message } from "./message.ts";
 import type { ChangeRefusal, RaftOptions } from "./options.ts";
@@ -197,7 +197,7 @@ export class Raft {
     this.forgetLeader();
     const rank = 1 + allVoters(core.configuration).filter((id) => id !== lost && id < core.id).length;
     hastenElection(core, rank * ticksPerRank, "leader-disconnected");
-    if (rank === 1 && !core.isBarredFromLead && !core.defersToOthers) campaign(core, "leader-disconnected");
+    if (rank === 1 && !comesLast(core)) campaign(core, "leader-disconnected");
   }
 
   /**
