@@ -26,7 +26,7 @@ export interface KnownOrder {
 }
 
 /** Checks the invariants of all services that `makeServices` creates; no model compares the answers. */
-export const noHistorian: Historian = {
+const noHistorian: Historian = {
   partsOf: () => [],
   modelOf: (object) => {
     throw new Error(`no model knows ${object}`);
@@ -70,6 +70,10 @@ export class ExchangeClients {
     const ledger = new Ledger();
     const memory = build === undefined ? undefined : CoreMemory.reserve(CORE_BYTES);
     return [createAccounts(ledger), createExchange(ledger, memory, build)];
+  }
+
+  newHistorian(): Historian {
+    return noHistorian;
   }
 
   onReply(command: WorkloadCommand, reply: Uint8Array): void {

@@ -40,7 +40,7 @@ export class ExchangeWorkload extends ExchangeClients implements Workload {
     super(["BASE-QUOTE", "HOURS"], { referencePriceTicks: 0, priceBandPpm: 0 });
   }
 
-  newHistorian(): Historian {
+  override newHistorian(): Historian {
     return new ExchangeHistorian();
   }
 

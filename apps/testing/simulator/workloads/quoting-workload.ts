@@ -6,9 +6,8 @@ import {
   TimeInForce,
 } from "@lockstep/domain/exchange/exchange-messages";
 import type { Random } from "../../drawing/random.ts";
-import type { Historian } from "../history/historian.ts";
 import { by, byOperator, FIRST_ACCOUNT, LAST_ACCOUNT } from "./accounts-setup.ts";
-import { ExchangeClients, noHistorian } from "./exchange-clients.ts";
+import { ExchangeClients } from "./exchange-clients.ts";
 import type { Workload, WorkloadCommand } from "./workload.ts";
 
 const MARKETS = 2;
@@ -23,10 +22,6 @@ export class QuotingWorkload extends ExchangeClients implements Workload {
   constructor() {
     const symbols = Array.from({ length: MARKETS }, (_, n) => `MARKET-${n + 1}`);
     super(symbols, { referencePriceTicks: 1_024, priceBandPpm: 100_000 });
-  }
-
-  newHistorian(): Historian {
-    return noHistorian;
   }
 
   draw(random: Random): WorkloadCommand {

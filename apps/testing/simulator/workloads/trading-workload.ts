@@ -9,9 +9,8 @@ import {
   Validity,
 } from "@lockstep/domain/exchange/exchange-messages";
 import type { Random } from "../../drawing/random.ts";
-import type { Historian } from "../history/historian.ts";
 import { by, byOperator, FIRST_ACCOUNT, LAST_ACCOUNT } from "./accounts-setup.ts";
-import { EPOCH_US, ExchangeClients, noHistorian } from "./exchange-clients.ts";
+import { EPOCH_US, ExchangeClients } from "./exchange-clients.ts";
 import type { Workload, WorkloadCommand } from "./workload.ts";
 
 const MARKETS = 3;
@@ -27,10 +26,6 @@ export class TradingWorkload extends ExchangeClients implements Workload {
   constructor() {
     const symbols = Array.from({ length: MARKETS }, (_, n) => `MARKET-${n + 1}`);
     super(symbols, { referencePriceTicks: 100, priceBandPpm: 100_000 });
-  }
-
-  newHistorian(): Historian {
-    return noHistorian;
   }
 
   draw(random: Random): WorkloadCommand {
