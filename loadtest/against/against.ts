@@ -2,6 +2,7 @@ import { join } from "node:path";
 import type { BinaryReport } from "../binary/binary.ts";
 import { describeMachine, type Machine, machineLine } from "../bench/machine.ts";
 import type { MatchingReport } from "../matching/matching.ts";
+import { median } from "../bench/median.ts";
 import { thousands } from "../bench/report.ts";
 import { table } from "../bench/table.ts";
 import { PROJECT } from "../workplace.ts";
@@ -137,8 +138,6 @@ export function compared(load: string, rounds: readonly Round[]): Comparison {
 
 /** Formats the report for display. */
 export function againstText({ machine, options, commit, comparisons, isSlower }: AgainstReport): string {
-  const median = (values: readonly number[]): string =>
-    thousands(values.toSorted((one, other) => one - other)[values.length >> 1]!);
   return [
     `machine    ${machineLine(machine)}`,
     `method     this build and that of ${commit} by turns, ${options.rounds} rounds; processor time of a command: the engine's`,
@@ -148,8 +147,8 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
       ["", `${commit} ns`, "this build ns", "ratio", "lowest", "highest"],
       comparisons.map(({ load, rounds, ratio, lowestRatio, highestRatio }) => [
         load,
-        median(rounds.map(({ releasedNs }) => releasedNs)),
-        median(rounds.map(({ thisNs }) => thisNs)),
+        thousands(median(rounds.map(({ releasedNs }) => releasedNs))),
+        thousands(median(rounds.map(({ thisNs }) => thisNs))),
         ...[ratio, lowestRatio, highestRatio].map((each) => each.toFixed(2)),
       ]),
     ),

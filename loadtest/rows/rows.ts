@@ -11,6 +11,7 @@ import { positions } from "@lockstep/domain/history/positions";
 import { statement } from "@lockstep/domain/history/statement";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { machineLine } from "../bench/machine.ts";
+import { median } from "../bench/median.ts";
 import { thousands } from "../bench/report.ts";
 import { table } from "../bench/table.ts";
 import { type FlowSize, recordFlow, replayFlow } from "./recorded-flow.ts";
@@ -122,10 +123,6 @@ class PlainPuts implements Writer {
 function cpuNs(): number {
   const { user, system } = process.cpuUsage();
   return 1_000 * (user + system);
-}
-
-function median(values: readonly number[]): number {
-  return values.toSorted((one, other) => one - other)[values.length >> 1];
 }
 
 /** Formats the report for display. */
