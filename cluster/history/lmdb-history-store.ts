@@ -25,6 +25,8 @@ export class LmdbHistoryStore implements HistoryStore {
   readonly rows: LmdbValues<object>;
   readonly events: LmdbValues<Uint8Array>;
   private readonly root: RootDatabase;
+  /** Settled when all copies so far have ended. */
+  private copies: Promise<unknown> = Promise.resolve();
 
   constructor(directory: string) {
     mkdirSync(directory, { recursive: true });
@@ -54,11 +56,15 @@ export class LmdbHistoryStore implements HistoryStore {
   /** Writes the committed history into another directory, for an LmdbHistoryStore of its own. */
   async copyTo(directory: string): Promise<void> {
     mkdirSync(directory, { recursive: true });
-    await this.root.backup(directory, true);
+    const copy = this.root.backup(directory, true);
+    this.copies = Promise.allSettled([this.copies, copy]).then(() => {});
+    await copy;
   }
 
-  close(): Promise<void> {
-    return this.root.close();
+  /** Waits for copies first: LMDB reads the file's map in another thread, and the process would crash without the map. */
+  async close(): Promise<void> {
+    await this.copies;
+    await this.root.close();
   }
 }
 

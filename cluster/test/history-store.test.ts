@@ -78,3 +78,19 @@ describe.each(Object.entries(stores))("a history store in %s", (_name, open) => 
     await store.close();
   });
 });
+
+test("a store that closes during a copy completes the copy first", async () => {
+  const store = new LmdbHistoryStore(join(directory, "copied"));
+  store.transaction(() => {
+    for (let key = 0; key < 200; key++) store.events.set([key], new Uint8Array(100_000));
+  });
+  const ended: string[] = [];
+  const copying = store.copyTo(join(directory, "copy")).then(() => ended.push("copy"));
+  await store.close();
+  ended.push("store");
+  await copying;
+  expect(ended).toEqual(["copy", "store"]);
+  const copy = new LmdbHistoryStore(join(directory, "copy"));
+  expect(copy.events.get([199])).toHaveLength(100_000);
+  await copy.close();
+});
