@@ -23,6 +23,7 @@ export default defineConfig({
     // Tests start many nodes and services, whose memory is taken at start. The system gives it empty; the C library would sooner or
     // later give it from its own heap, and clear it first, which takes five times as long.
     env: { ...temporaryDirectory(), MALLOC_MMAP_THRESHOLD_: `${2 ** 17}` },
+    setupFiles: ["apps/testing/test/property-seed.ts"],
     pool: "forks",
     // V8 optimizes a function when it has run for longer: most tests are over by then, and a third of their time went into it.
     // The workers keep all processors busy: further threads for the garbage collector only cost.

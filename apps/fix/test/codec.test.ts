@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import { FrameReader } from "../codec/frame-reader.ts";
-import { type Field, FixMessage, writeMessage } from "../codec/message.ts";
+import { type Field, FixMessage, writeFields, writeMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 
 const heartbeat = writeMessage([
@@ -88,12 +88,19 @@ test("10 MB without a separator take little time, and no memory", () => {
   expect(reader.push(bytesOf(heartbeat))).toEqual([heartbeat]);
 });
 
-test("any fields are read as they were written", () => {
+test("free text is written in printable ASCII, with at most 200 characters", () => {
+  for (const tag of [Tag.Text, Tag.ListStatusText]) {
+    expect(writeFields([[tag, "a\u0002é"]])).toBe(`${tag}=a??\u0001`);
+    expect(writeFields([[tag, "a".repeat(201)]])).toBe(`${tag}=${"a".repeat(200)}\u0001`);
+  }
+});
+
+test("any other fields are read as they were written", () => {
   const value = fc.string({
     minLength: 1,
     unit: fc.integer({ min: 2, max: 255 }).map((code) => String.fromCharCode(code)),
   });
-  const tag = fc.integer({ min: 200, max: 9_999 });
+  const tag = fc.integer({ min: 200, max: 9_999 }).filter((number) => number !== Tag.ListStatusText);
   fc.assert(
     fc.property(fc.array(fc.tuple(tag, value), { maxLength: 20 }), (fields) => {
       const all: Field[] = [[Tag.MsgType, "D"], ...fields];

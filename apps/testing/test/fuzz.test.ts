@@ -66,7 +66,8 @@ describe("the fuzzer", () => {
       kept.push(new Uint8Array(10_000_000));
       return ACCEPTED;
     };
-    expect(await problemOf(greedy)).toMatch(/8 bytes made it claim \d{8,}/);
+    // The figure is less than the array's size when the collector frees other memory meanwhile.
+    expect(await problemOf(greedy)).toMatch(/\d+ bytes made it claim \d+, more than \d+/);
     kept.length = 0;
   });
 });
