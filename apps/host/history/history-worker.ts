@@ -1,4 +1,3 @@
-import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { viewOf } from "@lockstep/domain/contract/codec/layout";
@@ -57,8 +56,6 @@ const unmade = new Set(
 );
 let remadePosition: number | undefined;
 let isStopping = false;
-/** Settled when no copy is being made: LMDB reads the rows meanwhile. */
-let copying: Promise<void> = Promise.resolve();
 const FOR_EVER = new Promise<void>(() => {});
 
 port.on("message", (word: ToHistory) => {
@@ -75,7 +72,7 @@ port.on("message", (word: ToHistory) => {
       if (!rows.history.isCommitted) schedule.changed(true);
       return;
     case "copy":
-      copying = giveCopy(word);
+      void giveCopy(word);
       return;
     case "forget":
       waiting.delete(word.id);
@@ -190,12 +187,7 @@ async function giveCopy(request: ToHistory & { kind: "copy" }): Promise<void> {
   const { id, projections, completeSince } = request;
   const knowsMore = making === undefined && rows.history.completeSince < completeSince;
   const isThere = knowsMore && projections === projectionsNote(application);
-  if (isThere) {
-    const unfinished = `${request.directory}-unfinished`;
-    rmSync(unfinished, { recursive: true, force: true });
-    await rows.copyTo(unfinished);
-    renameSync(unfinished, request.directory);
-  }
+  if (isThere) await rows.copyTo(request.directory);
   tell({ kind: "copied", id, isThere });
 }
 
@@ -204,7 +196,6 @@ async function stop(): Promise<void> {
   intake.stop();
   schedule.stop();
   rows.history.commit();
-  await copying;
   await rows.close();
   process.exit(); // Ends this thread only, and with it waits for members and disks.
 }

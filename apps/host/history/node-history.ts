@@ -7,6 +7,7 @@ import type { HistoryFeed } from "@lockstep/cluster/history/history-feed";
 import type { Logger } from "@lockstep/cluster/node/ports";
 import { type Application, servicesModuleOf } from "../application.ts";
 import { EventThread } from "./event-thread.ts";
+import { removeCopies } from "./rows/history-directory.ts";
 import type { FromHistory, HistoryThreadData, PastPage, RowsState, ToHistory } from "./thread-words.ts";
 
 export interface NodeHistoryOptions extends Pick<
@@ -58,6 +59,7 @@ export class NodeHistory {
 
   constructor(private readonly options: NodeHistoryOptions) {
     const { application, feed, logger, members, ...rest } = options;
+    removeCopies(options.directory);
     const data = (): HistoryThreadData => ({
       ...rest,
       application: servicesModuleOf(application).url,

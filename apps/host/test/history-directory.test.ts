@@ -1,9 +1,9 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { Application } from "../application.ts";
-import { historyDirectories, takeOver } from "../history/rows/history-directory.ts";
+import { historyDirectories, removeCopies, takeOver } from "../history/rows/history-directory.ts";
 
 interface Rows {
   readonly name: string;
@@ -48,4 +48,13 @@ test("rows of other projections, or laid out in another way, answer nothing", ()
   expect(start({ name: "trades", version: 1 }, { name: "totals", version: 1 })).toBe("none");
   expect(start({ name: "trades", version: 2, layout: 2 }, { name: "totals", version: 1 })).toBe("none");
   expect(start({ name: "trades", version: 2, layout: 2 })).toBe("old ones");
+});
+
+test("a start removes the copies that a killed node was sending or receiving, and no rows", () => {
+  const node = mkdtempSync(join(tmpdir(), "history-directory-"));
+  onTestFinished(() => rmSync(node, { recursive: true }));
+  const names = ["history", "history-new", "history-copy", "history-for-member-7", "log"];
+  for (const name of names) mkdirSync(join(node, name, "inside"), { recursive: true });
+  removeCopies(node);
+  expect(readdirSync(node).toSorted()).toEqual(["history", "history-new", "log"]);
 });

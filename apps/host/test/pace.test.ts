@@ -100,3 +100,16 @@ test("close to the log's end it never rests", async () => {
   position = end - 10_000;
   expect((await take(30))()).toBe(true);
 });
+
+test.each([
+  ["goes on at the load that it followed", 50, true],
+  ["rests at twice the load that it followed", 100, false],
+])("after a stall, it %s", async (_, later, isGoingOn) => {
+  comes = 50;
+  position = end;
+  await take(50);
+  comes = later;
+  await pass(2_000);
+  position += 1_000;
+  expect((await take(10))()).toBe(isGoingOn);
+});

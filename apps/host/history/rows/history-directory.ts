@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Projection } from "@lockstep/domain/contract/projection";
 import type { Application } from "../../application.ts";
@@ -45,6 +45,12 @@ export function keepRows(nodeDirectory: string, application: Projections): void 
 
 export function makingDirectory(nodeDirectory: string): string {
   return join(nodeDirectory, "history-new");
+}
+
+/** Removes the copies that were under way to or from members when the node ended; each is as large as the history. */
+export function removeCopies(nodeDirectory: string): void {
+  const copies = readdirSync(nodeDirectory).filter((name) => /^history-(copy$|for-member-)/.test(name));
+  for (const name of copies) rmSync(join(nodeDirectory, name), { recursive: true, force: true });
 }
 
 /** Replaces the answering rows by the completed new ones; both may be open. */

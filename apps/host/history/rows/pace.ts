@@ -4,6 +4,8 @@ const NEAR_POSITIONS = 50_000;
 const MEASURE_MS = 1_000;
 const REST_MS_MAX = 30_000;
 const LOOK_MS = 100;
+/** Factor by which a steady load may vary from one second to the next. */
+const LOAD_MARGIN = 1.5;
 
 /** End of the log at a moment. */
 interface Look {
@@ -13,11 +15,16 @@ interface Look {
 
 /**
  * Pauses the history so that commands get its processor time: when it has been behind for a while and takes events more
- * slowly than new ones come. It continues when the load falls, when a query waits, and after half a minute.
+ * slowly than new ones come. It continues when the load falls, when a query waits, and after half a minute. It never
+ * pauses at a load that it has followed before, because then a passing stall has made it slow.
  */
 export class Pace {
   private measure: (Look & { readonly position: number }) | undefined;
   private lastPosition = -1;
+  /** Start of the current measure near the log's end; undefined while the history is behind. */
+  private nearSince: Look | undefined;
+  /** Highest rate of the log at which the history has stayed near its end. */
+  private followedRate = 0;
 
   /** @param end returns the end position of the log, as the node reports it */
   constructor(private readonly end: () => number) {}
@@ -28,23 +35,33 @@ export class Pace {
     // The history takes no event while it replays the log up to its own place. That ends a measure, and begins none.
     const isReplaying = position === this.lastPosition;
     this.lastPosition = position;
-    if (now.end - position < NEAR_POSITIONS) this.measure = undefined;
-    else if (!isReplaying) this.measure ??= { ...now, position };
+    if (now.end - position < NEAR_POSITIONS) return this.follow(now);
+    this.nearSince = undefined;
+    if (!isReplaying) this.measure ??= { ...now, position };
     const { measure } = this;
     if (measure === undefined || (!isReplaying && now.ms - measure.ms < MEASURE_MS)) return;
     this.measure = undefined;
     const takenRate = (position - measure.position) / (now.ms - measure.ms);
-    if (takenRate > 0 && takenRate < rateBetween(measure, now)) await this.rest(takenRate, isAwaited);
+    const rateMax = Math.max(takenRate, this.followedRate * LOAD_MARGIN);
+    if (takenRate > 0 && rateMax < rateBetween(measure, now)) await this.rest(rateMax, isAwaited);
   }
 
-  private async rest(takenRate: number, isAwaited: () => boolean): Promise<void> {
+  private follow(now: Look): void {
+    this.measure = undefined;
+    this.nearSince ??= now;
+    if (now.ms - this.nearSince.ms < MEASURE_MS) return;
+    this.followedRate = Math.max(this.followedRate, rateBetween(this.nearSince, now));
+    this.nearSince = now;
+  }
+
+  private async rest(rateMax: number, isAwaited: () => boolean): Promise<void> {
     const endMs = performance.now() + REST_MS_MAX;
     const looks = [this.look()];
     while (performance.now() < endMs && !isAwaited()) {
       await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
       const now = this.look();
       looks.push(now);
-      if (looks.length > MEASURE_MS / LOOK_MS && rateBetween(looks.shift()!, now) <= takenRate) return;
+      if (looks.length > MEASURE_MS / LOOK_MS && rateBetween(looks.shift()!, now) <= rateMax) return;
     }
   }
 
