@@ -41,10 +41,10 @@ function readDiskBytes(pid: number): number | undefined {
 /**
  * Reads the memory of a process, with the mapped pages of its files.
  *
- * @param line `VmHWM` for the highest value so far
+ * @param line `VmHWM` for the highest value so far; `RssAnon` leaves out files, whose pages the system can drop
  * @returns 0 where the system does not report it
  */
-export function residentBytesOf(pid: number, line: "VmRSS" | "VmHWM" = "VmRSS"): number {
+export function residentBytesOf(pid: number, line: "VmRSS" | "VmHWM" | "RssAnon" = "VmRSS"): number {
   const path = `/proc/${pid}/status`;
   const status = existsSync(path) ? readFileSync(path, "utf8") : "";
   return Number(new RegExp(`^${line}:\\s+(\\d+) kB$`, "m").exec(status)?.[1] ?? 0) * 1_024;

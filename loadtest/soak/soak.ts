@@ -33,6 +33,7 @@ export interface SoakNode {
   readonly nodeId: number;
   readonly disk: Level;
   readonly memory: Level;
+  readonly historyBytes: number;
   readonly snapshots: number;
   readonly pauseMsMax: number;
   readonly snapshotSecondsMax: number;
@@ -154,6 +155,7 @@ async function watch(
     const toMs = performance.now();
     latencies.push({ fromMs, toMs, latency: generator.latency.taken() });
     fromMs = toMs;
+    for (const nodeId of watches.keys()) cluster.programOf(nodeId).checkRunning();
     const statuses = await Promise.all([...watches.keys()].map((nodeId) => cluster.status(nodeId)));
     const isLookDue = toMs - lookedMs >= LOOK_SECONDS * 1_000;
     if (isLookDue) lookedMs = toMs;
@@ -193,6 +195,7 @@ function nodeOf(nodeId: number, { samples, snapshots }: NodeWatch): SoakNode {
     nodeId,
     disk: levelOf(samples.map(({ diskBytes }) => diskBytes)),
     memory: levelOf(samples.map(({ residentBytes }) => residentBytes)),
+    historyBytes: samples.at(-1)?.historyBytes ?? 0,
     snapshots: snapshots.length,
     pauseMsMax: Math.max(0, ...snapshots.map(({ pauseMs }) => pauseMs)),
     snapshotSecondsMax: Math.max(0, ...snapshots.map(({ fromMs, toMs }) => (toMs - fromMs) / 1_000)),

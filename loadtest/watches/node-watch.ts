@@ -6,7 +6,11 @@ import { residentBytesOf } from "../bench/process-usage.ts";
 /** Measurements of a node at one moment. */
 export interface NodeSample {
   readonly atMs: number;
+  /** Size of the node's files without the history. */
   readonly diskBytes: number;
+  /** Size of the history, which keeps every event until `--history-size` is reached. */
+  readonly historyBytes: number;
+  /** Memory without the pages of mapped files. */
   readonly residentBytes: number;
   /** Longest stall of the event loop since the last sample. */
   readonly stallMs: number;
@@ -52,10 +56,12 @@ export class NodeWatch {
 
   async look(gatewayUrl: string): Promise<void> {
     const metrics = await metricsOf(gatewayUrl);
+    const historyBytes = await sizeOf(join(this.directory, "history"));
     this.samples.push({
       atMs: performance.now(),
-      diskBytes: await sizeOf(this.directory),
-      residentBytes: residentBytesOf(this.pid),
+      diskBytes: (await sizeOf(this.directory)) - historyBytes,
+      historyBytes,
+      residentBytes: residentBytesOf(this.pid, "RssAnon"),
       stallMs: metricOf(metrics, "nodejs_eventloop_lag_max_seconds") * 1_000,
     });
   }

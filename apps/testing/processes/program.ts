@@ -129,7 +129,12 @@ export class Program {
   async prints(pattern: RegExp, seconds?: number): Promise<void> {
     const isThere = (): boolean => this.ending !== undefined || pattern.test(this.output);
     await until(isThere, () => `${this.name} prints ${pattern}; it printed:\n${this.lastWords}`, seconds);
-    if (pattern.test(this.output)) return;
+    if (!pattern.test(this.output)) this.checkRunning();
+  }
+
+  /** @throws Error with the program's last output if it has ended */
+  checkRunning(): void {
+    if (this.ending === undefined) return;
     throw new Error(`${this.name} ended with ${this.ending}; it printed:\n${this.lastWords}`);
   }
 
