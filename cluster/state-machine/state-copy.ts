@@ -1,4 +1,5 @@
 import type { ArrayCopier } from "@lockstep/domain/contract/context";
+import type { RingPieces } from "./tables/byte-ring.ts";
 import type { IdempotencyCopy } from "./tables/idempotency.ts";
 import { adoptLinks, copyLinks, type LinkCopy } from "../remote-services/link-state.ts";
 import type { SessionOptions } from "./tables/session.ts";
@@ -31,7 +32,7 @@ interface SessionCopy extends SessionOptions {
   readonly lastCorrelationId: number;
   readonly firstReply: number;
   readonly replyCount: number;
-  readonly replies: Uint8Array;
+  readonly replies: RingPieces;
 }
 
 interface ServiceCopy {

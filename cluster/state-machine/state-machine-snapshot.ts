@@ -226,7 +226,7 @@ function readCluster(machine: StateMachine, reader: StateBytesReader): void {
     session.lastCorrelationId = reader.number("lastCorrelationId");
     const firstReply = reader.number("firstReply");
     const replyCount = reader.number("replyCount");
-    session.replies.restore(reader.bytes("replies"), firstReply, replyCount);
+    session.replies.restore([reader.bytes("replies")], firstReply, replyCount);
   }
   for (let key = reader.entity("timer"); key !== undefined; key = reader.entity("timer")) {
     const deadline = reader.number("deadline");

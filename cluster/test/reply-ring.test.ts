@@ -1,6 +1,8 @@
 // oxlint-disable vitest/no-conditional-expect -- random sequences: what is expected depends on the step
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { CopyMemory } from "../snapshots/copy-memory.ts";
+import { ByteRing } from "../state-machine/tables/byte-ring.ts";
 import { OutputBuffer, RecordStamp } from "../state-machine/tables/outputs.ts";
 import { ReplyRing } from "../state-machine/tables/reply-ring.ts";
 import { recordsIn } from "./state-machine-batches.ts";
@@ -53,7 +55,8 @@ test("a reply ring keeps the newest replies that fit, and gives back any of them
         );
         if (pick % 7 === 0) {
           const restored = new ReplyRing(LIMIT);
-          restored.restore(ring.toBytes(), ring.firstCorrelationId, ring.count);
+          const records = pick % 2 === 0 ? [ring.toBytes()] : ring.copyState(new CopyMemory().copier());
+          restored.restore(records, ring.firstCorrelationId, ring.count);
           expect(restored.toBytes()).toEqual(ring.toBytes());
           ring = restored;
         }
@@ -63,3 +66,14 @@ test("a reply ring keeps the newest replies that fit, and gives back any of them
   );
   expect(dropped).toBeGreaterThan(1_000);
 }, 30_000);
+
+test("a ring whose replies lie across its seam hands both pieces to the copier, without joining them", () => {
+  const ring = new ByteRing();
+  ring.append(new Uint8Array(4_000), 0, 4_000);
+  ring.drop(4_000);
+  const replies = Uint8Array.from({ length: 200 }, (_, at) => at);
+  ring.append(replies, 0, 200);
+  const [first, second] = ring.copyState((array) => array);
+  expect([first, second]).toEqual([replies.subarray(0, 96), replies.subarray(96)]);
+  expect(first.buffer).toBe(second.buffer);
+});

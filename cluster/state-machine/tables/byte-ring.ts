@@ -4,6 +4,9 @@ import { assert } from "../../assert.ts";
 const INITIAL_BYTES = 4_096;
 const EMPTY = new Uint8Array(0);
 
+/** Content of a ring, oldest bytes first. A record may continue in the next piece. */
+export type RingPieces = readonly Uint8Array[];
+
 /**
  * Queue of records in memory that grows to the largest size in use. Records are multiples of 8 bytes and begin with
  * their length (u32), so a length never lies across the seam. Hot path: `append` copies once per call, twice where the
@@ -58,16 +61,16 @@ export class ByteRing {
     return copy;
   }
 
-  /** Copies the content for another thread. */
-  copyState(copy: ArrayCopier): Uint8Array {
-    const until = this.head + this.used;
-    // If the seam lies in between, the pieces are joined first: rare, and no longer than the ring.
-    return copy(until <= this.bytes.length ? this.bytes.subarray(this.head, until) : this.copy(0, this.used));
+  /** Copies the content for another thread, without allocating: a busy node calls this often to estimate its size. */
+  copyState(copy: ArrayCopier): RingPieces {
+    const { bytes, head, used } = this;
+    const untilSeam = Math.min(used, bytes.length - head);
+    return [copy(bytes.subarray(head, head + untilSeam)), copy(bytes.subarray(0, used - untilSeam))];
   }
 
-  /** Takes over the copied content, to be read only. */
-  adoptState(copied: Uint8Array): void {
-    this.append(copied, 0, copied.length);
+  /** Appends copied content. */
+  adoptState(pieces: RingPieces): void {
+    for (const piece of pieces) this.append(piece, 0, piece.length);
   }
 
   private grow(needed: number): void {

@@ -1,6 +1,6 @@
 import type { ArrayCopier } from "@lockstep/domain/contract/context";
 import { assert } from "../../assert.ts";
-import { ByteRing } from "./byte-ring.ts";
+import { ByteRing, type RingPieces } from "./byte-ring.ts";
 import { type OutputBuffer, RecordFlag } from "./outputs.ts";
 import { SlotIndex } from "./slot-index.ts";
 
@@ -28,7 +28,7 @@ export interface IdempotencyCopy {
   readonly count: number;
   readonly oldest: number;
   readonly forgottenBytes: number;
-  readonly replies: Uint8Array;
+  readonly replies: RingPieces;
   readonly keys: Uint32Array;
   readonly contents: Uint32Array;
   readonly expiries: Float64Array;

@@ -1,6 +1,6 @@
 import type { ArrayCopier } from "@lockstep/domain/contract/context";
 import { assert } from "../../assert.ts";
-import { ByteRing } from "./byte-ring.ts";
+import { ByteRing, type RingPieces } from "./byte-ring.ts";
 import { type OutputBuffer, RecordFlag } from "./outputs.ts";
 
 /**
@@ -67,14 +67,14 @@ export class ReplyRing {
   }
 
   /** Copies all records for another thread. */
-  copyState(copy: ArrayCopier): Uint8Array {
+  copyState(copy: ArrayCopier): RingPieces {
     return this.ring.copyState(copy);
   }
 
-  /** Fills an empty ring with the records of `toBytes`. */
-  restore(records: Uint8Array, firstCorrelationId: number, count: number): void {
+  /** Fills an empty ring with the records of `toBytes` or `copyState`. */
+  restore(records: RingPieces, firstCorrelationId: number, count: number): void {
     assert(this.count === 0 && this.ring.used === 0);
-    this.ring.append(records, 0, records.length);
+    this.ring.adoptState(records);
     this.firstCorrelationId = firstCorrelationId;
     this.count = count;
   }
