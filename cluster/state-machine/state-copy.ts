@@ -117,13 +117,14 @@ function sliced(section: StateSection): StateSection {
   return { ...section, bytes: section.bytes.slice() };
 }
 
-/** Estimates how many bytes `copyState` copies. */
+/** Estimates how many bytes of arrays `copyState` copies. */
 export function copiedBytes(machine: StateMachine): number {
   let bytes = 0;
-  const count: ArrayCopier = (array, length = array.length) => {
+  const measure: ArrayCopier = (array, length = array.length) => {
     bytes += (length * array.BYTES_PER_ELEMENT + 7) & ~7;
     return array;
   };
+  const count: ArrayCopier = Object.assign(measure, { isEstimate: true });
   for (const session of machine.sessions) session.replies.copyState(count);
   machine.timers.copyState(count);
   machine.idempotency.copyState(count);

@@ -237,7 +237,11 @@ export interface Bound {
 }
 
 /** Copies an array of the state, or its first `length` elements, to memory that another thread can read. */
-export type ArrayCopier = <A extends CopiedArray>(array: A, length?: number) => A;
+export interface ArrayCopier {
+  <A extends CopiedArray>(array: A, length?: number): A;
+  /** True if the node only measures the arrays and drops the result: the service need not copy its objects. */
+  readonly isEstimate?: boolean;
+}
 export type CopiedArray = Int32Array | Uint32Array | Float64Array | Uint8Array;
 
 /**

@@ -1,4 +1,5 @@
 import { expect, expectTypeOf, test } from "vitest";
+import type { ArrayCopier } from "../contract/context.ts";
 import { f64, StoredRows, tableOf, u8 } from "../contract/state/stored-columns.ts";
 import {
   flag,
@@ -153,4 +154,17 @@ test("a state in parts is copied for another thread", () => {
   const adopted: Saleroom = { lots: new Map(), bidders: new Set() };
   saleroom.adopt(adopted, copied);
   expect(adopted).toEqual(owner);
+});
+
+test("an estimate of the copy's size lists no entities", () => {
+  let listings = 0;
+  const all = (owner: Lot[]): Lot[] => {
+    listings++;
+    return owner;
+  };
+  const state = new StoredState([partOf(lots, all, (owner, lot) => owner.push(lot))]);
+  const copy: ArrayCopier = (array) => array;
+  expect(state.copy([clock], copy)).toEqual([[clock]]);
+  state.copy([clock], Object.assign(copy, { isEstimate: true }));
+  expect(listings).toBe(1);
 });

@@ -33,7 +33,7 @@ export function partOf<Owner, Fields extends StoredFields>(
     ...versions,
     write: (owner, writer, version) => entity.write(writer, version, all(owner)),
     read: (owner, reader, version) => restoreAll(owner, entity.read(reader, version)),
-    copy: (owner) => [...all(owner)],
+    copy: (owner, { isEstimate }) => (isEstimate === true ? [] : [...all(owner)]),
     adopt: (owner, copied) => restoreAll(owner, copied as StateOf<Fields>[]),
   };
 }

@@ -49,7 +49,7 @@ export const afterSaleParts: readonly StatePart<TicketingState>[] = [
     ...versions,
     write: ({ office }, writer, version) => office.payments.takeSnapshot(writer, version),
     read: ({ office }, reader, version) => office.payments.loadSnapshot(reader, version),
-    copy: ({ office }) => office.payments.copyState(),
+    copy: ({ office }, { isEstimate }) => (isEstimate === true ? undefined : office.payments.copyState()),
     adopt: ({ office }, copied) => office.payments.adoptState(copied as PaymentsCopy),
   },
 ];

@@ -78,8 +78,8 @@ export const chartsPart: StatePart<TicketingState> = {
     for (const chart of charts.values()) if (chart.sealed) plans.set(chart.id, new SeatingPlan(chart));
   },
 
-  copy: ({ catalogue }) =>
-    Array.from(catalogue.charts.values(), (chart): ChartCopy => {
+  copy: ({ catalogue }, { isEstimate }) =>
+    Array.from(isEstimate === true ? [] : catalogue.charts.values(), (chart): ChartCopy => {
       const { id, name, focalX, focalY, sealed } = chart;
       return { id, name, focalX, focalY, sealed, parts: textOf(chart) };
     }),
