@@ -57,8 +57,8 @@ export function createHttpServer({ limits, logger, trustProxy }: HttpServerOptio
 }
 
 /**
- * Loads Fastify's compilers of schemas when a route has one to check. Most starts need none, because contracts check their own
- * messages, and the compilers are a tenth of the code that a node would load.
+ * Loads each of Fastify's schema compilers only when a route needs it. Contracts check and write their own messages, and the
+ * compilers are a tenth of the code that a node would load.
  */
 const compilersFactory = {
   buildValidator: (...given: readonly unknown[]) => ofFastify("@fastify/ajv-compiler")(...given),

@@ -66,8 +66,8 @@ function limitCallers({ requestsPerSecondMax: max }: GatewayLimits, guard: PortG
   };
 }
 
-function callerOf({ principal, ip }: FastifyRequest): string {
-  return principal?.keyId ?? ip;
+function callerOf(request: FastifyRequest): string {
+  return request.principal?.keyId ?? request.ip;
 }
 
 function tooMany(max: number): Problem {

@@ -279,9 +279,15 @@ export function encodeStateSlot(
   const view = new DataView(into.buffer, into.byteOffset, SLOT_BYTES);
   into.fill(0);
   stateSlot.write(view, 0, {
-    ...state,
-    ...hardState,
     sequence,
+    clusterId: state.clusterId,
+    nodeId: state.nodeId,
+    incarnation: state.incarnation,
+    term: hardState.term,
+    vote: hardState.vote,
+    activeSegment: state.activeSegment,
+    firstSegment: state.firstSegment,
+    highWater: state.highWater,
     baseIndex: base.index,
     baseTerm: base.term,
     baseHash: base.hash,

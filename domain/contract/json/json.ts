@@ -232,7 +232,7 @@ function numberForm(
   const expected = `an integer from ${min} to ${max}`;
   return {
     toJson: (value) => value as number,
-    toText: String,
+    toText: (value) => `${value as number}`,
     fromJson(json) {
       if (typeof json !== "number") return wrongType(path, json, expected);
       if (!Number.isInteger(json) || json < min || json > max) return outOfRange(path, json, expected);
