@@ -101,6 +101,12 @@ function anyPlainOrder(random: Random): object {
 const builds = [undefined, webAssemblyBuild, javaScriptBuild()];
 const openedAll = (funds: number): ExchangeScenario[] => builds.map((build) => opened(funds, build));
 
+/** Counts so many former markets that the cores read ahead, which they do before they check a command. */
+function readingAhead(hosts: readonly ExchangeScenario[]): readonly ExchangeScenario[] {
+  for (const { exchange } of hosts) exchange.trading.markets.reserve(40);
+  return hosts;
+}
+
 function opened(funds: number, build: CoreBuild | undefined, memory?: CoreMemory): ExchangeScenario {
   const market = { makerFeePpm: 100, takerFeePpm: 250, priceBandPpm: 500_000, referencePriceTicks: 1_024 };
   const exchange = new ExchangeScenario(market, undefined, build !== undefined, { build, memory });
@@ -119,6 +125,7 @@ test("the exchange answers, publishes and remembers the same with each build of 
     if (nth % requestsPerExchange === 0) {
       const funds = random.pick([1_000_000, 1_000_000_000, 2 ** 51]);
       hosts = openedAll(funds);
+      if ((nth / requestsPerExchange) % 2 === 1) readingAhead(hosts);
       for (const [at, kinds] of executed.entries()) {
         const core = hosts[at + 1]!.exchange.compiled!;
         const run = core.run.bind(core);
@@ -152,7 +159,7 @@ test("the core changes nothing of what commands do with the least and largest va
   let hosts: readonly ExchangeScenario[] = [];
   for (const [name, { fields: definitions }] of Object.entries(exchangeContract.commands)) {
     const isOfCore = ["PlaceOrder", "CancelOrder", "AmendOrder"].includes(name);
-    if (hosts.length === 0) hosts = openedAll(2 ** 51);
+    if (hosts.length === 0) hosts = readingAhead(openedAll(2 ** 51));
     const { accountId, principalId } = alice;
     for (const priceTicks of [1_020, 1_030]) {
       const side = priceTicks < 1_025 ? Side.Buy : Side.Sell;

@@ -34,13 +34,17 @@ const HAS_FEES = 21;
 const TELLS_BALANCES = 22;
 const HAS_GROUPS = 23;
 const AMENDS = 24;
-const TURN_WORDS = 26;
+const READ_UNTIL = 26;
+const TURN_WORDS = 28;
 
 /** Largest output of one command in bytes: 320 for each match, and a part that all commands have. */
 const OUTPUT_BYTES_PER_MATCH = 320;
 const OUTPUT_BYTES = 65_536;
 /** Size of most batches in words. */
 const BATCH_WORDS = 65_536;
+/** Numbers of markets and of orders up to which the core does not read ahead. */
+const CACHED_MARKETS_MAX = 32;
+const CACHED_ORDERS_MAX = 65_536;
 
 /**
  * The compiled core of an exchange: it places, amends and cancels plain orders, on the same memory and with the
@@ -111,7 +115,14 @@ export class Core implements CompiledPart {
     const { batch, memory } = this;
     if (batch.length > this.copy.byteLength) this.copy = memory.ints(batch.length, "batch", this.copy);
     bytesOf(this.copy).set(batch);
+    this.turn[READ_UNTIL] = this.outgrowsCache ? 0 : -1;
     this.isCopied = true;
+  }
+
+  /** True if commands miss the cache so often that reading ahead saves more time than it takes. */
+  private get outgrowsCache(): boolean {
+    const { markets, orders } = this.trading;
+    return markets.nextId > CACHED_MARKETS_MAX || orders.pool.unusedSlot > CACHED_ORDERS_MAX;
   }
 
   /** @param command address of the first command */

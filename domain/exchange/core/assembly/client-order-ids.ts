@@ -44,6 +44,11 @@ export function slotOfId(accountId: i32, clientOrderId: i64): i32 {
   return cell.slot;
 }
 
+/** Returns the cell at which the search for an id begins. */
+export function homeCellOf(accountId: i32, clientOrderId: i64): IdCell {
+  return cellAt(hashOf(accountId, clientOrderId) & idCounters().mask);
+}
+
 /** Removes an order that closes. */
 export function forgetId(order: Order): void {
   if (accountAt(order.account).indexed == 0) return;

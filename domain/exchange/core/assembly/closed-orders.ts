@@ -25,6 +25,14 @@ export function mayRemember(account: i32, clientOrderId: i64): bool {
   return (zeros & (0x8000 | (0x8000 << 16))) != 0;
 }
 
+/** Reads words of the record and the hash that the account's next closed order replaces, to fetch them from memory. */
+export function readOldest(account: i32): i32 {
+  if (<u32>account >= <u32>closedCounters().accountsEnd) return 0;
+  const ring = ringOf(account);
+  const number = ring.first + ring.oldest;
+  return recordAt(number).price ^ <i32>load<u16>(places.closedHashes + (number << 1));
+}
+
 /** Remembers an order that closes. @returns false, with nothing done, if its account needs a larger ring */
 export function remember(order: Order): bool {
   if (hasTerms(order) || <u32>order.account >= <u32>closedCounters().accountsEnd) return false;

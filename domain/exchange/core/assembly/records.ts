@@ -244,8 +244,10 @@ export class Turn {
   hasGroups: i32;
   /** Not 0 if the active version has the reply to an amendment that the core writes. */
   amends: i32;
-  /** Word of an order that was read only to fetch it from memory. */
+  /** Mix of words that were read only to fetch them from memory. */
   fetched: i32;
+  /** Address behind the last command for which the core has read ahead; the highest address disables that. */
+  readUntil: i32;
 }
 
 /** Addresses of the arrays in the memory, which change when an array grows. `CoreMemory` */
