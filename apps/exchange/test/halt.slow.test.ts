@@ -113,7 +113,10 @@ test("a handler that throws halts the apply, also after a restart, until its com
   await start(data, faulty); // The skip is in the log.
   expect((await read("/v1/exchange/market?marketId=2")).body["tradeCount"]).toBe(2);
 
-  expect((await read("/v1/exchange/trades?marketId=2")).body["trades"]).toHaveLength(2); // All rows exist.
+  // All rows exist, once the history's thread has started.
+  await expect
+    .poll(async () => (await read("/v1/exchange/trades?marketId=2")).body["trades"])
+    .toHaveLength(2);
   await node!.stop();
   node = undefined;
   const rows = async (): Promise<string> => {
