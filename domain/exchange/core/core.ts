@@ -42,9 +42,8 @@ const OUTPUT_BYTES_PER_MATCH = 320;
 const OUTPUT_BYTES = 65_536;
 /** Size of most batches in words. */
 const BATCH_WORDS = 65_536;
-/** Numbers of markets and of orders up to which the core does not read ahead. */
+/** Number of markets up to which the core does not read ahead: with fewer, that takes more time than it saves. */
 const CACHED_MARKETS_MAX = 32;
-const CACHED_ORDERS_MAX = 65_536;
 
 /**
  * The compiled core of an exchange: it places, amends and cancels plain orders, on the same memory and with the
@@ -115,14 +114,8 @@ export class Core implements CompiledPart {
     const { batch, memory } = this;
     if (batch.length > this.copy.byteLength) this.copy = memory.ints(batch.length, "batch", this.copy);
     bytesOf(this.copy).set(batch);
-    this.turn[READ_UNTIL] = this.outgrowsCache ? 0 : -1;
+    this.turn[READ_UNTIL] = this.trading.markets.nextId > CACHED_MARKETS_MAX ? 0 : -1;
     this.isCopied = true;
-  }
-
-  /** True if commands miss the cache so often that reading ahead saves more time than it takes. */
-  private get outgrowsCache(): boolean {
-    const { markets, orders } = this.trading;
-    return markets.nextId > CACHED_MARKETS_MAX || orders.pool.unusedSlot > CACHED_ORDERS_MAX;
   }
 
   /** @param command address of the first command */
