@@ -1,8 +1,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { makeDirectory } from "@lockstep/test-kit/processes/program";
-import { expect, test } from "vitest";
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { afterEach, expect, test } from "vitest";
 import { DirectorySize } from "../files/directory-size.ts";
+
+afterEach(stopProcesses);
 
 test("a directory has the size of its files, and a missing one has size 0", async () => {
   const directory = makeDirectory();

@@ -1,3 +1,5 @@
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { afterAll, describe, expect, test } from "vitest";
 import { fuzz, inputOf } from "../fuzz/fuzz.ts";
 import { findingText } from "../fuzz/report.ts";
@@ -63,11 +65,19 @@ describe("the fuzzer", () => {
     );
     const kept: Uint8Array[] = [];
     const greedy = (): string => {
-      kept.push(new Uint8Array(10_000_000));
+      kept.push(new Uint8Array(20_000_000));
       return ACCEPTED;
     };
-    // The figure is less than the array's size when the collector frees other memory meanwhile.
-    expect(await problemOf(greedy)).toMatch(/\d+ bytes made it claim \d+, more than \d+/);
+    collectGarbage(); // The collector would otherwise free the memory of earlier tests meanwhile, and lower the figure.
+    expect(await problemOf(greedy)).toMatch(/8 bytes made it claim \d{8,}/);
     kept.length = 0;
   });
 });
+
+/** Collects twice: the second collection waits until the arrays that the first one found are freed. */
+function collectGarbage(): void {
+  setFlagsFromString("--expose-gc");
+  const collect = runInNewContext("gc") as () => void;
+  collect();
+  collect();
+}
