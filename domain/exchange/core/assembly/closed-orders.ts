@@ -25,7 +25,7 @@ export function mayRemember(account: i32, clientOrderId: i64): bool {
   return (zeros & (0x8000 | (0x8000 << 16))) != 0;
 }
 
-/** Reads words of the record and the hash that the account's next closed order replaces, to fetch them from memory. */
+/** Fetches the record and the hash of the account's oldest closed order, which the next one usually replaces. */
 export function readOldest(account: i32): i32 {
   if (<u32>account >= <u32>closedCounters().accountsEnd) return 0;
   const ring = ringOf(account);

@@ -3,11 +3,9 @@
 import { amend, cancel } from "./changes";
 import { AmendOrder, CancelOrder, PlaceOrder } from "./core-messages";
 import { place } from "./entry";
-import { places, turn } from "./memory";
+import { messageOf, places, turn } from "./memory";
 import { readAhead } from "./read-ahead";
 import { Command } from "./records";
-
-const HEADER_BYTES = 8;
 
 /**
  * Executes commands that follow each other, until one needs TypeScript.
@@ -40,7 +38,7 @@ function hasRoom(): bool {
 
 /** @returns false if nothing was done: TypeScript then executes the command, or says why it cannot be executed */
 function execute(command: Command): bool {
-  const message = changetype<usize>(command) + HEADER_BYTES;
+  const message = messageOf(command);
   if (command.flags != 0) return false;
   const roles = command.roles;
   if (PlaceOrder.isAt(message, roles)) return place(changetype<PlaceOrder>(message), command);

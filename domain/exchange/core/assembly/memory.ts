@@ -3,6 +3,7 @@ import {
   Account,
   Balance,
   ClosedCounters,
+  Command,
   Details,
   IdCounters,
   Level,
@@ -29,6 +30,13 @@ const CLOSED_COUNTERS: usize = 520;
 
 export function turn(): Turn {
   return changetype<Turn>(TURN);
+}
+
+const COMMAND_HEADER_BYTES = 8;
+
+/** Returns the address of a command's message. */
+export function messageOf(command: Command): usize {
+  return changetype<usize>(command) + COMMAND_HEADER_BYTES;
 }
 
 export function orderAt(slot: i32): Order {

@@ -11,6 +11,7 @@ import {
   hasHadOrders,
   isMarket,
   marketAt,
+  messageOf,
   orderAt,
   placedAt,
   pool,
@@ -19,7 +20,6 @@ import {
 import { hasTerms, isBuy, isDetailed, marketOf, slotIn } from "./orders";
 import { Command, Market } from "./records";
 
-const HEADER_BYTES = 8;
 const COMMANDS_MAX = 16;
 
 /** Reads ahead for the current command and those behind it. @param count commands that are left in the run */
@@ -28,7 +28,7 @@ export function readAhead(count: i32): void {
   let words = 0;
   for (let left = min(count, COMMANDS_MAX); left > 0; left--) {
     const command = changetype<Command>(at);
-    const message = changetype<usize>(command) + HEADER_BYTES;
+    const message = messageOf(command);
     if (PlaceOrder.isAt(message, command.roles)) words ^= readForPlacing(changetype<PlaceOrder>(message));
     if (CancelOrder.isAt(message, command.roles))
       words ^= readForCancelling(changetype<CancelOrder>(message));
