@@ -17,7 +17,7 @@ const isRevoked = bool("true if the key was revoked; it is never accepted again"
 export const accessContract = defineContract({
   name: "access",
   schemaId: 4,
-  version: 3,
+  version: 4,
   firstVersion: 0,
   doc: "Principals, their API keys, the identities by which people sign in, and the sessions of FIX clients.",
 

@@ -21,7 +21,7 @@ import {
 export const exchangeContract = defineContract({
   name: "exchange",
   schemaId: 2,
-  version: 3,
+  version: 4,
   doc: "Markets with a central order book in price-time priority.",
   enums: exchangeEnums,
   commands: { ...exchangeCommands, ...workedOrderCommands },

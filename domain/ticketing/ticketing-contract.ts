@@ -22,7 +22,7 @@ import { ticketsPart } from "./tickets/tickets-part.ts";
 export const ticketingContract = defineContract({
   name: "ticketing",
   schemaId: 3,
-  version: 3,
+  version: 4,
   firstVersion: 0,
   doc: "A box office: charts of halls, shows and their sale, holds of seats, and tickets.",
   ...joinParts(
