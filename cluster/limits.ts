@@ -128,7 +128,7 @@ export function assertLimits(): void {
   assert(limits.replyBytesMax <= limits.replyRingBytesDefault); // The newest reply is always kept.
   assert(limits.replyBytesMax < limits.idempotencyBytesMax);
   assert(limits.timerPayloadBytesMax % 8 === 0 && limits.timerPayloadBytesMax < 512); // Its length in units of 8 has 6 bits.
-  assert(limits.timersMax + limits.timersPerCommandMax < 2 ** 25); // The number of a timer's memory has 25 bits.
+  assert(limits.timersMax + 2 * limits.timersPerCommandMax < 2 ** 25); // The number of a timer's memory has 25 bits.
   assert(limits.linkWindowRequestsMax * limits.replyBytesMax <= limits.replyRingBytesMax);
   assert(limits.commandBytesMax < limits.linkBytesMax);
   assert(limits.timerStepsMax < 65_536); // A step has 16 bits, and the command needs some.

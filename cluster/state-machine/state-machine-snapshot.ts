@@ -180,6 +180,7 @@ export function writeClusterState(machine: StateMachine, writer: ClusterStateWri
     writer.number("expiresUs", entry.expiresUs);
     writer.bytes("hashes", entry.hashes);
     writer.bytes("reply", entry.reply);
+    if (machine.hasShares) writer.number("principalId", entry.principalId);
   }
   writeLinks(machine.links, writer);
 }
@@ -240,6 +241,7 @@ function readCluster(machine: StateMachine, reader: StateBytesReader): void {
       expiresUs: reader.number("expiresUs"),
       hashes: reader.bytes("hashes"),
       reply: reader.bytes("reply"),
+      principalId: machine.hasShares ? reader.number("principalId") : 0,
     });
   }
   readLinks(machine.links, reader);

@@ -82,6 +82,8 @@ export class StateMachine {
   private readonly calls: ServiceCalls;
   /** Service of which compiled code executes a part of the commands. */
   private readonly compiled: ServedService | undefined;
+  /** Service whose version switches on the principals' shares of the tables. */
+  private readonly sharing: ServedService | undefined;
   private readonly skips: Skips;
   private readonly systemCommands: SystemCommands;
   private readonly queries: QueryRunner;
@@ -102,10 +104,12 @@ export class StateMachine {
     const supported = this.services.served.map((served) => served.supported.version);
     this.versionMax = Math.max(options.versionMax ?? 1, ...supported);
     this.sessions = new SessionTable(this.limits);
-    this.timers = new Timers(this.limits.timersMax + this.limits.timersPerCommandMax);
+    // Behind `timersMax` there is room for the last ordinary command, and as much for those that reduce risk.
+    this.timers = new Timers(this.limits.timersMax + 2 * this.limits.timersPerCommandMax);
     this.idempotency = new IdempotencyTable(this.limits);
     this.links = new LinkTable(this.services.inOrder, this.limits);
     this.compiled = this.services.served.find(({ service }) => service.compiled !== undefined);
+    this.sharing = this.services.served.find(({ service }) => service.sharesSince !== undefined);
     this.outputs = new Outputs(this.stamp, this.compiled?.service.compiled?.memory);
     this.context = new MachineContext({
       replies: this.outputs.replies,
@@ -127,6 +131,11 @@ export class StateMachine {
   /** Deadline of the next timer, in cluster time; Infinity when none is set. The leader then appends TimePassed. */
   get nextDeadline(): number {
     return this.timers.nextDeadline;
+  }
+
+  /** True if each principal has a share of the idempotency keys, and commands that reduce risk pass full tables. */
+  get hasShares(): boolean {
+    return this.sharing !== undefined && this.sharing.version >= this.sharing.service.sharesSince!;
   }
 
   /**
@@ -397,7 +406,7 @@ export class StateMachine {
       this.reject(SystemRejection.TIMERS_DUE, this.timers.nextDeadline);
       return false;
     }
-    if (this.timers.count >= this.limits.timersMax) {
+    if (this.timers.count >= this.limits.timersMax && !this.passesFullTimers(view, offset)) {
       this.reject(SystemRejection.TIMERS_FULL, this.timers.count);
       return false;
     }
@@ -429,14 +438,38 @@ export class StateMachine {
       }
       return;
     }
-    if (!idempotency.hasRoom) {
+    const offset = hashesOffset + IDEMPOTENCY_BYTES;
+    const { hasShares } = this;
+    const owner = hasShares ? context.principalId : 0;
+    const hasRoom = hasShares ? idempotency.hasRoomFor(owner) : idempotency.hasRoom;
+    if (!hasRoom && !this.reducesRisk(view, offset)) {
       this.reject(SystemRejection.IDEMPOTENCY_TABLE_FULL, idempotency.count);
       return;
     }
     const from = replies.end;
-    const isDone = this.dispatch(view, hashesOffset + IDEMPOTENCY_BYTES, length - IDEMPOTENCY_BYTES);
-    if (!isDone) return;
-    idempotency.add(view, hashesOffset, context.now, context.position, replies.bytes, from, replies.end);
+    const isDone = this.dispatch(view, offset, length - IDEMPOTENCY_BYTES);
+    if (!isDone || !hasRoom) return;
+    idempotency.add(
+      view,
+      hashesOffset,
+      context.now,
+      context.position,
+      replies.bytes,
+      from,
+      replies.end,
+      owner,
+    );
+  }
+
+  /** True if the message is a command, such as a cancel, that full tables must not keep out. */
+  private reducesRisk(view: DataView, offset: number): boolean {
+    const service = this.services.bySchemaId[view.getUint16(offset + 4, true)]?.service;
+    return this.hasShares && service?.riskReducing?.has(view.getUint16(offset + 2, true)) === true;
+  }
+
+  private passesFullTimers(view: DataView, offset: number): boolean {
+    const { timersMax, timersPerCommandMax } = this.limits;
+    return this.timers.count < timersMax + timersPerCommandMax && this.reducesRisk(view, offset);
   }
 
   private fireTimers(): void {

@@ -11,7 +11,7 @@ import {
 import { type AccessHandlers, type Decoder, encoders, RejectionCode } from "./access-messages.ts";
 import { type ApiKeyLimits, ApiKeys } from "./api-keys.ts";
 import { FixSessions } from "./fix-sessions.ts";
-import { TICKET_OFFICE_ROLES } from "./access-versions.ts";
+import { SHARES, TICKET_OFFICE_ROLES } from "./access-versions.ts";
 import { type SignInLimits, SignIns } from "./sign-ins.ts";
 
 /** Limits that bound memory and the size of replies. */
@@ -47,6 +47,7 @@ const listMax = 100;
  */
 export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIns | keyof FixSessions> {
   readonly handledBy: readonly [ApiKeys, SignIns, FixSessions];
+  readonly sharesSince: number = SHARES;
   private readonly limits: AccessLimits;
   private readonly principals = new Map<number, Principal>();
   private readonly principalIdBySubject = new Map<string, number>();

@@ -8,3 +8,5 @@ export const SIGN_INS = 3;
 export const KEY_LIMITS = 3;
 /** The log keeps the sessions of FIX clients. */
 export const FIX_SESSIONS = 3;
+/** Each principal has a share of the FIX sessions, the browser sessions and the cluster's idempotency keys. */
+export const SHARES = 4;

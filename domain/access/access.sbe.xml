@@ -99,6 +99,7 @@
       <validValue name="TooManyIdentities" description="there is no room for another identity; value is the bound">117</validValue>
       <validValue name="UnknownBrowserSession" description="there is no such session, or it has ended">118</validValue>
       <validValue name="ProofUsed" description="this proof has begun a session already">119</validValue>
+      <validValue name="TooManyBrowserSessions" description="the principal has used up its share of the browser sessions; value is the number that it has">123</validValue>
       <validValue name="BadKeyAccounts" description="the accounts are not a list of numbers, such as 1 4">120</validValue>
       <validValue name="BadKeyAddresses" description="the addresses are not a list of IP addresses and networks, such as 192.0.2.7 10.0.0.0/8">121</validValue>
       <validValue name="BadKeyExpiry" description="the key would expire in the past; value is the present time">122</validValue>

@@ -9,8 +9,9 @@ import {
   type StoredField,
   text,
 } from "../contract/state/stored-entity.ts";
+import { Holdings } from "../contract/values/shares.ts";
 import { type Decoder, encoders, RejectionCode } from "./access-messages.ts";
-import { FIX_SESSIONS } from "./access-versions.ts";
+import { FIX_SESSIONS, SHARES } from "./access-versions.ts";
 
 /** Messages of a session that its client can request again; a gateway lets no more of them go unconfirmed. */
 export const FIX_REPORTS_KEPT = 500;
@@ -69,6 +70,8 @@ class FixSession {
   readonly recent: Set<Report> = new Set<Report>();
   /** Last message of each open order: the next gateway continues from the state that it reports. */
   readonly ofOrders: Map<number, Report> = new Map<number, Report>();
+  /** Size of the kept messages. */
+  bytes = 0;
 
   constructor(readonly names: Names) {}
 
@@ -80,7 +83,7 @@ class FixSession {
 
 /**
  * Numbers and messages of FIX sessions, for any gateway that continues one. Sessions are in the order in which they were
- * last opened; when there is no room, the first one is forgotten. Cold path.
+ * last opened. When there is no room, the principal that holds the most loses its first one. Cold path.
  */
 export class FixSessions {
   private readonly sessions = new Map<string, FixSession>();
@@ -88,6 +91,10 @@ export class FixSessions {
 
   onOpenFixSession({ accountId, name, isReset }: Decoder<"OpenFixSession">, context: Context): void {
     const session = this.open({ principalId: context.principalId, accountId, name });
+    if (this.sessions.size > SESSIONS_MAX) {
+      if (context.version >= SHARES) this.forgetOfLargestHolder(() => 1);
+      else this.forgetFirst();
+    }
     if (isReset) this.reset(session);
     session.progress = { ...session.progress, epoch: session.progress.epoch + 1 };
     new encoders.FixSessionState().reply(context).set({ ...session.progress, timeUs: context.now });
@@ -100,7 +107,12 @@ export class FixSessions {
     const { epoch } = session.progress;
     if (progress.epoch !== epoch) return context.reject(RejectionCode.FixSessionTaken, epoch);
     session.progress = { ...progress, places: [...progress.places] };
-    for (const report of reports) this.add(session, report);
+    for (const report of reports) {
+      this.add(session, report);
+      while (context.version < SHARES && this.bytes > BYTES_MAX && this.sessions.size > 1) this.forgetFirst();
+    }
+    while (context.version >= SHARES && this.hasTooManyBytes())
+      this.forgetOfLargestHolder(({ bytes }) => bytes);
     new encoders.FixReportsRecorded().reply(context).set({ epoch, timeUs: context.now });
   }
 
@@ -133,7 +145,7 @@ export class FixSessions {
       session.progress = progress;
       for (const report of older) {
         session.ofOrders.set(report.orderId, report);
-        this.bytes += report.bytes.length;
+        this.count(session, report.bytes.length);
       }
       for (const report of recent) this.add(session, report);
     }
@@ -151,7 +163,6 @@ export class FixSessions {
     const session = this.sessions.get(id) ?? new FixSession(names);
     this.sessions.delete(id);
     this.sessions.set(id, session);
-    if (this.sessions.size > SESSIONS_MAX) this.forgetFirst();
     return session;
   }
 
@@ -159,7 +170,7 @@ export class FixSessions {
     const { ofOrders, recent } = session;
     const before = ofOrders.get(report.orderId);
     recent.add(report);
-    this.bytes += report.bytes.length;
+    this.count(session, report.bytes.length);
     ofOrders.delete(report.orderId);
     if (report.isOpen) ofOrders.set(report.orderId, report);
     if (before !== undefined) this.release(session, before);
@@ -173,7 +184,6 @@ export class FixSessions {
       ofOrders.delete(orderId);
       this.release(session, oldest);
     }
-    while (this.bytes > BYTES_MAX && this.sessions.size > 1) this.forgetFirst();
   }
 
   /** Begins the numbers anew. The states of open orders stay, under the number 0. */
@@ -188,14 +198,39 @@ export class FixSessions {
   }
 
   /** Counts a message no more when it is kept for no reason. */
-  private release({ ofOrders, recent }: FixSession, report: Report): void {
-    if (!recent.has(report) && ofOrders.get(report.orderId) !== report) this.bytes -= report.bytes.length;
+  private release(session: FixSession, report: Report): void {
+    const isKept = session.recent.has(report) || session.ofOrders.get(report.orderId) === report;
+    if (!isKept) this.count(session, -report.bytes.length);
+  }
+
+  private count(session: FixSession, bytes: number): void {
+    session.bytes += bytes;
+    this.bytes += bytes;
+  }
+
+  private hasTooManyBytes(): boolean {
+    if (this.bytes <= BYTES_MAX) return false;
+    // Version 3 went on counting the messages of a session that it had just forgotten; a loaded snapshot does not.
+    this.bytes = [...this.sessions.values()].reduce((sum, { bytes }) => sum + bytes, 0);
+    return this.bytes > BYTES_MAX;
+  }
+
+  private forgetOfLargestHolder(sizeOf: (session: FixSession) => number): void {
+    const sessions = [...this.sessions.values()];
+    const holdings = new Holdings();
+    for (const session of sessions) holdings.add(session.names.principalId, sizeOf(session));
+    const largest = holdings.largest();
+    this.forget(sessions.find(({ names }) => names.principalId === largest)!);
   }
 
   private forgetFirst(): void {
-    const [[id, session]] = this.sessions;
-    this.sessions.delete(id);
-    for (const { bytes } of [...session.older(), ...session.recent]) this.bytes -= bytes.length;
+    const [first] = this.sessions.values();
+    this.forget(first);
+  }
+
+  private forget(session: FixSession): void {
+    this.sessions.delete(keyOf(session.names));
+    this.bytes -= session.bytes;
   }
 }
 

@@ -46,6 +46,7 @@ export const keyLimitsPart = {
       doc: "Sets the limits of a key, in place of all earlier ones.",
       example: { keyId: "key-7750e65fe9fe457a", rights: ["read", "trade"], addresses: "10.0.0.0/8" },
       roles: Role.Operator,
+      grantsAccess: true,
       reply: "ApiKeyStored",
       fields: { rights, expiresAtUs, keyId: ascii(40, "public name of the key"), accounts, addresses },
     },

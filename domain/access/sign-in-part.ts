@@ -35,6 +35,7 @@ export const signInPart = {
       doc: "Lets the owner of a mail address, a passkey or a provider's account sign in as a principal.",
       example: { principalId: 7, kind: "mail", identity: "ann@example.org" },
       roles: Role.Operator | Role.Gateway,
+      grantsAccess: true,
       reply: "IdentityStored",
       fields: { principalId: u32("the principal"), kind, identity, label, publicKey },
     },
@@ -59,6 +60,7 @@ export const signInPart = {
       since,
       doc: "Ends a session for ever: its user signed out.",
       roles: Role.Gateway,
+      reducesRisk: true,
       reply: "BrowserSessionsEnded",
       fields: { isEverywhere: bool("true to end all sessions of the same person"), sessionId },
     },
@@ -67,6 +69,7 @@ export const signInPart = {
       since,
       doc: "Ends all sessions of a principal at once, such as when a laptop was stolen.",
       roles: Role.Operator,
+      reducesRisk: true,
       reply: "BrowserSessionsEnded",
       fields: { principalId: u32("the principal") },
     },
@@ -160,5 +163,9 @@ export const signInPart = {
     TooManyIdentities: { code: 117, doc: "there is no room for another identity; value is the bound" },
     UnknownBrowserSession: { code: 118, doc: "there is no such session, or it has ended" },
     ProofUsed: { code: 119, doc: "this proof has begun a session already" },
+    TooManyBrowserSessions: {
+      code: 123,
+      doc: "the principal has used up its share of the browser sessions; value is the number that it has",
+    },
   },
 } as const;

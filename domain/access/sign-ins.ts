@@ -4,12 +4,14 @@ import {
   key,
   number,
   oneOf,
+  since,
   StoredEntity,
   type StoredIn,
   text,
 } from "../contract/state/stored-entity.ts";
+import { Holdings, isWithinShare } from "../contract/values/shares.ts";
 import { type Decoder, encoders, IdentityKind, RejectionCode } from "./access-messages.ts";
-import { SIGN_INS } from "./access-versions.ts";
+import { SHARES, SIGN_INS } from "./access-versions.ts";
 import { hexText } from "./hex.ts";
 
 /** Principal as far as a sign-in needs it. */
@@ -23,7 +25,7 @@ export interface SignInLimits {
   readonly identitiesMax: number;
   /** One reply lists them all. */
   readonly identitiesPerPrincipalMax: number;
-  /** Most browser sessions. Beyond it, a new one ends the oldest. */
+  /** Most browser sessions. Each principal has a share; in a full table, its first session ends the oldest one. */
   readonly browserSessionsMax: number;
 }
 
@@ -44,6 +46,8 @@ const browserSessions = new StoredEntity("browserSession", {
   identity: text,
   endsAt: number,
   isEnded: flag,
+  /** Principal whose share the session uses. */
+  holderId: since(SHARES, number, 0),
 });
 type BrowserSession = Readonly<Omit<StoredIn<typeof browserSessions>, "nth">>;
 
@@ -59,6 +63,7 @@ export class SignIns {
   private readonly identitiesByOwner = new Map<number, readonly string[]>();
   /** Sessions in the order in which they began. */
   private readonly sessions = new Map<string, BrowserSession>();
+  private readonly sessionsHeld = new Holdings();
   private readonly stored = new encoders.IdentityStored();
   private readonly details = new encoders.IdentityDetails();
   private readonly list = new encoders.IdentityList();
@@ -112,13 +117,20 @@ export class SignIns {
     const { kind, lifetimeS, sessionId, identity } = command.toObject();
     if (sessionId === "") return context.reject(RejectionCode.UnknownBrowserSession);
     if (this.sessions.has(sessionId)) return context.reject(RejectionCode.ProofUsed);
-    for (const [oldest, { endsAt }] of this.sessions) {
-      if (endsAt > context.now && this.sessions.size < this.limits.browserSessionsMax) break;
-      this.sessions.delete(oldest);
+    const { browserSessionsMax } = this.limits;
+    const named = { kind, identity: sameForm({ kind, identity }) };
+    const holderId = context.version >= SHARES ? this.ownerOf(named) : 0;
+    this.forgetSessionsWhile(({ endsAt }) => endsAt <= context.now);
+    const held = holderId === 0 ? 0 : this.sessionsHeld.of(holderId);
+    if (held > 0 && !isWithinShare(held, this.sessions.size, browserSessionsMax)) {
+      return context.reject(RejectionCode.TooManyBrowserSessions, held);
     }
+    this.forgetSessionsWhile(
+      ({ endsAt }) => endsAt <= context.now || this.sessions.size >= browserSessionsMax,
+    );
     const endsAt = context.now + lifetimeS * 1_000_000;
-    const session = { sessionId, kind, identity: sameForm({ kind, identity }), endsAt, isEnded: false };
-    this.sessions.set(sessionId, session);
+    const session = { sessionId, ...named, endsAt, isEnded: false, holderId };
+    this.addSession(session);
     this.answerSession(session, context);
   }
 
@@ -175,8 +187,20 @@ export class SignIns {
   read(reader: StateReader, version: number): void {
     if (version < SIGN_INS) return;
     for (const { nth: _nth, ...one } of identities.read(reader, version)) this.setIdentity(one);
-    for (const { nth: _nth, ...one } of browserSessions.read(reader, version)) {
-      this.sessions.set(one.sessionId, one);
+    for (const { nth: _nth, ...one } of browserSessions.read(reader, version)) this.addSession(one);
+  }
+
+  private addSession(session: BrowserSession): void {
+    this.sessions.set(session.sessionId, session);
+    this.sessionsHeld.add(session.holderId, 1);
+  }
+
+  /** Forgets the oldest sessions. */
+  private forgetSessionsWhile(isDue: (oldest: BrowserSession) => boolean): void {
+    for (const oldest of this.sessions.values()) {
+      if (!isDue(oldest)) return;
+      this.sessions.delete(oldest.sessionId);
+      this.sessionsHeld.add(oldest.holderId, -1);
     }
   }
 
@@ -198,7 +222,7 @@ export class SignIns {
   }
 
   /** Returns the principal of a session's identity; 0 if it is linked to none. */
-  private ownerOf(session: BrowserSession): number {
+  private ownerOf(session: Named): number {
     return this.identities.get(nameOf(session))?.principalId ?? 0;
   }
 

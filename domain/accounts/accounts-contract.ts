@@ -84,6 +84,7 @@ export const accountsContract = defineContract({
       id: 6,
       doc: "Suspends an account or ends its suspension. A suspended account can place nothing new, but can cancel its open orders and holds.",
       roles: Role.Operator,
+      reducesRisk: true,
       reply: "AccountSuspension",
       fields: { accountId, suspended: bool("true to suspend the account, false to end the suspension") },
     },

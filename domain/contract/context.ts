@@ -226,6 +226,13 @@ export interface Service {
   readonly compiled?: CompiledPart | undefined;
   /** Lists the limits of the service and how much of each is used, for operators. */
   bounds?(): readonly Bound[];
+  /**
+   * Version of this service from which each principal has a share of the cluster's own tables. The service that defines
+   * the principals sets it; the cluster has no version of its own.
+   */
+  readonly sharesSince?: number | undefined;
+  /** Template ids of the commands that only stop something: with shares, full tables do not keep them out. */
+  readonly riskReducing?: ReadonlySet<number>;
 }
 
 /** Limit on the number of entities that a service, or the cluster itself, keeps. Beyond it, commands are rejected. */

@@ -87,6 +87,13 @@ export interface CommandDefinition extends MessageDefinition {
   readonly roles: number;
   /** True if the command moves money into, out of or between accounts: an API key needs a right of its own for it. */
   readonly movesMoney?: true;
+  /** True if the command can give a credential more rights: an API key with limits may not send it. */
+  readonly grantsAccess?: true;
+  /**
+   * True if the command only stops something, such as a cancel or a halt. The cluster applies it even when its own tables
+   * are full, if need be without keeping its idempotency key.
+   */
+  readonly reducesRisk?: true;
   /** Names of the replies that confirm the command. */
   readonly reply: string | readonly string[];
   /**

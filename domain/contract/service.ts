@@ -31,6 +31,8 @@ export interface Lifecycle {
   readonly compiled?: CompiledPart | undefined;
   /** Lists the limits that the service can reach, with the current count of each, for operators. */
   bounds?(): readonly Bound[];
+  /** See `Service.sharesSince`. */
+  readonly sharesSince?: number | undefined;
 }
 
 /**

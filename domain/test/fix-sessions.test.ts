@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { accessContract } from "../access/access-contract.ts";
 import { accessCodecs, accessService, type Message } from "../access/access-messages.ts";
 import { Access } from "../access/access-service.ts";
-import { FIX_SESSIONS } from "../access/access-versions.ts";
+import { FIX_SESSIONS, SHARES } from "../access/access-versions.ts";
 import { Role } from "../contract/context.ts";
 import { type Outcome, Scenario } from "./scenario.ts";
 import { loadState, recordState } from "./state-record.ts";
@@ -111,4 +111,38 @@ test("snapshots have the sessions", () => {
   const state = recordState(service.access, FIX_SESSIONS);
   expect(JSON.stringify(state)).toContain(NAME);
   expect(recordState(loadState(new Access(), state, FIX_SESSIONS), FIX_SESSIONS)).toEqual(state);
+});
+
+test("a principal that opens too many sessions loses its own oldest ones", () => {
+  const service = begun();
+  service.as(ALICE).activate(SHARES);
+  open(service);
+  const names = { accountId: 3, name: "BOT0" };
+  for (let nth = 0; nth < 1_200; nth++) {
+    service.as(BOB).when("OpenFixSession", { ...names, name: `BOT${nth}`, isReset: true });
+  }
+  record(service, [report(1)]).replies("FixReportsRecorded", { epoch: 1 });
+  service
+    .as(BOB)
+    .ask("FixReports", { ...names, skipCount: 0 })
+    .isRejected("UnknownFixSession");
+});
+
+test("a principal that records too many bytes loses its own oldest session", () => {
+  const service = begun();
+  service.as(ALICE).activate(SHARES);
+  open(service);
+  record(service, [report(1)]);
+  const progress = { epoch: 1, nextIncoming: 1, nextOutgoing: 1, places: [] };
+  const reports = Array.from({ length: 25 }, (_, at) => ({ ...report(at), bytes: new Uint8Array(2_048) }));
+  for (let nth = 0; nth < 700; nth++) {
+    const names = { accountId: 3, name: `BOT${nth}` };
+    service.as(BOB).when("OpenFixSession", { ...names, isReset: true });
+    service.as(BOB).when("RecordFixReports", { ...names, ...progress, reports });
+  }
+  expect(kept(service)).toEqual([1]);
+  service
+    .as(BOB)
+    .ask("FixReports", { accountId: 3, name: "BOT0", skipCount: 0 })
+    .isRejected("UnknownFixSession");
 });

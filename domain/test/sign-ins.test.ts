@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { accessContract } from "../access/access-contract.ts";
 import { accessCodecs, accessService, IdentityKind, Roles } from "../access/access-messages.ts";
-import { SIGN_INS } from "../access/access-versions.ts";
+import { SHARES, SIGN_INS } from "../access/access-versions.ts";
 import { Access, type AccessLimits, accessLimits } from "../access/access-service.ts";
 import { Role } from "../contract/context.ts";
 import { type Outcome, Scenario } from "./scenario.ts";
@@ -176,4 +176,18 @@ test("identities and sessions load as they were written", () => {
   const state = recordState(access, SIGN_INS);
   expect(state.filter(({ kind }) => kind === "browserSession")).toHaveLength(2);
   expect(recordState(loadState(new Access(), state, SIGN_INS), SIGN_INS)).toEqual(state);
+});
+
+test("a person who signs in again and again ends no session of another, also after a restart", () => {
+  const { scenario, access } = given({ browserSessionsMax: 96 });
+  const bo = { kind: Mail, identity: "bo@example.org" };
+  scenario.activate(SHARES);
+  link(scenario, bo, 8);
+  begin(scenario, "of-bo", bo);
+  for (let nth = 0; nth < 80; nth++) begin(scenario, `of-ann-${nth}`);
+  begin(scenario, "one more").isRejected("TooManyBrowserSessions", 80);
+  scenario.ask("BrowserSession", { sessionId: "of-bo" }).replies("BrowserSessionDetails", { principalId: 8 });
+  begin(scenario, "of-bo-2", bo).replies("BrowserSessionDetails", { principalId: 8 });
+  const state = recordState(access, SHARES);
+  expect(recordState(loadState(new Access(), state, SHARES), SHARES)).toEqual(state);
 });

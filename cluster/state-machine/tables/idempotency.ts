@@ -1,4 +1,5 @@
 import type { ArrayCopier } from "@lockstep/domain/contract/context";
+import { Holdings, isWithinShare } from "@lockstep/domain/contract/values/shares";
 import { assert } from "../../assert.ts";
 import { ByteRing, type RingPieces } from "./byte-ring.ts";
 import { type OutputBuffer, RecordFlag } from "./outputs.ts";
@@ -21,6 +22,8 @@ export interface IdempotencyEntry {
   hashes: Uint8Array;
   expiresUs: number;
   position: number;
+  /** Principal whose share the entry uses; 0 for entries from before the shares. */
+  principalId: number;
   reply: Uint8Array;
 }
 
@@ -35,6 +38,7 @@ export interface IdempotencyCopy {
   readonly positions: Float64Array;
   readonly starts: Float64Array;
   readonly lengths: Uint32Array;
+  readonly principals: Uint32Array;
 }
 
 /**
@@ -54,6 +58,9 @@ export class IdempotencyTable {
   /** Offset of each reply, in bytes since the beginning. */
   private starts: Float64Array = new Float64Array(INITIAL_ENTRIES);
   private lengths: Uint32Array = new Uint32Array(INITIAL_ENTRIES);
+  private principals: Uint32Array = new Uint32Array(INITIAL_ENTRIES);
+  private readonly keysHeld = new Holdings();
+  private readonly bytesHeld = new Holdings();
   /** Slot of the oldest entry. */
   private oldest = 0;
   /** Reply bytes ever removed. */
@@ -65,6 +72,16 @@ export class IdempotencyTable {
   get hasRoom(): boolean {
     const { idempotencyKeysMax, idempotencyBytesMax, replyBytesMax } = this.limits;
     return this.count < idempotencyKeysMax && this.replies.used + replyBytesMax <= idempotencyBytesMax;
+  }
+
+  /** True if the table has room, and the principal has used up neither its share of the keys nor that of the bytes. */
+  hasRoomFor(principalId: number): boolean {
+    const { idempotencyKeysMax, idempotencyBytesMax } = this.limits;
+    return (
+      this.hasRoom &&
+      isWithinShare(this.keysHeld.of(principalId), this.count, idempotencyKeysMax) &&
+      isWithinShare(this.bytesHeld.of(principalId), this.replies.used, idempotencyBytesMax)
+    );
   }
 
   /** Removes expired entries. Called once per batch. */
@@ -111,8 +128,9 @@ export class IdempotencyTable {
     replies: Uint8Array,
     from: number,
     to: number,
+    principalId = 0,
   ): void {
-    this.insert(view, offset, now + this.limits.idempotencyKeptUs, position, replies, from, to);
+    this.insert(view, offset, now + this.limits.idempotencyKeptUs, position, replies, from, to, principalId);
   }
 
   /** Lists the entries, oldest first: the one order that does not depend on how the tables grew. */
@@ -129,6 +147,7 @@ export class IdempotencyTable {
         hashes,
         expiresUs: this.expiries[slot],
         position: this.positions[slot],
+        principalId: this.principals[slot],
         reply: this.replies.copy(this.starts[slot] - this.forgottenBytes, this.lengths[slot]),
       };
     }
@@ -138,7 +157,7 @@ export class IdempotencyTable {
   restore(entry: IdempotencyEntry): void {
     const { hashes, reply } = entry;
     const view = new DataView(hashes.buffer, hashes.byteOffset, hashes.byteLength);
-    this.insert(view, 0, entry.expiresUs, entry.position, reply, 0, reply.length);
+    this.insert(view, 0, entry.expiresUs, entry.position, reply, 0, reply.length, entry.principalId);
   }
 
   copyState(copy: ArrayCopier): IdempotencyCopy {
@@ -153,6 +172,7 @@ export class IdempotencyTable {
       positions: copy(this.positions),
       starts: copy(this.starts),
       lengths: copy(this.lengths),
+      principals: copy(this.principals),
     };
   }
 
@@ -171,6 +191,7 @@ export class IdempotencyTable {
     replies: Uint8Array,
     from: number,
     to: number,
+    principalId: number,
   ): void {
     if (this.count === this.expiries.length) this.grow();
     const slot = (this.oldest + this.count) & (this.expiries.length - 1);
@@ -182,6 +203,9 @@ export class IdempotencyTable {
     this.positions[slot] = position;
     this.starts[slot] = this.forgottenBytes + this.replies.used;
     this.lengths[slot] = to - from;
+    this.principals[slot] = principalId;
+    this.keysHeld.add(principalId, 1);
+    this.bytesHeld.add(principalId, to - from);
     this.replies.append(replies, from, to);
     this.index.insert(this.keys[slot * WORDS], slot);
     this.count++;
@@ -196,6 +220,8 @@ export class IdempotencyTable {
       cell = index.next(cell);
     }
     index.removeAt(cell);
+    this.keysHeld.add(this.principals[slot], -1);
+    this.bytesHeld.add(this.principals[slot], -this.lengths[slot]);
     this.replies.drop(this.lengths[slot]);
     this.forgottenBytes += this.lengths[slot];
     this.oldest = (slot + 1) & (this.expiries.length - 1);
@@ -212,6 +238,7 @@ export class IdempotencyTable {
     this.positions = unrolled(new Float64Array(size * 2), this.positions, oldest);
     this.starts = unrolled(new Float64Array(size * 2), this.starts, oldest);
     this.lengths = unrolled(new Uint32Array(size * 2), this.lengths, oldest);
+    this.principals = unrolled(new Uint32Array(size * 2), this.principals, oldest);
     this.oldest = 0;
     this.index.clear();
     for (let slot = 0; slot < this.count; slot++) this.index.insert(this.keys[slot * WORDS], slot);

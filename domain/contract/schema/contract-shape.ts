@@ -21,13 +21,13 @@ export function contractShape(contract: Contract): string {
 }
 
 /**
- * Replaces values for `JSON.stringify`: leaves out docs, examples, JSON defaults and the rights of API keys, and sorts
+ * Replaces values for `JSON.stringify`: leaves out docs, examples, JSON defaults and the rules of admission, and sorts
  * names. Fields keep the order of their bytes.
  */
 function canonical(key: string, value: unknown): unknown {
   if (typeof value === "bigint") return `${value}n`;
   if (key === "doc" && typeof value === "string") return undefined;
-  if (["example", "absent", "movesMoney"].includes(key)) return undefined;
+  if (["example", "absent", "movesMoney", "grantsAccess", "reducesRisk"].includes(key)) return undefined;
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
   return key === "fields"
     ? Object.entries(value)

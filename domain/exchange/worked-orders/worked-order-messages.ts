@@ -91,6 +91,7 @@ export const workedOrderCommands = {
     since,
     doc: "Ends a worked order: no further part follows, and the open orders of a ladder are cancelled.",
     roles,
+    reducesRisk: true,
     reply: "WorkedOrderState",
     fields: { accountId, workedOrderId },
   },

@@ -98,6 +98,7 @@ export const holdsPart = {
       id: 11,
       doc: "Releases the seats of a hold.",
       roles: buyers,
+      reducesRisk: true,
       reply: "HoldReleased",
       fields: { holdId },
     },

@@ -63,6 +63,8 @@ class ContractService implements Service {
   private readonly contract: Contract;
   private readonly handlers: Lifecycle;
   readonly compiled: CompiledPart | undefined;
+  readonly sharesSince: number | undefined;
+  readonly riskReducing: ReadonlySet<number>;
   /** All objects with handlers; the first is `handlers`. */
   private readonly parts: readonly Partial<Lifecycle>[];
   /** Commands by template id. */
@@ -80,6 +82,10 @@ class ContractService implements Service {
     this.validate = messages.requestValidator();
     this.handlers = handlers;
     this.compiled = handlers.compiled;
+    this.sharesSince = handlers.sharesSince;
+    this.riskReducing = new Set(
+      Object.values(commands).flatMap(({ id, reducesRisk }) => (reducesRisk ? id : [])),
+    );
     const parts = [handlers, ...(handlers.handledBy ?? [])];
     this.parts = parts;
     this.commands = requestsOf(messages, commands, parts);

@@ -1,0 +1,46 @@
+/**
+ * The rule by which principals share a bounded table, so that none can use it up for the others.
+ *
+ * A principal may add an entry while it holds less than eight times the free room (the dynamic threshold of shared switch
+ * buffers). Alone it gets five sixths of the table, and each further one gets most of what is left. The last sixteenth is a
+ * reserve for principals that hold next to nothing, so it takes hundreds of principals to fill the table.
+ */
+const FREE_ROOM_FACTOR = 8;
+const RESERVE_FRACTION = 16;
+const SMALL_HOLDER_FRACTION = 4_096;
+
+/**
+ * Returns true if a principal may add to a table. All three are in one unit, such as entries or bytes.
+ *
+ * @param held part of `used` that belongs to the principal
+ */
+export function isWithinShare(held: number, used: number, max: number): boolean {
+  if (used >= max) return false;
+  const free = max - used - Math.floor(max / RESERVE_FRACTION);
+  return held < FREE_ROOM_FACTOR * free || held < max / SMALL_HOLDER_FRACTION;
+}
+
+/** Counts how much of a table each principal holds. */
+export class Holdings {
+  private readonly held = new Map<number, number>();
+
+  of(principalId: number): number {
+    return this.held.get(principalId) ?? 0;
+  }
+
+  /** @param amount negative for entries that were removed */
+  add(principalId: number, amount: number): void {
+    const held = this.of(principalId) + amount;
+    if (held === 0) this.held.delete(principalId);
+    else this.held.set(principalId, held);
+  }
+
+  /** Returns the principal that holds the most; of several, the one that got its first entry first. */
+  largest(): number | undefined {
+    let largest: number | undefined;
+    for (const [principalId, held] of this.held) {
+      if (largest === undefined || held > this.of(largest)) largest = principalId;
+    }
+    return largest;
+  }
+}
