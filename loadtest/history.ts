@@ -106,7 +106,12 @@ async function writeFills(
       });
     }
     const through = { position, step: LAST_STEP };
-    history.take({ records: events.bytes.subarray(0, events.end), times: [position, timeUs], through });
+    history.take({
+      after: history.place,
+      records: events.bytes.subarray(0, events.end),
+      times: [position, timeUs],
+      through,
+    });
     if (written - committed < FILLS_PER_COMMIT) continue;
     history.commit();
     committed = written;

@@ -105,6 +105,8 @@ export interface HistoryFigures {
   readonly bytes: number;
   /** Position that a rebuild of the rows has reached, which other versions of the projections need. */
   readonly remadePosition?: number;
+  /** Present while the rows are known to differ from the log or from those of a member. */
+  readonly isDamaged?: true;
 }
 
 /** Service with the version that the log has activated. */

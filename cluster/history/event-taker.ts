@@ -2,6 +2,8 @@ import type { EventPlace } from "@lockstep/domain/contract/projection";
 
 /** Events in the order of the log, as records (state-machine/outputs.ts). */
 export interface EventStretch {
+  /** Place behind which the stretch begins: no event between it and the first record is left out. */
+  readonly after: EventPlace;
   readonly records: Uint8Array;
   /** Pairs of the last position of a batch and the batch's cluster time. */
   readonly times: ArrayLike<number>;
@@ -13,7 +15,7 @@ export interface EventStretch {
 export interface EventTaker {
   /** Place up to which everything was taken. */
   readonly place: EventPlace;
-  /** Takes a stretch, and skips the events that it has taken before. */
+  /** Takes a stretch that `continues` its place, and skips the events that it has taken before. */
   take(stretch: EventStretch): void;
   /** Begins after a position. The events before it are unknown for good. */
   beginAfter(position: number, timeUs: number): void;

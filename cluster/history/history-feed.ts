@@ -1,6 +1,8 @@
 import type { EventPlace } from "@lockstep/domain/contract/projection";
 import { type EventCursor, type EventRing } from "../client-protocol/event-ring.ts";
+import { recordLength, recordPosition, recordStep } from "../state-machine/tables/outputs.ts";
 import type { EventStretch } from "./event-taker.ts";
+import { isAfter } from "./stretch-events.ts";
 
 /** Most bytes of a stretch, but for one event that is longer: a chunk of the ring. */
 const STRETCH_BYTES = 1_048_576;
@@ -12,6 +14,8 @@ const STRETCH_BYTES = 1_048_576;
  */
 export class HistoryFeed {
   private cursor: EventCursor | undefined;
+  /** Place behind which the next stretch begins. */
+  private after: EventPlace = { position: 0, step: 0 };
   /** Place up to which events were delivered when the ring was last read to its end. */
   private end: EventPlace | undefined;
   /** Delivered times of this chunk: a chunk of a quiet node has those of thousands of batches. */
@@ -27,6 +31,7 @@ export class HistoryFeed {
   /** Continues behind a place. @returns false when events behind it are gone */
   beginAfter(place: EventPlace): boolean {
     this.cursor = this.ring.cursorAfter(place);
+    this.after = place;
     this.timed = { chunk: -1, count: 0 };
     this.end = undefined;
     return this.cursor !== undefined;
@@ -45,7 +50,11 @@ export class HistoryFeed {
     const records = copyOf(ring.read(cursor, STRETCH_BYTES), memory);
     const times = this.newTimes(cursor);
     this.end = ring.hasMore(cursor) ? undefined : ring.end;
-    return { records, times, through: this.end };
+    const { after } = this;
+    // The taker is ahead of a node that applies its log again after a start.
+    const reached = this.end ?? lastPlaceOf(records) ?? after;
+    if (isAfter(reached, after)) this.after = reached;
+    return { after, records, times, through: this.end };
   }
 
   /** Returns the times of the records that were read last. */
@@ -55,6 +64,14 @@ export class HistoryFeed {
     this.timed = { chunk: cursor.chunk, count: times.length };
     return new Float64Array(times.slice(known));
   }
+}
+
+function lastPlaceOf(records: Uint8Array): EventPlace | undefined {
+  if (records.length === 0) return undefined;
+  const view = new DataView(records.buffer, records.byteOffset, records.byteLength);
+  let last = 0;
+  for (let next = 0; next < records.length; next += recordLength(view, next)) last = next;
+  return { position: recordPosition(view, last), step: recordStep(view, last) };
 }
 
 function copyOf(records: Uint8Array = NOTHING, memory?: ArrayBuffer): Uint8Array {

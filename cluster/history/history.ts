@@ -17,6 +17,7 @@ import { RECORD_HEADER_BYTES, recordLength, STEPS_MAX } from "../state-machine/t
 import { Timers } from "../state-machine/tables/timers.ts";
 import { EventLists } from "./event-lists.ts";
 import type { EventStretch, EventTaker } from "./event-taker.ts";
+import { digestEvents, type EventsDigest, type PositionRange } from "./events-digest.ts";
 import type { HistoryStore, SortedValues } from "./history-store.ts";
 import { endTimeOf, type OnRecord, takeStretch } from "./stretch-events.ts";
 import { Table } from "./table.ts";
@@ -41,6 +42,8 @@ interface Progress extends EventPlace {
   /** Position after which nothing is missing, and the cluster time at which it had been reached. */
   readonly completeSince: number;
   readonly completeSinceUs: number;
+  /** Absent in rows that a build began which did not assert that events are contiguous. */
+  readonly isContiguous?: true;
 }
 
 /** Size of gathered events at which a commit is due. Each commit writes the rows of all busy accounts, so few cost less. */
@@ -49,7 +52,14 @@ export const GATHERED_BYTES_MAX = 67_108_864;
 /** Step of a position whose events are all there. */
 export const LAST_STEP: number = STEPS_MAX - 1;
 
-const NOTHING: Progress = { position: 0, step: LAST_STEP, timeUs: 0, completeSince: 0, completeSinceUs: 0 };
+const NOTHING: Progress = {
+  position: 0,
+  step: LAST_STEP,
+  timeUs: 0,
+  completeSince: 0,
+  completeSinceUs: 0,
+  isContiguous: true,
+};
 const PROGRESS_KEY = ["", "progress"];
 /** Key of the notes of what each commit reached, by time. */
 const TIMES = ["", "times"];
@@ -124,6 +134,11 @@ export class History implements ProjectionRows, EventTaker {
     return this.committed.completeSinceUs;
   }
 
+  /** False if an earlier build may have left a hole in the rows, and they were not checked since. */
+  get isContiguous(): boolean {
+    return this.committed.isContiguous === true;
+  }
+
   /** Cluster time of the oldest events; 0 before the first. */
   get firstTimeUs(): number {
     for (const { value } of this.store.rows.range({ from: TIMES, to: [...TIMES, Number.MAX_SAFE_INTEGER] })) {
@@ -176,6 +191,7 @@ export class History implements ProjectionRows, EventTaker {
 
   beginAfter(position: number, timeUs: number): void {
     this.reached = {
+      ...this.reached,
       position,
       step: LAST_STEP,
       timeUs,
@@ -183,6 +199,22 @@ export class History implements ProjectionRows, EventTaker {
       completeSinceUs: timeUs,
     };
     this.commitRows(); // First, so that projections and answers know of the gap.
+  }
+
+  /** Records that a check has found no hole. */
+  markContiguous(): void {
+    this.reached = { ...this.reached, isContiguous: true };
+    this.commit();
+  }
+
+  /**
+   * Digests the committed events of the channels in a range of positions, in slices.
+   *
+   * @param pause called between two slices
+   */
+  digest(range: PositionRange, pause: () => Promise<void>): Promise<EventsDigest> {
+    const channels = new Set(this.definition.kept.map(({ channel }) => channel));
+    return digestEvents(this.store.events, [...channels].sort(), range, pause);
   }
 
   /**
@@ -320,7 +352,7 @@ export class History implements ProjectionRows, EventTaker {
 }
 
 /** Returns the last position whose events are all there: the one before, if this one was taken in part. */
-function wholePosition({ position, step }: EventPlace): number {
+export function wholePosition({ position, step }: EventPlace): number {
   return step === LAST_STEP ? position : position - 1;
 }
 

@@ -5,7 +5,7 @@ import { findSkips, replay } from "../state-machine/replay.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { machineBefore, type Past, type Replayable } from "../time-travel/past.ts";
 import type { EventTaker } from "./event-taker.ts";
-import { LAST_STEP } from "./history.ts";
+import { LAST_STEP, wholePosition } from "./history.ts";
 
 /** Batches in a slice. The caller does other work between two slices. */
 const SLICE_BATCHES = 16;
@@ -40,17 +40,17 @@ export async function takeMissedEvents(options: MissedEventsOptions): Promise<St
     await options.onProgress();
     const machine = usableMachine(past, options) ?? makeMachine(past, options);
     while (machine !== undefined && machine.appliedPosition < throughPosition && machine.halt === undefined) {
+      let after = { position: machine.appliedPosition, step: LAST_STEP };
       replay({
         log: past.log,
         machine,
         toIndex: machine.appliedIndex + SLICE_BATCHES,
         toPosition: throughPosition,
         onOutputs: ({ events, position: last, clusterTimeUs }) => {
-          taker.take({
-            records: events.bytes.subarray(0, events.end),
-            times: [last, clusterTimeUs],
-            through: { position: last, step: LAST_STEP },
-          });
+          const through = { position: last, step: LAST_STEP };
+          const records = events.bytes.subarray(0, events.end);
+          taker.take({ after, records, times: [last, clusterTimeUs], through });
+          after = through;
         },
       });
       await options.onProgress();
@@ -80,11 +80,12 @@ async function openPast(options: MissedEventsOptions): Promise<Past> {
 }
 
 /**
- * Returns the machine of the call before, unless the log was trimmed beyond it, or has skipped commands since that it
- * does not know of.
+ * Returns the machine of the call before, unless it cannot continue, has passed the taker, or the log was trimmed beyond
+ * it or has skipped commands since that it does not know of.
  */
-function usableMachine({ log }: Past, { machine }: MissedEventsOptions): StateMachine | undefined {
-  if (machine === undefined || machine.halt !== undefined) return undefined;
+function usableMachine({ log }: Past, { machine, taker }: MissedEventsOptions): StateMachine | undefined {
+  if (machine === undefined || machine.halt !== undefined || machine.stoppedWithinBatch) return undefined;
+  if (machine.appliedPosition > wholePosition(taker.place)) return undefined;
   const next = machine.appliedIndex + 1;
   const isUsable = log.firstIndex <= next && findSkips(log, log.lastIndex, next).firstPosition === Infinity;
   return isUsable ? machine : undefined;
@@ -92,7 +93,7 @@ function usableMachine({ log }: Past, { machine }: MissedEventsOptions): StateMa
 
 /** True if the log has everything behind the last event taken, or behind a snapshot before that. */
 function leadsOn({ log, snapshots }: Past, { taker }: MissedEventsOptions): boolean {
-  const { position } = taker.place;
+  const position = wholePosition(taker.place);
   return (
     log.firstIndex === 1 || snapshots.list.some((each) => isBehind(each, log) && each.position <= position)
   );
@@ -104,7 +105,7 @@ function isBehind({ index }: SnapshotInfo, log: LogReader | Past["log"]): boolea
 
 function makeMachine(past: Past, options: MissedEventsOptions): StateMachine | undefined {
   const { application, taker, notice, leaveOutThrough } = options;
-  if (leadsOn(past, options)) return machineBefore(past, application, taker.place.position);
+  if (leadsOn(past, options)) return machineBefore(past, application, wholePosition(taker.place));
   const usable = past.snapshots.list.filter((each) => isBehind(each, past.log));
   const oldest = Math.min(...usable.map(({ position }) => position));
   if (oldest > leaveOutThrough) return undefined;

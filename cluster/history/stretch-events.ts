@@ -1,4 +1,5 @@
 import type { EventPlace, EventTime } from "@lockstep/domain/contract/projection";
+import { assert } from "../assert.ts";
 import { comparePlaces } from "../client-protocol/event-ring.ts";
 import { recordLength, recordPosition, recordStep } from "../state-machine/tables/outputs.ts";
 import type { EventStretch } from "./event-taker.ts";
@@ -12,6 +13,7 @@ export type OnRecord = (view: DataView, record: number, at: EventTime) => void;
  * @returns the place up to which everything was passed on
  */
 export function takeStretch(stretch: EventStretch, after: EventPlace, onRecord: OnRecord): EventPlace {
+  assert(continues(stretch, after)); // A taker that jumped would lack the events between for good, and never know.
   const { records, times, through } = stretch;
   const view = new DataView(records.buffer, records.byteOffset, records.byteLength);
   const at = { position: 0, step: 0, timeUs: 0 };
@@ -26,6 +28,11 @@ export function takeStretch(stretch: EventStretch, after: EventPlace, onRecord: 
   }
   const { position, step } = through ?? at;
   return isAfter({ position, step }, after) ? { position, step } : after;
+}
+
+/** True if no event lies between a place and the beginning of a stretch. */
+export function continues(stretch: EventStretch, place: EventPlace): boolean {
+  return !isAfter(stretch.after, place);
 }
 
 /** Returns the cluster time of the last batch; `undefined` for a stretch without one. */

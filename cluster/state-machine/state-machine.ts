@@ -94,7 +94,8 @@ export class StateMachine {
   private isLate = false;
   /** Last position to apply, and whether the machine stopped within a batch because of it. */
   private toPosition = Infinity;
-  private stoppedWithinBatch = false;
+  /** True if `apply` stopped at a position within a batch: the machine then applies no more. */
+  stoppedWithinBatch = false;
 
   constructor(options: StateMachineOptions) {
     this.clusterId = options.clusterId;

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { Service } from "@lockstep/domain/contract/context";
 import type { EventPlace, Table as RowTable } from "@lockstep/domain/contract/projection";
+import { AssertionError } from "../assert.ts";
 import { EventRing } from "../client-protocol/event-ring.ts";
 import type { EventStretch } from "../history/event-taker.ts";
 import { History, type HistoryDefinition, LAST_STEP } from "../history/history.ts";
@@ -205,4 +206,57 @@ test("each stretch has memory of its own to give away, also one without events, 
   const { records } = feed.next(memory) as EventStretch;
   expect(records.buffer).toBe(memory);
   expect(records.byteLength).toBe(3 * 32);
+});
+
+test("a history refuses a stretch that begins behind its place", async () => {
+  const history = open("gap");
+  const feed = new HistoryFeed(ringOf(100));
+  feed.beginAfter({ position: 40, step: LAST_STEP });
+  expect(() => history.take(feed.next() as EventStretch)).toThrow(AssertionError);
+  expect(history.place.position).toBe(0);
+  await history.close();
+});
+
+test("each stretch of a feed begins where the one before it ended, also within a position", async () => {
+  const history = open("chunks");
+  const feed = new HistoryFeed(ringOf(40_000));
+  feed.beginAfter(history.place);
+  let count = 0;
+  for (let stretch = feed.next(); typeof stretch === "object"; stretch = feed.next(), count++) {
+    expect(stretch.after).toMatchObject({ position: history.place.position, step: history.place.step });
+    history.take(stretch);
+  }
+  expect(count).toBeGreaterThan(3);
+  await history.close();
+});
+
+test("histories have equal digests for each range, whatever each committed together, unless one has a hole there", async () => {
+  const make = (name: string, together: number, isLost: (position: number) => boolean): History => {
+    const [history, ring] = [open(name), ringOf(0)];
+    for (let position = 1; position <= 60; position++) {
+      appendTo(ring, position);
+      if (isLost(position))
+        history.take({ after: history.place, records: new Uint8Array(0), times: [], through: ring.end });
+      else takeAll(history, new HistoryFeed(ring));
+      if (position % together === 0) history.commit();
+    }
+    return history;
+  };
+  const histories = [
+    make("single", 1, () => false),
+    make("tens", 10, () => false),
+    make("holed", 6, (at) => at === 33),
+  ];
+  for (const after of [0, 9, 10, 32, 33]) {
+    for (const through of [after + 1, 34, 40, 60]) {
+      const [single, tens, holed] = await Promise.all(
+        histories.map((history) => history.digest({ after, through }, () => Promise.resolve())),
+      );
+      expect(single.events).toBe(3 * (through - after));
+      expect(tens).toEqual(single);
+      if (after < 33 && through >= 33) expect(holed.events).toBe(single.events - 3);
+      else expect(holed).toEqual(single);
+    }
+  }
+  await Promise.all(histories.map((history) => history.close()));
 });

@@ -67,6 +67,10 @@ groups:
         expr: lockstep_history_lag_commands > 1000000
         for: 15m
         annotations: { summary: "the history of {{ $labels.instance }} is {{ $value }} commands behind" }
+      - alert: LockstepHistoryDamaged
+        expr: lockstep_history_damaged == 1
+        for: 1h
+        annotations: { summary: "the history of {{ $labels.instance }} lacks events, or has wrong ones" }
       - alert: LockstepSlow
         expr: >
           histogram_quantile(0.99, sum by (le, cluster, partition) (rate(lockstep_stage_seconds_bucket{stage="total"}[5m]))) > 0.1

@@ -165,7 +165,7 @@ function linkLine({ name, waiting, isConnected, problem }: LinkFigures): string 
 export function healthOf(
   status: Pick<
     NodeStatus,
-    "quarantine" | "halted" | "shortage" | "majorityLoss" | "clockOffsetMs" | "leaderId"
+    "quarantine" | "halted" | "shortage" | "majorityLoss" | "clockOffsetMs" | "leaderId" | "history"
   >,
 ): string {
   const { quarantine, halted, shortage, majorityLoss, clockOffsetMs = 0, leaderId } = status;
@@ -173,6 +173,7 @@ export function healthOf(
     const trouble = halted ?? shortage ?? majorityLoss;
     if (trouble !== undefined) return trouble;
     if (leaderId === 0) return "knows no leader";
+    if (status.history?.isDamaged === true) return "its history is damaged";
     const isClockOff = Math.abs(clockOffsetMs) > CLOCK_OFFSET_NOTICE_MS;
     return isClockOff ? `its clock is wrong by ${Math.round(clockOffsetMs / 1_000)} s` : "good";
   }

@@ -425,7 +425,12 @@ test("a history that lacks its beginning tells no balance before it knows one", 
   new accountsEncoders.BalanceChanged().claim(events).set({ accountId: 2, assetId: SHARE, ...deposit });
   sell();
   const records = events.bytes.slice(0, events.end);
-  history.take({ records, times: [11, 2_000_000], through: { position: 11, step: LAST_STEP } });
+  history.take({
+    after: history.place,
+    records,
+    times: [11, 2_000_000],
+    through: { position: 11, step: LAST_STEP },
+  });
   history.commit();
   const query = new MessageBuffer();
   new encoders.Statement().claim(query).set({ accountId: 2, assetId: SHARE });

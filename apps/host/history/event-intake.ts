@@ -1,5 +1,6 @@
-import type { EventTaker } from "@lockstep/cluster/history/event-taker";
+import type { EventStretch, EventTaker } from "@lockstep/cluster/history/event-taker";
 import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
+import { continues } from "@lockstep/cluster/history/stretch-events";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { type Application, compiled } from "../application.ts";
 import { replayableOf } from "../versions/service-versions.ts";
@@ -15,36 +16,61 @@ export interface EventIntakeOptions {
   /** Called after each stretch of events, and before a replay; the next stretch is requested when the promise settles. */
   readonly onTaken: () => Promise<void> | void;
   /** Called when neither log nor archive has the next events. @returns true if the taker got them elsewhere */
-  readonly onGap?: () => Promise<boolean>;
+  readonly onGap?: (throughPosition: number) => Promise<boolean>;
 }
 
 /**
  * Takes events from the node, on the thread's side. Events that the node has dropped from memory are read from its log.
+ *
+ * Rebuilt rows are usually behind those that they replace, while the events for the old rows are already on their way.
+ * So the taker moves only between two steps of the intake, and a stretch that does not continue it is requested anew.
  */
 export class EventIntake {
   /** Replays the log while the node no longer has the next events in memory. */
   private machine: StateMachine | undefined;
   private isStopping = false;
+  /** Settled when all steps so far have ended. A failure ends the thread. */
+  private steps: Promise<void> = Promise.resolve();
 
   constructor(private readonly options: EventIntakeOptions) {}
 
-  /** Requests events from the taker's place; call it again after the taker has moved by itself. */
+  /** Requests events from the taker's place. */
   begin(): void {
     if (!this.isStopping) this.options.tell({ kind: "begin", place: this.options.taker.place });
   }
 
-  async hear(word: Exclude<ToTaker, { readonly kind: "stop" }>): Promise<void> {
-    if (word.kind === "missed") return this.catchUp(word.throughPosition);
-    this.machine = undefined;
-    this.options.taker.take(word.stretch);
-    await this.options.onTaken();
-    if (this.isStopping) return;
-    const memory = word.stretch.records.buffer as ArrayBuffer;
-    this.options.tell({ kind: "next", memory }, [memory]);
+  hear(word: Exclude<ToTaker, { readonly kind: "stop" }>): Promise<void> {
+    return this.inTurn(() =>
+      word.kind === "missed" ? this.catchUp(word.throughPosition) : this.take(word.stretch),
+    );
+  }
+
+  /** Runs work that gives the taker another place, while it takes nothing, and continues from there. */
+  moveTaker(move: () => Promise<void>): Promise<void> {
+    return this.inTurn(async () => {
+      await move();
+      this.begin();
+    });
   }
 
   stop(): void {
     this.isStopping = true;
+  }
+
+  private inTurn(step: () => Promise<void>): Promise<void> {
+    this.steps = this.steps.then(() => (this.isStopping ? undefined : step()));
+    return this.steps;
+  }
+
+  private async take(stretch: EventStretch): Promise<void> {
+    const { taker } = this.options;
+    if (!continues(stretch, taker.place)) return this.begin();
+    this.machine = undefined;
+    taker.take(stretch);
+    await this.options.onTaken();
+    if (this.isStopping) return;
+    const memory = stretch.records.buffer as ArrayBuffer;
+    this.options.tell({ kind: "next", memory }, [memory]);
   }
 
   /** Reads missed events from the log. Later events are in the node's memory, or in the log again. */
@@ -52,7 +78,7 @@ export class EventIntake {
     const { onGap = () => Promise.resolve(false), onTaken, tell } = this.options;
     await onTaken(); // A taker that cannot follow the load pauses before it verifies and replays the log.
     this.machine = await this.readLog(throughPosition, 0);
-    if (this.machine === undefined && !(await onGap())) {
+    if (this.machine === undefined && !(await onGap(throughPosition))) {
       this.machine = await this.readLog(throughPosition, Infinity);
     }
     const halt = this.machine?.halt;

@@ -20,6 +20,8 @@ export interface EventThreadOptions {
   /** Time for which events that nothing waits for are collected: each delivery wakes both threads. */
   readonly gatherMs: number;
   readonly logger: Logger;
+  /** Called when the thread has ended: it will not answer what it was asked. */
+  readonly onExit?: () => void;
 }
 
 /**
@@ -91,6 +93,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
     thread.on("error", (error) => logger.error({ stack: error.stack }, `${name} failed: ${error.message}`));
     thread.on("exit", () => {
       this.isHungry = false;
+      this.options.onExit?.();
       if (this.isStopping) return;
       setTimeout(() => {
         if (!this.isStopping) this.thread = this.launch();

@@ -3,6 +3,7 @@ import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { UNLISTED_ROUTE } from "@lockstep/web/unlisted-route";
 import { HISTORY_PATH } from "./rows/member-copy.ts";
 import { checkMember } from "./rows/member-proof.ts";
+import { DIGEST_PATH } from "./member-digests.ts";
 import type { NodeHistory } from "./node-history.ts";
 import { pastPages } from "./past-pages.ts";
 import { vouchedQueries } from "./vouched-queries.ts";
@@ -10,8 +11,8 @@ import { addGauges } from "@lockstep/gateway/metrics/gauges";
 import type {} from "@lockstep/gateway/metrics/metrics"; // app.metrics
 
 /**
- * Reports the state of the node's history in `/metrics`, and copies its rows to members whose logs no longer have the
- * events.
+ * Reports the state of the node's history in `/metrics`, gives members its digests, and copies its rows to members whose
+ * logs no longer have the events.
  */
 export function historyPlugin(history: NodeHistory, secretPath: string): GatewayPlugin {
   return async (app) => {
@@ -19,6 +20,10 @@ export function historyPlugin(history: NodeHistory, secretPath: string): Gateway
       position: ["Position up to which the node's history is complete.", () => history.figures.position],
       lag_commands: ["Applied commands that are not in the history yet.", () => history.figures.lag],
       bytes: ["Disk space of the history.", () => history.figures.bytes],
+      damaged: [
+        "1 while the history is known to differ from the log or from that of a member.",
+        () => Number(history.figures.isDamaged === true),
+      ],
       complete_since_position: [
         "Position before which the history has no events; 0 when it is complete.",
         () => history.completeSince,
@@ -36,6 +41,19 @@ export function historyPlugin(history: NodeHistory, secretPath: string): Gateway
         if (copy === undefined) return reply.code(204).send();
         reply.header("content-type", "application/octet-stream").header("content-length", copy.bytes);
         return reply.send(copy.stream);
+      },
+    );
+    app.get<{ Querystring: { projections?: string; after?: string; through?: string } }>(
+      DIGEST_PATH,
+      UNLISTED_ROUTE,
+      async (request, reply) => {
+        checkMember(readClientSecret(secretPath), request.headers);
+        const { projections = "", after, through } = request.query;
+        const digest = await history.digestFor(projections, {
+          after: Number(after),
+          through: Number(through),
+        });
+        return digest ?? reply.code(204).send();
       },
     );
   };

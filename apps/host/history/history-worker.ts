@@ -1,20 +1,13 @@
-import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { viewOf } from "@lockstep/domain/contract/codec/layout";
 import type { Application } from "../application.ts";
 import { CommitSchedule } from "./rows/commit-schedule.ts";
 import { EventIntake } from "./event-intake.ts";
-import {
-  historyDirectories,
-  keepRows,
-  projectionsLackingIn,
-  projectionsNote,
-} from "./rows/history-directory.ts";
+import { historyDirectories, projectionsLackingIn, projectionsNote } from "./rows/history-directory.ts";
 import { KeptRows } from "./rows/kept-rows.ts";
-import { copyFromMember } from "./rows/member-copy.ts";
 import { Pace } from "./rows/pace.ts";
-import { remakeRows } from "./rows/remake-rows.ts";
 import { Room } from "./rows/room.ts";
+import { RowsRenewal } from "./rows/rows-renewal.ts";
 import type { FromHistory, HistoryThreadData, PastPage, StartData, ToHistory } from "./thread-words.ts";
 
 /** Main module of the thread that keeps a node's history: it turns events into rows and answers queries from them. */
@@ -22,6 +15,8 @@ const data = workerData as StartData<HistoryThreadData>;
 const { directory } = data;
 /** Events in one page for a subscriber that resumes. */
 const PAGE_EVENTS = 500;
+/** Interval at which the members are asked again for events that were left out. */
+const LENGTHEN_MS = 60_000;
 type Question = Extract<ToHistory, { readonly kind: "query" | "read" }>;
 
 const port = parentPort!;
@@ -46,7 +41,18 @@ const intake = new EventIntake({
     await pace.keep(rows.history.place.position, () => waiting.size > 0);
     await goOn();
   },
-  onGap: copyRows,
+  onGap: () => renewal.bridgeGap(),
+});
+const renewal: RowsRenewal = new RowsRenewal({
+  ...data,
+  application,
+  rows,
+  appliedPosition: () => data.end[0]!,
+  members: () => members,
+  whileIdle: (work) => intake.moveTaker(work),
+  pause,
+  onChange: commit,
+  notice,
 });
 /** Queries whose rows are not there yet. */
 const waiting = new Map<number, Question>();
@@ -54,7 +60,12 @@ const waiting = new Map<number, Question>();
 const unmade = new Set(
   projectionsLackingIn(answering, application).map(({ protocol }) => protocol.contract.schemaId),
 );
-let remadePosition: number | undefined;
+let { members } = data;
+/** True while the rows are of other projection versions. */
+let isOutdated = making !== undefined;
+/** True while the rows are checked or replaced; one such job runs at a time. */
+let isRenewing = false;
+let lengthenedMs = -Infinity;
 let isStopping = false;
 const FOR_EVER = new Promise<void>(() => {});
 
@@ -74,6 +85,17 @@ port.on("message", (word: ToHistory) => {
     case "copy":
       void giveCopy(word);
       return;
+    case "digest":
+      void giveDigest(word);
+      return;
+    case "repair":
+      void repair(word);
+      return;
+    case "members":
+      ({ members } = word);
+      if (rows.hasLeftOut && performance.now() - lengthenedMs > LENGTHEN_MS && !isOutdated)
+        void renew(lengthen);
+      return;
     case "forget":
       waiting.delete(word.id);
       return;
@@ -81,72 +103,52 @@ port.on("message", (word: ToHistory) => {
       void stop();
   }
 });
-if (rows.history.completeSince > 0 && making === undefined) await copyRows();
-tellProgress();
-intake.begin();
-if (making !== undefined) await remake(making);
+await renew(async () => {
+  if (rows.history.completeSince > 0 && making === undefined) await lengthen();
+  tellProgress();
+  intake.begin();
+  if (making !== undefined) await upgrade(making);
+  if (!isOutdated && !rows.history.isContiguous) await renewal.check();
+});
 
-/** Replaces the rows by those of a member with a longer history. */
-async function copyRows(): Promise<boolean> {
-  const { completeSince } = rows.history;
-  const copy = join(directory, "history-copy");
-  const isThere = await copyFromMember({
-    ...data,
-    application,
-    completeSince: completeSince === 0 ? Number.MAX_SAFE_INTEGER : completeSince,
-    directory: copy,
-    notice,
-  });
-  await goOn();
-  if (isThere) await rows.replaceBy(copy);
-  await goOn();
-  return isThere;
+/** Runs a job that checks or replaces the rows, unless another one is running. */
+async function renew(job: () => Promise<void>): Promise<void> {
+  if (isRenewing) return;
+  isRenewing = true;
+  await job();
+  isRenewing = false;
+  commit();
 }
 
-/** Rebuilds the rows from the log, because another version of a projection makes other rows of the same events. */
-async function remake(made: string): Promise<void> {
-  notice(
-    "rebuilding the rows of the history for new projection versions; the old rows answer queries meanwhile",
-  );
-  const { completeSince } = rows.history;
-  const remade = await remakeRows({
-    directory,
-    making: made,
-    application,
-    position: () => rows.history.position,
-    leaveOutThrough: completeSince,
-    copy: () =>
-      copyFromMember({
-        ...data,
-        application,
-        completeSince: completeSince + 1,
-        directory: made,
-        notice,
-      }),
-    onProgress: async (position) => {
-      remadePosition = position;
-      await new Promise((resolve) => setImmediate(resolve));
-      await goOn();
-    },
-    notice,
-  });
-  await goOn();
-  remadePosition = undefined;
-  if (remade === "trimmed") {
-    keepRows(directory, application);
-    notice(
-      "the log no longer reaches back to the first rows of the history: they stay as an earlier version made them",
-    );
-    unmade.clear();
-    commit();
-  }
-  if (remade !== "made") return;
-  await rows.replaceBy(made);
-  await goOn();
-  notice("rebuilt the rows of the history");
+async function upgrade(made: string): Promise<void> {
+  if ((await renewal.upgrade(made)) === "halted") return;
+  isOutdated = false;
   unmade.clear();
   commit();
-  intake.begin();
+}
+
+function lengthen(): Promise<void> {
+  lengthenedMs = performance.now();
+  return renewal.lengthen();
+}
+
+async function repair({ id, sources }: ToHistory & { kind: "repair" }): Promise<void> {
+  let isReplaced = false;
+  await renew(async () => {
+    isReplaced = await renewal.repair(sources);
+  });
+  tell({ kind: "repaired", id, isReplaced });
+}
+
+async function giveDigest({ id, range }: ToHistory & { kind: "digest" }): Promise<void> {
+  const digest = isOutdated || isRenewing ? undefined : await rows.digest(range, pause);
+  tell({ kind: "digested", id, digest });
+}
+
+/** Lets the thread answer queries and take events in the middle of a long job. */
+async function pause(): Promise<void> {
+  await new Promise((resolve) => setImmediate(resolve));
+  await goOn();
 }
 
 function commit(): void {
@@ -185,7 +187,7 @@ function readPage({ channel, key, after }: Question & { kind: "read" }): PastPag
 /** Copies the rows for a member whose history is shorter. */
 async function giveCopy(request: ToHistory & { kind: "copy" }): Promise<void> {
   const { id, projections, completeSince } = request;
-  const knowsMore = making === undefined && rows.history.completeSince < completeSince;
+  const knowsMore = !isOutdated && !renewal.hasHole && rows.history.completeSince < completeSince;
   const isThere = knowsMore && projections === projectionsNote(application);
   if (isThere) await rows.copyTo(request.directory);
   tell({ kind: "copied", id, isThere });
@@ -203,7 +205,8 @@ async function stop(): Promise<void> {
 function tellProgress(): void {
   const { position, timeUs, completeSince } = rows.history;
   const { fileBytes: bytes } = rows.size();
-  tell({ kind: "committed", state: { position, timeUs, completeSince, bytes, remadePosition } });
+  const { remadePosition, hasHole } = renewal;
+  tell({ kind: "committed", state: { position, timeUs, completeSince, bytes, remadePosition, hasHole } });
 }
 
 function tell(word: FromHistory, memory: ArrayBuffer[] = []): void {

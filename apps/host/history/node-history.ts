@@ -3,11 +3,14 @@ import { join } from "node:path";
 import type { Readable } from "node:stream";
 import type { HistoryFigures } from "@lockstep/cluster/client/admin-messages";
 import { compiledBeside } from "@lockstep/cluster/compiled-beside";
+import type { EventsDigest, PositionRange } from "@lockstep/cluster/history/events-digest";
 import type { HistoryFeed } from "@lockstep/cluster/history/history-feed";
 import type { Logger } from "@lockstep/cluster/node/ports";
 import { type Application, servicesModuleOf } from "../application.ts";
 import { EventThread } from "./event-thread.ts";
-import { removeCopies } from "./rows/history-directory.ts";
+import { HistoryComparison } from "./history-comparison.ts";
+import { DIGEST_MS_MAX, digestOfMember } from "./member-digests.ts";
+import { projectionsNote, removeCopies } from "./rows/history-directory.ts";
 import type { FromHistory, HistoryThreadData, PastPage, RowsState, ToHistory } from "./thread-words.ts";
 
 export interface NodeHistoryOptions extends Pick<
@@ -33,7 +36,7 @@ export interface HistoryQuestion {
 export type HistoryAnswer = (message: Uint8Array | undefined, position: number) => void;
 
 type Answer = Extract<FromHistory, { readonly id: number }>;
-type Question = Extract<ToHistory, { readonly kind: "query" | "read" | "copy" }>;
+type Question = Extract<ToHistory, { readonly kind: "query" | "read" | "copy" | "digest" | "repair" }>;
 type Unnumbered<Word> = Word extends unknown ? Omit<Word, "id"> : never;
 
 interface Asked {
@@ -43,6 +46,13 @@ interface Asked {
 
 const COPY_MS_MAX = 600_000;
 const GATHER_MS = 100;
+const REPAIR_MS_MAX = 86_400_000;
+/** Least time between two rounds of comparison. */
+const COMPARE_MS = 5_000;
+/** Share of the time that the digests for this node's comparison may take. */
+const COMPARE_SHARE = 0.04;
+/** Lag above which the thread needs its time for events. */
+const COMPARE_LAG_MAX = 50_000;
 
 /** A node's history, on the node's side. A thread turns the node's events into rows and answers queries. */
 export class NodeHistory {
@@ -56,6 +66,11 @@ export class NodeHistory {
     remadePosition: undefined,
   };
   private lastId = 0;
+  private readonly comparison: HistoryComparison;
+  private compareTimer: NodeJS.Timeout | undefined;
+  /** Time that digests have taken in this round of comparison. */
+  private digestingMs = 0;
+  private isStopping = false;
 
   constructor(private readonly options: NodeHistoryOptions) {
     const { application, feed, logger, members, ...rest } = options;
@@ -66,16 +81,36 @@ export class NodeHistory {
       members: members(),
     });
     const path = compiledBeside(import.meta.url, "history-worker.js");
-    const thread = { name: "the history", path, data, feed, gatherMs: GATHER_MS, logger };
+    const onExit = (): void => {
+      for (const id of this.asked.keys()) this.settle(id, undefined);
+    };
+    const thread = { name: "the history", path, data, feed, gatherMs: GATHER_MS, logger, onExit };
     this.thread = new EventThread(thread, (word) => {
       if (word.kind === "committed") this.state = word.state;
       else this.settle(word.id, word);
+    });
+    this.comparison = new HistoryComparison({
+      ownDigest: async (range) => {
+        const beganMs = performance.now();
+        const digest = await this.digest(range);
+        this.digestingMs += performance.now() - beganMs;
+        return digest;
+      },
+      digestOf: (member, range) =>
+        digestOfMember(member, options.secretPath, projectionsNote(application), range),
+      repair: async (sources) => {
+        const answer = await this.request({ kind: "repair", sources }, REPAIR_MS_MAX);
+        return answer?.kind === "repaired" && answer.isReplaced;
+      },
+      nowMs: () => performance.now(),
+      logger,
     });
   }
 
   /** Starts the thread; the first query starts it, too. */
   start(): void {
     this.thread.start();
+    if (this.compareTimer === undefined) this.compareIn(COMPARE_MS);
   }
 
   /** Position after which the rows are complete; 0 if nothing is missing. */
@@ -84,10 +119,11 @@ export class NodeHistory {
   }
 
   get figures(): HistoryFigures {
-    const { remadePosition, timeUs, ...state } = this.state;
+    const { remadePosition, timeUs, hasHole, ...state } = this.state;
     const lag = Math.max(0, this.options.feed.position - state.position);
     const time = timeUs === 0 ? {} : { timeUs }; // There are no rows yet.
-    return { ...state, ...time, lag, ...(remadePosition === undefined ? {} : { remadePosition }) };
+    const damage = hasHole === true || this.comparison.isDamaged ? ({ isDamaged: true } as const) : {};
+    return { ...state, ...time, ...damage, lag, ...(remadePosition === undefined ? {} : { remadePosition }) };
   }
 
   ask({ timeoutMs, ...question }: HistoryQuestion, onAnswer: HistoryAnswer): void {
@@ -129,8 +165,45 @@ export class NodeHistory {
     });
   }
 
+  /**
+   * Digests as much of a range as the rows have, for a member with the same projections. A range from before the rows is
+   * answered with an empty one at its end, so that the member moves on.
+   */
+  async digestFor(projections: string, range: PositionRange): Promise<EventsDigest | undefined> {
+    if (projections !== projectionsNote(this.options.application)) return undefined;
+    const { through } = range;
+    return through <= this.completeSince
+      ? { after: through, through, events: 0, checksum: 0 }
+      : this.digest(range);
+  }
+
   stop(): Promise<void> {
+    this.isStopping = true;
+    clearTimeout(this.compareTimer);
     return this.thread.stop();
+  }
+
+  private compareIn(delayMs: number): void {
+    if (!this.isStopping) this.compareTimer = setTimeout(() => void this.compare(), delayMs).unref();
+  }
+
+  private async compare(): Promise<void> {
+    const members = this.options.members();
+    this.thread.tell({ kind: "members", members });
+    const { completeSince, position, lag } = this.figures;
+    this.digestingMs = 0;
+    if (lag < COMPARE_LAG_MAX)
+      await this.comparison.round(members, { after: completeSince, through: position });
+    this.compareIn(Math.max(COMPARE_MS, this.digestingMs / COMPARE_SHARE));
+  }
+
+  private async digest({ after, through }: PositionRange): Promise<EventsDigest | undefined> {
+    const answer = await this.request({ kind: "digest", range: { after, through } }, DIGEST_MS_MAX);
+    return answer?.kind === "digested" ? answer.digest : undefined;
+  }
+
+  private request(question: Unnumbered<Question>, timeoutMs: number): Promise<Answer | undefined> {
+    return new Promise((resolve) => this.send(question, timeoutMs, resolve));
   }
 
   private send(question: Unnumbered<Question>, timeoutMs: number, onAnswer: Asked["onAnswer"]): void {

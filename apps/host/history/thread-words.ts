@@ -1,4 +1,5 @@
 import type { EventStretch } from "@lockstep/cluster/history/event-taker";
+import type { EventsDigest, PositionRange } from "@lockstep/cluster/history/events-digest";
 import type { EventPlace } from "@lockstep/domain/contract/projection";
 
 /** Messages from a node to a thread that takes its events. */
@@ -69,6 +70,17 @@ export type ToHistory =
       /** Directory to create. */
       readonly directory: string;
     }
+  /** Requests the digest of as much of a range as the rows have. */
+  | { readonly kind: "digest"; readonly id: number; readonly range: PositionRange }
+  /** Requests new rows, because they differ from a member's. */
+  | {
+      readonly kind: "repair";
+      readonly id: number;
+      /** URLs of the members whose rows may be copied. */
+      readonly sources: readonly string[];
+    }
+  /** Updates the URLs of the other members' gateways. */
+  | { readonly kind: "members"; readonly members: readonly string[] }
   /** Cancels a query. */
   | { readonly kind: "forget"; readonly id: number };
 
@@ -92,8 +104,10 @@ export interface RowsState {
   readonly completeSince: number;
   /** Disk space. */
   readonly bytes: number;
-  /** Position that a rebuild for new projection versions has reached; undefined if none is running. */
+  /** Position that a rebuild has reached; undefined if none is running. */
   readonly remadePosition: number | undefined;
+  /** True if the rows are known to lack events that the log has. */
+  readonly hasHole?: boolean;
 }
 
 export type FromHistory =
@@ -102,4 +116,7 @@ export type FromHistory =
   | { readonly kind: "page"; readonly id: number; readonly page: PastPage }
   /** Answer to a member's request: the copy is complete, or this node has no rows to offer. */
   | { readonly kind: "copied"; readonly id: number; readonly isThere: boolean }
+  /** Undefined if the rows have nothing of the range, or are about to be replaced. */
+  | { readonly kind: "digested"; readonly id: number; readonly digest: EventsDigest | undefined }
+  | { readonly kind: "repaired"; readonly id: number; readonly isReplaced: boolean }
   | { readonly kind: "committed"; readonly state: RowsState };

@@ -92,6 +92,20 @@ export class EventPublisher implements EventTaker {
     this.reached = { position, step: LAST_STEP };
   }
 
+  /**
+   * Waits while other nodes publish events that this node's log no longer has. If it went ahead, they would take those
+   * events for published.
+   */
+  async waitForOthers(throughPosition: number): Promise<void> {
+    for (let before: number | undefined; ;) {
+      this.sequence = undefined;
+      await this.begin();
+      if (this.sequence === before || (this.last?.position ?? 0) >= throughPosition) return;
+      before = this.sequence;
+      await this.options.wait(2 * OTHER_WRITER_MS); // Longer than another node waits before it takes over.
+    }
+  }
+
   /** Settled when the stream has all events taken so far. */
   async flush(): Promise<void> {
     while (this.pending.length > 0) {

@@ -47,6 +47,10 @@ const intake = new EventIntake({
     await publisher.flush();
     if (performance.now() - notedMs > NOTE_MS) writeNote();
   },
+  async onGap(throughPosition) {
+    await publisher.waitForOthers(throughPosition);
+    return false;
+  },
 });
 
 port.on("message", (word: ToTaker) => {

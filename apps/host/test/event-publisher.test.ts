@@ -52,7 +52,12 @@ function take(publisher: EventPublisher, from: number, through: number, timeUs =
     output.claim(16);
   }
   const records = output.bytes.slice(0, output.end);
-  publisher.take({ records, times: [through, timeUs], through: { position: through, step: LAST_STEP } });
+  publisher.take({
+    after: { position: from - 1, step: LAST_STEP },
+    records,
+    times: [through, timeUs],
+    through: { position: through, step: LAST_STEP },
+  });
 }
 
 async function openOn(stream: EventStream, logId = "1"): Promise<EventPublisher> {
@@ -125,6 +130,7 @@ test("each event is in the stream once and in order, whatever fails and whoever 
     await Promise.all([one.flush(), other.flush()]);
   }
   const late = await open(); // A node that was killed and starts again.
+  late.beginAfter(3_999);
   take(late, 4_000, 6_000);
   await late.flush();
   const positions = stream.messages.map(({ position }) => position);
@@ -148,4 +154,31 @@ test("a stream's address has a server, and perhaps a name", () => {
   for (const wrong of ["127.0.0.1:4222", "http://127.0.0.1", "nats://a/b.c", "nats:"]) {
     expect(() => parseStreamAddress(wrong)).toThrow("nats://127.0.0.1:4222/lockstep");
   }
+});
+
+test("a publisher refuses events that do not continue its own", async () => {
+  const publisher = await openOn(new UnreliableStream());
+  take(publisher, 1, 10);
+  expect(() => take(publisher, 12, 20)).toThrow("assertion failed");
+});
+
+test("a node whose log lacks events lets another one publish them first", async () => {
+  const stream = new UnreliableStream();
+  const other = await openOn(stream);
+  const late = new EventPublisher({
+    stream,
+    catalog,
+    logId: "1",
+    place: { position: 0, step: LAST_STEP },
+    notice: () => {},
+    wait() {
+      take(other, other.place.position + 1, Math.min(50, other.place.position + 10));
+      return other.flush();
+    },
+  });
+  await late.waitForOthers(50);
+  late.beginAfter(50);
+  take(late, 51, 60);
+  await late.flush();
+  expect(new Set(stream.messages.map(({ position }) => position)).size).toBe(60);
 });

@@ -219,10 +219,12 @@ export class MachineRun {
   private append(run: MadeRun, words: () => string): StepOutputs {
     const batch = this.maker.make([run], this.nowUs - this.maker.timeUs);
     this.batches.push(batch);
+    const after = { position: this.machine.appliedPosition, step: LAST_STEP };
     const outputs = this.machine.apply(batch);
     if (outputs === undefined) throw failed(words, this.machine.halt!.error);
     const { replies, events, position, clusterTimeUs } = outputs;
     this.history?.take({
+      after,
       records: events.bytes.subarray(0, events.end),
       times: [position, clusterTimeUs],
       through: { position, step: LAST_STEP },

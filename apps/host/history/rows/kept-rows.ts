@@ -1,4 +1,5 @@
 import type { EventStretch, EventTaker } from "@lockstep/cluster/history/event-taker";
+import type { EventsDigest, PositionRange } from "@lockstep/cluster/history/events-digest";
 import { History } from "@lockstep/cluster/history/history";
 import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
 import type { EventPlace } from "@lockstep/domain/contract/projection";
@@ -8,7 +9,11 @@ import { takeOver } from "./history-directory.ts";
 /** A node's history rows, which can be replaced by another set while the node runs. */
 export class KeptRows implements EventTaker {
   history: History;
+  /** True if these rows had to leave out events, which a member that did not answer then may have. */
+  hasLeftOut = false;
   private store: LmdbHistoryStore;
+  /** Digests in progress, which read the store between their pauses. */
+  private readonly digests = new Set<Promise<unknown>>();
 
   constructor(
     private readonly nodeDirectory: string,
@@ -30,6 +35,20 @@ export class KeptRows implements EventTaker {
 
   beginAfter(position: number, timeUs: number): void {
     this.history.beginAfter(position, timeUs);
+    this.hasLeftOut = true;
+  }
+
+  /** Digests as much of a range as the rows have. @returns undefined if they have nothing of it */
+  async digest(range: PositionRange, pause: () => Promise<void>): Promise<EventsDigest | undefined> {
+    const { history } = this;
+    const after = Math.max(range.after, history.completeSince);
+    const through = Math.min(range.through, history.position);
+    if (!(after < through)) return undefined;
+    const digesting = history.digest({ after, through }, pause);
+    this.digests.add(digesting);
+    const digest = await digesting.finally(() => this.digests.delete(digesting));
+    const isCurrent = history === this.history && history.completeSince <= after;
+    return isCurrent ? digest : undefined;
   }
 
   size(): { readonly usedBytes: number; readonly fileBytes: number } {
@@ -45,6 +64,8 @@ export class KeptRows implements EventTaker {
     const before = this.store;
     this.store = new LmdbHistoryStore(made);
     this.history = this.open(this.store);
+    this.hasLeftOut = false;
+    await Promise.allSettled(this.digests);
     await before.close();
     takeOver(this.nodeDirectory, made);
   }

@@ -1,4 +1,5 @@
 import { readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
+import { syncDirectory, syncFile } from "@lockstep/cluster/log/disk/directory";
 import { createWriteStream, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -20,12 +21,14 @@ export interface MemberCopyOptions {
   readonly completeSince: number;
   /** Directory that receives the rows. */
   readonly directory: string;
+  /** Checks the copy in that directory; a refused one is removed. */
+  readonly accepts?: (directory: string) => Promise<boolean>;
   readonly notice: (text: string) => void;
 }
 
 /** Copies the rows of the first member with a longer history. @returns false if no member has one */
 export async function copyFromMember(options: MemberCopyOptions): Promise<boolean> {
-  const { members, secretPath, application, completeSince, directory, notice } = options;
+  const { members, secretPath, application, completeSince, directory, accepts, notice } = options;
   const query = new URLSearchParams({
     projections: projectionsNote(application),
     completeSince: `${completeSince}`,
@@ -42,11 +45,23 @@ export async function copyFromMember(options: MemberCopyOptions): Promise<boolea
       emptyHistoryDirectory(directory, application);
       const file = createWriteStream(join(directory, "data.mdb"));
       await pipeline(Readable.fromWeb(response.body as ReadableStream), file);
-      notice(`copied the rows of the history from ${member}, because the log no longer has their events`);
-      return true;
-    } catch {
-      rmSync(directory, { recursive: true, force: true }); // The member is down, or failed during the transfer.
+      syncFile(join(directory, "data.mdb"));
+      syncDirectory(directory);
+      if (accepts === undefined || (await accepts(directory))) {
+        notice(`copied the rows of the history from ${member}, because the log no longer has their events`);
+        return true;
+      }
+      notice(`the rows of the history of ${member} are no better than this node's own`);
+    } catch (error) {
+      notice(`the rows of the history cannot be copied from ${member}: ${failureText(error)}`);
     }
+    rmSync(directory, { recursive: true, force: true });
   }
   return false;
+}
+
+/** Describes a failed request to a member; `fetch` has the reason in the error's cause. */
+export function failureText(error: unknown): string {
+  const { cause = error } = error as Error;
+  return cause instanceof Error ? cause.message : String(cause);
 }

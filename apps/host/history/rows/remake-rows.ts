@@ -5,6 +5,7 @@ import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine
 import { type Application, compiled, historyOf } from "../../application.ts";
 import { replayableOf } from "../../versions/service-versions.ts";
 import { CommitSchedule } from "./commit-schedule.ts";
+import { emptyHistoryDirectory } from "./history-directory.ts";
 
 /** Positions that the new rows may lack when they begin to answer: the node has their events in memory. */
 const NEAR = 1_000;
@@ -62,7 +63,7 @@ export async function remakeRows(options: RemakeOptions): Promise<Remade> {
     await history.close();
     if (machine !== undefined) break;
     if (leaveOutThrough !== undefined) return "trimmed";
-    await options.copy();
+    if (!(await options.copy())) emptyHistoryDirectory(making, application);
     leaveOutThrough = options.leaveOutThrough;
   }
   if (machine.halt === undefined) return "made";

@@ -22,6 +22,8 @@ export interface NodeMutant {
   readonly cutsOffDamage?: boolean;
   /** The node stays leader, with its port closed, until no client is connected. */
   readonly stopsForClients?: boolean;
+  /** The history takes a stretch of events wherever that begins. */
+  readonly overlooksGaps?: boolean;
   /** Service that reveals the bug; any service does if undefined. */
   readonly service?: string;
   /** Conditions that reveal the bug soon; undefined if none are needed. */
@@ -82,6 +84,12 @@ export const NODE_MUTANTS: readonly NodeMutant[] = [
     patchHistory: stepBack,
     service: "exchange",
     conditions: { nodes: 3, crashEveryMeanMs: 700, downMeanMs: 50, thinkMeanMs: 20 },
+  },
+  {
+    name: "gives its rebuilt rows the events that were on their way to the old ones",
+    overlooksGaps: true,
+    service: "exchange",
+    conditions: { nodes: 3, crashEveryMeanMs: 0, thinkMeanMs: 20 },
   },
   ...SNAPSHOT_MUTANTS,
 ];

@@ -26,6 +26,7 @@ export class EventHistory {
   publish({ events, position: last, clusterTimeUs }: Outputs): void {
     const { view, bytes, end } = events;
     this.stretches.push({
+      after: this.stretches.at(-1)?.through ?? { position: 0, step: LAST_STEP },
       records: bytes.slice(0, end),
       times: [last, clusterTimeUs],
       through: { position: last, step: LAST_STEP },

@@ -1,7 +1,9 @@
 import type { EventRing } from "@lockstep/cluster/client-protocol/event-ring";
+import type { EventStretch } from "@lockstep/cluster/history/event-taker";
 import { History, type HistoryDefinition } from "@lockstep/cluster/history/history";
 import { digestOf, type HistoryDigest } from "@lockstep/cluster/history/history-digest";
 import { HistoryFeed } from "@lockstep/cluster/history/history-feed";
+import { continues } from "@lockstep/cluster/history/stretch-events";
 import { MemoryHistoryStore } from "../../memory/memory-history-store.ts";
 import type { NodeMutant } from "../faults/node-mutants.ts";
 import type { EventHistory } from "../history/event-history.ts";
@@ -9,12 +11,27 @@ import type { Random } from "../../drawing/random.ts";
 
 const LOOK_RATE = 0.05;
 const COMMIT_RATE = 0.3;
+const REBUILD_RATE = 0.03;
+/** Chance that a rebuild ends in a turn, with the events that it has by then. */
+const TAKE_OVER_RATE = 0.3;
 
-/** History rows of a node. Committed ones survive a restart; the node then processes the later events again. */
+/** Rows that are made anew from the archive, beside those that answer. */
+interface Rebuild {
+  readonly store: MemoryHistoryStore;
+  readonly history: History;
+}
+
+/**
+ * History rows of a node. Committed ones survive a restart; the node then processes the later events again. Now and then
+ * they are rebuilt, and the new rows take over while events for the old ones are on their way to the history's thread.
+ */
 export class SimulatedRows {
-  private readonly store = new MemoryHistoryStore();
+  private store = new MemoryHistoryStore();
   private history: History;
   private feed: HistoryFeed | undefined;
+  /** The stretch that the node has sent, and the thread has not received yet. */
+  private inFlight: EventStretch | undefined;
+  private rebuild: Rebuild | undefined;
 
   constructor(
     private readonly definition: HistoryDefinition,
@@ -22,12 +39,14 @@ export class SimulatedRows {
     private readonly random: Random,
     private readonly mutant: NodeMutant | undefined,
   ) {
-    this.history = this.open();
+    this.history = this.open(this.store);
   }
 
   /** Continues after a restart of the node. */
   begin(events: EventRing): void {
-    this.history = this.open();
+    this.history = this.open(this.store);
+    this.inFlight = undefined;
+    this.rebuild = undefined;
     this.feed = new HistoryFeed(events);
     this.feed.beginAfter(this.history.place);
   }
@@ -37,6 +56,7 @@ export class SimulatedRows {
     if (!this.random.chance(LOOK_RATE)) return;
     this.take();
     if (this.random.chance(COMMIT_RATE)) this.history.commit();
+    this.continueRebuild();
   }
 
   /** Processes all applied events. */
@@ -49,9 +69,11 @@ export class SimulatedRows {
   /** @returns true if more events may be waiting */
   private take(): boolean {
     const { feed, history } = this;
+    if (this.inFlight !== undefined) this.receive(this.inFlight);
+    this.inFlight = undefined;
     const stretch = feed?.next() ?? "gone";
     if (stretch === "nothing") return false;
-    if (stretch !== "gone") history.take(stretch);
+    if (stretch !== "gone") this.inFlight = stretch;
     else {
       // The node has dropped the events from memory, so they come from the archive.
       this.published.giveTo(history, feed?.position);
@@ -60,8 +82,31 @@ export class SimulatedRows {
     return feed !== undefined;
   }
 
-  private open(): History {
-    const history = new History(this.store, this.definition, (error) => {
+  private receive(sent: EventStretch): void {
+    const { feed, history, mutant } = this;
+    const stretch = mutant?.overlooksGaps === true ? { ...sent, after: history.place } : sent;
+    if (continues(stretch, history.place)) history.take(stretch);
+    else feed?.beginAfter(history.place);
+  }
+
+  private continueRebuild(): void {
+    const { rebuild, random } = this;
+    if (rebuild === undefined) {
+      if (!random.chance(REBUILD_RATE)) return;
+      const store = new MemoryHistoryStore();
+      this.rebuild = { store, history: this.open(store) };
+    } else if (rebuild.history.position === 0 || !random.chance(TAKE_OVER_RATE)) {
+      this.published.giveTo(rebuild.history, this.history.position);
+      rebuild.history.commit();
+    } else {
+      ({ store: this.store, history: this.history } = rebuild);
+      this.rebuild = undefined;
+      this.feed?.beginAfter(this.history.place);
+    }
+  }
+
+  private open(store: MemoryHistoryStore): History {
+    const history = new History(store, this.definition, (error) => {
       throw error;
     });
     this.mutant?.patchHistory?.(history);
