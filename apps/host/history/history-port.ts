@@ -1,5 +1,6 @@
 import type { HistoryFigures } from "@lockstep/cluster/client/admin-messages";
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
+import { encodeDone } from "@lockstep/cluster/state-machine/system-messages";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol } from "@lockstep/domain/contract/protocol";
 import {
@@ -27,6 +28,11 @@ const COMMANDS_PER_MS = 200;
 const NO_REASON = new Uint8Array(0);
 const TEMPLATES = 65_536;
 const REJECTED = 65_535;
+/**
+ * Query of no service. A node rejects it only after the leader has confirmed the read (Raft thesis, section 6.4), with
+ * the position that the rows must reach. The node's own position does not do: it may be cut off, or behind.
+ */
+const READ_BARRIER = encodeDone();
 
 /**
  * Adds this node's history to a cluster port. Queries for the past are answered from the history; everything else is
@@ -98,17 +104,22 @@ export function withHistory(
     const question = message.slice();
     const isLocal = consistency === "local";
     const guard = guards.get(schemaId * TEMPLATES + view.getUint16(2, true));
-    if (guard === undefined) {
-      return ask(isLocal ? minPosition : Math.max(minPosition, port.status().appliedPosition));
-    }
+    if (guard === undefined && isLocal) return ask(minPosition);
     const listenToGuard: AnswerListener = {
       onAnswer(_tag, outcome, bytes, position) {
-        const isRefused = outcome !== Outcome.Replied || templateOf(bytes) === REJECTED;
+        const isRefused =
+          outcome !== Outcome.Replied || (guard !== undefined && templateOf(bytes) === REJECTED);
         if (isRefused) listener.onAnswer(tag, outcome, bytes, position);
         else ask(isLocal ? minPosition : Math.max(minPosition, position));
       },
     };
-    port.query(caller, guardMessage(guard, view), options, listenToGuard, 0);
+    port.query(
+      caller,
+      guard === undefined ? READ_BARRIER : guardMessage(guard, view),
+      options,
+      listenToGuard,
+      0,
+    );
   };
   const readPast: PastEvents["readPast"] = (channel, key, after, listener) => {
     const question = { channel: channel.path, key: Number(key) };

@@ -11,6 +11,8 @@ const READ_HEADER = "x-lockstep-read";
 const POSITION_HEADER = "x-log-position";
 /** Outcome of a query that has no reply; absent in the answers of earlier builds. */
 const OUTCOME_HEADER = "x-lockstep-outcome";
+/** Time beyond a query's own limit in which the node can say why it has no answer. */
+const REASON_MS = 1_000;
 const MEDIA_TYPE = "application/octet-stream";
 
 /**
@@ -72,7 +74,7 @@ export async function askVouched(
       [READ_HEADER]: `${consistency},${minPosition}`,
     },
     body: message,
-    signal: AbortSignal.timeout(timeoutMs),
+    signal: AbortSignal.timeout(timeoutMs + REASON_MS),
   });
   const bytes = new Uint8Array(await response.arrayBuffer());
   const position = Number(response.headers.get(POSITION_HEADER));

@@ -14,8 +14,10 @@ function askCandles(position: number, ask: NodeHistory["ask"]): { outcome: Outco
   const time = position === 0 ? {} : { timeUs: 50 * SECOND_US };
   const figures = { position, ...time, lag: APPLIED - position, completeSince: 0, bytes: 0 };
   const status = (): object => ({ appliedPosition: APPLIED, clusterTimeUs: 60 * SECOND_US });
+  const query: ClusterClient["query"] = (_caller, _message, _options, listener, tag) =>
+    listener.onAnswer(tag, Outcome.Replied, new Uint8Array(8), APPLIED);
   const port = withHistory(
-    { submit() {}, subscribe() {}, status, report() {}, stages() {} } as unknown as ClusterClient,
+    { submit() {}, subscribe() {}, query, status, report() {}, stages() {} } as unknown as ClusterClient,
     application,
     { figures, ask } as Partial<NodeHistory> as NodeHistory,
   );
