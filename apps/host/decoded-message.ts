@@ -68,6 +68,7 @@ const SYSTEM_FIELDS: Readonly<Record<string, ReadFields>> = {
   },
   CloseSession: decodeCloseSession,
   TimePassed: none,
+  Restored: none,
   SkipCommand: decodeSkipCommand,
   ActivateVersion: activationIn,
   TakeSnapshot: none,

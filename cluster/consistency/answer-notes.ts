@@ -107,6 +107,15 @@ export function noteAt(bytes: Uint8Array, offset: number): AnswerNote | undefine
   return { index: readU53(view, 8), hash, digest, count, bytes: note };
 }
 
+/** Copies a note for the same batch in another log, where it has this hash. */
+export function noteForHash({ bytes }: AnswerNote, hash: number): Uint8Array {
+  const copy = Uint8Array.from(bytes);
+  const view = new DataView(copy.buffer);
+  view.setUint32(16, hash, true);
+  view.setUint32(0, checksum(copy.subarray(4)), true);
+  return copy;
+}
+
 /** Kind of a reply, which is all that a note keeps of it. */
 export interface AnswerKind {
   /** Schema id of the reply; 0 for the cluster's own. */

@@ -1,6 +1,9 @@
 import { join } from "node:path";
+import { CarriedAnswers } from "./carried-answers.ts";
 import type { CarriedData } from "./carried-data.ts";
 import { NewDataDirectory } from "./data-directory.ts";
+import { AnswerComparison } from "../consistency/answer-comparison.ts";
+import { ANSWERS_NAME, StoredAnswers } from "../consistency/answer-files.ts";
 import { LogReader } from "../log/log-reader.ts";
 import { NO_IDENTITY } from "../log/log-store.ts";
 import { type NodeState, StateFile } from "../log/disk/state-file.ts";
@@ -39,7 +42,8 @@ export interface BackupReport {
 
 /**
  * Copies the committed data of a node: its newest snapshot that loads, and the log behind it; without a snapshot, the
- * whole log. The copy is read back, and the state built from it, before it gets its name.
+ * whole log; and the notes of the answers to that log. The copy is read back, and the state built from it, before it
+ * gets its name.
  *
  * The copy is a data directory without an identity: a node that is started on it has lost its past, and neither votes
  * nor leads before it is a member anew. `ForcedRecovery` makes a cluster of it.
@@ -101,12 +105,16 @@ async function copyLog(
     );
     const snapshot = snapshots.list.find(({ index }) => index === machine.appliedIndex);
     if (snapshot !== undefined) target.begin(machine, snapshot);
+    const answers = new CarriedAnswers(from, target.unfinished);
     for (let next = machine.appliedIndex + 1; next <= toIndex;) {
       next = log.read(next, READ_BYTES, (bytes, index) => {
-        if (index <= toIndex) target.log.append(bytes.slice());
+        if (index > toIndex) return;
+        target.log.append(bytes.slice());
+        answers.add(index, target.log.lastHash, target.log.lastHash);
       });
       await target.room();
     }
+    answers.finish();
     return hardState.term;
   } finally {
     await log.close();
@@ -128,7 +136,20 @@ export async function readBack(
       log.lastIndex,
     );
     const batches = log.lastIndex - machine.appliedIndex;
-    replay({ log, machine });
+    const answers = new AnswerComparison(new StoredAnswers(join(directory, ANSWERS_NAME)), log);
+    let differs = false;
+    replay({
+      log,
+      machine,
+      onOutputs(outputs, batch) {
+        const difference = differs ? undefined : answers.compare(batch, outputs);
+        if (difference === undefined) return;
+        differs = true;
+        notice(
+          `this build answers position ${difference.position} differently: restore with the build that the node ran`,
+        );
+      },
+    });
     return {
       clusterId,
       nodeId,

@@ -1,7 +1,9 @@
 import { Batch, BATCH_HEADER_BYTES, BatchKind, sealBatch } from "../log/batches/batch.ts";
 import { recoveredClusterId } from "../members/cluster-id.ts";
+import { CarriedAnswers } from "./carried-answers.ts";
 import type { CarriedData } from "./carried-data.ts";
 import { NewDataDirectory } from "./data-directory.ts";
+import { noteRestore } from "./restore-note.ts";
 import { DirectoryLock } from "../log/disk/directory-lock.ts";
 import { LogReader } from "../log/log-reader.ts";
 import type { LogStore } from "../log/log-store.ts";
@@ -119,10 +121,16 @@ export class ForcedRecovery {
         target.begin(machine, { term: snapshot.term, hash: snapshot.hash, membership: AS_FOUNDED });
       }
       const { log } = target;
+      const answers = new CarriedAnswers(directory, target.unfinished);
       for (let next = log.lastIndex + 1; next <= reader.lastIndex;) {
-        next = reader.read(next, READ_BYTES, (bytes) => log.append(sealedAnew(bytes, log, clusterId)));
+        next = reader.read(next, READ_BYTES, (bytes, index) => {
+          log.append(sealedAnew(bytes, log, clusterId));
+          answers.add(index, new Batch(bytes).hash, log.lastHash);
+        });
         await target.room();
       }
+      answers.finish();
+      noteRestore(target.unfinished, plan.lastPosition);
       await target.finish(hardState.term, { incarnation: 1, founders: [nodeId] }, async () => {
         await carried?.copy(directory, target.unfinished);
         await carried?.complete(directory, target.unfinished, plan.lastPosition);

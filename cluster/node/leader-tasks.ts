@@ -6,6 +6,7 @@ import type { StateMachine } from "../state-machine/state-machine.ts";
 import {
   CloseReason,
   encodeCloseSession,
+  encodeRestored,
   encodeTimePassed,
   encodeVersionStep,
 } from "../state-machine/system-messages.ts";
@@ -18,9 +19,10 @@ const MEETING_MS_MAX = 2_000;
 interface LeaderTasksParts extends NodeCore {
   readonly activation: Activation;
   readonly activate: ActivationPolicy;
+  readonly restoredPosition: number | undefined;
 }
 
-/** Appends the leader's own commands, which have no client: the passage of time, ended sessions, and new versions. */
+/** Appends the leader's own commands, which have no client: passing time, ended sessions, new versions, a restore. */
 export class LeaderTasks {
   private readonly sessions = new SessionWatch();
   private tookOverMs = 0;
@@ -34,8 +36,13 @@ export class LeaderTasks {
     this.tookOverMs = nowMs;
     this.sessions.takeOver();
     this.sessionsCheckedMs = nowMs;
-    const { activation, log, raft } = this.parts;
+    const { activation, builder, log, logger, raft, restoredPosition, sequencer } = this.parts;
     activation.takeOver(versionsActivatedFrom(log, raft.appliedIndex + 1));
+    const isRestored = sequencer.lastPosition === restoredPosition;
+    if (isRestored) {
+      logger.info({ position: restoredPosition }, "the cluster was restored: ids jump beyond the lost ones");
+      builder.addOwn(encodeRestored());
+    }
     this.activateWhatMayBe();
   }
 

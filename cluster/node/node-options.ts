@@ -47,6 +47,8 @@ export interface NodeOptions {
   contracts?: readonly ContractFingerprint[] | undefined;
   /** Default "asked". */
   activate?: ActivationPolicy | undefined;
+  /** Position at which the log ended when it was restored; `undefined` if it never was. */
+  restoredPosition?: number | undefined;
   gatekeeper: Gatekeeper;
   clock: Clock;
   scheduler: Scheduler;

@@ -90,6 +90,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
   assertLimits();
   const { nodeId, clusterId, log, machine, makeMachine, events, peers, clock, random, logger } = options;
   const { contracts = [], activate = "asked", quarantine: mark = new MemoryQuarantineMark() } = options;
+  const { restoredPosition } = options;
   const store = options.snapshots?.store;
   const wake = (): void => loop.wake();
 
@@ -167,7 +168,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     hasHaltedAlone: () => consistency.hasHaltedAlone,
     onQuarantine,
   });
-  const leaderTasks = new LeaderTasks({ ...core, activation, activate });
+  const leaderTasks = new LeaderTasks({ ...core, activation, activate, restoredPosition });
   const stages = new StageWatch({ log, raft, clock });
 
   const egress = new Egress(events);

@@ -4,6 +4,7 @@ import { ClusterClient, type ClusterClientOptions } from "../client/cluster-clie
 import { nodeWorld } from "../client/node-world.ts";
 import { SecretGatekeeper } from "../client/proof.ts";
 import { clientSecretPath, openClientSecret } from "../client-protocol/client-secret.ts";
+import { restoredPositionOf } from "../maintenance/restore-note.ts";
 import { FileQuarantineMark } from "../consistency/quarantine.ts";
 import { HistoryFeed } from "../history/history-feed.ts";
 import { inlineMore } from "../inlining.ts";
@@ -153,6 +154,7 @@ async function startOn(
     links: options.links && { targets: options.links, dialer: new TcpDialer() },
     contracts: options.contracts ?? [],
     activate: options.activate ?? "asked",
+    restoredPosition: restoredPositionOf(options.dataDirectory),
     quarantine: new FileQuarantineMark(options.dataDirectory),
     repairedBatches,
     gatekeeper: new SecretGatekeeper({ secret, nodeId, clusterId }),

@@ -28,7 +28,7 @@ import { describeHalt, type Halt, haltKindOf, ReplyCountError } from "./state-ma
 import { QueryRunner } from "./state-machine-queries.ts";
 import { loadState, saveState, type StateSection, stateHashOf } from "./state-machine-snapshot.ts";
 import { SystemCommands } from "./system-commands.ts";
-import { REJECTED_BLOCK_BYTES, writeRejected } from "./system-messages.ts";
+import { isRestored, REJECTED_BLOCK_BYTES, writeRejected } from "./system-messages.ts";
 import { Timers } from "./tables/timers.ts";
 import { VersionUnsupportedError } from "./version-unsupported-error.ts";
 
@@ -372,7 +372,9 @@ export class StateMachine {
   private applySystemRun(view: DataView, runOffset: number, count: number): void {
     let offset = runOffset + RUN_HEADER_BYTES;
     for (let left = count; left > 0; left--) {
-      this.beginCommand();
+      // Timers give out ids too, so they wait until these have jumped.
+      if (isRestored(view, offset + COMMAND_HEADER_BYTES)) this.beginPosition();
+      else this.beginCommand();
       const isSkipped = this.skipping && this.skips.hasCommand(this.context.position);
       if (isSkipped) this.systemCommands.skip(view, offset);
       else this.systemCommands.apply(view, offset);
@@ -382,11 +384,15 @@ export class StateMachine {
 
   /** Begins the next position, and fires the timers that are due before its command. */
   private beginCommand(): void {
+    this.beginPosition();
+    if (this.timers.nextDeadline <= this.context.now) this.fireTimers();
+  }
+
+  private beginPosition(): void {
     const { context, stamp } = this;
     context.position++;
     context.randomCalls = 0;
     stamp.next();
-    if (this.timers.nextDeadline <= context.now) this.fireTimers();
   }
 
   /**

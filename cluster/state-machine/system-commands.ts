@@ -1,6 +1,7 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { Service } from "@lockstep/domain/contract/context";
 import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
+import { clockId } from "@lockstep/domain/contract/values/restored-ids";
 import { COMMAND_HEADER_BYTES, CommandFlag, IDEMPOTENCY_BYTES } from "../log/batches/batch.ts";
 import type { LinkCommands } from "../remote-services/link-commands.ts";
 import type { ServiceCalls } from "./services/service-calls.ts";
@@ -24,6 +25,9 @@ import {
   templateIdOf,
 } from "./system-messages.ts";
 import { VersionUnsupportedError } from "./version-unsupported-error.ts";
+
+/** Rate of `nextId` that a restore allows for. Ids stay below 2^49, the range of a partition, until the year 2148. */
+const IDS_PER_SECOND = 100_000;
 
 /** Thrown when the log skips a position that this machine has applied: only a rebuild can follow it. */
 export class SkipUnknownError extends CodedError {
@@ -74,6 +78,9 @@ export class SystemCommands {
       case SystemTemplate.TakeSnapshot:
         this.machine.isSnapshotWanted = true;
         this.reply(encodeDone());
+        return;
+      case SystemTemplate.Restored:
+        this.restored();
         return;
       case SystemTemplate.OpenLink:
       case SystemTemplate.LinkOpened:
@@ -191,6 +198,15 @@ export class SystemCommands {
       served.version++;
       this.notifyServices(undefined, (each) => each.onVersionActivated?.(context), [served]);
     }
+    this.reply(encodeDone());
+  }
+
+  /** Moves the ids of the cluster, and lets the services move theirs, beyond those that the lost time gave out. */
+  private restored(): void {
+    const { context } = this;
+    const { ids } = this.machine;
+    ids.lastId = Math.max(ids.lastId, clockId(context, IDS_PER_SECOND));
+    this.notifyServices(undefined, (service) => service.onRestored?.(context));
     this.reply(encodeDone());
   }
 

@@ -31,6 +31,7 @@ export const SystemTemplate = {
   OpenLink: 11,
   LinkOpened: 12,
   LinkReply: 13,
+  Restored: 14,
   SessionOpened: 101,
   SessionClosed: 102,
   Done: 103,
@@ -86,6 +87,8 @@ export const systemBlocks = {
     unknownReason: u8("reason why the outcome is unknown; 0 with an answer"),
     length: at(20, u32("of the answer")),
   }),
+  /** First command after a restore or a forced recovery: the log has lost its end, and ids jump. */
+  Restored: nothing,
   SessionOpened: block({
     sessionId: u53("new"),
     nonce: bytes(NONCE_BYTES),
@@ -121,6 +124,7 @@ export const encodeSessionClosed = encoderOf("SessionClosed");
 export const decodeSessionClosed = decoderOf("SessionClosed");
 export const encodeTimePassed = (): Uint8Array => newMessage("TimePassed", {});
 export const encodeTakeSnapshot = (): Uint8Array => newMessage("TakeSnapshot", {});
+export const encodeRestored = (): Uint8Array => newMessage("Restored", {});
 export const encodeDone = (): Uint8Array => newMessage("Done", {});
 
 /** Makes the function that encodes a whole message, a multiple of 8 bytes: put a command header before it. */
@@ -239,6 +243,10 @@ export function isOpenSession(view: DataView, offset: number): boolean {
   return (
     schemaIdOf(view, offset) === SYSTEM_SCHEMA_ID && templateIdOf(view, offset) === SystemTemplate.OpenSession
   );
+}
+
+export function isRestored(view: DataView, offset: number): boolean {
+  return schemaIdOf(view, offset) === SYSTEM_SCHEMA_ID && templateIdOf(view, offset) === SystemTemplate.Restored;
 }
 
 /** Returns the size of the block of one of the cluster's own messages; 0 for any other. */

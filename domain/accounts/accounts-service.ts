@@ -19,6 +19,7 @@ import {
 import { accountsMaxWith, assetsMax, hasRoom } from "./accounts-limits.ts";
 import type { Ledger, LedgerCopy } from "./ledger.ts";
 import { MORE_DECIMALS, PAY_OUTS } from "./accounts-versions.ts";
+import { skippedIds } from "../contract/values/restored-ids.ts";
 import { WithdrawalLimits, type WithdrawalsCopy } from "./withdrawal-limits.ts";
 
 const DECIMALS_MAX_1 = 18;
@@ -27,6 +28,8 @@ const DECIMALS_MAX_1 = 18;
  * could exist.
  */
 const DECIMALS_MAX = 12;
+/** Ids of which a restore skips a part: each takes a few bytes. */
+const SKIPPED_AMONG = 2 ** 20;
 /** Most accounts in one reply. */
 const LISTED_ACCOUNTS_MAX = 1_000;
 
@@ -68,6 +71,15 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     if (!hasRoom(accountsCount + 1, assetsCount, context)) return context.reject(RejectionCode.LedgerFull);
     const accountId = this.ledger.openAccount(command.ownerPrincipalId);
     new encoders.AccountOpened().reply(context).accountId = accountId;
+  }
+
+  /** Skips account ids, so that a deposit for an account of the lost time reaches nobody else. */
+  onRestored(context: Context): void {
+    const { accountsCount, assetsCount, isCopy } = this.ledger;
+    if (isCopy) return;
+    let count = skippedIds(context, Math.max(SKIPPED_AMONG, 16 * accountsCount));
+    while (count > 0 && !hasRoom(accountsCount + 2 * count, assetsCount, context)) count >>= 1;
+    this.ledger.skipAccounts(count);
   }
 
   onDeposit(command: Decoder<"Deposit">, context: Context): void {

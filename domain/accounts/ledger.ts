@@ -13,6 +13,8 @@ const CAPACITY = 64;
 /** Smallest number of rows of balances, as a power of two. */
 const ROW_BITS_MIN = 6;
 const SUSPENDED = 1;
+/** Flag of an id that a restore has skipped: there is no such account. */
+const SKIPPED = 2;
 
 // V8 folds a module's own constants into its code, but loads exported and imported ones each time.
 const amountMax: number = AMOUNT_MAX;
@@ -49,6 +51,8 @@ export interface LedgerCopy {
  */
 export class Ledger implements Accounts {
   readonly owed: OwedMoney = new OwedMoney();
+  /** True if another partition opens the accounts, and this ledger copies them. */
+  isCopy = false;
   /** Assets by id; ids begin at 1. */
   private readonly assets: (Asset | undefined)[] = [undefined];
   /** Owning principal of each account. The arrays of flags and rows have the same index. */
@@ -170,7 +174,7 @@ export class Ledger implements Accounts {
   }
 
   hasAccount(accountId: number): boolean {
-    return accountId > 0 && accountId < this.owners.count;
+    return accountId > 0 && accountId < this.owners.count && (this.flags[accountId] & SKIPPED) === 0;
   }
 
   hasAsset(assetId: number): boolean {
@@ -196,7 +200,7 @@ export class Ledger implements Accounts {
     const accountIds: number[] = [];
     let accountId = this.owners.lastIndexOf(ownerPrincipalId);
     for (; accountId > 0; accountId = this.owners.lastIndexOf(ownerPrincipalId, accountId)) {
-      accountIds.push(accountId);
+      if (this.hasAccount(accountId)) accountIds.push(accountId);
     }
     return accountIds.reverse();
   }
@@ -210,6 +214,14 @@ export class Ledger implements Accounts {
       this.rows = unsigned(this.memory.ints(2 * accountId, "rows", signed(rows)));
     }
     return accountId;
+  }
+
+  /** Leaves the next ids without accounts for good. */
+  skipAccounts(count: number): void {
+    for (let left = count; left > 0; left--) {
+      const accountId = this.openAccount(0); // It may replace the array of flags.
+      this.flags[accountId] = SKIPPED;
+    }
   }
 
   setSuspended(accountId: number, suspended: boolean): void {

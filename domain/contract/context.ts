@@ -64,7 +64,7 @@ export interface Context {
 
   /** Returns a number in [0, bound): a function of the cluster's seed, the position and the order of the calls. */
   random(bound: number): number;
-  /** Returns a number that no other call returns: increasing, below 2^53. */
+  /** Returns a number that no other call returns: increasing, below 2^53. It jumps after a restore. */
   nextId(): number;
 }
 
@@ -201,6 +201,11 @@ export interface Service {
   describe?(view: DataView, offset: number): string;
   /** Handles the activation of `context.version`, which applies from here on. May publish and set timers. */
   onVersionActivated?(context: Context): void;
+  /**
+   * Handles the first command of a cluster that was restored from a backup or recovered by force, before any timer.
+   * Counters jump here beyond the ids of the lost time (values/restored-ids.ts); `nextId` has done so already.
+   */
+  onRestored?(context: Context): void;
   /**
    * Writes the whole state as canonical content: entities in key order, never memory layout.
    *

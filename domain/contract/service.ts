@@ -20,6 +20,8 @@ export interface Lifecycle {
    * timers.
    */
   onVersionActivated?(context: Context): Handled;
+  /** Runs first in a restored cluster. Counters of ids jump here: see values/restored-ids.ts. */
+  onRestored?(context: Context): Handled;
   /** Writes the state in the form of the active version. */
   takeSnapshot(writer: StateWriter, version: number): Handled;
   /** @param version the active one when the snapshot was written */

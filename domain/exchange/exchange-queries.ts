@@ -150,7 +150,7 @@ export class ExchangeQueries {
     reply.marketId = market.id;
     Object.assign(reply, toldRules(market.rules));
     reply.lastPriceTicks = market.lastPrice;
-    reply.tradeCount = market.tradeId;
+    reply.tradeCount = market.tradeId - this.trading.markets.skippedTradeIds;
     reply.openOrderCount = market.openOrdersCount;
     reply.phase = market.phase;
   }

@@ -29,6 +29,7 @@ import { OrderEntry } from "./commands/order-entry.ts";
 import { OrdersEnd } from "./commands/orders-end.ts";
 import { TradeCorrections } from "./commands/trade-corrections.ts";
 import type { CallAuctions } from "./trading/call-auctions.ts";
+import { skipLostIds } from "./trading/restored-ids.ts";
 import { Trading } from "./trading/trading.ts";
 import { WorkedOrderCommands } from "./worked-orders/worked-order-commands.ts";
 
@@ -104,6 +105,10 @@ export class Exchange implements Lifecycle {
     if (context.version !== 2) return;
     this.trading.orders.onVersion2(context.now);
     for (const market of this.trading.markets.all()) this.publishMarket(market, context);
+  }
+
+  onRestored(context: Context): void {
+    skipLostIds(this.trading, context);
   }
 
   onTriggersGoOn(timer: Decoder<"TriggersGoOn">, context: Context): void {

@@ -23,6 +23,7 @@ import {
 import type { Market } from "./markets/market.ts";
 import { ruleFields, rulesFrom } from "./markets/market-rules.ts";
 import type { OrdersCopy } from "./orders/orders.ts";
+import { restorePart } from "./trading/restored-ids.ts";
 import type { Trading } from "./trading/trading.ts";
 import { MarketPhase } from "./exchange-messages.ts";
 import { type RecentTradesCopy, tradeFields } from "./output/recent-trades.ts";
@@ -91,6 +92,7 @@ const state = new StoredState<Trading>([
     copy: ({ markets }) => markets.nextId,
     adopt: ({ markets }, nextId) => markets.reserve(nextId as number),
   },
+  restorePart,
   partOf(
     new StoredEntity("market", {
       id: key,

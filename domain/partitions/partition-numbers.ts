@@ -1,4 +1,5 @@
 import type { Exchange } from "../exchange/exchange-service.ts";
+import { PARTITION_IDS } from "../ticketing/office/restored-numbers.ts";
 import type { Ticketing } from "../ticketing/ticketing-service.ts";
 
 /** Most partitions: the highest market of an exchange is 1,000. */
@@ -8,10 +9,10 @@ export const PARTITIONS_MAX = 10;
 const MARKETS = 100;
 /** Range of show ids, which operators choose. Ids of charts and series have the same range. */
 const SHOWS = 100_000;
-/** Range of ticket ids. It is smaller than others, because the ids are printed on tickets. */
+/** Range of ticket ids until a restore. It is smaller than others, because the ids are printed on tickets. */
 const TICKETS = 1_000_000_000;
 /** Range of the ids of orders, holds, payments, refunds and transfers. */
-const IDS: number = 2 ** 49;
+const IDS: number = PARTITION_IDS;
 /**
  * Range of generations in order ids, which have 24 bits for the order's slot and the others for the
  * generation.
@@ -23,7 +24,8 @@ export const partitionOf = {
   market: (marketId: number): number => Math.ceil(marketId / MARKETS),
   show: (showId: number): number => Math.ceil(showId / SHOWS),
   showSection: (showSectionId: number): number => Math.ceil(Math.floor(showSectionId / 1_000) / SHOWS),
-  ticket: (ticketId: number): number => Math.ceil(ticketId / TICKETS),
+  ticket: (ticketId: number): number =>
+    Math.ceil(ticketId / (ticketId > PARTITIONS_MAX * TICKETS ? IDS : TICKETS)),
   id: (id: number): number => Math.ceil(id / IDS),
 } as const;
 

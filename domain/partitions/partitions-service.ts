@@ -159,7 +159,7 @@ export class Partitions implements PartitionsHandlers {
       assets: idsBetween(firstAssetId, assetsCount).map((assetId) => ledger.assetAt(assetId)),
       accounts: idsBetween(firstAccountId, endAccountId).map((accountId) => ({
         ownerPrincipalId: ledger.ownerOf(accountId),
-        isSuspended: ledger.isSuspended(accountId),
+        isSuspended: ledger.isSuspended(accountId) || !ledger.hasAccount(accountId), // A restore skips ids.
       })),
     });
   }
@@ -198,6 +198,7 @@ export class Partitions implements PartitionsHandlers {
 
   private begin(partition: number): void {
     this.partition = partition;
+    this.ledger.isCopy = partition > 1;
     numberAs(partition, this.exchange, this.ticketing);
   }
 

@@ -17,6 +17,7 @@ import type { ShowArchive } from "./shows/show-archive.ts";
 import { DoorDesk } from "./door/door-desk.ts";
 import { mailParts } from "./mails/mail-book.ts";
 import type { MailDesk } from "./mails/mail-desk.ts";
+import { numberAfterRestore } from "./office/restored-numbers.ts";
 import type { TicketingState } from "./office/ticketing-state.ts";
 import type { PaymentDesk } from "./payments/payment-desk.ts";
 import { ContactDesk } from "./customers/contact-desk.ts";
@@ -118,6 +119,10 @@ export class Ticketing implements Lifecycle {
 
   onOfficeFigures(_query: Decoder<"OfficeFigures">, context: Context): void {
     answerFigures(this.office, context);
+  }
+
+  onRestored(context: Context): void {
+    numberAfterRestore(this.office, context);
   }
 
   takeSnapshot(writer: StateWriter, version: number): void {

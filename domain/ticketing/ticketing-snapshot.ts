@@ -9,6 +9,7 @@ import { holdsPart, ticketsPart } from "./holds/claims-state.ts";
 import { showParts } from "./shows/show-state.ts";
 import { owedPart } from "./payments/owed-money.ts";
 import { chargesPart } from "./payments/ticket-charges.ts";
+import { restorePart } from "./office/restored-numbers.ts";
 import type { TicketingState } from "./office/ticketing-state.ts";
 import { WIDER_STATE } from "./ticketing-versions.ts";
 
@@ -29,6 +30,7 @@ export const ticketingState = new StoredState<TicketingState>([
       outageWatch.dueAt = outageWatchDueAt;
     },
   ),
+  restorePart,
   chartsPart,
   ...showParts,
   ...fairnessParts,

@@ -67,7 +67,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   }
 
   app.get<CartRoute>("/cart", PAGE, async (request, reply) => {
-    const guest = guests.find(request);
+    const guest = await guests.find(request);
     if (guest === undefined) return sendCart(request, reply, [], NO_CONTACT);
     const held = await heldBy(site, guest);
     const paymentId = held.find(({ hold }) => hold.paymentId !== undefined)?.hold.paymentId;
@@ -82,7 +82,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     act: (guest: Guest, request: FastifyRequest<CartRoute>) => Promise<unknown>,
   ): void => {
     app.post<CartRoute>(path, FORM, async (request, reply) => {
-      const guest = guests.find(request);
+      const guest = await guests.find(request);
       try {
         if (guest !== undefined) await act(guest, request);
       } catch (error) {
@@ -103,7 +103,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   app.post<CartRoute>("/cart/pay", FORM, async (request, reply) => {
     const { body: form } = request;
     const { language } = site.visit(request);
-    const guest = guests.find(request);
+    const guest = await guests.find(request);
     if (guest === undefined) return reply.redirect("/cart", 303);
     const { office } = guest;
     const contact = contactIn(form);
@@ -142,7 +142,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   });
 
   app.get<CartRoute>("/payments/:id", PAGE, async (request, reply) => {
-    const guest = guests.find(request);
+    const guest = await guests.find(request);
     // Staff and customers of a shop pay without a session of the site.
     const isPaidElsewhere = guest === undefined && "paid" in request.query;
     if (guest === undefined) return reply.redirect(isPaidElsewhere ? "/tickets?said=thanks" : "/cart", 303);
@@ -170,13 +170,13 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   });
   app.post<CartRoute>("/payments/:id/give-up", FORM, async (request, reply) => {
     const paymentId = request.params.id;
-    const payment = await guests.find(request)?.office.query("ticketing.payment", { paymentId });
+    const payment = await (await guests.find(request))?.office.query("ticketing.payment", { paymentId });
     if (payment?.status === "requested") await site.payments?.close(paymentId);
     return reply.redirect(payment?.isForTickets === true ? "/tickets" : "/cart", 303);
   });
 
   app.get<CartRoute>("/tickets", PAGE, async (request, reply) => {
-    const guest = guests.find(request);
+    const guest = await guests.find(request);
     if (guest === undefined) {
       return site.send(request, reply, ticketsPage(site.visit(request), [], NO_CONTACT, said(request)));
     }
@@ -197,9 +197,9 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   });
 
   /** Link in a mail, which opens the tickets or the held seats on any device. */
-  app.get<{ Params: { key: string; page: string } }>("/guests/:key/:page", PAGE, (request, reply) => {
+  app.get<{ Params: { key: string; page: string } }>("/guests/:key/:page", PAGE, async (request, reply) => {
     const { key, page } = request.params;
-    const isKnown = guests.open(request, reply, key);
+    const isKnown = await guests.open(request, reply, key);
     return reply.redirect(isKnown && page === "cart" ? "/cart" : "/tickets", 303);
   });
 
@@ -213,7 +213,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     ["/tickets.pkpasses", "application/vnd.apple.pkpasses", passesOf],
   ] as const) {
     app.get(path, PAGE, async (request, reply) => {
-      const guest = guests.find(request);
+      const guest = await guests.find(request);
       const all = guest === undefined ? [] : await ticketsOf(site, guest);
       const valid = all.filter(({ tickets }) => tickets.length > 0);
       const file = valid.length === 0 ? undefined : await write(site, site.visit(request).language, valid);
@@ -223,7 +223,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   }
 
   app.get("/tickets.ics", PAGE, async (request, reply) => {
-    const guest = guests.find(request);
+    const guest = await guests.find(request);
     const all = guest === undefined ? [] : await ticketsOf(site, guest);
     const coming = all.filter(({ evening }) => evening.show.phase !== "cancelled");
     const file = calendarOf(site, coming, `${site.visit(request).origin}/tickets`);

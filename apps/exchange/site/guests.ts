@@ -3,6 +3,7 @@ import { Role } from "@lockstep/domain/contract/context";
 import { SessionCookie } from "@lockstep/gateway/access/session-cookie";
 import { SignedText } from "@lockstep/gateway/access/signed-text";
 import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
+import { RejectedError } from "@lockstep/gateway/problem";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import type { Language } from "./language.ts";
 import { type Office, officeFor } from "./office.ts";
@@ -20,6 +21,8 @@ const SESSION_S = 400 * 86_400;
 /** Numbers of guests' principals. Operators give their own people lower ones. */
 const FIRST_PRINCIPAL = 2 ** 30;
 const LAST_PRINCIPAL = 2 ** 31 - 1;
+const CONFIRMED_MAX = 100_000;
+const NO_SUCH_ACCOUNT: readonly string[] = ["UNKNOWN_ACCOUNT", "NOT_OWNER"];
 /** Opens and confirms accounts in the gateway's own name. */
 const GATEWAY = { principalId: 0, roles: Role.Operator };
 
@@ -31,6 +34,8 @@ export class Guests {
   readonly #cluster: GatewayCluster;
   readonly #sessions: SessionCookie;
   readonly #links: SignedText;
+  /** Sessions whose account the cluster knows. An account never changes its owner. */
+  readonly #confirmed = new Set<string>();
 
   /** @param secret the same on all nodes */
   constructor(cluster: GatewayCluster, secret: Uint8Array) {
@@ -39,15 +44,14 @@ export class Guests {
     this.#links = new SignedText({ name: "link for a guest", secret, lifetimeS: SESSION_S });
   }
 
-  /** Returns the guest of a session; undefined before the first hold. */
-  find(request: FastifyRequest): Guest | undefined {
-    const [, principalId, accountId] = /^(\d+)-(\d+)$/.exec(this.#sessions.read(request) ?? "") ?? [];
-    return accountId === undefined ? undefined : this.#guest(Number(principalId), Number(accountId));
+  /** Returns the guest of a session; undefined before the first hold, and if a restore has lost the account. */
+  find(request: FastifyRequest): Promise<Guest | undefined> {
+    return this.#guestOf(this.#sessions.read(request));
   }
 
   /** Returns the guest of a session. For a visitor without a session, it begins one with a new account. */
   async welcome(request: FastifyRequest, reply: FastifyReply): Promise<Guest> {
-    const known = this.find(request);
+    const known = await this.find(request);
     if (known !== undefined) return known;
     for (;;) {
       const ownerPrincipalId = randomInt(FIRST_PRINCIPAL, LAST_PRINCIPAL);
@@ -70,11 +74,12 @@ export class Guests {
     return this.#links.sign(`${ownerPrincipalId}-${accountId}`);
   }
 
-  /** Begins the session that the key from a mail opens. @returns false for a wrong key */
-  open(request: FastifyRequest, reply: FastifyReply, key: string): boolean {
+  /** Begins the session that the key from a mail opens. @returns false for a wrong key, or a lost account */
+  async open(request: FastifyRequest, reply: FastifyReply, key: string): Promise<boolean> {
     const session = this.#links.read(key);
-    if (session !== undefined) this.#sessions.write(request, reply, session);
-    return session !== undefined;
+    if (session === undefined || (await this.#guestOf(session)) === undefined) return false;
+    this.#sessions.write(request, reply, session);
+    return true;
   }
 
   /** Stores the name, address and language of a guest, for the mails of the office. */
@@ -96,6 +101,22 @@ export class Guests {
   /** Records that the guest is a person, for shows that ask for a proof. */
   async confirm({ accountId }: Guest): Promise<void> {
     await officeFor(this.#cluster, GATEWAY).command("ticketing.confirm-customer", { accountId });
+  }
+
+  async #guestOf(session = ""): Promise<Guest | undefined> {
+    const [, principalId, accountId] = /^(\d+)-(\d+)$/.exec(session) ?? [];
+    if (accountId === undefined) return undefined;
+    const guest = this.#guest(Number(principalId), Number(accountId));
+    if (this.#confirmed.has(session)) return guest;
+    try {
+      await guest.office.query("accounts.account", { accountId: guest.accountId });
+    } catch (error) {
+      if (error instanceof RejectedError && NO_SUCH_ACCOUNT.includes(error.code)) return undefined;
+      throw error;
+    }
+    if (this.#confirmed.size === CONFIRMED_MAX) this.#confirmed.clear();
+    this.#confirmed.add(session);
+    return guest;
   }
 
   #guest(principalId: number, accountId: number): Guest {

@@ -11,7 +11,7 @@ export function receiptRoutes(app: FastifyInstance, site: Site): void {
   const { history: hasHistory = true } = app.nodeOptions;
   app.get<{ Querystring: { cursor?: string } }>("/receipts", PAGE, async (request, reply) => {
     const { house, language } = site.visit(request);
-    const guest = hasHistory ? site.guests.find(request) : undefined;
+    const guest = hasHistory ? await site.guests.find(request) : undefined;
     const { cursor } = request.query;
     const page = await guest?.office.query("ticketing.customer-receipts", {
       accountId: guest.accountId,

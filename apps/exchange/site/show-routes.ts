@@ -122,7 +122,7 @@ async function showOf(site: Site, request: ShowRequest, evening: Evening): Promi
   const { repertoire, guests } = site;
   const { query } = request;
   const visit = site.visit(request);
-  const guest = guests.find(request);
+  const guest = await guests.find(request);
   const free = await Promise.all(
     evening.sections.map(
       async (section) => [section.number, (await repertoire.states(evening, section)).freeCount] as const,

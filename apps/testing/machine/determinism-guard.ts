@@ -54,6 +54,9 @@ export function guardHandlers(service: Service, nameOf: NameOf = () => undefined
   if (service.onVersionActivated !== undefined) {
     service.onVersionActivated = guard(service.onVersionActivated, () => `onVersionActivated of ${name}`);
   }
+  if (service.onRestored !== undefined) {
+    service.onRestored = guard(service.onRestored, () => `onRestored of ${name}`);
+  }
   service.takeSnapshot = guard(service.takeSnapshot, () => `takeSnapshot of ${name}`);
   service.loadSnapshot = guard(service.loadSnapshot, () => `loadSnapshot of ${name}`);
   /* oxlint-enable typescript/unbound-method */

@@ -177,6 +177,7 @@ const HANDLERS = [
   "onSessionClosed",
   "onOutcome",
   "onVersionActivated",
+  "onRestored",
 ] as const;
 
 /** Thrown in place of applying a command that ended the processes that did. */

@@ -10,6 +10,8 @@ export class Markets {
   private readonly byId: (Market | undefined)[] = [undefined];
   /** Highest possible id. */
   max: number;
+  /** Trade ids that restores have skipped in every market. */
+  skippedTradeIds = 0;
   private readonly pool: OrderPool;
   private readonly limits: ExchangeLimits;
   private readonly memory: MarketMemory;
@@ -36,6 +38,7 @@ export class Markets {
   /** @param id an id without a market */
   open(id: number, rules: MarketRules): Market {
     const market = new Market(id, rules, this.pool, this.limits, this.memory);
+    market.tradeId = this.skippedTradeIds;
     this.reserve(id);
     this.byId[id] = market;
     return market;

@@ -106,8 +106,35 @@ export class OrderPool extends OrderFields {
 
   /** Bounds the generations, so that no order of another log has the same id. Cold. */
   numberWithin(firstGeneration: number, lastGeneration: number): void {
-    this.counters[FIRST_GENERATION] = firstGeneration;
+    this.firstGeneration = Math.max(this.firstGeneration, firstGeneration);
     this.counters[GENERATION_END] = lastGeneration;
+  }
+
+  /** Lowest generation of the next order in any slot. */
+  get firstGeneration(): number {
+    return this.counters[FIRST_GENERATION];
+  }
+  set firstGeneration(generation: number) {
+    this.counters[FIRST_GENERATION] = generation;
+  }
+
+  /**
+   * Skips generations in all slots. The few slots that have used more than half of theirs would leave the others no
+   * room: the free ones among them are never used again. Cold.
+   *
+   * @param countOf returns how many of the unused generations to skip
+   */
+  skipGenerations(countOf: (unusedCount: number) => number): void {
+    const end = this.counters[GENERATION_END];
+    const middle = (this.firstGeneration + end) / 2;
+    let highest = this.firstGeneration;
+    for (let slot = 1; slot < this.unused; slot++) {
+      if (this.generation(slot) <= middle) highest = Math.max(highest, this.generation(slot));
+    }
+    const kept = this.free.subarray(0, this.freeCount).filter((slot) => this.generation(slot) <= middle);
+    this.free.set(kept);
+    this.freeCount = kept.length;
+    this.firstGeneration = highest + countOf(end - highest);
   }
 
   /** Returns the open lots, including those that an iceberg hides. */
@@ -125,7 +152,7 @@ export class OrderPool extends OrderFields {
       slot = this.unused++;
       this.setGeneration(slot, this.counters[FIRST_GENERATION] - 1);
     }
-    this.setGeneration(slot, this.generation(slot) + 1);
+    this.setGeneration(slot, Math.max(this.generation(slot) + 1, this.counters[FIRST_GENERATION]));
     return slot;
   }
 

@@ -188,7 +188,7 @@ export class AfterSaleDesk extends Desk {
     if (context.version >= WAYS_BACK) this.office.charges.keep(ticketId);
     else ticketCosts.handOver(ticketId, fromAccountId, price, page.price[at]);
     page.accountId[at] = toAccountId;
-    page.issue[at]++;
+    this.office.tickets.replaceCode(ticketId);
     this.office.offers.delete(ticketId);
     const event = { ticketId, showId: show.terms.id, ...this.placeOf(ticketId) };
     new encoders.TicketHanded().publish(context).set({ ...event, accountId: fromAccountId, isGone: true });

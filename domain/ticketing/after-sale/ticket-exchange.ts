@@ -347,7 +347,7 @@ export class TicketExchange extends Desk {
       page.section[at] = area === noSection ? show.sectionOf(seats[nth]) : area;
       page.price[at] = price + page.fee[at];
       page.priceList[at] = priceList;
-      page.issue[at]++;
+      tickets.replaceCode(ticketId);
     }
     this.occupy(selected);
     change.show = show;

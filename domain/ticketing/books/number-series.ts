@@ -3,12 +3,14 @@ import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { BOOKS } from "../ticketing-versions.ts";
 
-/** Numbers of receipts or invoices. Each account that takes money has its own, from 1 without gaps. */
+/** Numbers of receipts or invoices. Each account that takes money has its own, from 1; only a restore leaves a gap. */
 export class NumberSeries {
   readonly last: Map<number, number> = new Map();
+  /** Last number that a restore has skipped; 0 before one. */
+  skippedThrough = 0;
 
   next(payeeAccountId: number): number {
-    const next = (this.last.get(payeeAccountId) ?? 0) + 1;
+    const next = Math.max(this.last.get(payeeAccountId) ?? 0, this.skippedThrough) + 1;
     this.last.set(payeeAccountId, next);
     return next;
   }

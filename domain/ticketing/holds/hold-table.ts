@@ -94,6 +94,8 @@ export class HoldTable extends tableOf(allFields) {
   /** Last assigned id. Ids begin at 1 and rise, with gaps. */
   lastId = 0;
   pendingCount = 0;
+  /** Slot behind the last one that was ever used. */
+  private slotsEnd = 0;
   /** Notes of pending holds, by hold id; most holds have none. */
   readonly notes: Map<number, HoldNote> = new Map();
 
@@ -125,6 +127,7 @@ export class HoldTable extends tableOf(allFields) {
       slot = this.lastId % this.capacity;
     } while (this.status[slot] === HoldStatus.Pending);
     this.id[slot] = this.lastId;
+    if (slot >= this.slotsEnd) this.slotsEnd = slot + 1;
     this.status[slot] = HoldStatus.Pending;
     this.extended[slot] = 0;
     this.firstTicketId[slot] = 0;
@@ -132,6 +135,12 @@ export class HoldTable extends tableOf(allFields) {
     this.priceList[slot] = 0;
     this.pendingCount++;
     return slot;
+  }
+
+  /** Skips whole turns of the ring until the ids are at least this, so that holds go on in the next slot. */
+  skipTo(holdId: number): void {
+    if (holdId > this.lastId)
+      this.lastId += Math.ceil((holdId - this.lastId) / this.capacity) * this.capacity;
   }
 
   /** Ends a pending hold. */
@@ -154,12 +163,13 @@ export class HoldTable extends tableOf(allFields) {
   restore(holdId: number): number {
     const slot = holdId % this.capacity;
     this.id[slot] = holdId;
+    this.slotsEnd = Math.max(this.slotsEnd, slot + 1);
     this.firstSeat[slot] = noSeat;
     return slot;
   }
 
   copyState(copy: ArrayCopier): HoldsCopy {
-    const used = Math.min(this.lastId + 1, this.capacity); // The first ids take the slots in order.
+    const used = Math.max(1, this.slotsEnd);
     return { ...copyTable(allFields, this, copy, used), lastId: this.lastId, notes: [...this.notes] };
   }
 

@@ -40,7 +40,7 @@ export const ticketFields = {
   priceList: since(WIDER_STATE, u8, 0),
   /** Bit set of `TicketFlag`. */
   flags: since(WIDER_STATE, u8, 0),
-  /** Number of earlier holders. Codes with a lower number are void. */
+  /** Number of the valid code. It rises when the ticket changes hands or seats. */
   issue: since(WIDER_STATE, u32, 0),
   /** Cluster time of the first check-in; 0 before it. */
   enteredAt: since(WIDER_STATE, f64, 0),
@@ -58,7 +58,7 @@ export class TicketPage extends tableOf(ticketFields) {
 
 export interface TicketsCopy {
   readonly lastId: number;
-  readonly pages: readonly (TableOf<typeof ticketFields> | undefined)[];
+  readonly pages: readonly (readonly [number: number, page: TableOf<typeof ticketFields>])[];
 }
 
 /**
@@ -72,15 +72,18 @@ export class TicketTable {
   count = 0;
   /** Number of remembered tickets that are valid. */
   validCount = 0;
-  private readonly pages: (TicketPage | undefined)[] = [];
+  /** Last number of a code that a restore has skipped; 0 before one. */
+  issuesSkippedThrough = 0;
+  /** Pages by number, in ascending order. Partitions and restores leave wide gaps. */
+  private readonly pages = new Map<number, TicketPage>();
 
   has(ticketId: number): boolean {
-    const page = this.pages[Math.floor(ticketId / ticketsPerPage)];
+    const page = this.pages.get(Math.floor(ticketId / ticketsPerPage));
     return page !== undefined && page.status[this.rowOf(ticketId)] !== 0;
   }
 
   pageOf(ticketId: number): TicketPage {
-    return this.pages[Math.floor(ticketId / ticketsPerPage)]!;
+    return this.pages.get(Math.floor(ticketId / ticketsPerPage))!;
   }
 
   /** Finds the row of the ticket in its page. */
@@ -147,11 +150,18 @@ export class TicketTable {
     return ticketId;
   }
 
+  /** Voids the code of a ticket, and gives it a new one. */
+  replaceCode(ticketId: number): void {
+    const { issue } = this.pageOf(ticketId);
+    const at = this.rowOf(ticketId);
+    issue[at] = Math.max(issue[at], this.issuesSkippedThrough) + 1;
+  }
+
   /** Makes room for a ticket. @returns its page */
   makeRoom(ticketId: number): TicketPage {
     const number = Math.floor(ticketId / ticketsPerPage);
-    while (this.pages.length <= number) this.pages.push(undefined);
-    const page = (this.pages[number] ??= new TicketPage(ticketsPerPage));
+    let page = this.pages.get(number);
+    if (page === undefined) this.pages.set(number, (page = new TicketPage(ticketsPerPage)));
     page.count++;
     this.count++;
     this.lastId = Math.max(this.lastId, ticketId);
@@ -170,15 +180,15 @@ export class TicketTable {
     page.status[this.rowOf(ticketId)] = 0;
     page.count--;
     this.count--;
-    if (page.count === 0) this.pages[Math.floor(ticketId / ticketsPerPage)] = undefined;
+    if (page.count === 0) this.pages.delete(Math.floor(ticketId / ticketsPerPage));
   }
 
   /** Finds the next ticket by id, or 0. */
   next(ticketId: number): number {
     let next = ticketId + 1;
     while (next <= this.lastId) {
-      const page = this.pages[Math.floor(next / ticketsPerPage)];
-      if (page === undefined) next = (Math.floor(next / ticketsPerPage) + 1) * ticketsPerPage;
+      const page = this.pages.get(Math.floor(next / ticketsPerPage));
+      if (page === undefined) next = this.pageBeginAfter(next);
       else if (page.status[next % ticketsPerPage] === 0) next++;
       else return next;
     }
@@ -192,10 +202,11 @@ export class TicketTable {
     let next = ticketId + 1;
     while (next <= this.lastId) {
       const from = next % ticketsPerPage;
-      const page = this.pages[Math.floor(next / ticketsPerPage)];
+      const page = this.pages.get(Math.floor(next / ticketsPerPage));
       const row = page === undefined ? -1 : page[column].indexOf(value, from);
-      if (row < 0) next += ticketsPerPage - from;
-      else if (page!.status[row] === 0) next += row - from + 1;
+      if (page === undefined) next = this.pageBeginAfter(next);
+      else if (row < 0) next += ticketsPerPage - from;
+      else if (page.status[row] === 0) next += row - from + 1;
       else return next + row - from;
     }
     return 0;
@@ -209,13 +220,24 @@ export class TicketTable {
   }
 
   copyState(copy: ArrayCopier): TicketsCopy {
-    const pages = this.pages.map((page) => page && copyTable(ticketFields, page, copy));
+    const pages = Array.from(
+      this.pages,
+      ([number, page]) => [number, copyTable(ticketFields, page, copy)] as const,
+    );
     return { lastId: this.lastId, pages };
   }
 
   /** Takes over copied tickets, which can then only be read. */
   adoptState({ lastId, pages }: TicketsCopy): void {
     this.lastId = lastId;
-    this.pages.push(...(pages as TicketPage[]));
+    for (const [number, page] of pages) this.pages.set(number, page as TicketPage);
+  }
+
+  /** Finds the first id of the next page that has tickets; Infinity without one. */
+  private pageBeginAfter(ticketId: number): number {
+    for (const number of this.pages.keys()) {
+      if (number * ticketsPerPage > ticketId) return number * ticketsPerPage;
+    }
+    return Infinity;
   }
 }

@@ -43,7 +43,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         carried: rows,
       });
       copySharedFiles(dirname(resolve(data)), into);
-      console.log(backupText(directory, report, rows?.reach));
+      console.log(backupText(directory, report, rows?.reach, application));
       if (!noteBackup(data)) {
         notice(`cannot write to ${data}: the node's metrics will not show this backup`);
       }
@@ -119,9 +119,18 @@ async function recoverInto(
       `  ${startCommandOf(application, `--node ${nodeId} --cluster ${clusterId} --data ${shellWord(into)}`)}\n` +
       `For more nodes, start it with --members ${nodeId}=HOST as well; lockstep members add prints the command that starts each one`,
   );
+  console.log(AFTER_A_RESTORE);
+  if (application.site !== undefined) {
+    console.log(
+      "The venue's folder is not part of a backup: put your own copy in place, and name it with --site",
+    );
+  }
   const missing = rows.reach?.completeSince ?? beginsBehind?.position ?? 0;
   if (application.projections !== undefined && missing > 0) console.log(missingRows(data, missing));
 }
+
+const AFTER_A_RESTORE =
+  "At its first start, ids and numbers jump beyond those that the old cluster may have given out since (docs/backup.md)";
 
 const notice = (message: string): void => console.error(message);
 
@@ -132,7 +141,12 @@ function missingRows(data: string, position: number): string {
   );
 }
 
-function backupText(directory: string, report: BackupReport, rows: CarriedRows["reach"]): string {
+function backupText(
+  directory: string,
+  report: BackupReport,
+  rows: CarriedRows["reach"],
+  { site }: Application,
+): string {
   const since = rows === undefined || rows.completeSince === 0 ? "" : `, from behind ${rows.completeSince}`;
   return [
     `backup         ${directory}, of node ${report.nodeId} of cluster ${report.clusterId}`,
@@ -141,6 +155,7 @@ function backupText(directory: string, report: BackupReport, rows: CarriedRows["
     `state hash     ${report.stateHash}`,
     `output digest  ${report.outputDigest}`,
     `history        ${rows === undefined ? "none" : `up to position ${rows.position}${since}`}`,
+    `not included   ${site === undefined ? "" : "the venue's folder (--site), "}start options, certificates and password files: back them up yourself`,
     `verified: the state was built from the copy, with ${report.batches} batches of log`,
   ].join("\n");
 }

@@ -19,7 +19,7 @@ export function exchangeRoutes(app: FastifyInstance, site: Site): void {
   const { guests, repertoire } = site;
 
   app.get<ExchangeRoute>("/shows/:showId/exchange", PAGE, async (request, reply) => {
-    const guest = guests.find(request);
+    const guest = await guests.find(request);
     if (guest === undefined) return reply.redirect("/tickets", 303);
     const wish = wishIn(new URL(request.url, "http://site").searchParams);
     const showId = Number(request.params.showId);
@@ -46,7 +46,7 @@ export function exchangeRoutes(app: FastifyInstance, site: Site): void {
   });
 
   app.post<ExchangeRoute>("/shows/:showId/exchange", FORM, async (request, reply) => {
-    const guest = guests.find(request);
+    const guest = await guests.find(request);
     if (guest === undefined) return reply.redirect("/tickets", 303);
     const wish = wishIn(request.body);
     const showId = Number(request.params.showId);

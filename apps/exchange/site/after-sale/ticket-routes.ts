@@ -32,7 +32,7 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     request: FastifyRequest<TicketRoute>,
     named: readonly string[],
   ): Promise<Choice | undefined> {
-    const guest = guests.find(request);
+    const guest = await guests.find(request);
     const all = guest === undefined ? [] : await ticketsOf(site, guest);
     const held = all.find(({ evening }) => String(evening.show.showId) === request.params.showId);
     if (guest === undefined || held === undefined || held.tickets.length === 0) return undefined;

@@ -75,7 +75,7 @@ export function waitingListRoutes(app: FastifyInstance, site: Site): void {
 
   app.post<ListRoute>("/shows/:showId/leave-list", FORM, async (request, reply) => {
     const showId = Number(request.params.showId);
-    const guest = site.guests.find(request);
+    const guest = await site.guests.find(request);
     if (guest !== undefined) {
       await guest.office
         .command("ticketing.leave-waiting-list", { showId, accountId: guest.accountId })

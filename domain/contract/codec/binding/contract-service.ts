@@ -176,6 +176,10 @@ class ContractService implements Service {
     for (const part of this.parts) part.onVersionActivated?.(context);
   }
 
+  onRestored(context: Context): void {
+    for (const part of this.parts) part.onRestored?.(context);
+  }
+
   takeSnapshot(writer: StateWriter, version: number): void {
     this.handlers.takeSnapshot(writer, version);
   }

@@ -134,7 +134,7 @@ export function takeSlot(): Order {
   }
   counters.freeCount--;
   const order = orderAt(load<i32>(places.free + (counters.freeCount << 2)));
-  order.generation++;
+  order.generation = max(order.generation + 1, counters.firstGeneration);
   return order;
 }
 
