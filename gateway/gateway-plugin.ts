@@ -2,9 +2,10 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Principal } from "./access/authenticator.ts";
 import type { GatewayCluster } from "./requests/gateway-cluster.ts";
 
+export type { RouteAccess } from "./access/route-access.ts";
 export { ANONYMOUS, type GatewayCluster, type Reply } from "./requests/gateway-cluster.ts";
 
-type AuthenticationHook = (
+export type AuthenticationHook = (
   request: FastifyRequest,
   reply: FastifyReply,
   done: (error?: Error) => void,
@@ -14,7 +15,9 @@ declare module "fastify" {
   interface FastifyInstance {
     /** Cluster behind this gateway. */
     cluster: GatewayCluster;
-    /** Checks key and signature as a `preValidation` hook, and sets `request.principal`. */
+    /** Address at which users reach the cluster, such as `https://tickets.example`; undefined for that of the node. */
+    publicUrl: string | undefined;
+    /** Checks key and signature as a `preValidation` hook, and sets `request.principal`. `config.access` adds it. */
     authenticate: AuthenticationHook;
     /** Makes such a hook for requests that prove their key in another way, such as those of another API. */
     authenticateWith: (
@@ -26,7 +29,7 @@ declare module "fastify" {
     principal: Principal | undefined;
   }
   interface FastifyContextConfig {
-    /** True if the route changes state: a signature for it is accepted once. */
+    /** True if the route changes state: a signature for it is accepted once. By default all methods but GET and HEAD do. */
     isWrite?: boolean;
   }
 }
@@ -36,8 +39,8 @@ declare module "fastify" {
  * its own:
  *
  * - `app.cluster` sends commands and queries, and has the events.
- * - `preValidation: app.authenticate` checks key and signature, and sets `request.principal`. A route that changes
- *   something says `config: { isWrite: true }`: a signed request for it is accepted once.
+ * - Each route declares the callers that it admits, as `config: { access }` (`RouteAccess`). The gateway checks key and
+ *   signature, and sets `request.principal`.
  * - An error that a route does not catch is answered as on the contract's routes: application/problem+json with a code.
  * - A page sets its own `content-security-policy` header. Without one a browser loads nothing for it.
  */

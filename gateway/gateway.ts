@@ -22,6 +22,7 @@ import { createLogger } from "./logger.ts";
 import { metricsPlugin } from "./metrics/metrics.ts";
 import { documentation } from "./documentation/openapi.ts";
 import { pageAccess } from "./access/page-access.ts";
+import { routeAccess } from "./access/route-access.ts";
 import type { SecretBox } from "./access/secret-box.ts";
 import { webSocketRoute } from "./websocket/websocket-route.ts";
 
@@ -38,6 +39,8 @@ export interface GatewayOptions {
   /** Keys that need no signature; refused with `production`. */
   readonly developmentKeys?: readonly DevelopmentKey[];
   readonly production?: boolean;
+  /** Address at which users reach the cluster through a proxy, such as `https://tickets.example`; implies `production`. */
+  readonly publicUrl?: string | undefined;
   /** True to pass writes on to the leader instead of redirecting. */
   readonly forward?: boolean;
   /** Origins whose web pages may call: those of the members, so that a redirect works in a browser. */
@@ -80,8 +83,10 @@ export interface Gateway {
 export async function createGateway(given: GatewayOptions): Promise<Gateway> {
   const limits = { ...defaultLimits, ...given.limits };
   const monotonicNow = given.monotonicNow ?? DEFAULTS.monotonicNow;
-  const options = { ...DEFAULTS, guard: new OwnGuard(limits, monotonicNow), ...given, limits };
+  const production = given.production === true || given.publicUrl !== undefined;
+  const options = { ...DEFAULTS, guard: new OwnGuard(limits, monotonicNow), ...given, limits, production };
   const app = createHttpServer({ ...options, logger: given.logger ?? createLogger("info") });
+  app.decorate("publicUrl", given.publicUrl);
 
   // Plugins for all routes.
   await app.register(pageAccess, options);
@@ -91,6 +96,7 @@ export async function createGateway(given: GatewayOptions): Promise<Gateway> {
   await app.register(answerHeaders);
   await app.register(loadLimits, options);
   await app.register(authenticationPlugin, options);
+  await app.register(routeAccess, options);
   if (options.documentation !== false) await app.register(documentation, options);
 
   const forms = options.forms?.(app.cluster);
@@ -114,7 +120,6 @@ export async function createGateway(given: GatewayOptions): Promise<Gateway> {
 
 const DEFAULTS = {
   developmentKeys: [],
-  production: false,
   forward: false,
   corsOrigins: [],
   trustProxy: [],

@@ -85,8 +85,7 @@ function addRoute(
     method,
     url: `/${path}`,
     schema: UNLISTED,
-    config: { isWrite },
-    ...(access === "public" ? {} : { preValidation: authenticate }),
+    config: { access: access === "public" ? "public" : "caller", authenticate, isWrite },
     handler: async (request, reply) => {
       const { principal, signedForm } = request;
       const caller = principal?.keyId ?? request.ip;

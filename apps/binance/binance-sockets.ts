@@ -53,8 +53,9 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
       method: "GET",
       url,
       websocket: true,
-      config: UNLIMITED,
-      preValidation: (request, _reply, done) => done(clients.isFull ? FULL : timeUnitRefusal(request)),
+      config: { ...UNLIMITED, access: { verifiedBy: "Binance's signature, in each private request" } },
+      preValidation: (request, _reply, done) =>
+        done(clients.hasRoomFor(request) ? timeUnitRefusal(request) : FULL),
       handler: (webSocket, request) => {
         const { session } = clients.add(webSocket, request, (socket) => ({
           socket,
@@ -93,7 +94,7 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
       });
     }
   });
-  addRoute("/ws-api/v3", (socket, { ip: address, query }) => {
+  addRoute("/ws-api/v3", (socket, { ip, raw, query }) => {
     const send = (message: object): void => socket.sendText(JSON.stringify(message));
     const onEnd = (): unknown => apiSessions.delete(session);
     const returnRateLimits = !/^false$/i.test(
@@ -105,7 +106,7 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
       send,
       logger,
       onEnd,
-      address,
+      client: { ip, raw },
       returnRateLimits,
     });
     apiSessions.add(session);

@@ -74,8 +74,9 @@ export interface ApplicationNode {
  */
 export async function startApplicationNode(
   application: Application,
-  options: NodeOptions,
+  given: NodeOptions,
 ): Promise<ApplicationNode> {
+  const options = { ...given, production: given.production || given.publicUrl !== undefined };
   const { protocols } = application;
   const { members } = options;
   if (options.production && !hasKeys(application)) throw new NoKeysError(application);
@@ -177,6 +178,7 @@ export async function startApplicationNode(
   const forClients = {
     developmentKeys: developmentKey === undefined ? [] : [{ key: developmentKey, ...caller }],
     production: options.production,
+    publicUrl: options.publicUrl,
     forward: options.forward ?? false,
     corsOrigins: [
       ...(members ?? []).flatMap(({ gatewayUrl }) => originsOf(gatewayUrl!)),

@@ -41,8 +41,9 @@ export function pagePlugin(
     const { default: fastifyStatic } = await import("@fastify/static");
     await app.register(fastifyStatic, { root: builtPage, serve: false, preCompressed: true });
     const page: GatewayPlugin = async (at) => {
-      at.get("/", UNLISTED_ROUTE, (_request, reply) => {
-        reply.header("content-security-policy", contentSecurityPolicy(app.nodeUrls?.() ?? []));
+      at.get("/", UNLISTED_ROUTE, async (request, reply) => {
+        const nodeUrls = (await app.isInternal(request)) ? app.nodeUrls?.() : undefined;
+        reply.header("content-security-policy", contentSecurityPolicy(nodeUrls ?? []));
         const file = join(builtPage, `${name}.html`);
         reply.type("text/html; charset=utf-8").header("cache-control", "no-cache");
         if (!existsSync(file)) return reply.send(NOT_BUILT);

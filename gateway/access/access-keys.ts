@@ -5,12 +5,13 @@ import type { FastifyPluginAsync } from "fastify";
 import type { GatewayCluster, Reply } from "../requests/gateway-cluster.ts";
 import { LINEARIZABLE } from "../requests/request-options.ts";
 import type { ReadOptions } from "../requests/requests.ts";
+import type { Principal } from "./authenticator.ts";
 import { type BrowserSession, GATEWAY, isSessionId } from "./browser-sessions.ts";
-import { KeyLimits, type KeyRight, type StoredLimits } from "./key-limits.ts";
+import { KeyLimits, type KeyRight, type LimitedCaller, type StoredLimits } from "./key-limits.ts";
 import type { KeySource, StoredKey } from "./key-cache.ts";
 import { storedPublicKey } from "./public-keys.ts";
 import { redirectToLeader } from "../http/leader-redirect.ts";
-import { RejectedError } from "../problem.ts";
+import { Problem, RejectedError } from "../problem.ts";
 import type { SecretBox } from "./secret-box.ts";
 import { signatureKey } from "./signed-write.ts";
 
@@ -66,9 +67,8 @@ export const keyRoute: FastifyPluginAsync<{ readonly secretBox: SecretBox }> = a
   const { cluster } = app;
   app.post("/keys", {
     schema: KEY_ROUTE_SCHEMA,
-    config: { isWrite: true },
+    config: { access: { roles: Role.Operator, right: "operate", refusal: "Only operators may make keys." } },
     onRequest: redirectToLeader(cluster.requests),
-    preValidation: app.authenticate,
     handler: async (request) => {
       const {
         principalId,
@@ -76,6 +76,7 @@ export const keyRoute: FastifyPluginAsync<{ readonly secretBox: SecretBox }> = a
         publicKey,
         ...limits
       } = request.body as KeyRequest;
+      const maker = makerOf(request.principal!, request.body as KeyRequest);
       const secret = publicKey === undefined ? randomBytes(SECRET_BYTES).toString("hex") : undefined;
       const proof = secret === undefined ? storedPublicKey(publicKey!) : Buffer.from(secret);
       const sealed = Buffer.from(secretBox.seal(keyId, proof));
@@ -83,12 +84,12 @@ export const keyRoute: FastifyPluginAsync<{ readonly secretBox: SecretBox }> = a
       const newKey = { principalId, keyId, encryptedSecret };
       // A copy of the request must not make another key: with its signature as idempotency key, a new secret is a
       // conflict.
-      await cluster.send(request.principal, CREATE_COMMAND, newKey, signatureKey(request));
+      await cluster.send(maker, CREATE_COMMAND, newKey, signatureKey(request));
       if (Object.keys(limits).length > 0) {
         try {
-          await cluster.send(request.principal, LIMIT_COMMAND, { keyId, ...limits });
+          await cluster.send(maker, LIMIT_COMMAND, { keyId, ...limits });
         } catch (error) {
-          await cluster.send(request.principal, REVOKE_COMMAND, { keyId });
+          await cluster.send(maker, REVOKE_COMMAND, { keyId });
           throw error;
         }
       }
@@ -96,6 +97,27 @@ export const keyRoute: FastifyPluginAsync<{ readonly secretBox: SecretBox }> = a
     },
   });
 };
+
+/**
+ * Returns the caller in whose name a key is made. A key with limits may make only keys that can do no more than itself.
+ *
+ * @throws Problem
+ */
+function makerOf(principal: Principal, wanted: KeyRequest): LimitedCaller {
+  const { principalId, limits } = principal;
+  if (limits === undefined) return principal;
+  const { publicKey, rights = [], accounts = "", addresses = "", expiresAtUs } = wanted;
+  if (publicKey !== undefined) {
+    // The new key has no limits until the second command, and its owner could sign with it meanwhile.
+    throw new Problem("FORBIDDEN", "A key with limits may not make a key with a publicKey.");
+  }
+  const expiry = typeof expiresAtUs === "number" ? expiresAtUs : undefined;
+  const field = limits.exceededBy({ rights, accounts, addresses, expiresAtUs: expiry });
+  if (field === undefined) return { principalId, roles: limits.roles };
+  const unit = field === "expiresAtUs" ? ", in microseconds since 1970," : "";
+  const detail = `The new key could do more than this one: give ${field}${unit} within those of this key.`;
+  throw new Problem("FORBIDDEN", detail, { field });
+}
 
 interface KeyRequest {
   readonly principalId: number;
@@ -165,10 +187,11 @@ interface ApiKeyDetails extends StoredLimits {
 
 function storedKey(details: ApiKeyDetails): StoredKey | undefined {
   if (!details.isEnabled || details.isRevoked) return undefined;
-  const { principalId, rights, accounts, addresses } = details;
+  const { principalId, rights, accounts, addresses, expiresAtUs = 0 } = details;
   const roles = bitsOf(details.roles);
   const sealedSecret = Buffer.from(details.encryptedSecret, "base64");
-  if (rights.length === 0 && accounts === "" && addresses === "") return { principalId, roles, sealedSecret };
+  const isUnlimited = rights.length === 0 && accounts === "" && addresses === "" && expiresAtUs === 0;
+  if (isUnlimited) return { principalId, roles, sealedSecret };
   const limits = new KeyLimits(roles, details);
   return {
     principalId,

@@ -7,7 +7,7 @@ import { KeyCache, type KeySource } from "./key-cache.ts";
 import type { GatewayLimits } from "../limits.ts";
 import type { PortGuard } from "./port-guard.ts";
 import { Problem } from "../problem.ts";
-import { KEY_HEADER } from "./request-signature.ts";
+import { hasKeyHeader, SIGNATURE_HEADER } from "./request-signature.ts";
 import type { SecretBox } from "./secret-box.ts";
 import { isOfOtherSite, otherSite } from "./session-cookie.ts";
 
@@ -15,6 +15,8 @@ declare module "fastify" {
   interface FastifyInstance {
     /** Checks logins that do not come in headers. */
     authenticator: Authenticator;
+    /** Returns the principal of a request on a public route. @throws Problem as `app.authenticate` does */
+    principalOf(request: FastifyRequest): Promise<Principal>;
     /** Sessions of signed-in users; undefined if the application has no access service. */
     browserSessions: BrowserSessions | undefined;
   }
@@ -75,6 +77,21 @@ export const authenticationPlugin: FastifyPluginAsync<AuthenticationOptions> = s
       throw new Problem("RATE_LIMITED", "Too many requests from this address failed to authenticate.");
     }
 
+    /** Returns the principal at once when its key is in memory. */
+    function identify(request: FastifyRequest, check: Check): Principal | Promise<Principal> {
+      const checkClient = (found: Principal): Principal => {
+        authenticator.checkClient(found, request);
+        return found;
+      };
+      try {
+        const principal = check(request);
+        if (!(principal instanceof Promise)) return checkClient(principal);
+        return principal.then(checkClient).catch((error: unknown) => refuse(request, error));
+      } catch (error) {
+        return refuse(request, error);
+      }
+    }
+
     app.decorateRequest("principal", undefined);
     app.decorate("authenticator", authenticator);
     app.decorate("authenticateWith", (check) => (request, _reply, done) => {
@@ -82,45 +99,38 @@ export const authenticationPlugin: FastifyPluginAsync<AuthenticationOptions> = s
         request.principal = found;
         done();
       };
-      const checkAddress = (found: Principal): Principal => {
-        found.limits?.checkAddress(request.ip);
-        return found;
-      };
-      let principal: Principal | Promise<Principal>;
-      try {
-        principal = check(request);
-        if (!(principal instanceof Promise)) checkAddress(principal);
-      } catch (error) {
-        refuse(request, error).catch(done);
-        return;
-      }
-      if (principal instanceof Promise) {
-        principal
-          .then(checkAddress)
-          .catch((error: unknown) => refuse(request, error))
-          .then(admit, done);
-      } else admit(principal);
+      const principal = identify(request, check);
+      if (principal instanceof Promise) principal.then(admit, done);
+      else admit(principal);
     });
     const { secretBox } = options;
     const hasPeople = app.cluster.catalog.services.some(({ name }) => name === "access");
     const sessions =
       secretBox !== undefined && hasPeople ? new BrowserSessions(app.cluster, secretBox) : undefined;
     app.decorate("browserSessions", sessions);
-    const checkHeaders = (request: FastifyRequest): Principal | Promise<Principal> => {
+    const checkHeaders: Check = (request) => {
       const { method, url: path, rawBody: body, headers } = request;
-      if (headers[KEY_HEADER] === undefined && headers.authorization === undefined) {
+      if (!hasKeyHeader(headers)) {
         const sessionId = sessions?.idOf(request);
         if (sessionId !== undefined) {
           if (isOfOtherSite(request)) throw otherSite();
           return authenticator.ofSession(sessionId);
         }
       }
+      if (body === undefined && request.body !== undefined && headers[SIGNATURE_HEADER] !== undefined) {
+        throw new Problem("SIGNATURE_MISMATCH", UNSIGNED_BODY);
+      }
       const parts = { method, path, idempotencyKey: String(headers["idempotency-key"] ?? ""), body };
       return authenticator.authenticate(headers, parts, request.routeOptions.config.isWrite === true);
     };
     app.decorate("authenticate", app.authenticateWith(checkHeaders));
+    app.decorate("principalOf", async (request: FastifyRequest) => identify(request, checkHeaders));
   },
 );
 
+type Check = (request: FastifyRequest) => Principal | Promise<Principal>;
+
+const UNSIGNED_BODY =
+  "The signature cannot cover this body: the route's parser for its content type does not keep it in request.rawBody.";
 const UNKNOWN_KEY_MAX_AGE_MS = 1_000;
 const FAILURES_PER_SECOND_MAX = 50;

@@ -1,5 +1,7 @@
 import { createHmac } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
+import type { FastifyRequest } from "fastify";
+import { isProxied, namesOtherServer } from "../http/proxied-request.ts";
 import type { ApiKey, KeyCache } from "./key-cache.ts";
 import type { LimitedCaller } from "./key-limits.ts";
 import { Problem } from "../problem.ts";
@@ -27,7 +29,7 @@ export const DEVELOPMENT_KEY_ID = "development";
 /** Development key of nodes that only their own machine reaches: no secret, so that pages may show it. */
 export const WELL_KNOWN_KEY = "dev";
 
-/** Key that needs no signature: for a first `curl` on one's own machine, never in production. */
+/** Key that needs no signature: for a first `curl` on one's own machine, never in production or through a proxy. */
 export interface DevelopmentKey {
   readonly key: string;
   readonly principalId: number;
@@ -74,6 +76,7 @@ export interface AuthenticatorOptions {
 export class Authenticator {
   readonly #options: AuthenticatorOptions;
   readonly #developmentPrincipals: readonly (readonly [key: string, principal: Principal])[];
+  readonly #wellKnown: Principal | undefined;
 
   constructor(options: AuthenticatorOptions) {
     if (options.production && options.developmentKeys.length > 0) {
@@ -85,6 +88,7 @@ export class Authenticator {
     this.#developmentPrincipals = options.developmentKeys.map(
       ({ key, principalId, roles }) => [key, { keyId: DEVELOPMENT_KEY_ID, principalId, roles }] as const,
     );
+    this.#wellKnown = this.#findDevelopment(WELL_KNOWN_KEY);
   }
 
   /**
@@ -129,6 +133,20 @@ export class Authenticator {
       texts: () => given.texts.map((text) => Buffer.from(text)),
     };
     return this.#check(given, given.windowMs, signed, isWrite);
+  }
+
+  /**
+   * Checks that a principal's key is accepted from the client of a request, or of the WebSocket that it opened.
+   *
+   * @throws Problem
+   */
+  checkClient(principal: Principal, request: Pick<FastifyRequest, "ip" | "raw">): void {
+    principal.limits?.checkAddress(request.ip);
+    if (principal.keyId !== DEVELOPMENT_KEY_ID) return;
+    const { raw } = request;
+    // Nodes with the well-known key listen on the loopback address, so no port of a container leads to them.
+    const isElsewhere = principal === this.#wellKnown && namesOtherServer(raw);
+    if (isElsewhere || isProxied(raw)) throw new Problem("UNKNOWN_KEY", ONLY_DIRECT);
   }
 
   /** Clock that timestamps are compared with: milliseconds since 1970. */
@@ -187,7 +205,7 @@ export class Authenticator {
       );
     }
     if (!isWrite) return key.principal;
-    const verdict = this.#options.guard.admitSignature(signatureId(signature));
+    const verdict = this.#options.guard.admitSignature(signatureId(signature), key.principal.principalId);
     if (verdict instanceof Promise) return verdict.then((later) => admitted(key.principal, later));
     return admitted(key.principal, verdict);
   }
@@ -215,6 +233,9 @@ export class Authenticator {
     return undefined;
   }
 }
+
+const ONLY_DIRECT =
+  "The development key works only at the node's own address, not through a proxy. Start the nodes with --production, and make an API key.";
 
 function isSigned({ publicKey, secret }: ApiKey, timestamp: string, given: string, signed: Signed): boolean {
   if (publicKey !== undefined) {

@@ -11,6 +11,8 @@ export interface StoredLimits {
   readonly accounts: string;
   /** Addresses and networks with spaces between them. */
   readonly addresses: string;
+  /** Microseconds since 1970; 0 or absent if the key does not expire. */
+  readonly expiresAtUs?: number | undefined;
 }
 
 /** Caller of a request. Its limits are those of the key that signed the request. */
@@ -26,18 +28,45 @@ export class KeyLimits {
   /** Equal for equal limits. */
   readonly text: string;
   readonly #rights: ReadonlySet<KeyRight>;
+  readonly #networks: readonly string[];
   readonly #addresses: BlockList | undefined;
+  readonly #expiresAtUs: number;
 
-  constructor(roles: number, { rights, accounts, addresses }: StoredLimits) {
+  constructor(roles: number, { rights, accounts, addresses, expiresAtUs = 0 }: StoredLimits) {
     this.roles = roles;
     this.accounts = new Set(wordsOf(accounts));
-    this.text = [rights.join(" "), accounts, addresses].join();
+    this.text = [rights.join(" "), accounts, addresses, expiresAtUs].join();
     this.#rights = new Set(rights);
-    this.#addresses = addresses === "" ? undefined : listOf(wordsOf(addresses));
+    this.#networks = wordsOf(addresses);
+    this.#addresses = addresses === "" ? undefined : listOf(this.#networks);
+    this.#expiresAtUs = expiresAtUs || Infinity;
   }
 
   may(right: KeyRight): boolean {
     return this.#rights.size === 0 || this.#rights.has(right);
+  }
+
+  /** @returns the reason for a refusal; undefined if the key has the right */
+  lackOf(right: KeyRight): string | undefined {
+    return this.may(right) ? undefined : NOT_ALLOWED[right];
+  }
+
+  /**
+   * @param accountId undefined for a request that may use any account
+   * @returns the reason for a refusal; undefined if the key may use the account
+   */
+  lackOfAccount(accountId: string | undefined): string | undefined {
+    const { accounts } = this;
+    if (accounts.size === 0 || (accountId !== undefined && accounts.has(accountId))) return undefined;
+    return `The key may use only these accounts: ${[...accounts].join(", ")}.`;
+  }
+
+  /** Returns the name of a limit in which other limits allow more than these; undefined if there is none. */
+  exceededBy({ rights, accounts, addresses, expiresAtUs = 0 }: StoredLimits): string | undefined {
+    if (!isWithin(rights, this.#rights)) return "rights";
+    if (!isWithin(wordsOf(accounts), this.accounts)) return "accounts";
+    if (!isWithin(wordsOf(addresses), new Set(this.#networks))) return "addresses";
+    return (expiresAtUs || Infinity) > this.#expiresAtUs ? "expiresAtUs" : undefined;
   }
 
   /** @throws Problem if the key is not accepted from the client's address */
@@ -47,8 +76,20 @@ export class KeyLimits {
   }
 }
 
+const NOT_ALLOWED: Readonly<Record<KeyRight, string>> = {
+  read: "The key may not read: it lacks the right read.",
+  trade: "The key may not trade: it lacks the right trade.",
+  moveMoney: "The key may not move money: it lacks the right moveMoney.",
+  operate: "The key may not send an operator's commands: it lacks the right operate.",
+};
+
+/** Compares two lists of which an empty one allows everything. */
+function isWithin(list: readonly string[], allowed: ReadonlySet<string>): boolean {
+  return allowed.size === 0 || (list.length > 0 && list.every((entry) => allowed.has(entry)));
+}
+
 function wordsOf(list: string): readonly string[] {
-  return list.split(" ").filter((word) => word !== "");
+  return list.split(/[ ,]/).filter((word) => word !== "");
 }
 
 function listOf(networks: readonly string[]): BlockList {

@@ -9,7 +9,7 @@ import { ReplayGuard, type SignatureVerdict } from "./replay-guard.ts";
 export interface PortGuard {
   /** @returns the caller's requests in this second, with this one */
   countRequest(caller: string): number | Promise<number>;
-  admitSignature(signature: string): SignatureVerdict | Promise<SignatureVerdict>;
+  admitSignature(signature: string, principalId: number): SignatureVerdict | Promise<SignatureVerdict>;
 }
 
 /** Guard in the memory of this process. */
@@ -29,7 +29,7 @@ export class OwnGuard implements PortGuard {
     return this.#counts.add(caller, Date.now());
   }
 
-  admitSignature(signature: string): SignatureVerdict {
-    return this.#signatures.admit(signature, this.#monotonicNow());
+  admitSignature(signature: string, principalId = 0): SignatureVerdict {
+    return this.#signatures.admit(signature, this.#monotonicNow(), principalId);
   }
 }

@@ -1,14 +1,17 @@
+import { Holdings, isWithinShare } from "@lockstep/domain/contract/values/shares";
+
 export type SignatureVerdict = "new" | "replayed" | "full";
 
 /**
  * Remembers the signatures of writes while their timestamp is inside the window, so that a copied request is not
- * accepted twice. Two generations of sets, so that removal costs nothing per request. Bounded: a full guard refuses new
- * signatures instead of dropping old ones.
+ * accepted twice. Two generations of sets, so that removal costs nothing per request. Bounded: beyond the share of a principal,
+ * the guard refuses its new signatures instead of dropping old ones.
  */
 export class ReplayGuard {
   readonly #generationMs: number;
   readonly #perGenerationMax: number;
   #young = new Set<string>();
+  #youngHeld = new Holdings();
   #old = new Set<string>();
   #youngSinceMs = Number.NEGATIVE_INFINITY;
 
@@ -29,15 +32,18 @@ export class ReplayGuard {
    * @param nowMs time of a clock that does not go back
    * @returns "new", "replayed", or "full" if the signature could not be remembered
    */
-  admit(signature: string, nowMs: number): SignatureVerdict {
+  admit(signature: string, nowMs: number, principalId = 0): SignatureVerdict {
     const ageMs = nowMs - this.#youngSinceMs;
     if (ageMs >= this.#generationMs) {
       this.#old = ageMs < 2 * this.#generationMs ? this.#young : new Set();
       this.#young = new Set();
+      this.#youngHeld = new Holdings();
       this.#youngSinceMs = nowMs;
     }
     if (this.#young.has(signature) || this.#old.has(signature)) return "replayed";
-    if (this.#young.size >= this.#perGenerationMax) return "full";
+    if (!isWithinShare(this.#youngHeld.of(principalId), this.#young.size, this.#perGenerationMax))
+      return "full";
+    this.#youngHeld.add(principalId, 1);
     this.#young.add(signature);
     return "new";
   }

@@ -1,16 +1,21 @@
 import { Role } from "@lockstep/domain/contract/context";
 import type { CommandDefinition } from "@lockstep/domain/contract/contract";
+import { replyNames } from "@lockstep/domain/contract/define-contract";
+import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol } from "@lockstep/domain/contract/protocol";
 import { fieldReader } from "../http/field-reader.ts";
 import type { KeyLimits, KeyRight } from "./key-limits.ts";
 
-/** Field by which requests name the account that they use. */
+/** Field by which requests, replies and the entries of their lists name an account. */
 const ACCOUNT_FIELD = "accountId";
 
 interface Rule {
   readonly right: KeyRight;
+  readonly grantsAccess: boolean;
   /** Reads the account's number; undefined if the request names no account. */
   readonly accountOf: ((view: DataView, offset: number) => string) | undefined;
+  /** True for a query whose reply tells which accounts it is about, or that needs no role. */
+  readonly isCheckedByReply: boolean;
   /** True if the service refuses callers without a role, so that the refusal has a place in the log. */
   readonly isForRoles: boolean;
 }
@@ -20,7 +25,7 @@ export interface Refusal {
   readonly isForRoles: boolean;
 }
 
-/** Decides which requests a key with limits may send. */
+/** Decides which requests a key with limits may send, and which parts of the replies it may see. */
 export class RequestRights {
   readonly #protocols: readonly Protocol[];
   /** Rules by message, made when a key with limits first sends it. */
@@ -32,44 +37,88 @@ export class RequestRights {
 
   /** @returns `undefined` if the key may send the request */
   refusal(limits: KeyLimits, message: Uint8Array): Refusal | undefined {
-    const view = new DataView(message.buffer, message.byteOffset, message.byteLength);
-    const schemaId = view.getUint16(4, true);
-    const protocols = this.#protocols.filter(({ contract }) => contract.schemaId === schemaId);
-    const [request] = protocols.flatMap((protocol) => protocol.at(view, 0) ?? []);
-    if (request === undefined) return undefined; // The cluster refuses a message of no contract.
-    const { right, accountOf, isForRoles } = this.#ruleOf(request, protocols[0]);
-    if (!limits.may(right)) return { reason: NOT_ALLOWED[right], isForRoles };
-    const { accounts } = limits;
-    if (accounts.size === 0) return undefined;
-    const accountId = accountOf?.(view, 0);
-    const usesMoney = right === "trade" || right === "moveMoney";
-    if (accountId === undefined ? !usesMoney : accounts.has(accountId)) return undefined;
-    return { reason: `The key may use only these accounts: ${[...accounts].join(", ")}.`, isForRoles };
+    const view = viewOf(message);
+    const rule = this.#ruleAt(view);
+    if (rule === undefined) return undefined; // The cluster refuses a message of no contract.
+    const { right, grantsAccess, accountOf, isCheckedByReply, isForRoles } = rule;
+    const reason =
+      limits.lackOf(right) ??
+      (grantsAccess ? NO_GRANTS : undefined) ??
+      (isCheckedByReply ? undefined : limits.lackOfAccount(accountOf?.(view, 0)));
+    return reason === undefined ? undefined : { reason, isForRoles };
   }
 
-  #ruleOf(request: MessageProtocol, { contract }: Protocol): Rule {
-    let rule = this.#rules.get(request);
-    if (rule === undefined) {
-      const { roles = 0 } = request.definition as Partial<CommandDefinition>;
-      const hasAccount = ACCOUNT_FIELD in request.definition.fields;
-      const accountOf = hasAccount ? fieldReader(contract, request, ACCOUNT_FIELD) : undefined;
-      rule = { right: rightOf(request), accountOf, isForRoles: roles !== 0 };
-      this.#rules.set(request, rule);
+  /** Returns true if the reply to a query has to pass `visiblePart`: the query itself names no account. */
+  isCheckedByReply({ accounts }: KeyLimits, query: Uint8Array): boolean {
+    return accounts.size > 0 && this.#ruleAt(viewOf(query))?.isCheckedByReply === true;
+  }
+
+  /** @returns the reply without list entries of other accounts; undefined if all of it is about another account */
+  visiblePart({ accounts }: KeyLimits, reply: Uint8Array): Uint8Array | undefined {
+    const view = viewOf(reply);
+    const [message] = this.#find(view) ?? [];
+    if (message?.kind !== "reply") return reply;
+    const { fields } = message.definition;
+    const lists = Object.entries(fields).flatMap(([name, field]) =>
+      field.kind === "group" && ACCOUNT_FIELD in field.fields ? [name] : [],
+    );
+    if (lists.length === 0 && !(ACCOUNT_FIELD in fields)) return reply;
+    const isVisible = (part: unknown): boolean => accounts.has(`${(part as OfAccount)[ACCOUNT_FIELD]}`);
+    const body: Record<string, unknown> = { ...message.toJson(view, 0) };
+    if (ACCOUNT_FIELD in fields) return isVisible(body) ? reply : undefined;
+    for (const name of lists) body[name] = (body[name] as readonly unknown[]).filter(isVisible);
+    const buffer = new MessageBuffer();
+    message.fromJson(body, buffer);
+    return buffer.message();
+  }
+
+  #find(view: DataView): readonly [MessageProtocol, Protocol] | undefined {
+    const schemaId = view.getUint16(4, true);
+    for (const protocol of this.#protocols) {
+      const message = protocol.contract.schemaId === schemaId ? protocol.at(view, 0) : undefined;
+      if (message !== undefined) return [message, protocol];
     }
+    return undefined;
+  }
+
+  #ruleAt(view: DataView): Rule | undefined {
+    const found = this.#find(view);
+    if (found === undefined) return undefined;
+    const rule = this.#rules.get(found[0]) ?? ruleOf(...found);
+    this.#rules.set(found[0], rule);
     return rule;
   }
+}
+
+interface OfAccount {
+  readonly [ACCOUNT_FIELD]: number;
+}
+
+function ruleOf(request: MessageProtocol, { contract }: Protocol): Rule {
+  const definition = request.definition as CommandDefinition;
+  const { roles = 0, grantsAccess = false, fields } = definition as Partial<CommandDefinition>;
+  const hasAccount = ACCOUNT_FIELD in fields!;
+  const isAboutOneAccount = replyNames(definition).every(
+    (name) => ACCOUNT_FIELD in contract.replies[name].fields,
+  );
+  return {
+    right: rightOf(request),
+    grantsAccess,
+    accountOf: hasAccount ? fieldReader(contract, request, ACCOUNT_FIELD) : undefined,
+    isCheckedByReply: request.kind === "query" && !hasAccount && (roles === 0 || isAboutOneAccount),
+    isForRoles: roles !== 0,
+  };
 }
 
 function rightOf({ kind, definition }: MessageProtocol): KeyRight {
   if (kind === "query") return "read";
   const { movesMoney, roles } = definition as CommandDefinition;
   if (movesMoney === true) return "moveMoney";
-  return roles === Role.Operator ? "operate" : "trade";
+  return (roles & ~Role.Gateway) === Role.Operator ? "operate" : "trade"; // No key has the gateway's role.
 }
 
-const NOT_ALLOWED: Readonly<Record<KeyRight, string>> = {
-  read: "The key may not read: it lacks the right read.",
-  trade: "The key may not trade: it lacks the right trade.",
-  moveMoney: "The key may not move money: it lacks the right moveMoney.",
-  operate: "The key may not send an operator's commands: it lacks the right operate.",
-};
+function viewOf(message: Uint8Array): DataView {
+  return new DataView(message.buffer, message.byteOffset, message.byteLength);
+}
+
+const NO_GRANTS = "A key with limits may not grant access: the new credential could do more than the key.";

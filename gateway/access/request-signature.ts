@@ -1,4 +1,5 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
+import type { IncomingHttpHeaders } from "node:http";
 
 /** Headers of a signed request. They have names of their own, because `fetch` drops `Authorization` on a redirect. */
 export const KEY_HEADER = "x-lockstep-key";
@@ -45,4 +46,9 @@ export function equalInConstantTime(given: string, expected: string): boolean {
   const b = Buffer.from(expected);
   // The lengths are no secret: an expected signature is always 64 digits.
   return a.byteLength === b.byteLength && timingSafeEqual(a, b);
+}
+
+/** Returns true if a request names a key, as opposed to a cookie or nothing. */
+export function hasKeyHeader(headers: IncomingHttpHeaders): boolean {
+  return headers[KEY_HEADER] !== undefined || headers.authorization !== undefined;
 }

@@ -41,16 +41,19 @@ export class SessionCookie {
     this.#set(request, reply, "", 0);
   }
 
-  #set(
-    { protocol }: Pick<FastifyRequest, "protocol">,
-    reply: FastifyReply,
-    value: string,
-    ageS: number,
-  ): void {
+  #set(request: Pick<FastifyRequest, "protocol">, reply: FastifyReply, value: string, ageS: number): void {
     // Lax: a link in a mail finds the session, and a form of another site does not.
-    const attributes = `Max-Age=${ageS}; Path=/; HttpOnly; SameSite=Lax${protocol === "https" ? "; Secure" : ""}`;
+    const attributes = `Max-Age=${ageS}; Path=/; HttpOnly; SameSite=Lax${secureAttribute(request, reply)}`;
     reply.header("set-cookie", `${this.#options.name}=${value}; ${attributes}`);
   }
+}
+
+/** Returns `; Secure` if users reach the site by TLS. The public URL decides that, and without one the request. */
+export function secureAttribute(
+  { protocol }: Pick<FastifyRequest, "protocol">,
+  { server }: FastifyReply,
+): string {
+  return (server.publicUrl?.startsWith("https:") ?? protocol === "https") ? "; Secure" : "";
 }
 
 /** Returns the value of a cookie; an empty text if the browser sent none. */
@@ -72,8 +75,12 @@ export function refuseOtherSites(
   done(isOfOtherSite(request) ? otherSite() : undefined);
 }
 
-export function isOfOtherSite({ headers }: Pick<FastifyRequest, "headers">): boolean {
+export function isOfOtherSite({
+  headers,
+  server,
+}: Pick<FastifyRequest, "headers"> & Partial<Pick<FastifyRequest, "server">>): boolean {
   const { "sec-fetch-site": sender, origin, host } = headers;
+  if (origin !== undefined && origin === server?.publicUrl) return false; // A proxy may have changed the host.
   // An old browser, or plain HTTP, names no sender.
   if (sender === undefined) return origin !== undefined && origin.replace(/^https?:\/\//, "") !== host;
   return sender !== "same-origin" && sender !== "none";

@@ -26,15 +26,20 @@ export const documentation: FastifyPluginAsync<DocumentationOptions> = sharedPlu
     const { documentationServer } = await import("./documentation-server.ts");
     return documentationServer(routes, app.cluster.catalog, options, app.fieldForms);
   };
-  const policy = `${DOCUMENTATION_POLICY}; connect-src ${["'self'", ...options.corsOrigins].join(" ")}`;
   for (const url of ["/docs", "/docs/*"]) {
-    app.get(url, { config: UNLIMITED, schema: { hide: true } }, async (request, reply) => {
-      server ??= makeServer();
-      const answer = await (await server).inject({ url: request.url });
-      if (answer.statusCode === 404) return reply.callNotFound();
-      reply.code(answer.statusCode).headers(answer.headers).header("content-security-policy", policy);
-      return reply.removeHeader("connection").removeHeader("date").send(answer.rawPayload);
-    });
+    app.get(
+      url,
+      { config: { ...UNLIMITED, access: "public" }, schema: { hide: true } },
+      async (request, reply) => {
+        server ??= makeServer();
+        const answer = await (await server).inject({ url: request.url });
+        if (answer.statusCode === 404) return reply.callNotFound();
+        const origins = (await app.isInternal(request)) ? options.corsOrigins : [];
+        const policy = `${DOCUMENTATION_POLICY}; connect-src ${["'self'", ...origins].join(" ")}`;
+        reply.code(answer.statusCode).headers(answer.headers).header("content-security-policy", policy);
+        return reply.removeHeader("connection").removeHeader("date").send(answer.rawPayload);
+      },
+    );
   }
 });
 

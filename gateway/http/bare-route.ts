@@ -32,8 +32,7 @@ export async function createBareRoute(options: BareRouteOptions): Promise<Fastif
       async (routes) => {
         routes.post(options.url, {
           schema: { body: options.bodySchema, response: { 200: options.replySchema } },
-          config: { isWrite: true },
-          preValidation: routes.authenticate,
+          config: { access: "caller" },
           handler: async () => options.reply,
         });
       },

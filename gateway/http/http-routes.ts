@@ -30,10 +30,9 @@ function addCommand(app: FastifyInstance, entry: RequestEntry): void {
     url: `/${entry.service}/${entry.name}`,
     schema: commandSchema(catalog, entry),
     ...contractValidates,
-    config: { isWrite: true },
+    config: { access: "caller" },
     // Before the body is read and the key is checked: the leader does both.
     onRequest: redirectToLeader(requests, isForwarded),
-    preValidation: app.authenticate,
     handler: (request, reply) => {
       const principal = principalOf(request);
       const message = entry.encode(request.body ?? {});
@@ -63,7 +62,7 @@ function addQuery(app: FastifyInstance, entry: RequestEntry): void {
     url: `/${entry.service}/${entry.name}`,
     schema: querySchema(catalog, entry),
     ...contractValidates,
-    preValidation: app.authenticate,
+    config: { access: "caller" },
     handler: (request, reply) => {
       checkEscapes(request.url);
       const parameters = { ...(request.query as Record<string, unknown>) };

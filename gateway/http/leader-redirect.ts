@@ -1,5 +1,6 @@
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { Problem } from "../problem.ts";
+import { isProxied } from "./proxied-request.ts";
 import { sendProblem } from "./problem-answers.ts";
 import { KEY_HEADER } from "../access/request-signature.ts";
 import type { Requests } from "../requests/requests.ts";
@@ -16,7 +17,8 @@ export function redirectToLeader(
   return (request, reply, done) => {
     const isPassedOn = isForwarded(request) || hasOnlyLocalKey(request) || isOfPage(request);
     const url = requests.redirectUrl(isPassedOn);
-    if (url === undefined) {
+    // A client behind a proxy cannot reach the leader's own address, and must not learn it.
+    if (url === undefined || isProxied(request.raw)) {
       done();
       return;
     }
@@ -36,7 +38,7 @@ function hasOnlyLocalKey({ headers }: FastifyRequest): boolean {
 
 /**
  * Returns true if a web page sent the request. A page's write cannot be redirected twice: at the third host the browser
- * sends no origin, and is refused. Behind a proxy the leader's own address may lead nowhere.
+ * sends no origin, and is refused.
  */
 function isOfPage({ headers }: FastifyRequest): boolean {
   return headers.origin !== undefined;

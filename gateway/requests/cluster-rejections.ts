@@ -27,7 +27,7 @@ const rejections: Readonly<Record<keyof typeof SystemRejection, readonly [status
     ],
     IDEMPOTENCY_TABLE_FULL: [
       503,
-      "There is no room for another Idempotency-Key. Nothing was applied; retry later.",
+      "There is no room for another Idempotency-Key of this principal. Nothing was applied; retry later.",
     ],
     UNKNOWN_SCHEMA: [400, "No service of the cluster has this schema id, which is value."],
     SKIPPED: [500, "The service failed on it, and an operator had it skipped. Nothing was applied."],

@@ -1,5 +1,5 @@
 import type { Protocol } from "@lockstep/domain/contract/protocol";
-import type { LimitedCaller } from "../access/key-limits.ts";
+import type { KeyLimits, LimitedCaller } from "../access/key-limits.ts";
 import { RequestRights } from "../access/request-rights.ts";
 import type { AnswerDesk, AnswerHandler } from "./answer-desk.ts";
 import { type ClusterPort, type HistoryDelay, Outcome, type QueryOptions } from "../cluster-port.ts";
@@ -65,11 +65,17 @@ export class Requests {
     if (limits !== undefined) {
       const refusal = this.#rights.refusal(limits, message);
       if (refusal?.isForRoles === false) return this.#refuse(caller, refusal.reason, handler);
-      const answer = refusal === undefined ? handler : new ForbiddenAnswer(handler, refusal.reason);
-      const roles = refusal === undefined ? limits.roles : 0;
-      return this.submit({ principalId, roles }, message, idempotencyKey, answer);
+      if (refusal === undefined)
+        return this.submit({ principalId, roles: limits.roles }, message, idempotencyKey, handler);
+      // Without its idempotency key: a key that may only read must not use up the share of its principal.
+      return this.submit(
+        { principalId, roles: 0 },
+        message,
+        undefined,
+        new ForbiddenAnswer(handler, refusal.reason),
+      );
     }
-    const tag = this.#open(handler);
+    const tag = this.#open(principalId, handler);
     if (tag === undefined) return;
     const options =
       idempotencyKey === undefined
@@ -86,11 +92,25 @@ export class Requests {
     if (limits !== undefined) {
       const refusal = this.#rights.refusal(limits, message);
       if (refusal !== undefined) return this.#refuse(caller, refusal.reason, handler);
-      return this.query({ principalId, roles: limits.roles }, message, read, handler);
+      const answer = this.#rights.isCheckedByReply(limits, message)
+        ? this.#ofOwnAccounts(limits, handler)
+        : handler;
+      return this.query({ principalId, roles: limits.roles }, message, read, answer);
     }
-    const tag = this.#open(handler);
+    const tag = this.#open(principalId, handler);
     if (tag === undefined) return;
     this.#port.query(caller, message, { ...read, ...this.#plainOptions }, this.#desk, tag);
+  }
+
+  /** Passes on only the part of a reply that is about the key's accounts. */
+  #ofOwnAccounts(limits: KeyLimits, handler: AnswerHandler): AnswerHandler {
+    return {
+      onAnswer: (outcome, bytes, position) => {
+        const visible = outcome === Outcome.Replied ? this.#rights.visiblePart(limits, bytes) : bytes;
+        if (visible !== undefined) handler.onAnswer(outcome, visible, position);
+        else handler.onAnswer(Outcome.Forbidden, Buffer.from(limits.lackOfAccount(undefined)!), position);
+      },
+    };
   }
 
   /** Refuses a request that has no place in the log. */
@@ -100,8 +120,8 @@ export class Requests {
   }
 
   /** @returns `undefined` when too many requests are in flight; the handler has the answer then */
-  #open(handler: AnswerHandler): number | undefined {
-    const tag = this.#desk.open(handler, this.#options.monotonicNow() + this.#answerTimeoutMs);
+  #open(principalId: number, handler: AnswerHandler): number | undefined {
+    const tag = this.#desk.open(handler, this.#options.monotonicNow() + this.#answerTimeoutMs, principalId);
     if (tag === undefined) handler.onAnswer(Outcome.Overloaded, NOTHING, 0);
     return tag;
   }

@@ -77,7 +77,8 @@ function send(key: Key, url: string, body?: object, address = "127.0.0.1"): Prom
 }
 
 interface Row {
-  readonly right: KeyRight;
+  /** `all` for a key without limits. */
+  readonly right: KeyRight | "all";
   /** Roles that may send the requests; "all" for every one. */
   readonly roles: readonly string[] | "all";
   /** Requests of each service. */
@@ -112,9 +113,13 @@ const TABLE: readonly Row[] = [
       exchange: `create-market change-market delist-market schedule-trading-hours cancel-trading-hours
         clear-trading-hours halt-market resume-market set-market-phase cancel-market-orders bust-trade
         set-account-terms halt-account`,
-      access: `create-principal change-principal create-api-key limit-api-key revoke-api-key revoke-all-api-keys
-        end-browser-sessions`,
+      access: "create-principal revoke-api-key revoke-all-api-keys end-browser-sessions",
     },
+  },
+  {
+    right: "all",
+    roles: ["operator"],
+    requests: { access: "change-principal create-api-key limit-api-key link-identity" },
   },
   {
     right: "read",
@@ -136,7 +141,7 @@ const TABLE: readonly Row[] = [
   { right: "read", roles: [], requests: { access: "api-key browser-session" } }, // For gateways alone.
 ];
 /** Commands that no key can send with any right: only gateways may, or people for themselves. */
-const OF_PEOPLE = ["link-identity", "unlink-identity", "begin-browser-session", "end-browser-session"].map(
+const OF_PEOPLE = ["unlink-identity", "begin-browser-session", "end-browser-session"].map(
   (name) => `access.${name}`,
 );
 

@@ -101,6 +101,8 @@ function imageOfKey(catalog: Catalog, { schemaId, key }: ChannelEntry): RequestE
 }
 
 function mayListen(key: string, principal: Principal): boolean {
-  if (principal.limits?.may("read") === false) return false;
+  const { limits } = principal;
+  // Such a channel belongs to a principal, and has events of all its accounts.
+  if (limits !== undefined && (!limits.may("read") || limits.accounts.size > 0)) return false;
   return key === String(principal.principalId) || (principal.roles & Role.Operator) !== 0;
 }

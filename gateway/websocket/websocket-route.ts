@@ -7,7 +7,7 @@ import type { GatewayLimits } from "../limits.ts";
 import { UNLIMITED } from "../http/load-limits.ts";
 import type { GatewayMetrics } from "../metrics/metrics.ts";
 import { Problem } from "../problem.ts";
-import { KEY_HEADER } from "../access/request-signature.ts";
+import { hasKeyHeader } from "../access/request-signature.ts";
 import { BinarySession } from "./binary-session.ts";
 import { SUBPROTOCOL } from "./binary-frame.ts";
 import { ClientRounds } from "./client-rounds.ts";
@@ -47,14 +47,17 @@ export const webSocketRoute: FastifyPluginAsync<WebSocketOptions> = async (
     method: "GET",
     url: "/ws",
     websocket: true,
-    config: { ...UNLIMITED, isWrite: true }, // A copy of a signed upgrade would open a session that lasts.
-    // A key may come later, in a login message, because browsers cannot set headers here.
-    preValidation: (request, reply, done) => {
-      if (clients.isFull) done(new Problem("OVERLOADED", "This gateway has as many WebSockets as it may."));
-      else if (request.headers[KEY_HEADER] === undefined && request.headers.authorization === undefined) {
-        done();
-      } else app.authenticate(request, reply, done);
+    config: {
+      ...UNLIMITED,
+      // Browsers cannot set headers here.
+      access: { verifiedBy: "a key in the upgrade's headers or in a login message" },
+      isWrite: true, // A copy of a signed upgrade would open a session that lasts.
     },
+    preValidation: [
+      (request, reply, done) =>
+        hasKeyHeader(request.headers) ? app.authenticate(request, reply, done) : done(),
+      (request, _reply, done) => done(clients.hasRoomFor(request) ? undefined : tooManyWebSockets()),
+    ],
     handler: (socket, request) => clients.add(socket, request),
   });
 };
@@ -102,14 +105,17 @@ export class WebSocketClients {
     return this.#clients.isClosing;
   }
 
-  get isFull(): boolean {
-    return this.#clients.isFull;
+  hasRoomFor(request: FastifyRequest): boolean {
+    return this.#clients.hasRoomFor(request);
   }
 
   add(webSocket: WebSocket, request: FastifyRequest): void {
     const { limits, monotonicNow } = this.services;
-    const { session } = this.#clients.add(webSocket, request, (socket) => {
-      const principal = new WebSocketPrincipal(this.services, socket, request);
+    const admit = (principalId: number): void => {
+      if (!this.#clients.assign(client, principalId)) throw tooManyWebSockets();
+    };
+    const client: Client = this.#clients.add(webSocket, request, (socket) => {
+      const principal = new WebSocketPrincipal(this.services, socket, request, admit);
       const isBinary = webSocket.protocol === SUBPROTOCOL;
       return {
         session: isBinary
@@ -120,6 +126,7 @@ export class WebSocketClients {
         heartbeatDueMs: monotonicNow() + limits.heartbeatIntervalMs,
       };
     });
+    const { session } = client;
     request.raw.socket.on("drain", () => session.flush(monotonicNow()));
     webSocket.on("message", (data, isBinary) => session.onMessage(data as Buffer, isBinary));
     webSocket.on("close", (code) => {
@@ -163,6 +170,13 @@ export class WebSocketClients {
     for (const { session } of this.#clients) sum += session.inFlight;
     return sum;
   }
+}
+
+function tooManyWebSockets(): Problem {
+  return new Problem(
+    "OVERLOADED",
+    "This gateway has as many WebSockets as it may, in all or of this client.",
+  );
 }
 
 function sleep(durationMs: number): Promise<void> {

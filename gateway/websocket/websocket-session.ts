@@ -78,19 +78,23 @@ export interface Login {
 export class WebSocketPrincipal {
   readonly #authenticator: Authenticator;
   readonly #path: string;
-  readonly #address: string;
+  readonly #request: Pick<FastifyRequest, "ip" | "raw">;
+  readonly #admit: (principalId: number) => void;
   readonly #socket: ClientSocket;
   readonly #timeout: NodeJS.Timeout | undefined;
   #principal: Principal | undefined;
 
+  /** @param admit throws a Problem if the principal that logs in may not have another WebSocket */
   constructor(
     services: WebSocketServices,
     socket: ClientSocket,
-    { url, ip, principal }: Pick<FastifyRequest, "url" | "ip" | "principal">,
+    { url, ip, raw, principal }: Pick<FastifyRequest, "url" | "ip" | "raw" | "principal">,
+    admit: (principalId: number) => void = () => {},
   ) {
     this.#authenticator = services.authenticator;
     this.#path = url.split("?", 1)[0];
-    this.#address = ip;
+    this.#request = { ip, raw };
+    this.#admit = admit;
     this.#socket = socket;
     this.#principal = principal;
     if (principal !== undefined) return;
@@ -121,10 +125,11 @@ export class WebSocketPrincipal {
     const parts = { method: "GET", path: this.#path };
     // Accepted once, like a write: a copy would open a session that lasts.
     const principal = await this.#authenticator.check({ keyId: key, timestamp, signature }, parts, true);
-    principal.limits?.checkAddress(this.#address);
+    this.#authenticator.checkClient(principal, this.#request);
     if (this.#principal !== undefined && this.#principal.keyId !== principal.keyId) {
       throw new Problem("FORBIDDEN", "This connection belongs to another key; open a new one for this key.");
     }
+    this.#admit(principal.principalId);
     this.#principal = principal;
     clearTimeout(this.#timeout);
     return principal;

@@ -4,6 +4,7 @@ import {
   DEVELOPMENT_KEY_ID,
   type Principal,
 } from "@lockstep/gateway/access/authenticator";
+import type { FastifyRequest } from "fastify";
 import { BinanceError } from "../requests/binance-error.ts";
 import { BinanceRequest, type Endpoint } from "../requests/binance-request.ts";
 import { spotEndpoints } from "../endpoints.ts";
@@ -20,8 +21,8 @@ export interface ApiSessionOptions {
   readonly send: (message: object) => void;
   readonly logger: { warn(details: object, message: string): void };
   readonly onEnd: () => void;
-  /** Client's address, from which a key may not be accepted. */
-  readonly address: string;
+  /** Client of the WebSocket, from which a key may not be accepted. */
+  readonly client: Pick<FastifyRequest, "ip" | "raw">;
   /** Default of the request's parameter: answers include the used part of the limits. */
   readonly returnRateLimits: boolean;
 }
@@ -103,8 +104,8 @@ export class ApiSession {
 
   /** Counts a request. @returns the answer's member with the limits, if it is wanted */
   #limitsOf(parameters: SignedParameters): { readonly rateLimits?: readonly RateLimit[] } {
-    const { exchange, address, returnRateLimits } = this.#options;
-    const count = exchange.usage.addRequest(this.#principal?.keyId ?? address);
+    const { exchange, client, returnRateLimits } = this.#options;
+    const count = exchange.usage.addRequest(this.#principal?.keyId ?? client.ip);
     if (!(parameters.returnRateLimits ?? returnRateLimits)) return {};
     return { rateLimits: [{ ...weightLimitOf(exchange), count }] };
   }
@@ -162,7 +163,7 @@ export class ApiSession {
 
   async #check(parameters: SignedParameters, isWrite: boolean): Promise<Principal> {
     const principal = await this.#options.authenticator.checkText(parameters.proof(), isWrite);
-    principal.limits?.checkAddress(this.#options.address);
+    this.#options.authenticator.checkClient(principal, this.#options.client);
     return principal;
   }
 

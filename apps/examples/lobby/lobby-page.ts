@@ -13,14 +13,13 @@ const NEW_ROOM = { seatCount: 2, goal: 50, turnSeconds: 30 };
 export const lobbyPage: GatewayPlugin = async (app) => {
   const { cluster } = app;
 
-  app.get("/lobby", async (_request, reply) => {
+  app.get("/lobby", { config: { access: "public" } }, async (_request, reply) => {
     const { body } = await cluster.query(ANONYMOUS, "lobby.rooms");
     reply.header("content-security-policy", "default-src 'none'; style-src 'unsafe-inline'");
     return reply.type("text/html; charset=utf-8").send(page(body.rooms as OpenRoom[]));
   });
 
-  const forPlayers = { preValidation: app.authenticate, config: { isWrite: true } };
-  app.post("/lobby/play", forPlayers, async ({ principal }) => {
+  app.post("/lobby/play", { config: { access: "caller" } }, async ({ principal }) => {
     const { body } = await cluster.query(principal, "lobby.rooms");
     const [room] = body.rooms as OpenRoom[];
     const { body: seat } =

@@ -16,6 +16,7 @@ interface OutboxRoute {
  */
 export function mailRoutes(outbox: Outbox | undefined): GatewayPlugin {
   return async (app) => {
+    // Emails in the outbox have codes and links by which their readers sign in.
     const options = staffOnly(app, Role.Operator, "Only operators may read the mails of guests.");
 
     app.get("/staff/mails", options, async ({ principal }, reply) => {

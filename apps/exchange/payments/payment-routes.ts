@@ -15,7 +15,7 @@ const pageSchema = {
 /** Route for shops of their own, which send their customers to the payment service. */
 export function paymentRoutes(provider: HostedPayments): GatewayPlugin {
   return async (app) => {
-    const options = { schema: pageSchema, preValidation: app.authenticate };
+    const options = { schema: pageSchema, config: { access: "caller" } } as const;
     app.get<{ Querystring: { paymentId: string } }>(
       "/v1/ticketing/payment-page",
       options,

@@ -6,10 +6,13 @@ const PAGES_PER_SECOND = 100;
 const TEN_MINUTES_MS = 600_000;
 const HOLDS_IN_TEN_MINUTES = 60;
 
-/** Options of the site's pages. Visitors have no keys, so limits count connections. */
+/** Options of the site's pages. Visitors have no keys: a page acts as the guest of its cookie, and limits count connections. */
 export const PAGE: object = {
   schema: { hide: true },
-  config: { rateLimit: { max: PAGES_PER_SECOND, timeWindow: 1_000, keyGenerator: connectionOf } },
+  config: {
+    access: "public",
+    rateLimit: { max: PAGES_PER_SECOND, timeWindow: 1_000, keyGenerator: connectionOf },
+  },
 };
 
 /** Options of forms that send a command. */
@@ -19,6 +22,7 @@ export const FORM: object = { ...PAGE, onRequest: refuseOtherSites };
 export const GUEST_FORM: object = {
   ...FORM,
   config: {
+    access: "public",
     rateLimit: { max: HOLDS_IN_TEN_MINUTES, timeWindow: TEN_MINUTES_MS, keyGenerator: connectionOf },
   },
 };

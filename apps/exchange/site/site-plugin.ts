@@ -29,7 +29,8 @@ const RETRY_S = 5;
  */
 export function theatreSite(folder: string): GatewayPlugin {
   return async (app) => {
-    const house = readHouse(folder);
+    const { publicUrl } = app;
+    const house = { ...readHouse(folder), ...(publicUrl !== undefined && { url: publicUrl }) };
     const site = new Site(app, house);
     app.addContentTypeParser(
       "application/x-www-form-urlencoded",

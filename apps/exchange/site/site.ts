@@ -2,7 +2,7 @@ import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { Role } from "@lockstep/domain/contract/context";
-import { cookieOf } from "@lockstep/gateway/access/session-cookie";
+import { cookieOf, secureAttribute } from "@lockstep/gateway/access/session-cookie";
 import { ANONYMOUS } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/host/node-plugin"; // app.secretFor
 import { assetTags } from "@lockstep/web/page-assets";
@@ -84,7 +84,8 @@ export class Site {
     const visit = this.visit(request);
     const { language } = request.query as Record<string, string>;
     if (language === visit.language.code) {
-      reply.header("set-cookie", `language=${language}; Max-Age=${LANGUAGE_KEPT_S}; Path=/; SameSite=Lax`);
+      const attributes = `Max-Age=${LANGUAGE_KEPT_S}; Path=/; SameSite=Lax${secureAttribute(request, reply)}`;
+      reply.header("set-cookie", `language=${language}; ${attributes}`);
     }
     reply
       .type("text/html; charset=utf-8")

@@ -11,7 +11,8 @@ const RECEIPTS_MAX = 50;
 /**
  * Reads what the page about money shows.
  *
- * @param office requests of an operator
+ * @param office requests of the caller
+ * @param records requests for the names of clerks and the receipts of all accounts
  * @param day such as `2027-03-02`
  */
 export async function moneyFacts(
@@ -19,6 +20,7 @@ export async function moneyFacts(
   clock: HouseClock,
   day: string,
   hasHistory: boolean,
+  records: Office = office,
 ): Promise<Omit<MoneyFacts, "holdId" | "transfers" | "said">> {
   const [{ assets }, owed, { invoices }, { clerks }, { accounts }] = await Promise.all([
     office.query("accounts.assets", {}),
@@ -28,7 +30,7 @@ export async function moneyFacts(
     hasHistory ? office.query("ticketing.payees", {}, ROWS_THERE) : { accounts: [] },
   ]);
   const payees = accounts.map(({ accountId }) => accountId);
-  const receipts = await latestReceipts(office, payees, clock.day(day));
+  const receipts = await latestReceipts(records, payees, clock.day(day));
   const shows = await showNames(
     office,
     [...owed.refunds, ...owed.shows, ...receipts].map(({ showId }) => showId),
@@ -36,7 +38,7 @@ export async function moneyFacts(
   const people = new Map<number, string>();
   for (const { clerkPrincipalId: principalId } of clerks) {
     // The principal of the development key may have no entry.
-    const clerk = await office.query("access.principal", { principalId }).catch(() => undefined);
+    const clerk = await records.query("access.principal", { principalId }).catch(() => undefined);
     people.set(principalId, clerk === undefined ? `${principalId}` : `${clerk.name} (${principalId})`);
   }
   return { assets, clock, owed, invoices, clerks, people, shows, payees, receipts, day };

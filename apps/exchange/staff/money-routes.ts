@@ -1,7 +1,8 @@
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { Role } from "@lockstep/domain/contract/context";
 import { refuseOtherSites } from "@lockstep/gateway/access/session-cookie";
-import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import { signatureKey } from "@lockstep/gateway/access/signed-write";
+import { ANONYMOUS, type GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { Problem } from "@lockstep/gateway/problem";
 import { TextFileError } from "@lockstep/host/files/text-file";
 import type {} from "@lockstep/host/node-plugin"; // app.nodeOptions
@@ -18,9 +19,10 @@ import { HouseClock } from "./house-clock.ts";
 import { moneyFacts } from "./money-facts.ts";
 import { booksForm, moneyPage } from "./money-page.ts";
 import { monthFile } from "./month-file.ts";
-import { explainErrors, sendPage, staffOnly } from "./staff-pages.ts";
+import { explainErrors, sendPage, staffPages } from "./staff-pages.ts";
 
 const FILE_BYTES_MAX = 20_000_000;
+const FORM_TYPES = ["application/x-www-form-urlencoded", "multipart/form-data"];
 const OFFICE = Role.Operator | Role.Clerk;
 
 interface MoneyRoute {
@@ -38,13 +40,34 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   const timeZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const issuer: Issuer = house ?? { name: "", timeZone, invoiceTerms: "" };
   const clock = new HouseClock(issuer.timeZone);
-  const page = staffOnly(app, OFFICE, "Only the box office sees the money.");
-  const books = staffOnly(app, OFFICE | Role.Organiser, "Only the box office and organisers see the money.");
-  const form = { ...page, onRequest: refuseOtherSites, bodyLimit: FILE_BYTES_MAX };
-  const operator = officeFor(app.cluster, { principalId: 0, roles: Role.Operator });
+  const pageFor = staffPages(app);
+  const office = { roles: OFFICE, refusal: "Only the box office sees the money." };
+  const page = pageFor({ ...office, right: "read" });
+  const books = pageFor({
+    roles: OFFICE | Role.Organiser,
+    refusal: "Only the box office and organisers see the money.",
+    right: "read",
+  });
+  const formFor = (right: "trade" | "moveMoney"): object => ({
+    ...pageFor({ ...office, right }),
+    onRequest: refuseOtherSites,
+    preHandler: readForm,
+  });
+  const [form, moneyForm] = [formFor("trade"), formFor("moveMoney")];
   const officeOf = ({ principal }: FastifyRequest): Office => officeFor(app.cluster, principal!);
-  const isOffice = ({ principal }: FastifyRequest): boolean => (principal!.roles & OFFICE) !== 0;
-  const bills = new Bills(operator, issuer, house?.languages.get(house.language) ?? new Language("en", {}));
+  /**
+   * Returns the caller with an operator's role, for the books and the bank file: clerks may use them only through these
+   * pages. The page's declaration has checked the caller's role and key.
+   */
+  const bookkeeperOf = ({ principal }: FastifyRequest): Office =>
+    officeFor(app.cluster, { principalId: principal!.principalId, roles: Role.Operator });
+  const isOffice = ({ principal }: FastifyRequest): boolean =>
+    ((principal!.limits ?? principal!).roles & OFFICE) !== 0;
+  const bills = new Bills(
+    officeFor(app.cluster, ANONYMOUS),
+    issuer,
+    house?.languages.get(house.language) ?? new Language("en", {}),
+  );
   const today = (): string => clock.text(Date.now() * 1_000).slice(0, 10);
   const sendBill = (reply: FastifyReply, bill: Html): FastifyReply =>
     sendPage(
@@ -55,20 +78,21 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     );
   explainErrors(app, "/staff/money");
 
-  app.addContentTypeParser<Buffer<ArrayBuffer>>(
-    ["application/x-www-form-urlencoded", "multipart/form-data"],
-    { parseAs: "buffer" },
-    ({ headers }: FastifyRequest, body: Buffer<ArrayBuffer>) =>
-      new Response(body, { headers: { "content-type": headers["content-type"]! } }).formData(),
-  );
+  // A signature covers the bytes. They are parsed when the caller is known.
+  app.addContentTypeParser(FORM_TYPES, { parseAs: "buffer" }, (request, body, done) => {
+    request.rawBody = body as Buffer;
+    done(null);
+  });
 
   async function send(
     request: FastifyRequest<MoneyRoute>,
     reply: FastifyReply,
     { said, transfers }: { readonly said?: string; readonly transfers?: readonly MatchedTransfer[] } = {},
   ): Promise<FastifyReply> {
+    if (request.principal!.limits?.may("read") === false)
+      return sendPage(reply, "Money", html`<p>${said ?? "Done."}</p>`);
     const { day = today(), hold: holdId = "" } = request.query;
-    const facts = await moneyFacts(operator, clock, dayIn(day), hasHistory);
+    const facts = await moneyFacts(officeOf(request), clock, dayIn(day), hasHistory, bookkeeperOf(request));
     const body = moneyPage({ ...facts, holdId, transfers, said });
     return sendPage(
       reply,
@@ -92,27 +116,39 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     );
   });
 
-  app.post<MoneyRoute>("/staff/money/bank", form, async (request, reply) => {
-    const file = request.body.get("file");
-    try {
-      const bytes = file instanceof Blob ? Buffer.from(await file.arrayBuffer()) : Buffer.alloc(0);
-      const transfers = await matchTransfers(operator, readBankFile(bytes));
-      const isProgram = request.headers.accept === "application/json";
-      return isProgram ? await reply.send({ transfers }) : await send(request, reply, { transfers });
-    } catch (error) {
-      if (!(error instanceof BankFileError || error instanceof TextFileError)) throw error;
-      return send(request, reply.code(400), { said: error.message });
-    }
-  });
+  app.post<MoneyRoute>(
+    "/staff/money/bank",
+    { ...moneyForm, bodyLimit: FILE_BYTES_MAX },
+    async (request, reply) => {
+      const file = request.body.get("file");
+      try {
+        const bytes = file instanceof Blob ? Buffer.from(await file.arrayBuffer()) : Buffer.alloc(0);
+        const transfers = await matchTransfers(bookkeeperOf(request), readBankFile(bytes));
+        const isProgram = request.headers.accept === "application/json";
+        return isProgram ? await reply.send({ transfers }) : await send(request, reply, { transfers });
+      } catch (error) {
+        if (!(error instanceof BankFileError || error instanceof TextFileError)) throw error;
+        return send(request, reply.code(400), { said: error.message });
+      }
+    },
+  );
   app.post<MoneyRoute>("/staff/money/refunds/:id", form, async (request, reply) => {
     const isByTransfer = textOf(request.body, "way") === "transfer";
-    await officeOf(request).command("ticketing.pay-refund", { refundId: request.params.id, isByTransfer });
+    await officeOf(request).command(
+      "ticketing.pay-refund",
+      { refundId: request.params.id, isByTransfer },
+      once(request),
+    );
     return reply.redirect("/staff/money", 303);
   });
-  app.post<MoneyRoute>("/staff/money/accounts/:id", form, async (request, reply) => {
+  app.post<MoneyRoute>("/staff/money/accounts/:id", moneyForm, async (request, reply) => {
     const [assetId, amount] = ["asset", "amount"].map((name) => Number(textOf(request.body, name)));
     const accountId = Number(request.params.id);
-    await officeOf(request).command("accounts.withdraw", { accountId, assetId: assetId!, amount: amount! });
+    await officeOf(request).command(
+      "accounts.withdraw",
+      { accountId, assetId: assetId!, amount: amount! },
+      once(request),
+    );
     return reply.redirect("/staff/money", 303);
   });
   app.post<MoneyRoute>("/staff/money/invoices", form, async (request, reply) => {
@@ -121,7 +157,7 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     );
     const payBy = clock.day(dayIn(until!)).toUs - 1;
     const wish = { holdId: holdId!, payBy, recipient: recipient!.replaceAll("\r", "") };
-    const { paymentId } = await officeOf(request).command("ticketing.write-invoice", wish);
+    const { paymentId } = await officeOf(request).command("ticketing.write-invoice", wish, once(request));
     return reply.redirect(`/staff/money/invoices/${paymentId}`, 303);
   });
   app.post<MoneyRoute>("/staff/money/invoices/:id", form, async (request, reply) => {
@@ -144,10 +180,13 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     return sendBill(reply, await bills.invoice(invoice));
   });
 
-  app.get<MoneyRoute>("/staff/money/receipts/:id", page, async ({ params, query }, reply) => {
+  app.get<MoneyRoute>("/staff/money/receipts/:id", page, async (request, reply) => {
+    const { params, query } = request;
     const fromUs = Number(query.time);
     const moment = { accountId: Number(params.id), fromUs, toUs: fromUs + 1 };
-    const pages = await allPages((paging) => operator.query("ticketing.receipts", { ...moment, ...paging }));
+    const pages = await allPages((paging) =>
+      bookkeeperOf(request).query("ticketing.receipts", { ...moment, ...paging }),
+    );
     const receipt = pages
       .flatMap((each) => each.receipts)
       .find(({ receiptNumber }) => `${receiptNumber}` === query.number);
@@ -161,7 +200,7 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
       throw new Problem("OUT_OF_RANGE", "Name an account and a month, such as ?account=3&month=2027-03.");
     }
     const table = await monthFile(
-      isOffice(request) ? operator : officeOf(request),
+      isOffice(request) ? bookkeeperOf(request) : officeOf(request),
       Number(account),
       month,
       clock,
@@ -173,6 +212,22 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
       .send(table);
   });
 };
+
+/** @throws Problem */
+async function readForm(request: FastifyRequest): Promise<void> {
+  const headers = { "content-type": request.headers["content-type"] ?? "" };
+  try {
+    request.body = await new Response(request.rawBody as Uint8Array<ArrayBuffer>, { headers }).formData();
+  } catch {
+    throw new Problem("UNSUPPORTED_MEDIA_TYPE", `Send a whole form, as ${FORM_TYPES.join(" or ")}.`);
+  }
+}
+
+/** Returns the options by which a copy of a signed request is not applied again, also at another node. */
+function once(request: FastifyRequest): { readonly idempotencyKey?: string } {
+  const idempotencyKey = signatureKey(request);
+  return idempotencyKey === undefined ? {} : { idempotencyKey };
+}
 
 function textOf(form: FormData, name: string): string {
   const value = form.get(name);

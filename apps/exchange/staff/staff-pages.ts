@@ -1,45 +1,52 @@
-import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { FastifyInstance, FastifyReply } from "fastify";
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
 import { WELL_KNOWN_KEY } from "@lockstep/gateway/access/authenticator";
 import type {} from "@lockstep/gateway/access/authentication-plugin"; // app.authenticator
-import { KEY_HEADER } from "@lockstep/gateway/access/request-signature";
+import { hasKeyHeader, KEY_HEADER } from "@lockstep/gateway/access/request-signature";
+import type { Requirement } from "@lockstep/gateway/access/route-access";
+import type { AuthenticationHook } from "@lockstep/gateway/gateway-plugin";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { toProblem } from "@lockstep/gateway/requests/to-problem";
-import { UNLISTED_ROUTE } from "@lockstep/web/unlisted-route";
+import { unlistedRoute } from "@lockstep/web/unlisted-route";
 import { type Html, html } from "../site/html.ts";
 
 /**
- * Makes the options of pages for people with one of these roles. People without a session type their key as a password.
+ * Lets the staff's pages of a plugin take the development key as a password, which browsers ask for.
  *
- * @param refusal sentence for others
+ * @returns a function that makes the options of a page
  */
-export function staffOnly(app: FastifyInstance, roles: number, refusal: string): object {
-  /** Only this machine reaches a node with the well-known key. Other browsers ask for a key as for a password. */
-  const withPassword = app.authenticateWith((request) => {
-    const { method, url: path, headers } = request;
+export function staffPages(app: FastifyInstance): (access: Requirement) => object {
+  const withPassword = app.authenticateWith(({ method, url: path, headers }) => {
     const [, login = ""] = /^Basic +(\S+)$/i.exec(headers.authorization ?? "") ?? [];
     const password = Buffer.from(login, "base64")
       .toString()
       .replace(/^[^:]*:/, "");
+    // The well-known key is accepted only from this machine, so nothing has to be typed there.
     const key = { [KEY_HEADER]: password === "" ? WELL_KNOWN_KEY : password };
-    const given = headers[KEY_HEADER] === undefined ? key : headers;
-    return app.authenticator.authenticate(
-      given,
-      { method, path, idempotencyKey: "", body: undefined },
-      false,
-    );
+    return app.authenticator.authenticate(key, { method, path }, false);
   });
-  const authenticate: typeof withPassword = (request, reply, done) => {
-    const isSignedIn = app.browserSessions?.idOf(request) !== undefined;
-    (isSignedIn ? app.authenticate : withPassword)(request, reply, done);
-  };
-  const refuseOthers = async ({ principal }: FastifyRequest): Promise<void> => {
-    if (((principal?.roles ?? 0) & roles) === 0) throw new Problem("FORBIDDEN", refusal);
+  const authenticate: AuthenticationHook = (request, reply, done) => {
+    const { headers } = request;
+    const hasCredential = hasKeyHeader(headers) || app.browserSessions?.idOf(request) !== undefined;
+    const hasPassword = headers[KEY_HEADER] === undefined && /^Basic /i.test(headers.authorization ?? "");
+    (hasCredential && !hasPassword ? app.authenticate : withPassword)(request, reply, done);
   };
   app.addHook("onSend", async (_request, reply) => {
     if (reply.statusCode === 401) reply.header("www-authenticate", 'Basic realm="key of an operator"');
   });
-  return { ...UNLISTED_ROUTE, preValidation: [authenticate, refuseOthers] };
+  return (access) => {
+    const { config, schema } = unlistedRoute(access);
+    return { schema, config: { ...config, authenticate } };
+  };
+}
+
+/**
+ * Makes the options of a page for people with one of these roles, and their API keys without limits.
+ *
+ * @param refusal sentence for others
+ */
+export function staffOnly(app: FastifyInstance, roles: number, refusal: string): object {
+  return staffPages(app)({ roles, refusal, right: "all" });
 }
 
 /** Answers a browser's failed request with a page that names the cause. Programs get the problem as JSON. */

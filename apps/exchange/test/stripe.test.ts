@@ -1,14 +1,13 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LockstepClient } from "@lockstep/client";
-import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import type { ApplicationNode } from "@lockstep/host/application-node";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { Stripe } from "stripe";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { application } from "../application.ts";
 import { runPayments } from "../payments/payment-runner.ts";
 import { StripeProvider } from "../payments/stripe/stripe-provider.ts";
-import { DEVELOPMENT_KEY } from "./node-in-process.ts";
+import { type ApiKey, signedBy, startPublicNode } from "./public-node.ts";
 import { SiteVisitor } from "./site-visitor.ts";
 import { STRIPE_KEY, TestStripeServer } from "./stripe-server.ts";
 
@@ -20,29 +19,19 @@ const PATIENCE = { timeout: 60_000, interval: 20 };
 
 let stripe: TestStripeServer;
 let node: ApplicationNode;
+let operator: ApiKey;
 let client: LockstepClient;
 beforeAll(async () => {
   stripe = await TestStripeServer.start();
-  const [site, data, secrets] = [makeDirectory(), makeDirectory(), makeDirectory()];
+  const secrets = makeDirectory();
   writeFileSync(join(secrets, "key"), `${STRIPE_KEY}\n`);
   writeFileSync(join(secrets, "webhook"), `${OLD_SECRET}\n${NEW_SECRET}\n`);
-  node = await startApplicationNode(application, {
+  ({ node, operator } = await startPublicNode({
     payments: `stripe@${stripe.url}`,
     paymentsKeyFile: join(secrets, "key"),
     paymentsWebhookFile: join(secrets, "webhook"),
-    publicUrl: "https://tickets.theatre.example",
-    site,
-    node: 1,
-    cluster: 1,
-    data,
-    host: "127.0.0.1",
-    port: 0,
-    clientPort: 0,
-    demo: true,
-    production: false,
-    logLevel: "silent",
-  });
-  client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
+  }));
+  client = new LockstepClient({ urls: node.url, ...operator });
 }, START_MS_MAX);
 afterAll(async () => {
   client.close();
@@ -63,7 +52,7 @@ async function order(): Promise<{
 
 async function pageOf(paymentId: string): Promise<string | undefined> {
   const url = `/v1/ticketing/payment-page?paymentId=${paymentId}`;
-  const answer = await node.gateway.app.inject({ url, headers: { "x-lockstep-key": DEVELOPMENT_KEY } });
+  const answer = await node.gateway.app.inject({ url, headers: signedBy(operator, "GET", url) });
   return answer.json<{ url?: string }>().url;
 }
 

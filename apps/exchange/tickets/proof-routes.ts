@@ -3,10 +3,10 @@ import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/gateway/http-server"; // request.principal
 import { Problem } from "@lockstep/gateway/problem";
 import type {} from "@lockstep/host/node-plugin"; // app.secretFor
+import type { FastifyRequest } from "fastify";
 import type { ProofChecker } from "./proof-of-work.ts";
 
-/** Principal that records proofs. */
-const GATEWAY = { principalId: 0, roles: Role.Operator };
+const accountOf = ({ body }: FastifyRequest): unknown => (body as { accountId?: unknown } | null)?.accountId;
 
 const accountId = { type: "integer", minimum: 1, description: "the customer's account" };
 const challengeSchema = {
@@ -37,17 +37,22 @@ export function proofRoutes(makeChecker: (secret: Uint8Array) => ProofChecker): 
     const checker = makeChecker(app.secretFor("proofs of customers"));
     app.get<{ Querystring: { accountId: string } }>(
       "/v1/ticketing/proof-challenge",
-      { schema: challengeSchema, preValidation: app.authenticate },
+      { schema: challengeSchema, config: { access: "caller" } },
       ({ query }) => Promise.resolve(checker.challenge?.(Number(query.accountId)) ?? {}),
     );
     app.post<{ Body: { accountId: number; proof: string } }>(
       "/v1/ticketing/prove",
-      { schema: proveSchema, preValidation: app.authenticate, config: { isWrite: true } },
-      async ({ body }) => {
+      { schema: proveSchema, config: { access: { right: "trade", accountOf } } },
+      async ({ body, principal }) => {
+        const { principalId, roles } = principal!;
+        // Refuses the account of another principal.
+        await app.cluster.query({ principalId, roles }, "accounts.account", { accountId: body.accountId });
         const isGood = await checker.check(body.accountId, body.proof);
         if (!isGood) throw new Problem("OUT_OF_RANGE", "The proof is invalid or has expired.");
-        const { accountId: proved } = body;
-        return (await app.cluster.send(GATEWAY, "ticketing.confirm-customer", { accountId: proved })).body;
+        // The command is an operator's, because the service cannot check a proof.
+        const witness = { principalId, roles: Role.Operator };
+        return (await app.cluster.send(witness, "ticketing.confirm-customer", { accountId: body.accountId }))
+          .body;
       },
     );
   };

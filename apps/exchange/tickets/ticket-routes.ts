@@ -52,11 +52,11 @@ const keySchema = {
  */
 export const ticketRoutes: GatewayPlugin = async (app) => {
   const codes = new TicketCodes(app.secretFor("ticket codes"));
-  const { cluster, authenticate } = app;
+  const { cluster } = app;
 
   app.get<{ Querystring: { ticketId: string } }>(
     "/v1/ticketing/ticket-code",
-    { schema: codeSchema, preValidation: authenticate },
+    { schema: codeSchema, config: { access: "caller" } },
     async ({ principal, query }) => {
       const { body } = await cluster.query(principal, "ticketing.ticket", { ticketId: query.ticketId });
       const { showId, ticketId, issue = 0, accountId } = body as Record<string, never>;
@@ -67,13 +67,13 @@ export const ticketRoutes: GatewayPlugin = async (app) => {
     },
   );
 
-  app.get("/v1/ticketing/ticket-key", { schema: keySchema }, () =>
+  app.get("/v1/ticketing/ticket-key", { schema: keySchema, config: { access: "public" } }, () =>
     Promise.resolve({ algorithm: "Ed25519", publicKey: Buffer.from(codes.publicKey).toString("base64url") }),
   );
 
   app.post<{ Body: Scan }>(
     "/v1/ticketing/scan",
-    { schema: scanSchema, preValidation: authenticate, config: { isWrite: true } },
+    { schema: scanSchema, config: { access: "caller" } },
     async ({ principal, body }) => {
       const { code, showId, isLeaving = false, scannedAt } = body;
       const ticket = codes.read(code);

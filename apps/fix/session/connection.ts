@@ -117,7 +117,9 @@ export class Connection {
 
   async #open(logon: FixMessage): Promise<FixSession> {
     const { socket, urls } = this.#options;
-    const client = new LockstepClient({ ...credentialsIn(logon), urls, forwardedFor: socket.remoteAddress });
+    const credentials = credentialsIn(logon);
+    const forwardedFor = addressToName(credentials, socket.remoteAddress ?? "");
+    const client = new LockstepClient({ ...credentials, urls, forwardedFor });
     this.#client = client;
     const [sender, subId] = [logon.get(Tag.SenderCompID)!, logon.get(Tag.SenderSubID)];
     const { accountIds, isGroup } = await accountsIn(subId, client);
@@ -175,4 +177,14 @@ function credentialsIn(logon: FixMessage): Credentials {
   if (signature === undefined) return { key, secret };
   const timestamp = String(readTime(logon.get(Tag.SendingTime)!));
   return { key, signature: { timestamp, signature } };
+}
+
+/**
+ * Returns the client's address for the node, which checks it against the limits of the key. A node refuses development
+ * keys that come with an address, so there is none for a key without a proof. The well-known one is for this machine only.
+ */
+function addressToName({ key, secret, signature }: Credentials, address: string): string | undefined {
+  const isLocal = address === "::1" || /^(::ffff:)?127\./.test(address);
+  const isDirect = key === "dev" ? isLocal : secret === undefined && signature === undefined;
+  return isDirect ? undefined : address;
 }

@@ -80,9 +80,9 @@ function onMessage(worker: Worker, message: FromGateway): void {
 }
 
 function answersTo({ questions }: GuardQuestions): GuardAnswers {
-  const answers = questions.map(({ id, kind, text }) => ({
+  const answers = questions.map(({ id, kind, text, principalId }) => ({
     id,
-    answer: kind === "request" ? guard.countRequest(text) : guard.admitSignature(text),
+    answer: kind === "request" ? guard.countRequest(text) : guard.admitSignature(text, principalId),
   }));
   return { kind: "answers", answers };
 }

@@ -43,6 +43,7 @@ async function open(settings: GatewaySettings): Promise<void> {
     secretBox: openSecretBox(settings.data),
     developmentKeys,
     production,
+    publicUrl: settings.publicUrl,
     forward,
     corsOrigins,
     trustProxy,

@@ -7,7 +7,16 @@ import type { NodeOptions } from "../options/options.ts";
 /** Settings of a node's gateway processes. */
 export interface GatewaySettings extends Pick<
   NodeOptions,
-  "host" | "port" | "data" | "forward" | "trustProxy" | "rateLimit" | "production" | "logLevel" | "logFile"
+  | "host"
+  | "port"
+  | "data"
+  | "forward"
+  | "trustProxy"
+  | "rateLimit"
+  | "production"
+  | "publicUrl"
+  | "logLevel"
+  | "logFile"
 > {
   /** Addresses of the native protocol, the node's own first. */
   readonly endpoints: readonly string[];
@@ -35,6 +44,8 @@ export interface GuardQuestion {
   readonly kind: "request" | "signature";
   /** The caller, or the signature. */
   readonly text: string;
+  /** Principal of a signature. */
+  readonly principalId: number;
 }
 
 export interface GuardAnswer {

@@ -8,11 +8,14 @@ import {
 } from "node:http";
 import { connect, type Socket } from "node:net";
 import { pipeline } from "node:stream";
+import { isProxied, markDirect } from "@lockstep/gateway/http/proxied-request";
 import { Problem, PROBLEM_MEDIA_TYPE } from "@lockstep/gateway/problem";
 import type { GatewaySettings } from "./messages.ts";
 
 /** Header by which a node knows requests that its gateway processes pass on. */
 const PASS_HEADER = "x-lockstep-passed";
+/** Header with the port at which a client reached the gateway process; empty if it came through a proxy. */
+const DIRECT_HEADER = "x-lockstep-direct";
 /** Headers in which proxies name the client and the address that it called. */
 const FORWARDED = ["x-forwarded-for", "x-forwarded-host", "x-forwarded-proto"];
 /** Headers that concern one connection only. */
@@ -48,8 +51,10 @@ function taken(server: Server, event: string): (...values: unknown[]) => void {
 
 /** Removes the client's address from requests that no gateway process passed on: a client could name another one. */
 export function trustPassedOnly(server: Server, passKey: string): void {
-  const check = ({ headers }: IncomingMessage): void => {
+  const check = (message: IncomingMessage): void => {
+    const { headers } = message;
     if (headers[PASS_HEADER] !== passKey) for (const name of FORWARDED) delete headers[name];
+    else if (headers[DIRECT_HEADER]) markDirect(message, Number(headers[DIRECT_HEADER]));
     delete headers[PASS_HEADER];
   };
   server.prependListener("request", check);
@@ -93,11 +98,13 @@ function passUpgrade(message: IncomingMessage, socket: Socket, head: Buffer, pla
   pipeline(socket, node, socket, () => {});
 }
 
-function passedHeaders(
-  { headers, socket }: IncomingMessage,
-  { trustProxy = [], passKey }: Place,
-): IncomingHttpHeaders {
-  const passed: IncomingHttpHeaders = { ...headers, [PASS_HEADER]: passKey };
+function passedHeaders(message: IncomingMessage, { trustProxy = [], passKey }: Place): IncomingHttpHeaders {
+  const { headers, socket } = message;
+  const passed: IncomingHttpHeaders = {
+    ...headers,
+    [PASS_HEADER]: passKey,
+    [DIRECT_HEADER]: isProxied(message) ? "" : `${socket.localPort}`,
+  };
   if (trustProxy.length === 0) for (const name of FORWARDED) delete passed[name];
   const chain = [passed["x-forwarded-for"] ?? [], socket.remoteAddress ?? ""].flat();
   return { ...passed, "x-forwarded-for": chain.join(", ") };

@@ -17,8 +17,8 @@ export class SharedGuard implements PortGuard {
     return this.#ask("request", caller);
   }
 
-  admitSignature(signature: string): Promise<SignatureVerdict> {
-    return this.#ask("signature", signature);
+  admitSignature(signature: string, principalId = 0): Promise<SignatureVerdict> {
+    return this.#ask("signature", signature, principalId);
   }
 
   settle(answers: readonly GuardAnswer[]): void {
@@ -28,10 +28,10 @@ export class SharedGuard implements PortGuard {
     }
   }
 
-  #ask<Answer>(kind: GuardQuestion["kind"], text: string): Promise<Answer> {
+  #ask<Answer>(kind: GuardQuestion["kind"], text: string, principalId = 0): Promise<Answer> {
     const id = ++this.#lastId;
     if (this.#questions.length === 0) setImmediate(() => this.#flush());
-    this.#questions.push({ id, kind, text });
+    this.#questions.push({ id, kind, text, principalId });
     return new Promise((resolve) => this.#waiting.set(id, resolve));
   }
 

@@ -1,8 +1,7 @@
 import { readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import { UNLISTED_ROUTE } from "@lockstep/web/unlisted-route";
 import { HISTORY_PATH } from "./rows/member-copy.ts";
-import { checkMember } from "./rows/member-proof.ts";
+import { checkMember, FOR_MEMBERS } from "./rows/member-proof.ts";
 import { DIGEST_PATH } from "./member-digests.ts";
 import type { NodeHistory } from "./node-history.ts";
 import { pastPages } from "./past-pages.ts";
@@ -33,7 +32,7 @@ export function historyPlugin(history: NodeHistory, secretPath: string): Gateway
     await app.register(pastPages(history, secretPath));
     app.get<{ Querystring: { projections?: string; completeSince?: string } }>(
       HISTORY_PATH,
-      UNLISTED_ROUTE,
+      FOR_MEMBERS,
       async (request, reply) => {
         checkMember(readClientSecret(secretPath), request.headers);
         const { projections = "", completeSince } = request.query;
@@ -45,7 +44,7 @@ export function historyPlugin(history: NodeHistory, secretPath: string): Gateway
     );
     app.get<{ Querystring: { projections?: string; after?: string; through?: string } }>(
       DIGEST_PATH,
-      UNLISTED_ROUTE,
+      FOR_MEMBERS,
       async (request, reply) => {
         checkMember(readClientSecret(secretPath), request.headers);
         const { projections = "", after, through } = request.query;

@@ -4,9 +4,8 @@ import { LAST_STEP } from "@lockstep/cluster/history/history";
 import type { EventPlace } from "@lockstep/domain/contract/cluster-port";
 import type { PastListener } from "@lockstep/gateway/events/past-events";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import { UNLISTED_ROUTE } from "@lockstep/web/unlisted-route";
 import type { NodeHistory } from "./node-history.ts";
-import { checkMember, MEMBER_HEADER, memberProof } from "./rows/member-proof.ts";
+import { checkMember, FOR_MEMBERS, MEMBER_HEADER, memberProof } from "./rows/member-proof.ts";
 import type { PastPage } from "./thread-words.ts";
 
 const PATH = "/v1/cluster/past";
@@ -47,7 +46,7 @@ export function readPages(read: PageReader, after: EventPlace, listener: PastLis
 /** Serves pages to gateways in other processes that have the cluster's secret. */
 export function pastPages(history: NodeHistory, secretPath: string): GatewayPlugin {
   return async (app) => {
-    app.get<{ Querystring: Readonly<Record<string, string>> }>(PATH, UNLISTED_ROUTE, (request, reply) => {
+    app.get<{ Querystring: Readonly<Record<string, string>> }>(PATH, FOR_MEMBERS, (request, reply) => {
       checkMember(readClientSecret(secretPath), request.headers);
       const { channel = "", key, position, step } = request.query;
       const { appliedPosition } = app.cluster.port.status();

@@ -1,8 +1,7 @@
 import { readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import { UNLISTED_ROUTE } from "@lockstep/web/unlisted-route";
 import { type Caller, Outcome, type QueryOptions } from "@lockstep/domain/contract/cluster-port";
-import { checkMember, MEMBER_HEADER, memberProof } from "./rows/member-proof.ts";
+import { checkMember, FOR_MEMBERS, MEMBER_HEADER, memberProof } from "./rows/member-proof.ts";
 
 const PATH = "/v1/cluster/query";
 const CALLER_HEADER = "x-lockstep-caller";
@@ -22,7 +21,7 @@ const MEDIA_TYPE = "application/octet-stream";
 export function vouchedQueries(secretPath: string): GatewayPlugin {
   return async (app) => {
     app.addContentTypeParser(MEDIA_TYPE, { parseAs: "buffer" }, (_request, body, done) => done(null, body));
-    app.post<{ Body: Buffer }>(PATH, UNLISTED_ROUTE, (request, reply) => {
+    app.post<{ Body: Buffer }>(PATH, FOR_MEMBERS, (request, reply) => {
       checkMember(readClientSecret(secretPath), request.headers);
       const [principalId, roles] = String(request.headers[CALLER_HEADER]).split(".").map(Number);
       const { body } = request;

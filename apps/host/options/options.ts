@@ -317,8 +317,9 @@ export function parseOptions(application: Application, argv: readonly string[]):
     .addOption(
       new Option(
         "--public-url <url>",
-        "address of the pages that people type, such as https://tickets.example: for links in mails, and at the provider",
+        "address of the pages that people type, such as https://tickets.example: for links in emails, cookies and sign-in; implies --production",
       )
+        .implies({ production: true })
         .argParser((text) => parsed((each) => parseOrigins(each)[0], text))
         .hideHelp(!hasKeys(application)),
     )

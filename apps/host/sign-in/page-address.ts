@@ -33,5 +33,5 @@ export class PageAddress {
 
 /** Returns the path of a page on this site; `/` for anything that could lead elsewhere. */
 export function localPath(path: unknown): string {
-  return typeof path === "string" && /^\/([\w.-]+\/?)*$/.test(path) ? path : "/";
+  return typeof path === "string" && /^\/[\w./-]{0,500}$/.test(path) && !path.includes("//") ? path : "/";
 }

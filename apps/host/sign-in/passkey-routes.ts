@@ -4,7 +4,7 @@ import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { patiently } from "@lockstep/gateway/requests/patiently";
 import type { AuthenticationResponseJSON, RegistrationResponseJSON } from "@simplewebauthn/server";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { SIGN_IN } from "./route-options.ts";
+import { SIGN_IN, SIGNED_IN } from "./route-options.ts";
 import { SIGNED_IN_S } from "./session-routes.ts";
 import { findIdentity } from "./stored-identity.ts";
 
@@ -22,7 +22,6 @@ export function passkeyRoutes(app: FastifyInstance, sessions: BrowserSessions, t
   const secret = app.secretFor("passkeys");
   const signIns = new SessionCookie({ name: "passkey", secret, lifetimeS: CHALLENGE_S });
   const additions = new SessionCookie({ name: "new-passkey", secret, lifetimeS: CHALLENGE_S });
-  const ofPerson = { ...SIGN_IN, preValidation: app.authenticate };
   // Loaded at the first use: the library is large, and many clusters have no passkeys.
   const library = () => import("@simplewebauthn/server");
 
@@ -56,7 +55,7 @@ export function passkeyRoutes(app: FastifyInstance, sessions: BrowserSessions, t
     return {};
   });
 
-  app.post("/v1/passkeys/challenge", ofPerson, async (request, reply) => {
+  app.post("/v1/passkeys/challenge", SIGNED_IN, async (request, reply) => {
     const { generateRegistrationOptions } = await library();
     const { principalId } = request.principal!;
     const challenge = newSessionId();
@@ -79,7 +78,7 @@ export function passkeyRoutes(app: FastifyInstance, sessions: BrowserSessions, t
     });
   });
 
-  app.post("/v1/passkeys", ofPerson, async (request) => {
+  app.post("/v1/passkeys", SIGNED_IN, async (request) => {
     const { label = "", response } = (request.body ?? {}) as {
       label?: string;
       response: RegistrationResponseJSON;

@@ -1,10 +1,9 @@
 import { join } from "node:path";
 import { Role } from "@lockstep/domain/contract/context";
-import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import type { GatewayPlugin, RouteAccess } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/gateway/http-server"; // request.principal
 import { Problem } from "@lockstep/gateway/problem";
 import { READ_PARAMETERS } from "@lockstep/gateway/requests/request-options";
-import type { FastifyRequest } from "fastify";
 import type { Application } from "../application.ts";
 import { shellWord, toolCommandOf } from "../options/command-lines.ts";
 import type { NodeOptions } from "../options/options.ts";
@@ -26,21 +25,18 @@ export function pastRoutes(application: Application, { data, node }: NodeOptions
     const machine = new TimeMachine(application, directory);
     const replay = `${toolCommandOf(application)} replay --data ${shellWord(directory)} --break-at`;
     const { catalog } = app.cluster;
-    const route = { schema: {}, preValidation: app.authenticate };
+    const route = { schema: {}, config: { access: FOR_OPERATORS } };
     app.addHook("onClose", () => machine.stop());
 
-    app.get("/v1/past", route, async (request) => {
-      checkOperator(request);
+    app.get("/v1/past", route, async () => {
       return { ...expect(await machine.ask({ kind: "range" }), "range").range, replay };
     });
     app.get<{ Querystring: { before?: string } }>("/v1/past/actions", route, async (request) => {
-      checkOperator(request);
       const { before } = request.query;
       const from = before === undefined ? undefined : positionOf(before);
       return expect(await machine.ask({ kind: "actions", before: from }), "actions").found;
     });
     app.get<{ Params: { position: string } }>("/v1/past/:position", route, async (request) => {
-      checkOperator(request);
       const position = positionOf(request.params.position);
       await reached(app.cluster.port, position);
       return expect(await machine.ask({ kind: "moment", position }), "moment").moment;
@@ -49,7 +45,7 @@ export function pastRoutes(application: Application, { data, node }: NodeOptions
       "/v1/past/:position/:service/:query",
       route,
       async (request, reply) => {
-        const { principalId, roles } = checkOperator(request);
+        const { principalId, roles } = request.principal!;
         const { service, query } = request.params;
         const position = positionOf(request.params.position);
         await reached(app.cluster.port, position);
@@ -77,10 +73,11 @@ function fieldsOf(parameters: Readonly<Record<string, unknown>>): Record<string,
   return fields;
 }
 
-function checkOperator({ principal }: FastifyRequest): NonNullable<FastifyRequest["principal"]> {
-  if (principal !== undefined && (principal.roles & Role.Operator) !== 0) return principal;
-  throw new Problem("FORBIDDEN", "Only operators may see past states: they show all accounts.");
-}
+const FOR_OPERATORS: RouteAccess = {
+  roles: Role.Operator,
+  right: "operate",
+  refusal: "Only operators may see past states: they show all accounts.",
+};
 
 function positionOf(text: string): number {
   const position = Number(text);

@@ -4,6 +4,7 @@ import { request } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { type ApiKey, demoData } from "../../exchange/test/public-node.ts";
 import { STRIPE_KEY, TestStripeServer } from "../../exchange/test/stripe-server.ts";
 import { hasBrowser, PageInBrowser } from "./browser.ts";
 
@@ -12,13 +13,16 @@ const WEBHOOK_SECRET = "whsec_test";
 describe.skipIf(!hasBrowser)("the staff's page of a theatre that takes cards", () => {
   let stripe: TestStripeServer;
   let theatre: PageInBrowser;
+  let operator: ApiKey;
   beforeAll(async () => {
     stripe = await TestStripeServer.start();
     const secrets = makeDirectory();
     writeFileSync(join(secrets, "key"), STRIPE_KEY);
     writeFileSync(join(secrets, "webhook"), WEBHOOK_SECRET);
+    const demo = await demoData();
+    ({ operator } = demo);
     const options = [
-      `--nodes 1 --site ${makeDirectory()} --public-url https://tickets.theatre.example`,
+      `--data ${demo.data} --nodes 1 --site ${makeDirectory()} --public-url https://tickets.theatre.example`,
       `--payments stripe@${stripe.url} --payments-key-file ${join(secrets, "key")}`,
       `--payments-webhook-file ${join(secrets, "webhook")}`,
     ];
@@ -37,6 +41,10 @@ describe.skipIf(!hasBrowser)("the staff's page of a theatre that takes cards", (
 
   test("opens on the box office, and pays on the payment service's page or at the terminal", async () => {
     const page = await theatre.open("", { address: `${theatre.url}/staff/` });
+    await page.getByText("With an API key").click();
+    await page.getByLabel("API key").fill(operator.key);
+    await page.getByLabel("Secret").fill(operator.secret);
+    await page.getByLabel("Secret").press("Enter");
     await page.context().route("https://checkout.stripe.com/**", (route) => route.fulfill({ body: "Card" }));
     const current = page.getByRole("navigation", { name: "Screens" }).locator("[aria-current]");
     await expect.poll(() => current.innerText(), { timeout: 60_000 }).toBe("Box office");

@@ -20,26 +20,26 @@ export function isWithinShare(held: number, used: number, max: number): boolean 
   return held < FREE_ROOM_FACTOR * free || held < max / SMALL_HOLDER_FRACTION;
 }
 
-/** Counts how much of a table each principal holds. */
-export class Holdings {
-  private readonly held = new Map<number, number>();
+/** Counts how much of a table each holder has; a holder is usually a principal. */
+export class Holdings<Holder = number> {
+  private readonly held = new Map<Holder, number>();
 
-  of(principalId: number): number {
-    return this.held.get(principalId) ?? 0;
+  of(holder: Holder): number {
+    return this.held.get(holder) ?? 0;
   }
 
   /** @param amount negative for entries that were removed */
-  add(principalId: number, amount: number): void {
-    const held = this.of(principalId) + amount;
-    if (held === 0) this.held.delete(principalId);
-    else this.held.set(principalId, held);
+  add(holder: Holder, amount: number): void {
+    const held = this.of(holder) + amount;
+    if (held === 0) this.held.delete(holder);
+    else this.held.set(holder, held);
   }
 
-  /** Returns the principal that holds the most; of several, the one that got its first entry first. */
-  largest(): number | undefined {
-    let largest: number | undefined;
-    for (const [principalId, held] of this.held) {
-      if (largest === undefined || held > this.of(largest)) largest = principalId;
+  /** Returns the holder that has the most; of several, the one that got its first entry first. */
+  largest(): Holder | undefined {
+    let largest: Holder | undefined;
+    for (const [holder, held] of this.held) {
+      if (largest === undefined || held > this.of(largest)) largest = holder;
     }
     return largest;
   }

@@ -1,6 +1,6 @@
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { Problem } from "@lockstep/gateway/problem";
-import { UNLISTED_ROUTE } from "@lockstep/web/unlisted-route";
+import { unlistedRoute } from "@lockstep/web/unlisted-route";
 import type { StripeProvider } from "./stripe-provider.ts";
 
 /** Address that the house enters at Stripe for its webhook. */
@@ -14,7 +14,8 @@ export function stripeWebhook(provider: StripeProvider): GatewayPlugin {
     app.addContentTypeParser("application/json", { parseAs: "buffer" }, (_request, body, done) =>
       done(null, body),
     );
-    app.post<{ Body: Buffer }>(WEBHOOK_PATH, UNLISTED_ROUTE, async ({ body, headers }) => {
+    const options = unlistedRoute({ verifiedBy: "Stripe's signature" });
+    app.post<{ Body: Buffer }>(WEBHOOK_PATH, options, async ({ body, headers }) => {
       const isSigned = await provider.receive(body, String(headers["stripe-signature"] ?? ""));
       if (!isSigned) {
         throw new Problem("SIGNATURE_MISMATCH", "Stripe has not signed this notice, or not lately.");

@@ -1,6 +1,10 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
 import { Problem } from "@lockstep/gateway/problem";
+import { unlistedRoute } from "@lockstep/web/unlisted-route";
+
+/** Options of routes whose handlers call `checkMember`. */
+export const FOR_MEMBERS: object = unlistedRoute({ verifiedBy: "the cluster's secret" });
 
 /** Greatest age of a proof; allows for the difference between members' clocks. */
 const AGE_MS_MAX = 600_000;

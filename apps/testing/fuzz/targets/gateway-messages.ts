@@ -1,3 +1,5 @@
+import { IncomingMessage } from "node:http";
+import { Socket } from "node:net";
 import { Random } from "../../drawing/random.ts";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
 import { application } from "@lockstep/exchange/application";
@@ -142,6 +144,7 @@ function principalOf(services: WebSocketServices, socket: FakeSocket): WebSocket
   return new WebSocketPrincipal(services, socket as unknown as ClientSocket, {
     url: "/v1/ws",
     ip: "127.0.0.1",
+    raw: new IncomingMessage(new Socket()),
     principal: PRINCIPAL,
   });
 }

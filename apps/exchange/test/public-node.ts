@@ -1,0 +1,75 @@
+import { signRequest } from "@lockstep/gateway/access/request-signature";
+import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import type { NodeOptions } from "@lockstep/host/options/options";
+import { makeDirectory } from "@lockstep/test-kit/processes/program";
+import { application } from "../application.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "./node-in-process.ts";
+
+export const PUBLIC_URL = "https://tickets.theatre.example";
+
+export interface ApiKey {
+  readonly key: string;
+  readonly secret: string;
+}
+
+/** Makes the data of a node with the demo, and a key of its operator, principal 1. */
+export async function demoData(): Promise<{ readonly data: string; readonly operator: ApiKey }> {
+  const data = makeDirectory();
+  const node = await startNodeInProcess({ data });
+  const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
+  const made = await node.gateway.app.inject({
+    method: "POST",
+    url: "/v1/keys",
+    headers,
+    payload: { principalId: 1 },
+  });
+  await node.stop();
+  const { keyId, secret } = made.json<{ keyId: string; secret: string }>();
+  return { data, operator: { key: keyId, secret } };
+}
+
+/** Starts a node in this process as a theatre runs it in public: with a site and a public URL, on the demo's data. */
+export async function startPublicNode(
+  options: Partial<NodeOptions> = {},
+): Promise<{ readonly node: ApplicationNode; readonly operator: ApiKey }> {
+  const { data, operator } = await demoData();
+  const node = await startApplicationNode(application, {
+    publicUrl: PUBLIC_URL,
+    site: makeDirectory(),
+    node: 1,
+    cluster: 1,
+    data,
+    host: "127.0.0.1",
+    port: 0,
+    clientPort: 0,
+    demo: true,
+    production: false,
+    logLevel: "silent",
+    ...options,
+  });
+  return { node, operator };
+}
+
+let requestCount = 0;
+
+/** Returns the headers of a signed request. Equal requests get different signatures. */
+export function signedBy(
+  { key, secret }: ApiKey,
+  method: string,
+  path: string,
+  body: string | Buffer = "",
+): Record<string, string> {
+  const idempotencyKey = `request-${requestCount++}`;
+  const timestamp = String(Date.now());
+  return {
+    "idempotency-key": idempotencyKey,
+    "x-lockstep-key": key,
+    "x-lockstep-timestamp": timestamp,
+    "x-lockstep-signature": signRequest(Buffer.from(secret), timestamp, {
+      method,
+      path,
+      idempotencyKey,
+      body,
+    }),
+  };
+}
