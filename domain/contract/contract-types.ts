@@ -41,24 +41,35 @@ interface Refusal {
 /** The names of all messages and timers of a contract. */
 export type NameOf<C extends Contract> = keyof Messages<C> & string;
 
-/** A message as a plain object. */
+/** A message as a plain object: a request as its caller writes it, and any other as its reader gets it. */
 export type MessageOf<C extends Contract, Name extends NameOf<C>> = FieldValues<
   Part<C, "enums">,
-  FieldsOf<Messages<C>[Name]>
+  FieldsOf<Messages<C>[Name]>,
+  Name extends keyof Requests<C> ? "written" : "read"
 >;
+
+type Values<C extends Contract, Name extends NameOf<C>, How extends Use> = FieldValues<
+  Part<C, "enums">,
+  FieldsOf<Messages<C>[Name]>,
+  How
+>;
+
+/** A writer may leave out a later field with a fallback, so earlier programs still compile. A reader always gets it. */
+type Use = "read" | "written";
 
 export type FieldsOf<Message> = Message extends { readonly fields: infer Fields } ? Fields : never;
 
 /** Fields as a plain object. @typeParam Enums the contract's */
-export type FieldValues<Enums, Fields> = Flat<
+export type FieldValues<Enums, Fields, How extends Use = "read"> = Flat<
   {
-    -readonly [Name in keyof Fields as MayLack<Fields[Name]> extends true ? never : Name]: FieldValue<
+    -readonly [Name in keyof Fields as MayLack<Fields[Name], How> extends true ? never : Name]: FieldValue<
       Enums,
-      Fields[Name]
+      Fields[Name],
+      How
     >;
   } & {
-    -readonly [Name in keyof Fields as MayLack<Fields[Name]> extends true ? Name : never]?:
-      | FieldValue<Enums, Fields[Name]>
+    -readonly [Name in keyof Fields as MayLack<Fields[Name], How> extends true ? Name : never]?:
+      | FieldValue<Enums, Fields[Name], How>
       | undefined;
   }
 >;
@@ -66,24 +77,25 @@ export type FieldValues<Enums, Fields> = Flat<
 export type Flat<Type> = { [Name in keyof Type]: Type[Name] };
 
 /**
- * True for a field that programs may leave out: an optional one, or a later one without a fallback, which
- * earlier programs do not know.
+ * True for a field that programs may leave out: an optional one, or a later one, which earlier programs do not know.
  */
-type MayLack<Of> = Of extends { readonly optional: true }
+type MayLack<Of, How extends Use> = Of extends { readonly optional: true }
   ? true
   : Of extends { readonly since: number }
     ? Of extends { readonly fallback: unknown }
-      ? false
+      ? How extends "written"
+        ? true
+        : false
       : true
     : false;
 
-export type FieldValue<Enums, Of> =
+export type FieldValue<Enums, Of, How extends Use = "read"> =
   Of extends Field<keyof Scalars>
     ? Scalars[Of["kind"]]
     : Of extends { readonly kind: "enum"; readonly of: infer Name }
       ? ValueOf<EnumsOf<Enums>, Name>
       : Of extends Group<infer Entry>
-        ? readonly FieldValues<Enums, Entry>[]
+        ? readonly FieldValues<Enums, Entry, How>[]
         : never;
 
 interface Scalars {
@@ -125,20 +137,20 @@ type RejectionOf<C extends Contract> =
 
 /** Decoder of a message from the log or from a client. */
 export type DecoderOf<C extends Contract, Name extends NameOf<C>> = Name extends keyof Part<C, "timers">
-  ? TimerDecoder<MessageOf<C, Name>>
+  ? TimerDecoder<Values<C, Name, "read">>
   : Name extends keyof Part<C, "replies"> | "Rejected"
-    ? Decoder<MessageOf<C, Name>> & { readonly template: Name }
-    : Decoder<MessageOf<C, Name>>;
+    ? Decoder<Values<C, Name, "read">> & { readonly template: Name }
+    : Decoder<Values<C, Name, "read">>;
 
 /** Encoder of a message, into a handler's replies, events or timers, or into a buffer. */
 export type EncoderOf<C extends Contract, Name extends NameOf<C>> = TextCopies<FieldsOf<Messages<C>[Name]>> &
   (Name extends keyof Part<C, "timers">
-    ? TimerEncoder<MessageOf<C, Name>>
+    ? TimerEncoder<Values<C, Name, "written">>
     : Name extends keyof Part<C, "events">
-      ? EventEncoder<MessageOf<C, Name>>
+      ? EventEncoder<Values<C, Name, "written">>
       : Name extends keyof Requests<C>
-        ? Encoder<MessageOf<C, Name>>
-        : ReplyEncoder<MessageOf<C, Name>>);
+        ? Encoder<Values<C, Name, "written">>
+        : ReplyEncoder<Values<C, Name, "written">>);
 
 /** Methods that copy text at a fixed offset from another message without making a string. */
 type TextCopies<Fields> = {

@@ -153,7 +153,7 @@ describe("an encoder", () => {
           ? [-1n, BigInt(max) + 1n, 5]
           : [Number(min) - 1, Number(max) + 1, 0.5, Number.NaN, Infinity, "5", undefined];
       for (const value of beyond) {
-        if (value === undefined && optionalNames.has(name)) continue;
+        if (value === undefined && (optionalNames.has(name) || name === "priority")) continue; // It has a fallback.
         const error = refusal(() => encoded({ ...sparsePallet, [name]: value }));
         expect(error).toMatchObject({ code: "OUT_OF_RANGE", field: `ReceivePallet.${name}`, value });
         expect(error.expected).toContain(`${min} to ${max}`);

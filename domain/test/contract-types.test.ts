@@ -65,7 +65,7 @@ test("a message has the fields of its contract, as a program writes them", () =>
     needs: number;
     weightGrams?: number | undefined;
     plate: string;
-    seats: number;
+    seats?: number | undefined;
     pets: readonly { name: string; isLarge: boolean }[];
     note?: string | undefined;
   }>();
@@ -90,6 +90,15 @@ test("decoders and encoders carry the types of what they read and write", () => 
   expectTypeOf(new decoders.Booked().template).toEqualTypeOf<"Booked">();
   expectTypeOf(new encoders.Left()).toHaveProperty("publish");
   expectTypeOf(new encoders.Leaves()).toHaveProperty("schedule");
+});
+
+test("a writer may leave out a later field with a fallback, and its reader gets the fallback", () => {
+  const buffer = new codec.MessageBuffer();
+  const earlier = { crossingId: 7, deck: 2, needs: 3, plate: "HH 1", pets: [] } as const;
+  new (messages.encoders().Book)().claim(buffer).set(earlier);
+  const { seats } = new (messages.decoders().Book)().wrap(buffer.view, 0).toObject();
+  expectTypeOf(seats).toEqualTypeOf<number>();
+  expect(seats).toBe(1);
 });
 
 test("numbers of enums, bits of sets and codes of rejections have their names", () => {

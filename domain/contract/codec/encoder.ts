@@ -4,6 +4,7 @@ import { MessageBuffer, NO_OUTPUT, NO_VIEW } from "../message-buffer.ts";
 import { pascal } from "../schema/names.ts";
 import type { Field } from "../schema/schema.ts";
 import { copyBytes, isAsciiText, isUtf8Text, utf8Length, writeAscii, writeUtf8 } from "../values/text.ts";
+import { fallbackOf } from "./decoder.ts";
 import { copyEmpty, emptyEntry, emptyMessage, emptyParts } from "./empty-message.ts";
 import { beginningOf, blockLengthAt, firstVersion, growthOf } from "./growth.ts";
 import { scalarOf } from "./scalar.ts";
@@ -205,6 +206,10 @@ function withParts(Class: WriterClass, shape: Shape): WriterClass {
 function defineField(Class: WriterClass, shape: Shape, field: Field): PlainSetter {
   const name = plainName(shape.schema, field.name);
   const set = fieldSetter(Class, shape, field);
+  if (field.fallback !== undefined && !mayLack(field)) {
+    const fallback = fallbackOf(field, undefined);
+    return (writer, value) => set(writer, value[name] ?? fallback);
+  }
   if (!mayLack(field)) return (writer, value) => set(writer, value[name]);
   return (writer, value) => {
     if (value[name] !== undefined) set(writer, value[name]);
