@@ -1,12 +1,15 @@
-import { type LockstepClient, type Market, Markets } from "@lockstep/client";
+import { type LockstepClient, Market, Markets, type MarketTerms } from "@lockstep/client";
+import { unlessUnanswered } from "../orders/refusals.ts";
 
-/** Markets of the exchange, with their present ticks and lots. */
+/** Markets of the exchange. A symbol may have had several, each with its own ticks and lots. */
 export class MarketDirectory {
   readonly #client: LockstepClient;
   #markets: Markets | undefined;
   #loading: Promise<Markets> | undefined;
   /** All markets that were loaded, also those that were delisted since: their last events may follow. */
   readonly #byId = new Map<number, Market>();
+  /** Settles when the markets that were delisted before the session began are among them. */
+  #former: Promise<void> | undefined;
   readonly #close: () => void;
 
   constructor(client: LockstepClient) {
@@ -40,10 +43,30 @@ export class MarketDirectory {
     return this.#markets && this.#byId.get(marketId);
   }
 
-  /** @returns undefined for a market that was delisted before the session began */
+  /** @returns undefined for a delisted market whose units no history has */
   async byId(marketId: number): Promise<Market | undefined> {
     await this.all();
+    if (!this.#byId.has(marketId)) await (this.#former ??= this.#loadFormer());
     return this.#byId.get(marketId);
+  }
+
+  /** Lists all markets that have had a symbol. */
+  async withSymbol(symbol: string | undefined): Promise<Market[]> {
+    const { all } = await this.all();
+    // Ids are never reused, so without a gap no listed market has had a predecessor.
+    const isOnly = all.at(-1)?.marketId === all.length && all.some((market) => market.symbol === symbol);
+    if (!isOnly) await (this.#former ??= this.#loadFormer());
+    return [...this.#byId.values()].filter((market) => market.symbol === symbol);
+  }
+
+  async #loadFormer(): Promise<void> {
+    const listed = await this.all();
+    const former = await this.#client.query("exchange.former-markets", {}).catch(unlessUnanswered);
+    for (const terms of former?.markets ?? []) {
+      if (this.#byId.has(terms.marketId) || terms.tickSize === 0) continue;
+      const [base, quote] = [listed.asset(terms.baseAssetId), listed.asset(terms.quoteAssetId)];
+      this.#byId.set(terms.marketId, new Market(terms as MarketTerms, base, quote));
+    }
   }
 
   #load(): Promise<Markets> {

@@ -1,4 +1,4 @@
-import type { LockstepClient, Markets } from "@lockstep/client";
+import type { LockstepClient, Market } from "@lockstep/client";
 import type { FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";
@@ -65,9 +65,7 @@ export class AccountOrders {
   }
 
   /** Takes an order's report that another gateway has recorded. */
-  restore(report: FixMessage, isOpen: boolean, markets: Markets): void {
-    const symbol = report.get(Tag.Symbol);
-    const market = markets.all.find((each) => each.symbol === symbol);
+  restore(report: FixMessage, isOpen: boolean, market: Market | undefined): void {
     if (!report.get(Tag.OrderID)!.startsWith(WORKED_PREFIX)) {
       this.#desk.reports.restore(report, isOpen, market);
     } else if (market !== undefined) this.#worked.restore(report, isOpen, market);

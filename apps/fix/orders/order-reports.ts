@@ -45,7 +45,7 @@ export class OrderReports {
     this.#options = options;
   }
 
-  /** Takes a report that another gateway has recorded. @param market undefined if it was delisted since */
+  /** Takes a report that another gateway has recorded. @param market undefined if it was delisted since, and its units are unknown */
   restore(message: FixMessage, isOpen: boolean, market: Market | undefined): void {
     const { ids, lists } = this.#options;
     const orderId = message.get(Tag.OrderID)!;

@@ -1,10 +1,11 @@
-import { type LockstepClient, Markets } from "@lockstep/client";
+import { type LockstepClient, type Market, Markets } from "@lockstep/client";
 import { type Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { MarketDirectory } from "../markets/market-directory.ts";
 import { MarketRequests } from "../markets/market-requests.ts";
 import { AccountEvents } from "../orders/account-events.ts";
 import { AccountOrders } from "../orders/account-orders.ts";
+import { type KeptOrderReport, marketsOfReports } from "../orders/kept-markets.ts";
 import { Answers, type Handler } from "./answers.ts";
 import { Envelope } from "./envelope.ts";
 import { Outbox } from "./outbox.ts";
@@ -28,7 +29,9 @@ export interface FixSessionOptions extends SessionAccounts {
 /** Parts of a session that the cluster delivers before the Logon is answered. */
 interface Beginning {
   readonly directory: MarketDirectory;
-  readonly markets: Markets;
+  /** The kept reports that are of orders, and the markets of these by OrderID. */
+  readonly reports: readonly KeptOrderReport[];
+  readonly markets: ReadonlyMap<string, Market | undefined>;
   readonly kept: readonly KeptReport[];
   /** Events of each account, and the place behind which they begin. */
   readonly streams: readonly { readonly events: AccountEvents; readonly place: string }[];
@@ -64,7 +67,7 @@ export class FixSession {
   #isOver = false;
   #closing: Promise<void> | undefined;
 
-  private constructor(options: FixSessionOptions, { directory, markets, kept, streams }: Beginning) {
+  private constructor(options: FixSessionOptions, { directory, markets, kept, reports, streams }: Beginning) {
     const { client, accountIds, log, logon, name, write } = options;
     const [clientId, gateway] = [logon.get(Tag.SenderCompID)!, logon.get(Tag.TargetCompID)!];
     const subId = logon.get(Tag.SenderSubID);
@@ -101,10 +104,9 @@ export class FixSession {
       outbox.notePlace(accountId, streams[at]!.place);
       return new AccountOrders({ ...shared, ...streams[at]!, accountId });
     });
-    for (const { orderId, isOpen, text } of kept) {
-      if (orderId === "0") continue;
-      const report = FixMessage.parse(text);
-      this.#accounts[accountIds.indexOf(Number(report.get(Tag.Account)))]?.restore(report, isOpen, markets);
+    for (const { report, isOpen } of reports) {
+      const market = markets.get(report.get(Tag.OrderID)!);
+      this.#accounts[accountIds.indexOf(Number(report.get(Tag.Account)))]?.restore(report, isOpen, market);
     }
     this.#marketRequests = new MarketRequests({
       client,
@@ -125,12 +127,12 @@ export class FixSession {
       const events = new AccountEvents(client, accountId, log.begin.places.get(accountId), onFailed);
       return { events, place: await events.begin };
     });
-    const [markets, kept, streams] = await Promise.all([
-      directory.all(),
-      log.reports(),
-      Promise.all(subscribing),
-    ]);
-    const session = new FixSession(options, { directory, markets, kept, streams });
+    const [kept, streams] = await Promise.all([log.reports(), Promise.all(subscribing), directory.all()]);
+    const reports = kept
+      .filter(({ orderId }) => orderId !== "0")
+      .map(({ isOpen, text }) => ({ report: FixMessage.parse(text), isOpen }));
+    const markets = await marketsOfReports(client, directory, reports);
+    const session = new FixSession(options, { directory, markets, kept, reports, streams });
     void failure.then(session.#fail);
     return session;
   }

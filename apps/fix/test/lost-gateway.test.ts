@@ -178,24 +178,26 @@ test("the next gateway reports the new trigger of a stop that it has not seen pl
   );
 });
 
+const oldMarket = {
+  symbol: "OLD-USD",
+  baseAssetId: 2,
+  quoteAssetId: 1,
+  feeAccountId: 1,
+  lotSize: 1_000_000,
+  tickSize: 1,
+  referencePriceTicks: 0,
+  priceBandPpm: 0,
+  minimumQuantityLots: 1,
+  maximumQuantityLots: 100,
+  minimumNotional: 0,
+  maximumNotional: 1_000_000,
+  openOrdersMax: 100,
+  makerFeePpm: 0,
+  takerFeePpm: 0,
+};
+
 test("a client logs on again after the market of its open order was delisted, and learns of its end", async () => {
-  await exchange.send("exchange.create-market", {
-    symbol: "OLD-USD",
-    baseAssetId: 2,
-    quoteAssetId: 1,
-    feeAccountId: 1,
-    lotSize: 1_000_000,
-    tickSize: 1,
-    referencePriceTicks: 0,
-    priceBandPpm: 0,
-    minimumQuantityLots: 1,
-    maximumQuantityLots: 100,
-    minimumNotional: 0,
-    maximumNotional: 1_000_000,
-    openOrdersMax: 100,
-    makerFeePpm: 0,
-    takerFeePpm: 0,
-  });
+  await exchange.send("exchange.create-market", oldMarket);
   const engine = new FixEngine("DELISTED", alice);
   await engine.logOn(exchange.acceptor.port);
   engine.send("D", order("orphan", { [Tag.Symbol]: "OLD-USD" }));
@@ -206,4 +208,25 @@ test("a client logs on again after the market of its open order was delisted, an
   engine.send("D", order("after-orphan"));
   const reports = (await engine.has(3)).map((report) => shown(report, "ClOrdID", "ExecType", "Symbol"));
   expect(reports).toEqual(["orphan 0 OLD-USD", "orphan 4 OLD-USD", "after-orphan 0 BTC-USD"]);
+});
+
+test("a missed fill has its own market's price, although the symbol has passed to a market with other ticks", async () => {
+  await exchange.send("exchange.create-market", oldMarket);
+  const engine = new FixEngine("RELISTED", alice);
+  await engine.logOn(exchange.acceptor.port);
+  engine.send("D", order("earlier", { [Tag.Symbol]: "OLD-USD", [Tag.Price]: "101", [Tag.OrderQty]: "0.01" }));
+  await engine.has(1);
+  const goOn = stopGateway("before its record");
+  await exchange.send("exchange.place-order", {
+    accountId: 3,
+    marketId: 3,
+    side: "sell",
+    priceTicks: 101,
+    quantityLots: 1,
+  });
+  await exchange.send("exchange.delist-market", { marketId: 3 });
+  await exchange.send("exchange.create-market", { ...oldMarket, tickSize: 5 });
+  await goOn(engine);
+  const reports = (await engine.has(2)).map((report) => shown(report, "ClOrdID", "ExecType", "LastPx"));
+  expect(reports.at(-1)).toBe("earlier F 101.00");
 });
