@@ -68,7 +68,7 @@ export class Exchange implements Lifecycle {
       changes,
       new JointOrders(this.trading, entry, changes),
       new WorkedOrderCommands(this.trading, entry, changes),
-      new OrderCheck(this.trading),
+      new OrderCheck(this.trading, entry),
       new OrdersEnd(this.trading, changes),
       new Connections(this.trading, changes),
       new MarketCalendar(this.trading.markets, this.trading.phases, limits.hoursMax),

@@ -40,3 +40,10 @@ export const WHOLE_QUOTES = 3;
 export const KEPT_PROTECTION = 3;
 /** The exchange divides orders into parts, over time or over prices. */
 export const WORKED_ORDERS = 3;
+
+/** A market keeps its tick size and lot size for life, so no number of ticks or lots ever changes its meaning. */
+export const FIXED_UNITS = 4;
+/** An order by amount that the book cannot fill ends like any other such market order, and not as filled. */
+export const SHORT_AMOUNTS = 4;
+/** `CheckOrder` looks for the order that `afterOrderId` names. Gateways of earlier builds send any id. */
+export const CHECKED_LINKS = 4;

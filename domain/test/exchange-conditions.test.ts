@@ -284,6 +284,22 @@ describe("a market order by amount", () => {
       .replies("OrderPlaced", { executedLots: 5, quoteAmount: 495 });
   });
 
+  test("is not filled if the book ends before its amount", () => {
+    const exchange = tradingAt100();
+    exchange.scenario.activate(4);
+    const { Cancelled } = OrderStatus;
+    const { FillOrKill, NoLiquidity } = CancelReason;
+    const buy = (more = {}) => exchange.buyAtMarket(alice, 0, { quoteAmount: 90_000, ...more });
+    buy({ timeInForce: TimeInForce.FillOrKill }).replies("OrderPlaced", {
+      reason: FillOrKill,
+      executedLots: 0,
+    });
+    buy().replies("OrderPlaced", { status: Cancelled, reason: NoLiquidity }).publishes("OrderFilled");
+    buy().replies("OrderPlaced", { status: Cancelled, reason: NoLiquidity, executedLots: 0 });
+    exchange.sell(bob, 6, 100);
+    buy({ quoteAmount: 699 }).replies("OrderPlaced", { status: OrderStatus.Filled, executedLots: 6 });
+  });
+
   test("has no quantity, and buys at least one lot", () => {
     const exchange = tradingAt100();
     exchange.buyAtMarket(alice, 3, { quoteAmount: 500 }).isRejected("BadTerms");

@@ -30,11 +30,11 @@ import type { CoverageCount } from "./coverage-count.ts";
 import { NaiveExchange } from "./naive-exchange/naive-exchange.ts";
 import type { NaiveReply } from "./naive-exchange/naive-reply.ts";
 import { Draw, OPERATOR, drawCommand, oracleMarkets, ownerOf, TRADERS } from "./oracle-commands.ts";
-import { type Message, Scenario } from "./scenario.ts";
+import { type Message, type Outcome, Scenario } from "./scenario.ts";
 import { loadState, recordCopy, recordState } from "./state-record.ts";
 
 /** Small bounds, which random commands reach. */
-const limits: ExchangeLimits = {
+const smallLimits: ExchangeLimits = {
   marketsMax: 6,
   ordersMax: 130,
   datedOrdersMax: 6,
@@ -57,6 +57,10 @@ const limits: ExchangeLimits = {
 
 /** Runs the real exchange and the naive one side by side. */
 export class OracleRun {
+  /** Sends a drawn command to the real exchange. A test may replace it, to ask queries before and after. */
+  send = (scenario: Scenario, name: string, fields: Record<string, unknown>): Outcome =>
+    scenario.when(name, fields);
+  private readonly limits: ExchangeLimits;
   private readonly ledger = new Ledger();
   private exchange: Exchange;
   private readonly naive: NaiveExchange;
@@ -76,7 +80,9 @@ export class OracleRun {
     coverage: CoverageCount,
     version: number,
     private readonly build: CoreBuild | undefined,
+    otherLimits: Partial<ExchangeLimits> = {},
   ) {
+    const limits = (this.limits = { ...smallLimits, ...otherLimits });
     if (build !== undefined) this.ledger.moveTo(new CoreMemory(2 ** 26));
     this.exchange = new Exchange(this.ledger, limits, build);
     this.scenario = new Scenario(
@@ -124,7 +130,7 @@ export class OracleRun {
       const serial = real[name];
       if (typeof serial === "number") real[name] = this.idOf[serial] ?? serial;
     }
-    const outcome = this.scenario.as(principalId, roles).when(name, real);
+    const outcome = this.send(this.scenario.as(principalId, roles), name, real);
     const known = this.naive.serial;
     const expected = this.naive.apply(name, fields, principalId, roles, now);
     this.learnNew(outcome.events);
@@ -143,10 +149,10 @@ export class OracleRun {
   /** Checks at the end that a snapshot has the whole state. */
   finish(): void {
     const state = recordState(this.exchange);
-    same(recordCopy(this.exchange, new Exchange(new Ledger(), limits)), state);
+    same(recordCopy(this.exchange, new Exchange(new Ledger(), this.limits)), state);
     same(recordCopy(this.ledger, new Ledger()), recordState(this.ledger));
     // This comes last, because a new exchange in the same memory ends the present one.
-    const loaded = loadState(new Exchange(this.ledger, limits), state);
+    const loaded = loadState(new Exchange(this.ledger, this.limits), state);
     same(recordState(loaded), state);
     same(violations(loaded.trading), []);
   }
@@ -154,7 +160,7 @@ export class OracleRun {
   /** Continues with an exchange that was loaded from a snapshot. */
   private restart(): void {
     const state = recordState(this.exchange); // A new exchange in the same memory ends this one.
-    this.exchange = loadState(new Exchange(this.ledger, limits, this.build), state);
+    this.exchange = loadState(new Exchange(this.ledger, this.limits, this.build), state);
     this.scenario.replace(hostedExchange(this.exchange));
   }
 

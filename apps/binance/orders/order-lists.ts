@@ -133,7 +133,7 @@ async function checkBehind(
       (rises ? price >= triggerPriceTicks : price <= triggerPriceTicks);
     if (isReached) throw new BinanceError(-2010, "Stop price would trigger immediately.");
     const { clientOrderId: _id, clientOrderName: _name, clientOrderNote: _note, ...order } = terms;
-    await exchange.query(caller, "exchange.check-order", { ...order, accountId, afterOrderId: "1" });
+    await exchange.query(caller, "exchange.check-order", { ...order, accountId, afterOrderId: "0" });
   }
 }
 

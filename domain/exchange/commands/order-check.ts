@@ -1,81 +1,85 @@
+import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { MessageBuffer } from "../../contract/message-buffer.ts";
-import { ConditionalRules, waitsIn } from "../trading/conditional-rules.ts";
-import { type Decoder, decoders, encoders, OrderType, RejectionCode } from "../exchange-messages.ts";
-import { feeOf } from "../orders/fees.ts";
+import { type Decoder, decoders, encoders, RejectionCode } from "../exchange-messages.ts";
+import { CHECKED_LINKS } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import { BUY } from "../markets/order-book.ts";
-import { allowInPhase } from "../trading/phase-rules.ts";
+import { feeOf } from "../orders/fees.ts";
+import { forecastMatch } from "../trading/match-forecast.ts";
 import type { Trading } from "../trading/trading.ts";
+import { InnerContext } from "./inner-context.ts";
+import { OrderAdmission } from "./order-admission.ts";
+import type { OrderEntry } from "./order-entry.ts";
+import { OrderLinks } from "./order-links.ts";
 
-/** Computes the result that an order would have, and changes no state. Cold. */
+/** Computes the reply that an order would get, and changes no state. Cold. */
 export class OrderCheck {
-  private readonly conditional: ConditionalRules;
+  private readonly admission: OrderAdmission;
+  private readonly links: OrderLinks;
   private readonly buffer = new MessageBuffer();
   private readonly message = new decoders.PlaceOrder();
+  private readonly inner = new InnerContext();
 
-  constructor(private readonly trading: Trading) {
-    this.conditional = new ConditionalRules(trading.rules, trading.limits);
+  constructor(
+    private readonly trading: Trading,
+    private readonly entry: OrderEntry,
+  ) {
+    this.admission = new OrderAdmission(trading);
+    this.links = new OrderLinks(trading);
   }
 
   onCheckOrder(query: Decoder<"CheckOrder">, context: Context): void {
-    const { accounts, markets, orders } = this.trading;
-    const { accountId, marketId } = query;
-    const refusal = accounts.authorize(accountId, context.principalId, context.roles);
-    if (refusal !== 0) return context.reject(refusal, accountId);
-    if (accounts.isSuspended(accountId)) return context.reject(RejectionCode.AccountSuspended, accountId);
-    const market = markets.find(marketId);
-    if (market === undefined) return context.reject(RejectionCode.UnknownMarket, marketId);
     new encoders.PlaceOrder().claim(this.buffer).set(query.toObject());
     const message = this.message.wrap(this.buffer.view, 0);
-    if (!allowInPhase(message, market, context)) return;
-    if (!this.trading.rules.allowFlow(accountId, market, context)) return;
-    if (orders.isFull(context)) return context.reject(RejectionCode.BookFull);
+    const market = this.entry.marketOfNew(message, this.inner.begin(context));
+    if (market === undefined) return this.answerAsEntry(context);
+    const assumesParent =
+      message.hasAfterOrderId && (message.afterOrderId === 0 || context.version < CHECKED_LINKS);
+    const links = assumesParent ? undefined : this.links;
     // A query leaves the price band in place, although an order would let it follow the last trades.
     const { bandMiddle, bandMovesAt } = market;
-    market.followTrades(context.now);
-    const isAllowed = this.isAllowed(message, market, context);
+    if (this.admission.allow(message, market, links, context)) this.estimate(message, market, links, context);
     market.centreBand(bandMiddle);
     market.bandMovesAt = bandMovesAt;
-    if (isAllowed) this.estimate(message, market, context);
   }
 
-  private isAllowed(message: Decoder<"PlaceOrder">, market: Market, context: Context): boolean {
-    if (this.conditional.endOf(message, market, context) < 0) return false;
-    if (waitsIn(market, message)) {
-      const isAllowed = this.conditional.triggerPriceOf(message, market, context) >= 0;
-      const { accountId, quantityLots, side } = message;
-      return isAllowed && this.trading.rules.allowPosition(accountId, side, quantityLots, market, context);
-    }
-    const quantity = this.conditional.lotsOf(message, market, context);
-    const { rules } = this.trading;
-    return (
-      quantity >= 0 &&
-      rules.allow(message, quantity, market, context) &&
-      rules.allowPosition(message.accountId, message.side, quantity, market, context)
-    );
+  /** Answers for an order that is rejected, or that repeats an earlier one and so gets that one's reply. */
+  private answerAsEntry(context: Context): void {
+    const { rejection, value, replies } = this.inner;
+    if (rejection !== 0) return context.reject(rejection, value);
+    const { executedLots, quoteAmount, feeAmount } = new decoders.OrderPlaced().wrap(replies.view, 0);
+    new encoders.OrderChecked().reply(context).set({ heldAmount: 0, executedLots, quoteAmount, feeAmount });
   }
 
-  private estimate(message: Decoder<"PlaceOrder">, market: Market, context: Context): void {
+  private estimate(
+    message: Decoder<"PlaceOrder">,
+    market: Market,
+    links: OrderLinks | undefined,
+    context: Context,
+  ): void {
     const { accounts, rules, settlement, terms } = this.trading;
-    const { accountId, side } = message;
-    // An order that waits for another one holds its amount only when its turn comes.
-    const heldAmount = message.hasAfterOrderId
+    const { accountId, side, timeInForce, selfTradePrevention: prevention } = message;
+    const { quantity, waits } = this.admission;
+    // A waiting order that is linked to another one holds its amount only when its turn comes.
+    const holdsLater = waits && (links?.isBound ?? true);
+    const heldAmount = holdsLater
       ? 0
       : settlement.needOf(accountId, market, side, rules.notional, rules.lots);
-    const free = accounts.freeOf(
-      accountId,
-      side === BUY ? market.rules.quoteAssetId : market.rules.baseAssetId,
-    );
+    if (heldAmount > AMOUNT_MAX) return context.reject(RejectionCode.AmountOutOfRange);
+    const assetId = side === BUY ? market.rules.quoteAssetId : market.rules.baseAssetId;
+    const free = accounts.freeOf(accountId, assetId) + (links?.heldByAlternative(side) ?? 0);
     if (heldAmount > free) return context.reject(RejectionCode.InsufficientFunds, free);
-    const isLimit = message.type === OrderType.Limit;
-    const atOnce = market.book.isCalled || waitsIn(market, message) ? 0 : rules.lots;
-    const traded = rules.tradedNow(side, atOnce, isLimit ? rules.limit : undefined, market);
-    new encoders.OrderChecked().reply(context).set({
-      heldAmount,
-      executedLots: traded.lots,
-      quoteAmount: traded.cost,
-      feeAmount: feeOf(traded.cost, terms.takerFeePpm(accountId, market.rules), true),
-    });
+    const order = {
+      accountId,
+      side,
+      quantity: waits ? 0 : quantity,
+      limit: rules.limit,
+      timeInForce,
+      prevention,
+    };
+    const forecast = forecastMatch(this.trading, market, order);
+    const feeAmount = feeOf(forecast.quoteAmount, terms.takerFeePpm(accountId, market.rules), true);
+    new encoders.OrderChecked().reply(context).set({ heldAmount, ...forecast, feeAmount });
   }
 }

@@ -2,7 +2,7 @@ import { AMOUNT_MAX, type Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { type Decoder, OrderStatus, OrderType, RejectionCode } from "../exchange-messages.ts";
 import { ORDER_TIMES, STANDING_PRICE } from "../exchange-versions.ts";
-import { ConditionalRules, laterTriggerPriceOf, waitsIn } from "../trading/conditional-rules.ts";
+import { laterTriggerPriceOf } from "../trading/conditional-rules.ts";
 import type { Market } from "../markets/market.ts";
 import type { Markets } from "../markets/markets.ts";
 import type { Matching } from "../trading/matching.ts";
@@ -14,11 +14,11 @@ import type { OrderEvents } from "../output/order-events.ts";
 import type { OrderExecution } from "../trading/order-execution.ts";
 import { ASKED_MASK, hasTerms, isExpiryMoved, orderFlags, withStatus } from "../orders/order-flags.ts";
 import type { OrderFields } from "../orders/order-fields.ts";
+import { OrderAdmission } from "./order-admission.ts";
 import { OrderLinks } from "./order-links.ts";
 import type { OrderPool } from "../orders/order-pool.ts";
 import type { OrderRules } from "../trading/order-rules.ts";
 import type { Orders } from "../orders/orders.ts";
-import { allowInPhase } from "../trading/phase-rules.ts";
 import type { Settlement } from "../trading/settlement.ts";
 import type { Trading } from "../trading/trading.ts";
 import { triggersOf } from "../markets/triggers.ts";
@@ -50,7 +50,7 @@ export class OrderEntry {
   private readonly matching: Matching;
   private readonly execution: OrderExecution;
   private readonly answers: OrderAnswers;
-  private readonly conditional: ConditionalRules;
+  private readonly admission: OrderAdmission;
   private readonly links: OrderLinks;
 
   constructor(private readonly trading: Trading) {
@@ -65,28 +65,14 @@ export class OrderEntry {
     this.execution = trading.execution;
     this.answers = new OrderAnswers(trading.orders.pool, trading.trades);
     this.links = new OrderLinks(trading);
-    this.conditional = new ConditionalRules(trading.rules, trading.limits);
+    this.admission = new OrderAdmission(trading);
   }
 
   onPlaceOrder(message: Decoder<"PlaceOrder">, context: Context, behind?: OrdersBehind): void {
+    const market = this.marketOfNew(message, context);
+    if (market === undefined) return;
     const { accountId } = message;
-    const refusal = this.accounts.authorize(accountId, context.principalId, context.roles);
-    if (refusal !== 0) return context.reject(refusal, accountId);
-    let clientOrderId = 0;
-    if (message.hasClientOrderId) {
-      clientOrderId = message.clientOrderId;
-      if (clientOrderId === 0) return context.reject(RejectionCode.BadOrderReference, 0);
-      const same = this.orders.findByClientOrderId(accountId, clientOrderId, context);
-      if (same > 0) return this.answerAgain(this.pool, same, message, context);
-      if (same < 0 && !reusesId(message)) {
-        return this.answerAgain(this.orders.closed.records, -same, message, context);
-      }
-    }
-    if (this.accounts.isSuspended(accountId)) {
-      return context.reject(RejectionCode.AccountSuspended, accountId);
-    }
-    const market = this.markets.find(message.marketId);
-    if (market === undefined) return context.reject(RejectionCode.UnknownMarket, message.marketId);
+    const clientOrderId = message.hasClientOrderId ? message.clientOrderId : 0;
     // An order without later terms is as short as in version 1, which had none of them.
     const isPlain = market.isPlain && message.view.getUint16(message.offset, true) <= plainBlockLength;
     if (!isPlain || behind !== undefined) {
@@ -104,6 +90,31 @@ export class OrderEntry {
     this.run(slot, market, limit, context);
   }
 
+  /**
+   * Finds the market of an order that its sender may place and has not placed before. Changes nothing.
+   * @returns undefined if the order has its answer: a rejection, or the reply to the order that it repeats
+   */
+  marketOfNew(message: Decoder<"PlaceOrder">, context: Context): Market | undefined {
+    const { accountId } = message;
+    const refusal = this.accounts.authorize(accountId, context.principalId, context.roles);
+    if (refusal !== 0) return void context.reject(refusal, accountId);
+    if (message.hasClientOrderId) {
+      const { clientOrderId } = message;
+      if (clientOrderId === 0) return void context.reject(RejectionCode.BadOrderReference, 0);
+      const same = this.orders.findByClientOrderId(accountId, clientOrderId, context);
+      if (same > 0) return void this.answerAgain(this.pool, same, message, context);
+      if (same < 0 && !reusesId(message)) {
+        return void this.answerAgain(this.orders.closed.records, -same, message, context);
+      }
+    }
+    if (this.accounts.isSuspended(accountId)) {
+      return void context.reject(RejectionCode.AccountSuspended, accountId);
+    }
+    const market = this.markets.find(message.marketId);
+    if (market === undefined) context.reject(RejectionCode.UnknownMarket, message.marketId);
+    return market;
+  }
+
   /** Places an order with later terms, or in a market with additional rules. */
   private placeFurther(
     message: Decoder<"PlaceOrder">,
@@ -113,20 +124,9 @@ export class OrderEntry {
     behind: OrdersBehind | undefined,
   ): void {
     const { accountId, side } = message;
-    if (!allowInPhase(message, market, context) || !this.rules.allowFlow(accountId, market, context)) return;
-    market.followTrades(context.now);
-    const waits = waitsIn(market, message);
-    if (!this.links.find(message, market, waits, context)) return;
-    const endsAt = this.conditional.endOf(message, market, context);
-    if (endsAt < 0) return;
-    if (waits) return this.wait(message, market, clientOrderId, endsAt, context, behind);
-    const quantity = this.conditional.lotsOf(message, market, context);
-    if (quantity < 0) return;
-    if (behind !== undefined && !behind.allow(message, quantity, market, context)) return;
-    if (!this.rules.allow(message, quantity, market, context)) return;
-    if (!this.rules.allowPosition(accountId, side, quantity, market, context)) return;
-    if (this.orders.isFull(context)) return context.reject(RejectionCode.BookFull);
-
+    if (!this.admission.allow(message, market, this.links, context, behind)) return;
+    const { endsAt, quantity, waits } = this.admission;
+    if (waits) return this.wait(message, market, clientOrderId, context, behind);
     this.links.giveWay(market);
     const need = this.hold(accountId, side, market, context);
     if (need < 0) return this.links.takeBack(market);
@@ -157,15 +157,11 @@ export class OrderEntry {
     message: Decoder<"PlaceOrder">,
     market: Market,
     clientOrderId: number,
-    endsAt: number,
     context: Context,
     behind: OrdersBehind | undefined,
   ): void {
-    if (behind !== undefined && !behind.allow(message, message.quantityLots, market, context)) return;
-    const triggerPrice = this.conditional.triggerPriceOf(message, market, context);
-    const { accountId, quantityLots, side } = message;
-    if (triggerPrice < 0 || !this.rules.allowPosition(accountId, side, quantityLots, market, context)) return;
-    if (this.orders.isFull(context)) return context.reject(RejectionCode.BookFull);
+    const { accountId, side } = message;
+    const { endsAt, triggerPrice } = this.admission;
     // An order that is linked to another one holds its amount when its turn comes.
     const need = this.links.isBound ? 0 : this.hold(accountId, side, market, context);
     if (need < 0) return;

@@ -64,6 +64,12 @@ export class OrderLinks {
     pool.setHeld(this.partner, 0);
   }
 
+  /** Returns the amount that `giveWay` would release to an order of this side. */
+  heldByAlternative(side: number): number {
+    const { pool } = this.trading.orders;
+    return this.partner !== 0 && pool.side(this.partner) === side ? pool.held(this.partner) : 0;
+  }
+
   /** Restores the hold of the alternative, because the new order was rejected. */
   takeBack(market: Market): void {
     if (this.partner === 0) return;

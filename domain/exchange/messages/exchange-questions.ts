@@ -55,7 +55,7 @@ export const exchangeQueries = {
   CheckOrder: {
     id: 27,
     since: 2,
-    doc: "Result that an order would have if it were placed now. The query is rejected if the order would be.",
+    doc: "Result that an order would have if it were placed now. The query is rejected if the order would be. An `afterOrderId` of 0 stands for an order that is not placed yet.",
     roles: Role.Trader | Role.MarketMaker | Role.Operator,
     reply: "OrderChecked",
     fields: { ...orderTerms, ...laterConditions },

@@ -9,6 +9,8 @@ import {
   Trigger,
   Validity,
 } from "../exchange-messages.ts";
+import { SHORT_AMOUNTS } from "../exchange-versions.ts";
+import type { MarketSweep } from "./market-sweep.ts";
 import { worstFee } from "../orders/fees.ts";
 import type { Market } from "../markets/market.ts";
 import { QUANTITY_LOTS_MAX } from "../markets/market-rules.ts";
@@ -45,7 +47,8 @@ export class ConditionalRules {
     const spend = message.side === BUY ? withoutFee(message.quoteAmount, ratePpm) : message.quoteAmount;
     const { rules } = this;
     const skipped = rules.skippedBy(message.accountId, message.selfTradePrevention);
-    const lots = rules.lotsFor(message.side, spend, skipped, market);
+    const sweep = rules.sweepFor(message.side, spend, skipped, market);
+    const lots = context.version < SHORT_AMOUNTS ? sweep.lots : wantedLots(sweep, spend, market);
     const { minimumQuantityLots } = market.rules;
     return lots < minimumQuantityLots
       ? reject(context, RejectionCode.BadQuantity, minimumQuantityLots)
@@ -136,6 +139,18 @@ export class ConditionalRules {
     if (!isVisited || (market.triggers?.visitedCount ?? 0) < trailingOrdersMax) return true;
     return refuse(context, RejectionCode.BookFull, trailingOrdersMax);
   }
+}
+
+/**
+ * Returns the quantity of an order by amount. If the book ends before the amount, the quantity exceeds the book by what
+ * the rest would get at the last price, so that the order ends like any market order that the book cannot fill.
+ */
+function wantedLots({ cost, isSpent, limit, lots }: MarketSweep, spend: number, market: Market): number {
+  const { minimumQuantityLots, maximumQuantityLots } = market.rules;
+  if (isSpent || spend === 0) return lots;
+  if (lots === 0) return minimumQuantityLots; // There is no price at all.
+  const missing = Math.floor((spend - cost) / market.notionalOf(limit, 1));
+  return missing === 0 ? lots : Math.max(lots + 1, Math.min(lots + missing, maximumQuantityLots));
 }
 
 /** True if an order does not enter the book yet. */

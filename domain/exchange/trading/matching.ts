@@ -113,16 +113,35 @@ export class Matching {
   /** True if an order would be filled as a whole at once, before another rule ends it. */
   canFill(slot: number, market: Market, limit: number): boolean {
     const pool = this.pool;
-    const side = pool.side(slot);
     const prevention = selfTradePreventionOf(pool.flags(slot));
+    return this.canFillLots(
+      pool.account(slot),
+      pool.side(slot),
+      pool.remaining(slot),
+      prevention,
+      market,
+      limit,
+    );
+  }
+
+  /** The same for an order that has no slot. */
+  canFillLots(
+    accountId: number,
+    side: number,
+    lots: number,
+    prevention: number,
+    market: Market,
+    limit: number,
+  ): boolean {
+    const pool = this.pool;
     const { book } = market;
-    let wanted = pool.remaining(slot);
+    let wanted = lots;
     let matches = 0;
     let price = side === buy ? book.bestOffer : book.bestBid;
     while (side === buy ? price <= limit && price !== noOffer : price >= limit && price !== noBid) {
       for (let other = book.firstAt(1 - side, price); other !== 0;) {
         if (matches++ === this.matchesMax) return false;
-        if (prevention === None || !this.terms.areTogether(pool.account(other), pool.account(slot))) {
+        if (prevention === None || !this.isOwn(other, accountId)) {
           const open = pool.openLots(other);
           if (open > pool.remaining(other)) matches += Math.ceil(open / pool.terms.visible(other)); // The hidden lots return to the book in parts.
           wanted -= open;

@@ -68,7 +68,7 @@ export class OrderExecution {
     const { matching, pool } = this;
     if (market.book.isCalled) return this.rest(slot, market, context);
     const timeInForce = timeInForceOf(pool.flags(slot)) as TimeInForce;
-    const bound = this.boundOf(slot, market, limit);
+    const bound = boundOf(pool.side(slot), market, limit);
     if (timeInForce === FillOrKill && !matching.canFill(slot, market, bound)) {
       return this.cancelRest(slot, CancelReason.FillOrKill, context);
     }
@@ -96,14 +96,6 @@ export class OrderExecution {
     return statusOf(pool.flags(slot)) as OrderStatus;
   }
 
-  /** Returns the worst price in ticks at which an order may trade before an auction has to find a price. */
-  private boundOf(slot: number, { book, highestTrade, lowestTrade }: Market, limit: number): number {
-    if (this.pool.side(slot) === BUY) {
-      return book.bestOffer < lowestTrade ? NO_BID : Math.min(limit, highestTrade);
-    }
-    return book.bestBid > highestTrade ? NO_OFFER : Math.max(limit, lowestTrade);
-  }
-
   /** True if an order has traded all that it may inside the price band, and would go on outside. */
   private leavesBand(slot: number, { book, rules }: Market, limit: number): boolean {
     if (rules.interruptionUs === 0) return false;
@@ -112,6 +104,12 @@ export class OrderExecution {
     const worst = side === BUY ? PRICE_TICKS_MAX : 1;
     return book.bestAgainst(side, isMarket ? worst : limit) !== 0;
   }
+}
+
+/** Returns the worst price in ticks at which an order may trade before an auction has to find a price. */
+export function boundOf(side: number, { book, highestTrade, lowestTrade }: Market, limit: number): number {
+  if (side === BUY) return book.bestOffer < lowestTrade ? NO_BID : Math.min(limit, highestTrade);
+  return book.bestBid > highestTrade ? NO_OFFER : Math.max(limit, lowestTrade);
 }
 
 /**

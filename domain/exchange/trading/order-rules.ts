@@ -89,21 +89,11 @@ export class OrderRules {
     return this.terms.hasGroups || this.orders.openCountOf(accountId) > 0 ? accountId : 0;
   }
 
-  /**
-   * Measures what lots would trade at once.
-   * @param limit worst price; undefined for that of the price band
-   */
-  tradedNow(side: number, lots: number, limit: number | undefined, market: Market): MarketSweep {
-    const bound = limit ?? (side === buy ? market.highestTrade : market.lowestTrade);
-    this.sweep.measure(market, side, lots, bound, 0, Infinity);
-    return this.sweep;
-  }
-
-  /** Returns the lots that an amount buys, or that have to be sold for it. */
-  lotsFor(side: number, amount: number, skipped: number, market: Market): number {
+  /** Measures the lots of the book that an amount buys, or that have to be sold for it. */
+  sweepFor(side: number, amount: number, skipped: number, market: Market): MarketSweep {
     const bound = side === buy ? market.highestTrade : market.lowestTrade;
     this.sweep.measure(market, side, quantityMax, bound, skipped, amount);
-    return this.sweep.lots;
+    return this.sweep;
   }
 
   /**

@@ -112,7 +112,15 @@ export class NaiveOrderCommands extends NaiveMarketCommands {
     if (amount !== undefined) {
       const spend =
         order.side === Side.Buy ? withoutFee(this.rulesFor(order, rules), amount) : BigInt(amount);
-      order.quantity = this.sweep(order, market, 2 ** 31 - 1, spend).lots;
+      const { cost, isSpent, limit, lots } = this.sweep(order, market, 2 ** 31 - 1, spend);
+      order.quantity = lots;
+      if (this.version >= 4 && !isSpent && spend > 0n) {
+        // The book ends first: the order also wants what the rest of its amount would get at the last price.
+        const missing = lots === 0 ? 0 : Number((spend - cost) / notionalOf(rules, limit, 1));
+        if (lots === 0) order.quantity = rules.minimumQuantityLots;
+        if (missing > 0)
+          order.quantity = Math.max(lots + 1, Math.min(lots + missing, rules.maximumQuantityLots));
+      }
       order.remaining = order.quantity;
       if (order.quantity < rules.minimumQuantityLots) {
         throw new Refusal("BadQuantity", rules.minimumQuantityLots);
