@@ -7,7 +7,7 @@ import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster"
 import type { ReadOptions } from "@lockstep/gateway/requests/requests";
 import { AccountEvents } from "./account/account-events.ts";
 import { BustedMarkets, FormerMarkets } from "./markets/former-markets.ts";
-import { Symbols } from "./markets/symbols.ts";
+import { isListed, Symbols } from "./markets/symbols.ts";
 import { ClientOrderIds } from "./orders/client-order-ids.ts";
 import { BinanceError } from "./requests/binance-error.ts";
 import { RecentValues } from "./requests/recent-values.ts";
@@ -20,8 +20,8 @@ type Commands = LockstepApi["commands"];
 export interface MarketSource {
   /** Returns all markets, at most a second old; newer ones if `has` returns false for these. */
   markets(has?: (markets: Markets) => boolean): Promise<Markets>;
-  /** Returns one market with its present ticks and lots. */
-  market(marketId: number): Promise<Market>;
+  /** Returns one market, by symbol or id, with its present rules. */
+  market(name: string | number): Promise<Market>;
 }
 
 /** An answer with its place in the log. */
@@ -126,7 +126,10 @@ export class Exchange {
 
   /** @throws BinanceError */
   async marketOf(symbol: string): Promise<Market> {
-    const hasSymbol = (markets: Markets): boolean => Symbols.of(markets).find(symbol) !== undefined;
+    const hasSymbol = (markets: Markets): boolean => {
+      const market = Symbols.of(markets).find(symbol);
+      return market !== undefined && isListed(market);
+    };
     return Symbols.of(await this.#source.markets(hasSymbol)).market(symbol);
   }
 
@@ -138,15 +141,21 @@ export class Exchange {
     return (await this.symbols()).find(symbol) ?? this.#formerMarkets.market(symbol);
   }
 
-  /** Returns a market with its present ticks and lots, which an order is counted in. */
+  /** Returns the market that has a symbol now, with its present rules. @throws BinanceError */
   marketNow(symbol: string): Promise<Market> {
     const known = (this.#marketsNow ??= this.#keepMarkets());
     let market = known.get(symbol);
     if (market === undefined) {
-      market = this.marketOf(symbol).then(({ marketId }) => this.#source.market(marketId));
+      market = this.#listed(symbol);
       known.set(symbol, market);
       market.catch(() => known.delete(symbol));
     }
+    return market;
+  }
+
+  async #listed(symbol: string): Promise<Market> {
+    const market = await this.#source.market((await this.marketOf(symbol)).symbol);
+    if (!isListed(market)) throw new BinanceError(-1121, "Invalid symbol.");
     return market;
   }
 

@@ -1,6 +1,18 @@
 import { accountsRejections } from "../accounts/accounts-rejections.ts";
 import { defineContract } from "../contract/define-contract.ts";
-import { bool, enumOf, enumeration, group, i32, id, optional, since, u32, u53 } from "../contract/fields.ts";
+import {
+  bool,
+  enumOf,
+  enumeration,
+  group,
+  i32,
+  id,
+  laterFields,
+  optional,
+  since,
+  u32,
+  u53,
+} from "../contract/fields.ts";
 import {
   clockRejections,
   completeSinceUs,
@@ -40,6 +52,20 @@ const bustedAtUs = since(
   optional(u53("time at which the trade was busted; absent if it stands", "microseconds since 1970")),
 );
 
+/** Exact terms of a trade from before a change of its market's units, which versions 2 and 3 allowed. */
+const tradedAs = laterFields(4, {
+  tradedTickSize: u53(
+    "tick size at the time of the trade; absent if it is the market's present one, as is the lot size",
+  ),
+  tradedLotSize: u53("lot size at the time of the trade; absent in the same case"),
+  tradedTickCount: u32(
+    "exact price, in the ticks of that time; `priceTicks` is the nearest in the present ones",
+  ),
+  tradedLotCount: u32(
+    "exact quantity, in the lots of that time; `quantityLots` is the nearest in the present ones",
+  ),
+});
+
 /** Place of the event that made the row. */
 const place = {
   position: u53("position of its command in the log"),
@@ -56,7 +82,7 @@ export const exchangeHistoryContract = defineContract({
   name: "exchange-history",
   partOf: "exchange",
   schemaId: 12,
-  version: 3,
+  version: 4,
   doc: "History of the exchange: trades, fills, orders, candles and tickers.",
   enums: {
     ...exchangeContract.enums,
@@ -177,6 +203,7 @@ export const exchangeHistoryContract = defineContract({
           takerSide: enumOf("Side", "side of the incoming order"),
           position,
           bustedAtUs,
+          ...tradedAs,
         }),
       },
     },
@@ -202,6 +229,7 @@ export const exchangeHistoryContract = defineContract({
           feeAmount,
           position,
           bustedAtUs,
+          ...tradedAs,
         }),
       },
     },

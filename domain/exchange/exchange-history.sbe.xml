@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="exchange-history" id="12" version="3" description="History of the exchange: trades, fills, orders, candles and tickers." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="exchange-history" id="12" version="4" description="History of the exchange: trades, fills, orders, candles and tickers." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -203,7 +203,7 @@
     <field name="marketId" id="1" description="the market" type="u32"/>
     <field name="cursor" id="2" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
     <field name="completeSinceUs" id="3" description="beginning of the known history; absent if the history is complete (microseconds since 1970)" type="u53Optional" presence="optional"/>
-    <group name="trades" id="4" description="trades, in the order of the query" dimensionType="groupSizeMax1000" blockLength="41">
+    <group name="trades" id="4" description="trades, in the order of the query" dimensionType="groupSizeMax1000" blockLength="65">
       <field name="tradeId" id="1" description="number of the trade in its market, from 1" type="id"/>
       <field name="timeUs" id="2" description="cluster time of the event (microseconds since 1970)" type="u53"/>
       <field name="priceTicks" id="3" description="price (ticks)" type="u32"/>
@@ -211,13 +211,17 @@
       <field name="takerSide" id="5" description="side of the incoming order" type="Side"/>
       <field name="position" id="6" description="position of its command in the log" type="u53Optional" presence="optional" sinceVersion="2"/>
       <field name="bustedAtUs" id="7" description="time at which the trade was busted; absent if it stands (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="2"/>
+      <field name="tradedTickSize" id="8" description="tick size at the time of the trade; absent if it is the market's present one, as is the lot size" type="u53Optional" presence="optional" sinceVersion="4"/>
+      <field name="tradedLotSize" id="9" description="lot size at the time of the trade; absent in the same case" type="u53Optional" presence="optional" sinceVersion="4"/>
+      <field name="tradedTickCount" id="10" description="exact price, in the ticks of that time; `priceTicks` is the nearest in the present ones" type="u32Optional" presence="optional" sinceVersion="4"/>
+      <field name="tradedLotCount" id="11" description="exact quantity, in the lots of that time; `quantityLots` is the nearest in the present ones" type="u32Optional" presence="optional" sinceVersion="4"/>
     </group>
   </sbe:message>
   <sbe:message name="FillList" id="41" description="Page of an account's fills." blockLength="44">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="cursor" id="2" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
     <field name="completeSinceUs" id="3" description="beginning of the known history; absent if the history is complete (microseconds since 1970)" type="u53Optional" presence="optional"/>
-    <group name="fills" id="4" description="fills, in the order of the query" dimensionType="groupSizeMax1000" blockLength="82">
+    <group name="fills" id="4" description="fills, in the order of the query" dimensionType="groupSizeMax1000" blockLength="106">
       <field name="marketId" id="1" description="the market" type="u32"/>
       <field name="orderId" id="2" description="exchange's id of the order" type="id"/>
       <field name="clientOrderId" id="3" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
@@ -232,6 +236,10 @@
       <field name="feeAmount" id="12" description="fee charged (minor units of the quote asset)" type="u53"/>
       <field name="position" id="13" description="position of its command in the log" type="u53Optional" presence="optional" sinceVersion="2"/>
       <field name="bustedAtUs" id="14" description="time at which the trade was busted; absent if it stands (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="2"/>
+      <field name="tradedTickSize" id="15" description="tick size at the time of the trade; absent if it is the market's present one, as is the lot size" type="u53Optional" presence="optional" sinceVersion="4"/>
+      <field name="tradedLotSize" id="16" description="lot size at the time of the trade; absent in the same case" type="u53Optional" presence="optional" sinceVersion="4"/>
+      <field name="tradedTickCount" id="17" description="exact price, in the ticks of that time; `priceTicks` is the nearest in the present ones" type="u32Optional" presence="optional" sinceVersion="4"/>
+      <field name="tradedLotCount" id="18" description="exact quantity, in the lots of that time; `quantityLots` is the nearest in the present ones" type="u32Optional" presence="optional" sinceVersion="4"/>
     </group>
   </sbe:message>
   <sbe:message name="ClosedOrderList" id="44" description="Page of an account's closed orders." blockLength="44">

@@ -39,6 +39,7 @@ import { ExchangeRows } from "./history/exchange-rows.ts";
 import { onFill } from "./history/fill.ts";
 import { answerOrderTerms, answerPreventedTrades } from "./history/order-change-rows.ts";
 import { readPlacedOrders } from "./history/placed-order-rows.ts";
+import { PresentUnits } from "./history/present-units.ts";
 
 /** Allows only an account's owner and operators to ask. */
 const OWNER: Guard = { query: "accounts.Account", field: "accountId" };
@@ -46,7 +47,7 @@ const OWNER: Guard = { query: "accounts.Account", field: "accountId" };
 /** Trades, fills, candles and tickers, made from the events of the exchange. */
 export const exchangeHistory: Projection = {
   name: "exchange-history",
-  version: 3,
+  version: 4,
   protocol: protocol(exchangeHistoryContract, exchangeHistoryCodecs),
   // The service remembers only some of the closed orders.
   remembers: [{ query: "exchange.Order", rejection: ExchangeRejectionCode.UnknownOrder }],
@@ -65,7 +66,7 @@ export const exchangeHistory: Projection = {
       remembering: [
         answerFor(exchangeContract, {
           [decoders.Order.templateId]: (view, offset, context) =>
-            answerOrder(history, orders, order.wrap(view, offset), context),
+            answerOrder(history, orders, order.wrap(view, offset), new PresentUnits(rows.history), context),
         }),
       ],
       writeRows: () => rows.candles.release(),
@@ -76,8 +77,8 @@ export const exchangeHistory: Projection = {
           rows.knownMarkets.add(market.marketId);
           rows.history.added(market);
         }),
-        on(exchangeContract, decoders.MarketRulesChanged, (market) => rows.history.changed(market)),
-        on(exchangeContract, decoders.MarketDelisted, ({ marketId }) => rows.history.delisted(marketId)),
+        on(exchangeContract, decoders.MarketRulesChanged, (market, at) => rows.rulesChanged(market, at)),
+        on(exchangeContract, decoders.MarketDelisted, (market) => rows.history.delisted(market)),
         onFill((fill, at) => rows.filled(fill, at)),
         on(exchangeContract, decoders.FillBusted, (fill, at) => rows.busted(fill, at)),
         on(exchangeContract, decoders.TopOfBookChanged, (book) => rows.topOfBookChanged(book)),
@@ -90,6 +91,7 @@ function answerOrder(
   history: History,
   orders: ChannelEvents,
   query: Decoder<"Order">,
+  units: PresentUnits,
   context: Context,
 ): void {
   const orderId = query.hasOrderId ? query.orderId : undefined;
@@ -100,7 +102,8 @@ function answerOrder(
     return context.reject(ExchangeRejectionCode.UnknownOrder, orderId ?? clientOrderId);
   }
   const rest = { accountId: query.accountId, remainingLots: 0, heldAmount: 0 };
-  new encoders.OrderState().reply(context).set({ ...found, ...rest } as Message<"OrderState">);
+  const state = units.row(found, found.marketId, found.position);
+  new encoders.OrderState().reply(context).set({ ...state, ...rest } as Message<"OrderState">);
 }
 
 type PlacedOrder = ExchangeHistoryMessage<"PlacedOrderList">["orders"][number];
@@ -140,8 +143,9 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
     if (page.cursor !== undefined) reply.cursor = page.cursor;
     tellGap(reply, this.history);
     const bustOf = this.rows.standing.bustsAmong(page.events, this.trade);
+    const units = this.presentUnits();
     for (const event of page.events) {
-      const trade = this.trade.wrap(event.view, event.offset).toObject();
+      const trade = units.trade(this.trade.wrap(event.view, event.offset).toObject(), event.position);
       const bustedAtUs = bustOf(trade.marketId, trade.tradeId);
       reply.trades.add().set({ ...trade, timeUs: event.timeUs, position: event.position, bustedAtUs });
     }
@@ -172,8 +176,9 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
     if (page.cursor !== undefined) reply.cursor = page.cursor;
     tellGap(reply, this.history);
     const bustOf = this.rows.standing.bustsAmong(page.events, this.fill);
+    const units = this.presentUnits();
     for (const event of page.events) {
-      const fill = this.fill.wrap(event.view, event.offset).toObject();
+      const fill = units.trade(this.fill.wrap(event.view, event.offset).toObject(), event.position);
       const bustedAtUs = bustOf(fill.marketId, fill.tradeId);
       reply.fills.add().set({ ...fill, timeUs: event.timeUs, position: event.position, bustedAtUs });
     }
@@ -193,7 +198,8 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
     reply.accountId = accountId;
     if (page.cursor !== undefined) reply.cursor = page.cursor;
     tellGap(reply, this.history);
-    for (const order of page.orders) reply.orders.add().set(order);
+    const units = this.presentUnits();
+    for (const order of page.orders) reply.orders.add().set(units.row(order, order.marketId, order.position));
   }
 
   onPlacedOrders(query: ExchangeHistoryDecoder<"PlacedOrders">, context: Context): void {
@@ -206,16 +212,19 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
     reply.marketId = marketId;
     if (page.cursor !== undefined) reply.cursor = page.cursor;
     tellGap(reply, this.history);
-    for (const order of page.orders) reply.orders.add().set({ ...UNTOLD, ...order } as PlacedOrder);
+    const units = this.presentUnits();
+    for (const order of page.orders) {
+      reply.orders.add().set({ ...UNTOLD, ...units.row(order, marketId, order.position) } as PlacedOrder);
+    }
   }
 
   onOrderTerms(query: ExchangeHistoryDecoder<"OrderTerms">, context: Context): void {
-    answerOrderTerms(this.history, this.orders, query, context);
+    answerOrderTerms(this.history, this.orders, query, this.presentUnits(), context);
   }
 
   onPreventedTrades(query: ExchangeHistoryDecoder<"PreventedTrades">, context: Context): void {
     if (this.isMarket(query.marketId, context)) {
-      answerPreventedTrades(this.history, this.orders, query, context);
+      answerPreventedTrades(this.history, this.orders, query, this.presentUnits(), context);
     }
   }
 
@@ -236,7 +245,12 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
       fromUs: query.hasFromUs ? query.fromUs : 0,
       toUs: query.hasToUs ? query.toUs : TIME_MAX_US,
     });
-    for (const candle of found) Object.assign(reply.candles.add(), candle);
+    const units = this.presentUnits();
+    for (const candle of found) Object.assign(reply.candles.add(), units.candle(candle, marketId));
+  }
+
+  private presentUnits(): PresentUnits {
+    return new PresentUnits(this.rows.history);
   }
 
   /** Finds the place before a trade: the trade ids of a market increase with the log. */
@@ -285,19 +299,20 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
       ? [query.marketId, query.marketId + 1]
       : [0, Number.MAX_SAFE_INTEGER];
     const reply = new exchangeHistoryEncoders.TickerList().reply(context);
+    const units = this.presentUnits();
     for (const { key, value: market } of markets.range({ from: [from], to: [to] })) {
       const marketId = key[0] as number;
       const day = candles.dayBefore(marketId, context.now);
       const before = candles.closeBefore(marketId, context.now - DAY_US);
-      const ticker = reply.tickers.add();
-      Object.assign(ticker, market);
-      ticker.marketId = marketId;
-      ticker.openTicks = before ?? day?.openTicks ?? 0;
-      ticker.highTicks = day?.highTicks ?? 0;
-      ticker.lowTicks = day?.lowTicks ?? 0;
-      ticker.volumeLots = day?.volumeLots ?? 0;
-      ticker.quoteAmount = day?.quoteAmount ?? 0;
-      ticker.tradeCount = day?.tradeCount ?? 0;
+      const ofDay = {
+        openTicks: before ?? day?.openTicks ?? 0,
+        highTicks: day?.highTicks ?? 0,
+        lowTicks: day?.lowTicks ?? 0,
+        volumeLots: day?.volumeLots ?? 0,
+        quoteAmount: day?.quoteAmount ?? 0,
+        tradeCount: day?.tradeCount ?? 0,
+      };
+      Object.assign(reply.tickers.add(), market, { marketId }, units.candle(ofDay, marketId));
     }
   }
 }

@@ -152,7 +152,8 @@
       <validValue name="TooManyMarkets" description="there is no room for another market; value is the number of markets">116</validValue>
       <validValue name="MarketHalted" description="an operator has halted the market; orders may only be cancelled">122</validValue>
       <validValue name="OtherOrderStatus" description="the order is open, but does not meet the condition for the cancellation; value is its executed quantity, in lots">123</validValue>
-      <validValue name="MarketHasOrders" description="tick size, lot size and higher fees may change only while the market has no open orders; value is their number">124</validValue>
+      <validValue name="MarketHasOrders" description="fees may rise (and, before version 4, tick size and lot size change) only while the market has no open orders; value is their number">124</validValue>
+      <validValue name="UnitsAreFixed" description="a market's tick size and lot size never change, because its prices and quantities are counted in them; delist the market (delist-market) and create it again with the same symbol (create-market); value is its id">160</validValue>
       <validValue name="BadTrigger" description="a waiting order needs a trigger, and a trigger price or distance that the last price has not reached; value is the last price">125</validValue>
       <validValue name="CannotBeAmended" description="the order waits for its trigger or shows only a part; cancel it and place another one; value is its id">126</validValue>
       <validValue name="BadTerms" description="the terms of the order contradict each other: a quote amount is for market orders without a quantity, and visible lots are for limit orders that may rest">127</validValue>
@@ -268,7 +269,7 @@
     <field name="phase" id="2" description="new phase" type="MarketPhase"/>
     <field name="durationUs" id="3" description="duration; absent: until the market is resumed (microseconds)" type="u53Optional" presence="optional"/>
   </sbe:message>
-  <sbe:message name="ChangeMarket" id="11" description="Changes rules of a market. A reference price becomes the middle of the price band. Tick size, lot size and higher fees can change only while the market has no open orders." sinceVersion="2" blockLength="89">
+  <sbe:message name="ChangeMarket" id="11" description="Changes rules of a market. A reference price becomes the middle of the price band. Fees can rise only while the market has no open orders. Tick size and lot size must stay as they are: to change them, delist the market and create it again." sinceVersion="2" blockLength="89">
     <field name="marketId" id="1" description="the market" type="u32"/>
     <field name="feeAccountId" id="2" description="account that receives the fees" type="u32Optional" presence="optional"/>
     <field name="lotSize" id="3" description="size of one lot (minor units of the base asset)" type="u53Optional" presence="optional"/>
@@ -440,7 +441,7 @@
   <sbe:message name="BookOrders" id="30" description="Single orders of a market's book, if the market shows them." sinceVersion="2" blockLength="4">
     <field name="marketId" id="1" description="the market" type="u32"/>
   </sbe:message>
-  <sbe:message name="CheckOrder" id="27" description="Result that an order would have if it were placed now. The query is rejected if the order would be." sinceVersion="2" blockLength="180">
+  <sbe:message name="CheckOrder" id="27" description="Result that an order would have if it were placed now. The query is rejected if the order would be. An `afterOrderId` of 0 stands for an order that is not placed yet." sinceVersion="2" blockLength="180">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="side" id="3" description="buy or sell" type="Side"/>
@@ -978,8 +979,9 @@
     <field name="quantityLots" id="3" description="quantity that would trade (lots)" type="u53"/>
     <field name="surplusLots" id="4" description="surplus at this price: positive to buy, negative to sell (lots)" type="i53"/>
   </sbe:message>
-  <sbe:message name="MarketDelisted" id="79" description="A market was delisted; its symbol is free." sinceVersion="2" blockLength="4">
+  <sbe:message name="MarketDelisted" id="79" description="A market was delisted; its symbol is free." sinceVersion="2" blockLength="12">
     <field name="marketId" id="1" description="the market" type="u32"/>
+    <field name="tickSize" id="2" description="amount that one tick adds to the price of one lot (minor units of the quote asset)" type="u53Optional" presence="optional" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="TradeBusted" id="77" description="An operator has busted a trade." sinceVersion="2" blockLength="28">
     <field name="marketId" id="1" description="the market" type="u32"/>

@@ -1,7 +1,11 @@
 import type { History } from "../contract/projection.ts";
 import { Candles } from "../exchange/history/candles.ts";
 import { MarketHistory, type MarketTermsRow } from "../exchange/history/market-history.ts";
+import { candleUnitsOf } from "../exchange/history/market-units.ts";
 import { proportionOf } from "./position.ts";
+
+/** Lots whose price stands for that of one lot, if that is no whole amount. */
+const FRACTION_LOTS = 1_000_000;
 
 /** Exchange of one asset for another one at a market. */
 interface Step {
@@ -70,11 +74,12 @@ export class AssetPrices {
     for (const { fromAssetId, marketId, terms } of way) {
       const priceTicks = this.candles.closeBefore(marketId, hourUs);
       if (priceTicks === undefined) return undefined;
-      const lotPrice = priceTicks * terms.tickSize;
+      const units = candleUnitsOf(terms);
+      // A price in later units of the market may be a fraction of a tick.
+      const lots = Number.isInteger(priceTicks) ? 1 : FRACTION_LOTS;
+      const [price, quantity] = [Math.round(priceTicks * units.tickSize * lots), units.lotSize * lots];
       const isSale = fromAssetId === terms.baseAssetId;
-      worth = isSale
-        ? proportionOf(lotPrice, worth, terms.lotSize)
-        : proportionOf(terms.lotSize, worth, lotPrice);
+      worth = isSale ? proportionOf(price, worth, quantity) : proportionOf(quantity, worth, price);
     }
     return worth;
   }

@@ -1,6 +1,7 @@
 import type { ChannelEvents } from "../contract/projection.ts";
 import { type Decoder, decoders, Side } from "../exchange/exchange-messages.ts";
 import type { Fill } from "../exchange/history/fill.ts";
+import { type UnitHistory, unitsAt } from "../exchange/history/market-units.ts";
 import { addTrade, noPosition, type Position, type PositionTrade, proportionOf } from "./position.ts";
 
 export function tradeOf(
@@ -21,10 +22,10 @@ export function withoutTrade(
   position: Position,
   busted: Decoder<"FillBusted">,
   orders: ChannelEvents,
-  lotSize: number,
+  market: UnitHistory,
 ): Position {
-  const trades = tradesSinceFlat(position.quantity, busted, orders, lotSize);
-  if (trades === undefined) return withOpposite(position, tradeOf(busted, lotSize));
+  const trades = tradesSinceFlat(position.quantity, busted, orders, market);
+  if (trades === undefined) return withOpposite(position, tradeOf(busted, market.lotSize));
   const [before, after] = [trades, trades.filter(({ isBusted }) => !isBusted)].map(sumOf);
   return {
     quantity: after.quantity,
@@ -59,7 +60,7 @@ function tradesSinceFlat(
   quantityNow: number,
   busted: Decoder<"FillBusted">,
   orders: ChannelEvents,
-  lotSize: number,
+  market: UnitHistory,
 ): KnownTrade[] | undefined {
   const { accountId, marketId } = busted;
   const [filled, returned] = [new decoders.OrderFilled(), new decoders.FillBusted()];
@@ -68,7 +69,7 @@ function tradesSinceFlat(
   const gone = new Set<string>();
   let quantity = quantityNow;
   let isFound = false;
-  for (const { view, offset, templateId } of orders.taken(accountId)) {
+  for (const { view, offset, templateId, position } of orders.taken(accountId)) {
     if (templateId === decoders.FillBusted.templateId) {
       const fill = returned.wrap(view, offset);
       if (fill.marketId === marketId && nameOf(fill) !== nameOf(busted)) gone.add(nameOf(fill));
@@ -76,7 +77,7 @@ function tradesSinceFlat(
     if (templateId !== decoders.OrderFilled.templateId) continue;
     const fill = filled.wrap(view, offset);
     if (fill.marketId !== marketId || gone.has(nameOf(fill))) continue;
-    const trade = tradeOf(fill, lotSize);
+    const trade = tradeOf(fill, unitsAt(market, position).lotSize);
     const isBusted = nameOf(fill) === nameOf(busted);
     const after = quantity;
     quantity -= trade.quantity;

@@ -2,6 +2,7 @@ import type { Context } from "../contract/context.ts";
 import { readRows, tellGap } from "../contract/history-page.ts";
 import {
   type ChannelEvents,
+  type EventTime,
   type Guard,
   type History,
   on,
@@ -14,6 +15,7 @@ import { protocol } from "../contract/protocol.ts";
 import { exchangeContract } from "../exchange/exchange-contract.ts";
 import { type Decoder as ExchangeDecoder, decoders } from "../exchange/exchange-messages.ts";
 import { type NewFill, onFill } from "../exchange/history/fill.ts";
+import { type UnitHistory, unitsAt, withUnits } from "../exchange/history/market-units.ts";
 import { StandingTrades } from "../exchange/history/standing-trades.ts";
 import { type Position, proportionOf } from "./position.ts";
 import { tradeOf, withoutTrade } from "./position-correction.ts";
@@ -34,7 +36,7 @@ const OWNER: Guard = { query: "accounts.Account", field: "accountId" };
 /** Profit and loss of every account's trades, and the worth of its balances. */
 export const positions: Projection = {
   name: "positions",
-  version: 3,
+  version: 4,
   layout: 3,
   protocol: protocol(positionsContract, positionsCodecs),
   guards: { Positions: OWNER, Worth: OWNER },
@@ -44,9 +46,9 @@ export const positions: Projection = {
       service: positionsService(new PositionQueries(history, book)),
       writeRows: () => book.positions.writeRows(),
       handlers: [
-        on(exchangeContract, decoders.MarketAdded, (market) => book.unitsChanged(market)),
-        on(exchangeContract, decoders.MarketRulesChanged, (market) => book.unitsChanged(market)),
-        onFill((fill) => book.filled(fill)),
+        on(exchangeContract, decoders.MarketAdded, (market) => book.marketAdded(market)),
+        on(exchangeContract, decoders.MarketRulesChanged, (market, at) => book.rulesChanged(market, at)),
+        onFill((fill, at) => book.filled(fill, at)),
         on(exchangeContract, decoders.FillBusted, (fill) => book.busted(fill)),
         on(exchangeContract, decoders.TradeBusted, (trade, { timeUs }) => book.tradeBusted(trade, timeUs)),
       ],
@@ -54,11 +56,11 @@ export const positions: Projection = {
   },
 };
 
-interface MarketPrice {
-  readonly lotSize: number;
-  /** Amount that one tick adds to the price of one lot, and the price of the last trade; 0 before the first. */
+interface MarketPrice extends UnitHistory {
   tickSize: number;
+  /** Price of the last trade, in the units at its position; 0 before the first. */
   lastTicks: number;
+  lastPosition?: number;
 }
 
 class PositionBook {
@@ -74,12 +76,17 @@ class PositionBook {
     this.standing = new StandingTrades(history, "position-busts");
   }
 
-  unitsChanged({ marketId, lotSize }: { readonly marketId: number; readonly lotSize: number }): void {
-    const { tickSize, lastTicks } = this.markets.get([marketId]) ?? { tickSize: 0, lastTicks: 0 };
-    if (lotSize > 0) this.markets.set([marketId], { tickSize, lastTicks, lotSize });
+  marketAdded({ marketId, lotSize }: ExchangeDecoder<"MarketAdded">): void {
+    if (lotSize > 0) this.markets.set([marketId], { tickSize: 0, lastTicks: 0, lotSize });
   }
 
-  filled(fill: NewFill): void {
+  rulesChanged(rules: ExchangeDecoder<"MarketRulesChanged">, { position }: EventTime): void {
+    const key = [rules.marketId];
+    const market = this.markets.get(key) ?? { tickSize: 0, lastTicks: 0, lotSize: rules.lotSize };
+    this.markets.set(key, withUnits(market, rules, position));
+  }
+
+  filled(fill: NewFill, at: EventTime): void {
     const { accountId, marketId } = fill;
     const key = [marketId];
     const market = this.markets.get(key);
@@ -89,6 +96,7 @@ class PositionBook {
     const { priceTicks, quantityLots, quoteAmount } = fill;
     market.tickSize = quoteAmount / quantityLots / priceTicks;
     market.lastTicks = priceTicks;
+    market.lastPosition = at.position;
     this.markets.set(key, market);
   }
 
@@ -97,14 +105,15 @@ class PositionBook {
     const market = this.markets.get([marketId]);
     if (market === undefined) return;
     this.positions.change(accountId, marketId, (position) =>
-      withoutTrade(position, fill, this.orders, market.lotSize),
+      withoutTrade(position, fill, this.orders, market),
     );
   }
 
   tradeBusted({ marketId, tradeId }: ExchangeDecoder<"TradeBusted">, timeUs: number): void {
     const market = this.markets.get([marketId]);
     if (market === undefined || this.standing.takeBack(marketId, tradeId, timeUs) === undefined) return;
-    this.markets.set([marketId], { ...market, lastTicks: this.standing.lastPrice(marketId) });
+    const { priceTicks = 0, position = 0 } = this.standing.last(marketId) ?? {};
+    this.markets.set([marketId], { ...market, lastTicks: priceTicks, lastPosition: position });
   }
 }
 
@@ -145,8 +154,8 @@ function valueOf(
   market: MarketPrice | undefined,
 ): { readonly marketAmount: number; readonly unrealisedAmount: number } | undefined {
   if (market === undefined || market.lastTicks === 0) return undefined;
-  const { lastTicks, tickSize, lotSize } = market;
-  const marketAmount = proportionOf(lastTicks * tickSize, Math.abs(quantity), lotSize);
+  const { tickSize, lotSize } = unitsAt(market, market.lastPosition ?? 0);
+  const marketAmount = proportionOf(market.lastTicks * tickSize, Math.abs(quantity), lotSize);
   const gain = marketAmount - entryAmount;
   return { marketAmount, unrealisedAmount: quantity < 0 ? -gain : gain };
 }

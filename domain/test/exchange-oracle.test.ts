@@ -29,8 +29,9 @@ const builds = [webAssemblyBuild, undefined, javaScriptBuild()];
  * sequence shrinks by commands.
  */
 test.each([
-  { version: 3, where: "in many markets", numRuns: 40, draw: drawCommand },
-  { version: 3, where: "in a busy one", numRuns: 10, draw: drawBusyCommand },
+  { version: 4, where: "in many markets", numRuns: 40, draw: drawCommand },
+  { version: 3, where: "in many markets", numRuns: 10, draw: drawCommand },
+  { version: 4, where: "in a busy one", numRuns: 10, draw: drawBusyCommand },
   { version: 2, where: "in many markets", numRuns: 10, draw: drawCommand },
 ])(
   "version $version of the exchange does what the naive one does $where, command by command",
@@ -75,7 +76,7 @@ test("the random commands cover all features", () => {
   const byCluster: string[] = Object.keys(builtInRejections).filter((name) => name !== "Forbidden");
   const ofHours = Object.keys(exchangeContract.rejections).filter((name) => name.includes("TradingHours"));
   const ofPhases = ["NotInThisPhase", "BadPhase", "NoSuchPart", "UnknownTrade"];
-  const ofTerms = ["PositionTooLarge", "FeesWouldRise", "BadFee", "TooManyUnfilledOrders"];
+  const ofTerms = ["UnitsAreFixed", "PositionTooLarge", "FeesWouldRise", "BadFee", "TooManyUnfilledOrders"];
   const seldom = [...byCluster, ...ofHours, "MarketHasOrders", "OtherOrderStatus", ...ofPhases, ...ofTerms]; // Trading hours: one market alone has them.
   const rejections = Object.keys(exchangeContract.rejections).filter(
     (name) => ![...seldom, ...notDrawn, "BadTimeout", "CannotBust"].includes(name),

@@ -140,15 +140,28 @@ describe("an operator", () => {
     exchange.buy(bob, 1, 100).replies("OrderPlaced");
   });
 
-  test("changes ticks, lots and higher fees only while no order is open", () => {
+  test("raises fees only while no order is open", () => {
     const exchange = exchangeWith({ takerFeePpm: 100 });
     const orderId = orderIdOf(exchange.buy(alice, 5, 100));
-    for (const changes of [{ tickSize: 2 }, { lotSize: 2 }, { makerFeePpm: 101 }]) {
-      exchange.byOperator("ChangeMarket", { marketId: MARKET, ...changes }).isRejected("MarketHasOrders", 1);
-    }
+    exchange
+      .byOperator("ChangeMarket", { marketId: MARKET, makerFeePpm: 101 })
+      .isRejected("MarketHasOrders", 1);
     exchange.byOperator("ChangeMarket", { marketId: MARKET, makerFeePpm: 100 }).replies("MarketChanged");
     exchange.by(alice, "CancelOrder", { orderId });
-    exchange.byOperator("ChangeMarket", { marketId: MARKET, tickSize: 2 }).replies("MarketChanged");
+    exchange.byOperator("ChangeMarket", { marketId: MARKET, makerFeePpm: 101 }).replies("MarketChanged");
+  });
+
+  test("keeps tick size and lot size, even in a market that never had an order", () => {
+    const exchange = exchangeWith({ tickSize: 1, lotSize: 1 });
+    exchange.scenario.activate(4);
+    for (const changes of [{ tickSize: 2 }, { lotSize: 2 }]) {
+      exchange
+        .byOperator("ChangeMarket", { marketId: MARKET, ...changes })
+        .isRejected("UnitsAreFixed", MARKET);
+    }
+    exchange
+      .byOperator("ChangeMarket", { marketId: MARKET, tickSize: 1, lotSize: 1 })
+      .replies("MarketChanged");
     exchange.byOperator("ChangeMarket", { marketId: MARKET, tickSize: 0 }).isRejected("BadMarket", 5);
   });
 

@@ -240,6 +240,8 @@ function drawOperation(draw: Draw, naive: NaiveExchange): Pick<DrawnCommand, "na
     { makerFeePpm: draw.below(1_500), openOrdersMax: 3 + draw.below(3) },
     { takerFeePpm: draw.of([2_500, 3_000]) },
     { tickSize: draw.of([1, 3]), lotSize: draw.of([1, 2]) },
+    { tickSize: draw.of([2, 5]) },
+    { lotSize: draw.of([3, 4]) },
     { minimumQuantityLots: 1 + draw.below(2) },
     { feeAccountId: draw.of([1, 2, 77]) },
     { minimumQuantityLots: 0 },

@@ -9,6 +9,8 @@ import {
 } from "../orders/order-entry.ts";
 import { SELF_TRADE_MODES } from "../orders/order-form.ts";
 import { orderLimitsOf, type RateLimit, weightLimitOf } from "../requests/usage.ts";
+import { BinanceError } from "../requests/binance-error.ts";
+import { isListed } from "./symbols.ts";
 import { statusOf, wantedSymbols } from "./wanted-symbols.ts";
 
 /** Permission that each market requires, and each account has. */
@@ -27,7 +29,9 @@ export async function exchangeInfo(request: BinanceRequest): Promise<object> {
   const { exchange, parameters } = request;
   const hasPermission = parameters.text("permissions")?.includes(PERMISSION) ?? true;
   const showsPermissions = parameters.choice("showPermissionSets", { TRUE: true, FALSE: false }) ?? true;
-  const wanted = hasPermission ? await wantedSymbols(request) : [];
+  const named = hasPermission ? await wantedSymbols(request) : [];
+  const wanted = named.filter(([, market]) => isListed(market));
+  if (wanted.length < named.length) throw new BinanceError(-1121, "Invalid symbol.");
   const isVersion2 = await exchange.isVersion2();
   return {
     timezone: "UTC",
@@ -97,7 +101,7 @@ interface Filter {
 /** `GET myFilters`: the filters that bound an account's orders in a market, and not a single order. */
 export async function myFilters({ exchange, parameters }: BinanceRequest): Promise<object> {
   const market = await exchange.marketOf(parameters.required("symbol").toUpperCase());
-  const symbolFilters = filtersOf(market, true).filter(({ filterType }) => filterType.startsWith("MAX_NUM_"));
+  const symbolFilters = filtersOf(market, true).filter(({ filterType }) => filterType.startsWith("MAX_"));
   return { exchangeFilters: [], symbolFilters, assetFilters: [] };
 }
 
@@ -140,5 +144,8 @@ function filtersOf(market: Market, isVersion2: boolean): readonly Filter[] {
           },
         ]),
     { filterType: "MAX_NUM_ORDERS", maxNumOrders: terms.openOrdersMax },
+    ...(terms.maximumPositionLots
+      ? [{ filterType: "MAX_POSITION", maxPosition: market.quantity(terms.maximumPositionLots) }]
+      : []),
   ];
 }

@@ -5,17 +5,22 @@ import { BinanceError } from "../requests/binance-error.ts";
 export class Symbols {
   readonly #markets = new Map<string, Market>();
   readonly #symbols = new Map<number, string>();
+  readonly #byId = new Map<number, Market>();
   static readonly #known = new WeakMap<Markets, Symbols>();
 
   private constructor({ all }: Markets) {
     const counts = new Map<string, number>();
-    for (const { symbol } of all) counts.set(plainSymbol(symbol), (counts.get(plainSymbol(symbol)) ?? 0) + 1);
-    for (const market of all) {
+    for (const symbol of new Set(all.map((market) => market.symbol))) {
+      counts.set(plainSymbol(symbol), (counts.get(plainSymbol(symbol)) ?? 0) + 1);
+    }
+    // A symbol that was delisted and listed again names its newest market.
+    for (const market of all.toSorted((one, other) => one.marketId - other.marketId)) {
       const short = plainSymbol(market.symbol);
       // `AB-C` and `A-BC` would both become ABC, so they keep their own names.
       const symbol = counts.get(short) === 1 ? short : market.symbol.toUpperCase();
       this.#markets.set(symbol, market);
       this.#symbols.set(market.marketId, symbol);
+      this.#byId.set(market.marketId, market);
     }
   }
 
@@ -26,8 +31,9 @@ export class Symbols {
     return symbols;
   }
 
+  /** Markets that are not delisted. */
   get all(): Iterable<readonly [symbol: string, market: Market]> {
-    return this.#markets;
+    return [...this.#markets].filter(([, market]) => isListed(market));
   }
 
   find(symbol: string): Market | undefined {
@@ -53,9 +59,12 @@ export class Symbols {
   }
 
   byId(marketId: number): Market {
-    return this.#markets.get(this.nameOf(marketId))!;
+    return this.#byId.get(marketId) ?? this.market(this.nameOf(marketId));
   }
 }
+
+/** False for a delisted market, whose terms have only symbol, assets and units. */
+export const isListed = ({ terms }: Market): boolean => "openOrdersMax" in terms;
 
 /** `BTCUSD` for `BTC-USD` */
 export const plainSymbol = (symbol: string): string => symbol.toUpperCase().replaceAll(/[^A-Z0-9]/g, "");

@@ -1,4 +1,5 @@
 import type { exchange as contract, Market } from "@lockstep/client";
+import { RejectedError } from "@lockstep/gateway/problem";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
 import type { Exchange } from "../exchange.ts";
 import { BinanceError, combinationInvalid } from "../requests/binance-error.ts";
@@ -24,8 +25,13 @@ type SymbolStatus = keyof typeof SYMBOL_STATUSES;
 const SYMBOL_STATUSES = { TRADING: "TRADING", HALT: "HALT", BREAK: "BREAK" } as const;
 
 export async function statusOf(exchange: Exchange, { marketId }: Market): Promise<SymbolStatus> {
-  const { phase } = await exchange.query(ANONYMOUS, "exchange.market", { marketId });
-  return STATUSES[phase];
+  try {
+    return STATUSES[(await exchange.query(ANONYMOUS, "exchange.market", { marketId })).phase];
+  } catch (error) {
+    // The list of markets is up to a second old, so it may have one that was just delisted.
+    if (error instanceof RejectedError && error.code === "UNKNOWN_MARKET") return "BREAK";
+    throw error;
+  }
 }
 
 /**

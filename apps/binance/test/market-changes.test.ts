@@ -87,3 +87,38 @@ test("the past of a market that is gone can be asked for", async () => {
   expect((await signed("allOrders"))[0]).toMatchObject({ price: "65000.00", executedQty: "0.10" });
   expect((await client.get("trades", { symbol: "NEVER" })).body.code).toBe(-1121);
 });
+
+test("a symbol that is listed again with other ticks names the new market at once, with its position limit", async () => {
+  expect((await client.get("exchangeInfo", {})).status).toBe(200);
+  await expect.poll(async () => (await client.get("exchangeInfo", {})).body.symbols).toEqual([]);
+  expect((await order(ALICE, "BUY", "100")).body.code).toBe(-1121);
+  const units = { baseAssetId: 2, quoteAssetId: 1, lotSize: 1_000_000, tickSize: 5 };
+  const bounds = {
+    minimumQuantityLots: 1,
+    maximumQuantityLots: 1_000,
+    minimumNotional: 0,
+    maximumNotional: 1e9,
+  };
+  const others = {
+    referencePriceTicks: 0,
+    priceBandPpm: 0,
+    openOrdersMax: 9,
+    makerFeePpm: 0,
+    takerFeePpm: 0,
+  };
+  const market = {
+    symbol: "BTC-USD",
+    feeAccountId: 1,
+    maximumPositionLots: 1e9,
+    ...units,
+    ...bounds,
+    ...others,
+  };
+  await operate("exchange.create-market", market);
+  const { orderId } = (await order(ALICE, "BUY", "100")).body;
+  const placed = await client.signed(ALICE, "GET order", { symbol: "BTCUSD", orderId });
+  expect(placed.body).toMatchObject({ symbol: "BTCUSD", price: "100.00", origQty: "0.10" });
+  const [{ filters }] = (await read("exchangeInfo")).symbols;
+  expect(filters).toContainEqual(expect.objectContaining({ filterType: "PRICE_FILTER", tickSize: "5.00" }));
+  expect(filters).toContainEqual({ filterType: "MAX_POSITION", maxPosition: "10000000.00" });
+});

@@ -239,25 +239,28 @@ test("the statement tells a trade that was taken back as that, with the fee that
   }));
 
 test("the statement counts trades in the market's current lots, and fees for its current fee account", () =>
-  scenario((play) => {
-    const { given, ask } = play;
-    market(play);
-    const { accountId } = bob;
-    given(operator, "ChangeMarket", {
-      marketId,
-      ...marketRules,
-      lotSize: 100,
-      feeAccountId: alice.accountId,
-    });
-    given(alice, "PlaceOrder", order(alice, Side.Sell, 5, 100));
-    given(bob, "PlaceOrder", order(bob, Side.Buy, 5, 100));
-    ask(bob, "Statement", { accountId, assetId: SHARE }).expect("StatementPage", {
-      changes: [{ change: 500, balance: 1e9 + 500 }, { change: 1e9 }],
-    });
-    ask(alice, "Statement", { accountId: alice.accountId, assetId: MONEY }).expect("StatementPage", {
-      changes: [{ reason: StatementReason.FeeIncome, change: 10 }, { change: 500 }, { change: 1e9 }],
-    });
-  }));
+  scenario(
+    (play) => {
+      const { given, ask } = play;
+      market(play);
+      const { accountId } = bob;
+      given(operator, "ChangeMarket", {
+        marketId,
+        ...marketRules,
+        lotSize: 100,
+        feeAccountId: alice.accountId,
+      });
+      given(alice, "PlaceOrder", order(alice, Side.Sell, 5, 100));
+      given(bob, "PlaceOrder", order(bob, Side.Buy, 5, 100));
+      ask(bob, "Statement", { accountId, assetId: SHARE }).expect("StatementPage", {
+        changes: [{ change: 500, balance: 1e9 + 500 }, { change: 1e9 }],
+      });
+      ask(alice, "Statement", { accountId: alice.accountId, assetId: MONEY }).expect("StatementPage", {
+        changes: [{ reason: StatementReason.FeeIncome, change: 10 }, { change: 500 }, { change: 1e9 }],
+      });
+    },
+    { version: 3 },
+  ));
 
 test("a market that is gone is listed with what its trades are counted in, also when its symbol is used again", () =>
   scenario((play) => {

@@ -113,7 +113,8 @@ const nameWithout = (unit: string, field: string, ending: string): string =>
 const market: Conversion = {
   needs: "market",
   example: "BTC-USD",
-  read: (name, { markets }) => markets.market(name).marketId,
+  // A symbol may pass to a new market at any time: the id must be that of the market whose ticks and lots were used.
+  read: (name, units) => (units.market ?? units.markets.market(name)).marketId,
   write: (id, { markets }) => markets.all.find(({ marketId }) => marketId === id)?.symbol,
 };
 

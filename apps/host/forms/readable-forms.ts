@@ -1,4 +1,4 @@
-import { UnitError } from "@lockstep/client";
+import { type exchangeHistory, Market, UnitError } from "@lockstep/client";
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Caller } from "@lockstep/gateway/cluster-port";
@@ -228,16 +228,28 @@ function write(
     asset: assetId === undefined ? outer.asset : markets.assets.find((asset) => asset.assetId === assetId),
   };
   const forms = new Map(otherFormsOf(definitions, unitNames).map((form) => [form.field, form]));
+  const traded = units.market && tradedTerms(object, units.market);
   const members = Object.entries(object).flatMap(([name, value]): [string, unknown][] => {
     const definition = definitions[name];
     if (definition?.kind === "group") {
       return [[name, (value as Fields[]).map((entry) => write(definition.fields, entry, units, unitNames))]];
     }
     const form = forms.get(name);
-    const text = form?.write(value as number, units);
+    const text = traded?.[name] ?? form?.write(value as number, units);
     return text === undefined ? [[name, value]] : [[name, value], [form!.name, text]]; // prettier-ignore
   });
   return Object.fromEntries(members) as Fields;
+}
+
+/** Writes the exact price and quantity of a trade from before a change of its market's units. */
+function tradedTerms(
+  trade: Partial<exchangeHistory.TradeList["trades"][number]>,
+  { terms, base, quote }: Market,
+): Readonly<Record<string, string | undefined>> | undefined {
+  const { tradedTickSize: tickSize, tradedLotSize: lotSize, tradedTickCount, tradedLotCount } = trade;
+  if (tickSize === undefined || lotSize === undefined) return undefined;
+  const then = new Market({ ...terms, tickSize, lotSize }, base, quote);
+  return { priceTicks: then.price(tradedTickCount!), quantityLots: then.quantity(tradedLotCount!) };
 }
 
 function invalid(field: string, value: unknown, expected: string): Problem {

@@ -87,13 +87,23 @@ export class ReferenceData {
   }
 
   /**
-   * Returns a market with its present ticks and lots, which an order is counted in.
+   * Returns a market with its present rules. A symbol that was delisted and listed again names the new market.
    * @throws RejectedError UNKNOWN_MARKET
    */
   async market(name: string | number): Promise<Market> {
-    const market = await this.#known("market", name);
-    const { marketId, base, quote } = market;
-    if (this.#goneIds.has(marketId)) return market;
+    const listed = await this.#known("market", name);
+    const isGone = this.#goneIds.has(listed.marketId);
+    if (isGone && String(listed.marketId) === String(name)) return listed;
+    try {
+      if (!isGone) return await this.#present(listed);
+    } catch (error) {
+      if (!(error instanceof RejectedError && error.code === "UNKNOWN_MARKET")) throw error;
+    }
+    const market = known("market", name, await this.#youngerThan(0));
+    return this.#goneIds.has(market.marketId) ? market : this.#present(market);
+  }
+
+  async #present({ marketId, base, quote }: Market): Promise<Market> {
     const { body } = await this.#cluster.query(ANONYMOUS, "exchange.market", { marketId }, LOCAL);
     return new Market(body as unknown as MarketTerms, base, quote);
   }

@@ -1,5 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { CancelReason, type Decoder, encoders, MarketPhase, RejectionCode } from "../exchange-messages.ts";
+import { FIXED_UNITS } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import { mayBeOrdered } from "../trading/market-phases.ts";
 import {
@@ -50,6 +51,9 @@ export class MarketOperations {
     const rules = rulesFrom({ ...market.rules, ...changes } as MarketRules);
     const wrong = wrongRule(rules);
     if (wrong >= 0) return context.reject(RejectionCode.BadMarket, wrong);
+    if (context.version >= FIXED_UNITS && !hasSameUnits(market.rules, rules)) {
+      return context.reject(RejectionCode.UnitsAreFixed, marketId);
+    }
     if (!this.trading.accounts.hasAccount(rules.feeAccountId)) {
       return context.reject(RejectionCode.UnknownAccount, rules.feeAccountId);
     }
@@ -57,9 +61,7 @@ export class MarketOperations {
     if (ordersCount > 0 && needsEmptyBook(market.rules, rules)) {
       return context.reject(RejectionCode.MarketHasOrders, ordersCount);
     }
-    const { feeAccountId, lotSize, tickSize } = market.rules;
-    const isSame =
-      feeAccountId === rules.feeAccountId && lotSize === rules.lotSize && tickSize === rules.tickSize;
+    const isSame = market.rules.feeAccountId === rules.feeAccountId && hasSameUnits(market.rules, rules);
     if (!isSame) this.trading.trades.forget(marketId); // These trades cannot be reversed with the amounts that were paid.
     if (!isSame) this.trading.trades.setOlderPrice(marketId, market.lastPrice);
     market.changeRules(rules, changes.referencePriceTicks);
@@ -92,7 +94,7 @@ export class MarketOperations {
     trades.forget(marketId);
     trades.setOlderPrice(marketId, 0);
     markets.delist(marketId);
-    new encoders.MarketDelisted().publish(context).marketId = marketId;
+    new encoders.MarketDelisted().publish(context).set({ marketId, tickSize: market.rules.tickSize });
   }
 
   /** @returns the number of cancelled orders, at most as many as one command may cancel */
@@ -143,7 +145,9 @@ export class MarketOperations {
  */
 function needsEmptyBook(before: MarketRules, after: MarketRules): boolean {
   const feePpm = ({ makerFeePpm, takerFeePpm }: MarketRules): number => Math.max(makerFeePpm, takerFeePpm);
-  return (
-    after.tickSize !== before.tickSize || after.lotSize !== before.lotSize || feePpm(after) > feePpm(before)
-  );
+  return !hasSameUnits(before, after) || feePpm(after) > feePpm(before);
+}
+
+function hasSameUnits(before: MarketRules, after: MarketRules): boolean {
+  return after.tickSize === before.tickSize && after.lotSize === before.lotSize;
 }

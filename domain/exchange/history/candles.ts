@@ -74,7 +74,7 @@ export interface CandleRange {
 
 /**
  * Prices of all markets by time. Candles of a few lengths are stored; the others are computed from them for
- * each query.
+ * each query. Prices and quantities are in the units of `candleUnitsOf`.
  */
 export class Candles {
   private readonly table: Table<Candle>;

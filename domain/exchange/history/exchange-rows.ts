@@ -1,10 +1,11 @@
 import { KnownIds } from "../../contract/json/known-ids.ts";
 import type { EventTime, History, Table } from "../../contract/projection.ts";
 import { SECOND_US } from "../../contract/values/wall-clock.ts";
-import { Candles } from "./candles.ts";
+import { Candles, type Execution } from "./candles.ts";
 import { type Decoder, Side } from "../exchange-messages.ts";
 import type { NewFill } from "./fill.ts";
 import { MarketHistory } from "./market-history.ts";
+import { candleUnitsOf, lotsIn, recount, ticksIn, type UnitHistory, unitsAt } from "./market-units.ts";
 import { StandingTrades } from "./standing-trades.ts";
 
 /** Current prices and quantities of a market. */
@@ -36,9 +37,18 @@ export class ExchangeRows {
   filled(fill: NewFill, { timeUs }: EventTime): void {
     if (!fill.isTaker) return;
     const { marketId, priceTicks } = fill;
-    this.history.filled(fill);
-    this.candles.add(marketId, timeUs, fill);
+    this.candles.add(marketId, timeUs, forCandles(fill, this.history.filled(fill)));
     this.changeMarket(marketId).lastTicks = priceTicks;
+  }
+
+  rulesChanged(rules: Decoder<"MarketRulesChanged">, { position }: EventTime): void {
+    const { marketId } = rules;
+    const before = this.history.get(marketId);
+    this.history.changed(rules, position);
+    const after = this.history.get(marketId);
+    if (before === undefined || after?.formerUnits === before.formerUnits) return;
+    const row = this.markets.get([marketId]);
+    if (row !== undefined) this.markets.set([marketId], recount(row, before, after!));
   }
 
   /** Removes a busted trade. Both of its sides have an event; only the buyer's counts. */
@@ -49,10 +59,20 @@ export class ExchangeRows {
     const trade = standing.takeBack(marketId, tradeId, timeUs);
     if (trade === undefined) return;
     const secondUs = trade.timeUs - (trade.timeUs % SECOND_US);
-    const others = standing.pricesBetween(marketId, secondUs, secondUs + SECOND_US);
-    const execution = { side: trade.takerSide, priceTicks, quantityLots, quoteAmount };
+    const market = this.history.get(marketId);
+    const others = standing
+      .between(marketId, secondUs, secondUs + SECOND_US)
+      .map(({ priceTicks, position }) =>
+        market === undefined
+          ? priceTicks
+          : ticksIn(priceTicks, unitsAt(market, position), candleUnitsOf(market)),
+      );
+    // Only trades in the present units can be busted.
+    const execution = forCandles({ side: trade.takerSide, priceTicks, quantityLots, quoteAmount }, market);
     this.candles.takeBack(marketId, trade.timeUs, execution, others);
-    this.changeMarket(marketId).lastTicks = standing.lastPrice(marketId);
+    const last = standing.last(marketId);
+    const inPresent = last && market ? recount(last, unitsAt(market, last.position), market) : last;
+    this.changeMarket(marketId).lastTicks = inPresent?.priceTicks ?? 0;
   }
 
   topOfBookChanged(book: Decoder<"TopOfBookChanged">): void {
@@ -75,4 +95,15 @@ export class ExchangeRows {
     this.markets.set(key, row);
     return row;
   }
+}
+
+/** Counts a trade in the units of its market's candles. */
+function forCandles(execution: Execution, market: UnitHistory | undefined): Execution {
+  if (market?.formerUnits === undefined) return execution;
+  const units = candleUnitsOf(market);
+  return {
+    ...execution,
+    priceTicks: ticksIn(execution.priceTicks, market, units),
+    quantityLots: lotsIn(execution.quantityLots, market, units),
+  };
 }

@@ -13,10 +13,19 @@ interface Followed extends LivingOrder, Partial<Terms> {
   quoteAmount: number;
   feeAmount: number;
   changedAtUs: number;
+  /** Position of the last change. No order outlives a change of its market's units. */
+  position: number;
 }
 export type FollowedOrder = Omit<Followed, "status"> & { readonly status: OrderStatus };
 
-const NOTHING = { executedLots: 0, remainingLots: 0, quoteAmount: 0, feeAmount: 0, changedAtUs: 0 };
+const NOTHING = {
+  executedLots: 0,
+  remainingLots: 0,
+  quoteAmount: 0,
+  feeAmount: 0,
+  changedAtUs: 0,
+  position: 0,
+};
 
 const KINDS = new Map(
   (
@@ -69,8 +78,8 @@ export function followOrders(
   }));
 }
 
-function after(order: Followed, told: OrderEvent, { view, offset, timeUs }: KeptEvent): Followed {
-  const next = { ...evolve(order, told)!, changedAtUs: timeUs };
+function after(order: Followed, told: OrderEvent, { view, offset, timeUs, position }: KeptEvent): Followed {
+  const next = { ...evolve(order, told)!, changedAtUs: timeUs, position };
   if (told.event === "order-filled") {
     const { side, quoteAmount, feeAmount } = told.body as Message<"OrderFilled">;
     next.side = side;

@@ -2,15 +2,13 @@ import type { History, Table } from "../../contract/projection.ts";
 import { IdMap } from "../../contract/values/id-map.ts";
 import type { Decoder } from "../exchange-messages.ts";
 import type { Fill } from "./fill.ts";
+import { type UnitHistory, withUnits } from "./market-units.ts";
 
 /** Units of a market's trades. */
-export interface MarketTermsRow {
+export interface MarketTermsRow extends UnitHistory {
   readonly symbol: string;
   readonly baseAssetId: number;
   readonly quoteAssetId: number;
-  readonly lotSize: number;
-  /** Amount of one tick; 0 before the first trade. */
-  readonly tickSize: number;
   readonly isGone: boolean;
 }
 
@@ -18,7 +16,7 @@ export interface MarketTermsRow {
 export class MarketHistory {
   private readonly table: Table<MarketTermsRow>;
   /** Markets with a known tick size; every trade looks here. */
-  private readonly priced = new IdMap<true>();
+  private readonly priced = new IdMap<MarketTermsRow>();
 
   constructor(history: History) {
     this.table = history.table("market-terms");
@@ -30,21 +28,37 @@ export class MarketHistory {
     this.table.set([marketId], { symbol, baseAssetId, quoteAssetId, lotSize, tickSize, isGone: false });
   }
 
-  changed({ marketId, lotSize, tickSize }: Decoder<"MarketRulesChanged">): void {
-    this.change(marketId, { lotSize, tickSize });
+  changed(rules: Decoder<"MarketRulesChanged">, position: number): void {
+    const row = this.get(rules.marketId);
+    if (row !== undefined) this.change(rules.marketId, withUnits(row, rules, position));
   }
 
-  /** Learns the tick size from the first trade: its amount is price times quantity. */
-  filled(fill: Fill): void {
-    if (this.priced.get(fill.marketId) === true) return;
+  /** Returns a market; undefined if its events are of version 1. For handlers only. */
+  get(marketId: number): MarketTermsRow | undefined {
+    return this.table.get([marketId]);
+  }
+
+  /** Returns the same, for queries. */
+  find(marketId: number): MarketTermsRow | undefined {
+    const [row] = this.table.range({ from: [marketId], to: [marketId + 1] });
+    return row?.value;
+  }
+
+  /** Learns the tick size from the first trade: its amount is price times quantity. @returns the market */
+  filled(fill: Fill): MarketTermsRow | undefined {
+    const known = this.priced.get(fill.marketId);
+    if (known !== undefined) return known;
     const { marketId, priceTicks, quantityLots, quoteAmount } = fill;
-    this.priced.set(marketId, true);
-    const isKnown = (this.table.get([marketId])?.tickSize ?? 0) > 0;
-    if (!isKnown) this.change(marketId, { tickSize: quoteAmount / priceTicks / quantityLots });
+    if (this.get(marketId)?.tickSize === 0) {
+      this.change(marketId, { tickSize: quoteAmount / priceTicks / quantityLots });
+    }
+    const row = this.get(marketId);
+    if (row !== undefined) this.priced.set(marketId, row);
+    return row;
   }
 
-  delisted(marketId: number): void {
-    this.change(marketId, { isGone: true });
+  delisted(market: Decoder<"MarketDelisted">): void {
+    this.change(market.marketId, { isGone: true, ...(market.hasTickSize && { tickSize: market.tickSize }) });
   }
 
   /** Lists all markets, by id. For queries only. */
@@ -55,12 +69,13 @@ export class MarketHistory {
   }
 
   /** Lists the delisted markets, by id. For queries only. */
-  *former(): Iterable<Omit<MarketTermsRow, "isGone"> & { readonly marketId: number }> {
-    for (const { isGone, ...market } of this.all()) if (isGone) yield market;
+  *former(): Iterable<Omit<MarketTermsRow, "isGone" | "formerUnits"> & { readonly marketId: number }> {
+    for (const { isGone, formerUnits: _formerUnits, ...market } of this.all()) if (isGone) yield market;
   }
 
   private change(marketId: number, change: Partial<MarketTermsRow>): void {
-    const row = this.table.get([marketId]);
+    this.priced.delete(marketId);
+    const row = this.get(marketId);
     if (row !== undefined) this.table.set([marketId], { ...row, ...change });
   }
 }

@@ -3,16 +3,21 @@ import { readPage, tellGap } from "../../contract/history-page.ts";
 import type { ChannelEvents, History, KeptEvent } from "../../contract/projection.ts";
 import { type Decoder, encoders } from "../exchange-history-messages.ts";
 import { decoders } from "../exchange-messages.ts";
+import type { PresentUnits } from "./present-units.ts";
 
 const accepted = new decoders.OrderAccepted();
 const amended = new decoders.OrderAmended();
 const prevented = new decoders.SelfTradePrevented();
+
+/** Stands for a price whose tick size no event has shown. */
+const NO_PRICE = { priceTicks: 0 };
 
 /** Answers with an order's terms over time. @param events those of the orders, by account */
 export function answerOrderTerms(
   history: History,
   events: ChannelEvents,
   query: Decoder<"OrderTerms">,
+  units: PresentUnits,
   context: Context,
 ): void {
   const { accountId, orderId } = query;
@@ -27,7 +32,10 @@ export function answerOrderTerms(
   for (const event of page.events) {
     const { timeUs, position, step, templateId } = event;
     const isAmendment = templateId === decoders.OrderAmended.templateId;
-    reply.terms.add().set({ ...termsIn(event)!.toObject(), timeUs, position, step, isAmendment });
+    const terms = termsIn(event)!.toObject();
+    reply.terms
+      .add()
+      .set({ ...units.row(terms, terms.marketId, position), timeUs, position, step, isAmendment });
   }
 }
 
@@ -42,6 +50,7 @@ export function answerPreventedTrades(
   history: History,
   events: ChannelEvents,
   query: Decoder<"PreventedTrades">,
+  units: PresentUnits,
   context: Context,
 ): void {
   const { accountId, marketId } = query;
@@ -60,6 +69,7 @@ export function answerPreventedTrades(
   if (page.cursor !== undefined) reply.cursor = page.cursor;
   tellGap(reply, history);
   for (const { view, offset, timeUs, position, step } of page.events) {
-    reply.trades.add().set({ ...prevented.wrap(view, offset).toObject(), timeUs, position, step });
+    const trade = units.row(prevented.wrap(view, offset).toObject(), marketId, position);
+    reply.trades.add().set({ ...NO_PRICE, ...trade, timeUs, position, step });
   }
 }

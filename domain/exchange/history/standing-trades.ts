@@ -4,6 +4,7 @@ import { decoders, type Side } from "../exchange-messages.ts";
 export interface KeptTrade {
   readonly tradeId: number;
   readonly timeUs: number;
+  readonly position: number;
   readonly priceTicks: number;
   readonly takerSide: Side;
 }
@@ -39,22 +40,22 @@ export class StandingTrades {
     return undefined;
   }
 
-  /** Returns the price of the last trade that stands; 0 if there is none. For handlers only. */
-  lastPrice(marketId: number): number {
-    for (const { tradeId, priceTicks } of this.newest(marketId)) {
-      if (this.busts.get([marketId, tradeId]) === undefined) return priceTicks;
+  /** Returns the last trade that stands. For handlers only. */
+  last(marketId: number): KeptTrade | undefined {
+    for (const trade of this.newest(marketId)) {
+      if (this.busts.get([marketId, trade.tradeId]) === undefined) return trade;
     }
-    return 0;
+    return undefined;
   }
 
-  /** Lists the prices from one moment to before another, in the order of the trades. For handlers only. */
-  pricesBetween(marketId: number, fromUs: number, toUs: number): number[] {
-    const prices: number[] = [];
-    for (const { tradeId, timeUs, priceTicks } of this.newest(marketId)) {
-      if (timeUs < fromUs) break;
-      if (timeUs < toUs && this.busts.get([marketId, tradeId]) === undefined) prices.push(priceTicks);
+  /** Lists the trades that stand from one moment to before another, in order. For handlers only. */
+  between(marketId: number, fromUs: number, toUs: number): KeptTrade[] {
+    const trades: KeptTrade[] = [];
+    for (const trade of this.newest(marketId)) {
+      if (trade.timeUs < fromUs) break;
+      if (trade.timeUs < toUs && this.busts.get([marketId, trade.tradeId]) === undefined) trades.push(trade);
     }
-    return prices.reverse();
+    return trades.reverse();
   }
 
   /**
@@ -80,9 +81,9 @@ export class StandingTrades {
   }
 
   private *newest(marketId: number): Iterable<KeptTrade> {
-    for (const { view, offset, timeUs } of this.trades.taken(marketId)) {
+    for (const { view, offset, timeUs, position } of this.trades.taken(marketId)) {
       const { tradeId, priceTicks, takerSide } = this.decoder.wrap(view, offset);
-      yield { tradeId, timeUs, priceTicks, takerSide };
+      yield { tradeId, timeUs, position, priceTicks, takerSide };
     }
   }
 }

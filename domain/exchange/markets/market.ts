@@ -325,7 +325,7 @@ export class Market {
   }
 
   /**
-   * Changes the rules. The book is empty if tick or lot size change.
+   * Changes the rules. Tick size and lot size change only in logs before version 4, in an empty book.
    * @param middle new middle of the price band, in ticks; by default, it stays
    */
   changeRules(rules: MarketRules, middle: number = this.middleNow): void {

@@ -227,7 +227,7 @@ export const exchangeCommands = {
   ChangeMarket: {
     id: 11,
     since: 2,
-    doc: "Changes rules of a market. A reference price becomes the middle of the price band. Tick size, lot size and higher fees can change only while the market has no open orders.",
+    doc: "Changes rules of a market. A reference price becomes the middle of the price band. Fees can rise only while the market has no open orders. Tick size and lot size must stay as they are: to change them, delist the market and create it again.",
     roles: Role.Operator,
     reply: "MarketChanged",
     fields: { marketId, ...changeableFields },

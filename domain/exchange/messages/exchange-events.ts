@@ -1,5 +1,6 @@
 import type { ChannelDefinition, EventDefinition } from "../../contract/contract.ts";
 import { ascii, bool, enumOf, id, optional, since, u32, u53 } from "../../contract/fields.ts";
+import { FIXED_UNITS } from "../exchange-versions.ts";
 import {
   accountId,
   marketId,
@@ -191,7 +192,7 @@ export const exchangeEvents = {
     since: 2,
     doc: "A market was delisted; its symbol is free.",
     channel: "marketRules",
-    fields: { marketId },
+    fields: { marketId, tickSize: since(FIXED_UNITS, optional(marketFields.tickSize)) },
   },
   TradeBusted: {
     id: 77,

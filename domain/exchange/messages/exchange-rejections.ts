@@ -85,7 +85,11 @@ export const exchangeRejections = {
   },
   MarketHasOrders: {
     code: 124,
-    doc: "tick size, lot size and higher fees may change only while the market has no open orders; value is their number",
+    doc: "fees may rise (and, before version 4, tick size and lot size change) only while the market has no open orders; value is their number",
+  },
+  UnitsAreFixed: {
+    code: 160,
+    doc: "a market's tick size and lot size never change, because its prices and quantities are counted in them; delist the market (delist-market) and create it again with the same symbol (create-market); value is its id",
   },
   BadTrigger: {
     code: 125,

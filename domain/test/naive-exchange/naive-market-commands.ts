@@ -33,12 +33,13 @@ export class NaiveMarketCommands extends NaivePhases {
     const { marketId: _marketId, ...changes } = fields;
     const rules = { ...market.rules, ...changes } as MarketRules;
     checkRules(rules);
+    const recounted = rules.tickSize !== market.rules.tickSize || rules.lotSize !== market.rules.lotSize;
+    if (recounted && this.version >= 4) throw new Refusal("UnitsAreFixed", market.id);
     this.accountOf(rules.feeAccountId);
     const open = this.orders.filter((one) => one.open && one.marketId === market.id).length;
     const dearer =
       Math.max(rules.makerFeePpm, rules.takerFeePpm) >
       Math.max(market.rules.makerFeePpm, market.rules.takerFeePpm);
-    const recounted = rules.tickSize !== market.rules.tickSize || rules.lotSize !== market.rules.lotSize;
     if (open > 0 && (dearer || recounted)) throw new Refusal("MarketHasOrders", open);
     // Without a band, its middle does not follow the trades.
     const before =
