@@ -59,6 +59,7 @@ test.each([
       const run = new OracleRun(coverage, 4, seeds.length % 2 === 0 ? webAssemblyBuild : undefined, {
         matchesMax,
       });
+      const held: [told: unknown, real: unknown][] = [];
       run.send = (scenario, name, fields) => {
         if (name !== "PlaceOrder") return scenario.when(name, fields);
         const order = Object.fromEntries(
@@ -81,11 +82,12 @@ test.each([
             accountId: fields["accountId"],
             orderId: reply["orderId"],
           }).reply!;
-          expect(told["heldAmount"]).toBe(state["heldAmount"]);
+          held.push([told["heldAmount"], state["heldAmount"]]);
         }
         return outcome;
       };
       for (const seed of seeds) run.step(seed, draw);
+      expect(held.filter(([told, real]) => told !== real)).toEqual([]);
     });
     fc.assert(property, { numRuns: 20, seed: 20_261_226 });
   },

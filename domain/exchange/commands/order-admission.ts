@@ -50,8 +50,9 @@ export class OrderAdmission {
     this.quantity = this.waits ? message.quantityLots : this.conditional.lotsOf(message, market, context);
     if (this.quantity < 0 || behind?.allow(message, this.quantity, market, context) === false) return false;
     this.triggerPrice = this.waits ? this.conditional.triggerPriceOf(message, market, context) : 0;
-    if (this.waits ? this.triggerPrice < 0 : !rules.allow(message, this.quantity, market, context))
+    if (this.waits ? this.triggerPrice < 0 : !rules.allow(message, this.quantity, market, context)) {
       return false;
+    }
     if (!rules.allowPosition(accountId, side, this.quantity, market, context)) return false;
     return !orders.isFull(context) || refuse(context, RejectionCode.BookFull);
   }

@@ -95,24 +95,29 @@ export class OrderEntry {
    * @returns undefined if the order has its answer: a rejection, or the reply to the order that it repeats
    */
   marketOfNew(message: Decoder<"PlaceOrder">, context: Context): Market | undefined {
-    const { accountId } = message;
+    const { accountId, marketId } = message;
     const refusal = this.accounts.authorize(accountId, context.principalId, context.roles);
-    if (refusal !== 0) return void context.reject(refusal, accountId);
-    if (message.hasClientOrderId) {
-      const { clientOrderId } = message;
-      if (clientOrderId === 0) return void context.reject(RejectionCode.BadOrderReference, 0);
-      const same = this.orders.findByClientOrderId(accountId, clientOrderId, context);
-      if (same > 0) return void this.answerAgain(this.pool, same, message, context);
-      if (same < 0 && !reusesId(message)) {
-        return void this.answerAgain(this.orders.closed.records, -same, message, context);
-      }
+    if (refusal !== 0) context.reject(refusal, accountId);
+    else if (message.hasClientOrderId && this.answerKnownId(message, context)) return undefined;
+    else if (this.accounts.isSuspended(accountId)) context.reject(RejectionCode.AccountSuspended, accountId);
+    else {
+      const market = this.markets.find(marketId);
+      if (market !== undefined) return market;
+      context.reject(RejectionCode.UnknownMarket, marketId);
     }
-    if (this.accounts.isSuspended(accountId)) {
-      return void context.reject(RejectionCode.AccountSuspended, accountId);
-    }
-    const market = this.markets.find(message.marketId);
-    if (market === undefined) context.reject(RejectionCode.UnknownMarket, message.marketId);
-    return market;
+    return undefined;
+  }
+
+  /** Answers an order whose client order id is invalid or taken. @returns false if the id is free */
+  private answerKnownId(message: Decoder<"PlaceOrder">, context: Context): boolean {
+    const { accountId, clientOrderId } = message;
+    const same = clientOrderId === 0 ? 0 : this.orders.findByClientOrderId(accountId, clientOrderId, context);
+    if (clientOrderId === 0) context.reject(RejectionCode.BadOrderReference, 0);
+    else if (same > 0) this.answerAgain(this.pool, same, message, context);
+    else if (same < 0 && !reusesId(message)) {
+      this.answerAgain(this.orders.closed.records, -same, message, context);
+    } else return false;
+    return true;
   }
 
   /** Places an order with later terms, or in a market with additional rules. */

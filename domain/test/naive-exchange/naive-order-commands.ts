@@ -118,8 +118,9 @@ export class NaiveOrderCommands extends NaiveMarketCommands {
         // The book ends first: the order also wants what the rest of its amount would get at the last price.
         const missing = lots === 0 ? 0 : Number((spend - cost) / notionalOf(rules, limit, 1));
         if (lots === 0) order.quantity = rules.minimumQuantityLots;
-        if (missing > 0)
+        if (missing > 0) {
           order.quantity = Math.max(lots + 1, Math.min(lots + missing, rules.maximumQuantityLots));
+        }
       }
       order.remaining = order.quantity;
       if (order.quantity < rules.minimumQuantityLots) {
