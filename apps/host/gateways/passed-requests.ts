@@ -8,6 +8,7 @@ import {
 } from "node:http";
 import { connect, type Socket } from "node:net";
 import { pipeline } from "node:stream";
+import proxyAddr from "@fastify/proxy-addr";
 import { isProxied, markDirect } from "@lockstep/gateway/http/proxied-request";
 import { Problem, PROBLEM_MEDIA_TYPE } from "@lockstep/gateway/problem";
 import type { GatewaySettings } from "./messages.ts";
@@ -22,10 +23,15 @@ const FORWARDED = ["x-forwarded-for", "x-forwarded-host", "x-forwarded-proto"];
 const OF_CONNECTION = ["connection", "keep-alive", "proxy-connection", "transfer-encoding", "upgrade"];
 const HOST = "127.0.0.1";
 
-type Place = Pick<GatewaySettings, "nodePort" | "passKey" | "trustProxy">;
+type Settings = Pick<GatewaySettings, "nodePort" | "passKey" | "trustProxy">;
+
+interface Place extends Settings {
+  readonly isTrusted: (address: string, hop: number) => boolean;
+}
 
 /** Lets the node's own gateway answer all requests for other paths than these. */
-export function passToNode(server: Server, ownPaths: ReadonlySet<string>, place: Place): void {
+export function passToNode(server: Server, ownPaths: ReadonlySet<string>, settings: Settings): void {
+  const place = { ...settings, isTrusted: proxyAddr.compile([...(settings.trustProxy ?? [])]) };
   const agent = new Agent({ keepAlive: true });
   const isOwn = ({ url = "" }: IncomingMessage): boolean => ownPaths.has(url.split("?", 1)[0]!);
   const requests = taken(server, "request");
@@ -65,6 +71,7 @@ function passRequest(message: IncomingMessage, response: ServerResponse, place: 
   const { method, url } = message;
   const headers = passedHeaders(message, place);
   for (const name of OF_CONNECTION) delete headers[name];
+  headers.host ??= "localhost"; // HTTP/1.0, in which health checks come, needs no Host. HTTP/1.1 does (RFC 9112, section 3.2).
   const passed = request({
     host: HOST,
     port: place.nodePort,
@@ -98,14 +105,15 @@ function passUpgrade(message: IncomingMessage, socket: Socket, head: Buffer, pla
   pipeline(socket, node, socket, () => {});
 }
 
-function passedHeaders(message: IncomingMessage, { trustProxy = [], passKey }: Place): IncomingHttpHeaders {
+function passedHeaders(message: IncomingMessage, { isTrusted, passKey }: Place): IncomingHttpHeaders {
   const { headers, socket } = message;
   const passed: IncomingHttpHeaders = {
     ...headers,
     [PASS_HEADER]: passKey,
     [DIRECT_HEADER]: isProxied(message) ? "" : `${socket.localPort}`,
   };
-  if (trustProxy.length === 0) for (const name of FORWARDED) delete passed[name];
+  // The node believes whatever this process passes on.
+  if (!isTrusted(socket.remoteAddress ?? "", 0)) for (const name of FORWARDED) delete passed[name];
   const chain = [passed["x-forwarded-for"] ?? [], socket.remoteAddress ?? ""].flat();
   return { ...passed, "x-forwarded-for": chain.join(", ") };
 }

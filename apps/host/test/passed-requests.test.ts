@@ -1,5 +1,5 @@
 import { createServer, request, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterEach, expect, test } from "vitest";
 import { passToNode, trustPassedOnly } from "../gateways/passed-requests.ts";
@@ -19,11 +19,17 @@ async function listening(server: Server): Promise<number> {
 }
 
 /** Starts a node that tells what it got, and a gateway process that answers `/own` by itself. */
-async function startBoth(): Promise<{ readonly node: string; readonly gateway: string }> {
+async function startBoth(
+  trustProxy: readonly string[] = [],
+): Promise<{ readonly node: string; readonly gateway: string }> {
   const node = createServer((message, response) => {
     void text(message).then((body) => {
       const { method, url, headers } = message;
-      response.writeHead(201, { "x-answer": "node", "set-cookie": ["a=1", "b=2"] });
+      response.writeHead(201, {
+        "x-answer": "node",
+        "x-proto": headers["x-forwarded-proto"] ?? "",
+        "set-cookie": ["a=1", "b=2"],
+      });
       response.end(JSON.stringify({ method, url, body, for: headers["x-forwarded-for"] ?? null }));
     });
   });
@@ -33,7 +39,7 @@ async function startBoth(): Promise<{ readonly node: string; readonly gateway: s
   trustPassedOnly(node, "secret");
   const nodePort = await listening(node);
   const gateway = createServer((_message, response) => response.end("own"));
-  passToNode(gateway, new Set(["/own"]), { nodePort, passKey: "secret", trustProxy: [] });
+  passToNode(gateway, new Set(["/own"]), { nodePort, passKey: "secret", trustProxy });
   return {
     node: `http://127.0.0.1:${nodePort}`,
     gateway: `http://127.0.0.1:${await listening(gateway)}`,
@@ -61,6 +67,25 @@ test("only a gateway process names the client: a client that names another one i
     ((await (await fetch(url, { headers })).json()) as { readonly for: unknown }).for;
   expect(await seen(gateway)).toBe("127.0.0.1");
   expect(await seen(node)).toBeNull();
+});
+
+test.each([
+  ["127.0.0.1", "203.0.113.9, 127.0.0.1", "https"],
+  ["10.0.0.7", "127.0.0.1", ""],
+])("with %s as the trusted proxy, the node is told of the clients %s", async (proxy, chain, protocol) => {
+  const { gateway } = await startBoth([proxy]);
+  const response = await fetch(gateway, {
+    headers: { "x-forwarded-for": "203.0.113.9", "x-forwarded-proto": "https" },
+  });
+  expect(await response.json()).toMatchObject({ for: chain });
+  expect(response.headers.get("x-proto")).toBe(protocol);
+});
+
+test("a health check in HTTP/1.0, which has no Host, reaches the node", async () => {
+  const { gateway } = await startBoth();
+  const socket = connect(Number(new URL(gateway).port), "127.0.0.1");
+  socket.write("GET /readyz HTTP/1.0\r\n\r\n");
+  expect(await text(socket)).toMatch(/^HTTP\/1.1 201 /);
 });
 
 test("an upgrade of another path reaches the node", async () => {
