@@ -28,7 +28,9 @@ import { DEVELOPER } from "./demo/developer.ts";
 import { buildOf } from "./build.ts";
 import { codeFingerprintOf } from "./versions/code-fingerprint.ts";
 import { DemoFiller } from "./demo/demo-filler.ts";
+import { drain } from "./gateways/drain.ts";
 import { GatewayProcesses } from "./gateways/gateway-processes.ts";
+import { drainSecondsOf } from "./options/drain.ts";
 import { checkFounders } from "./options/founders.ts";
 import { historyPlugin } from "./history/history-plugin.ts";
 import { withHistory } from "./history/history-port.ts";
@@ -44,8 +46,9 @@ import { nodePlugin } from "./node-plugin.ts";
 import type { NodeOptions } from "./options/options.ts";
 import { originsOf } from "./options/origins.ts";
 import { serviceVersionsOf } from "./versions/service-versions.ts";
-import { answerWhileStarting } from "./demo/start-page.ts";
+import { answerWhileStarting, LONG_BALANCED_START_MS } from "./demo/start-page.ts";
 
+const HISTORY_START_MS_MAX = 30_000;
 const HISTORY_STOP_MS_MAX = 2_000;
 const GATEWAY_OWNER = { principalId: 0, roles: Role.Gateway };
 
@@ -62,7 +65,7 @@ export interface ApplicationNode {
   reopenLog(): void;
   /** Settled when the demo data is complete, or when none is wanted. */
   readonly filled: Promise<void>;
-  /** Hands over leadership, answers the requests in progress and closes. Every wait in it has a time limit. */
+  /** Drains, hands over leadership, answers the requests in progress and closes. Every wait in it has a time limit. */
   stop(): Promise<void>;
 }
 
@@ -146,7 +149,10 @@ export async function startApplicationNode(
       : error;
   });
   // The gateway is half of the code to load. Another process verifies the log meanwhile.
-  const closeStartPage = options.port === 0 ? undefined : answerWhileStarting(options.host, options.port);
+  const drainSeconds = drainSecondsOf(options);
+  const longStartMs = drainSeconds > 0 ? LONG_BALANCED_START_MS : undefined;
+  const closeStartPage =
+    options.port === 0 ? undefined : answerWhileStarting(options.host, options.port, longStartMs);
   const loading = Promise.all([starting, import("@lockstep/gateway/gateway")]);
   await Promise.allSettled([loading]);
   await closeStartPage?.();
@@ -204,6 +210,10 @@ export async function startApplicationNode(
   });
   // A single node opens when the demo is complete. A member opens at once: it may have to wait for the others.
   if (members === undefined) await demo?.filled;
+  // A load balancer has other nodes for queries that this one's history could not answer yet.
+  if (drainSeconds > 0 && (await history?.catchUp(HISTORY_START_MS_MAX)) === false) {
+    logger.warn({}, "opening the port although the history is still behind");
+  }
   const nativeAddress = reachableAddress(node.address);
   const url = await (gateways === undefined
     ? gateway.listen({ host: options.host, port: options.port })
@@ -237,6 +247,10 @@ export async function startApplicationNode(
     },
     async stop() {
       demo?.stop();
+      if (drainSeconds > 0) {
+        logger.info({ drainSeconds }, "draining before the stop");
+        await drain(gateway, gateways, drainSeconds);
+      }
       await node.node.leadershipTransfer.handOver(); // First: another node takes writes while connections end here.
       await Promise.all([gateways?.stop(), gateway.close()]);
       ownPort.stop();

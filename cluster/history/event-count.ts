@@ -23,8 +23,9 @@ export class EventCount implements EventTaker {
   take(stretch: EventStretch): void {
     this.place = takeStretch(stretch, this.place, (view, record) => {
       const offset = record + RECORD_HEADER_BYTES;
-      if (this.kept.has(view.getUint16(offset + 4, true) * TEMPLATES + view.getUint16(offset + 2, true)))
+      if (this.kept.has(view.getUint16(offset + 4, true) * TEMPLATES + view.getUint16(offset + 2, true))) {
         this.events++;
+      }
     });
   }
 

@@ -235,9 +235,9 @@ test("histories have equal digests for each range, whatever each committed toget
     const [history, ring] = [open(name), ringOf(0)];
     for (let position = 1; position <= 60; position++) {
       appendTo(ring, position);
-      if (isLost(position))
+      if (isLost(position)) {
         history.take({ after: history.place, records: new Uint8Array(0), times: [], through: ring.end });
-      else takeAll(history, new HistoryFeed(ring));
+      } else takeAll(history, new HistoryFeed(ring));
       if (position % together === 0) history.commit();
     }
     return history;
@@ -254,8 +254,9 @@ test("histories have equal digests for each range, whatever each committed toget
       );
       expect(single.events).toBe(3 * (through - after));
       expect(tens).toEqual(single);
-      if (after < 33 && through >= 33) expect(holed.events).toBe(single.events - 3);
-      else expect(holed).toEqual(single);
+      const hasHole = after < 33 && through >= 33;
+      expect(holed.events).toBe(single.events - (hasHole ? 3 : 0));
+      expect(holed.checksum !== single.checksum).toBe(hasHole);
     }
   }
   await Promise.all(histories.map((history) => history.close()));

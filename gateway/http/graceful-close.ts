@@ -1,4 +1,4 @@
-import type { Socket } from "node:net";
+import { Server, type Socket } from "node:net";
 import type { FastifyPluginAsync } from "fastify";
 import type { GatewayLimits } from "../limits.ts";
 import { Problem } from "../problem.ts";
@@ -8,6 +8,13 @@ declare module "fastify" {
   interface FastifyInstance {
     /** True from the beginning of `close`: requests that still arrive are refused. */
     isClosing: boolean;
+    /** True while `/readyz` tells load balancers to send no more, and all requests are still served. */
+    isDraining: boolean;
+    /**
+     * Refuses new connections, and ends each open one after its next answer. A proxy knows that a refused connection has
+     * delivered nothing, so it tries another node even for a write; after a 503 or a reset it cannot know that.
+     */
+    stopAccepting(): void;
   }
 }
 
@@ -29,6 +36,12 @@ export const gracefulClose: FastifyPluginAsync<{ readonly limits: GatewayLimits 
     });
 
     app.decorate("isClosing", false);
+    app.decorate("isDraining", false);
+    app.decorate("stopAccepting", () => {
+      server.prependListener("request", (_request, response) => (response.shouldKeepAlive = false));
+      // The HTTP server's own `close` also ends idle connections, on which a request may be on its way.
+      Server.prototype.close.call(server);
+    });
     app.addHook("onRequest", (request, _reply, done) => {
       const isRefused = app.isClosing && request.routeOptions.config.pressureHandler === undefined;
       done(isRefused ? new Problem("SHUTTING_DOWN", REFUSAL) : undefined);

@@ -20,9 +20,10 @@ export const healthRoutes: FastifyPluginAsync = async (app) => {
   app.get("/readyz", options, async (request, reply) => {
     const isInternal = await app.isInternal(request);
     const status = port.report?.() ?? port.status();
-    const problem = whyNotReady(status, app.isClosing);
-    if (problem === undefined)
+    const problem = whyNotReady(status, app.isClosing || app.isDraining);
+    if (problem === undefined) {
       return reply.send({ status: "ready", ...(isInternal ? status : withoutAddresses(status)) });
+    }
     sendProblem(reply, problem);
     return reply;
   });

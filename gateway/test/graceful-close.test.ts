@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { afterEach, expect, test } from "vitest";
+import type {} from "../http/graceful-close.ts"; // app.isDraining, app.stopAccepting
 import { DEVELOPMENT_KEY, startTestGateway, STOCK, type TestGateway } from "./test-gateway.ts";
 
 let test_: TestGateway;
@@ -62,6 +63,21 @@ test("requests under way are answered, and new ones are refused with a code", as
   await closed;
   await busy.ended;
   expect(busy.text()).toMatch(/^HTTP\/1.1 200 /);
+});
+
+test("a draining gateway is not ready and serves on; then it refuses connections, and serves those that it has", async () => {
+  await start({});
+  const { app } = test_.gateway;
+  const { port } = app.server.address() as { port: number };
+  const kept = await dial();
+  app.isDraining = true;
+  kept.socket.write("GET /readyz HTTP/1.1\r\nHost: kiosk\r\n\r\n");
+  await expect.poll(kept.text).toMatch(/^HTTP\/1.1 503 .*SHUTTING_DOWN/s);
+  app.stopAccepting();
+  await expect(once(connect(port, "127.0.0.1"), "connect")).rejects.toThrow("ECONNREFUSED");
+  kept.socket.write(head + body);
+  await kept.ended;
+  expect(kept.text()).toMatch(/HTTP\/1.1 200 .*connection: close/is);
 });
 
 test("a request that does not arrive in time is refused, also while nothing stops", async () => {

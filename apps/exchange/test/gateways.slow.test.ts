@@ -142,6 +142,23 @@ test("a subscriber misses nothing when its gateway process is killed, and anothe
   expect(body).toMatchObject({ balances: [{ free: (250 * 251) / 2 }] });
 });
 
+test("a gateway process that hangs is replaced, and does not keep its node from stopping", async () => {
+  const cluster = await start(1, "--gateways", "1");
+  const [hung] = gatewaysOf(cluster, 1);
+  process.kill(hung!, "SIGSTOP");
+  await cluster.programOf(1).prints(/a gateway process has not answered for 15 s.*another one starts/s);
+  const isServed = (): Promise<boolean> =>
+    fetch(`${cluster.urlOf(1)}/readyz`).then(
+      ({ ok }) => ok,
+      () => false,
+    );
+  await until(isServed, "another process serves");
+  const [next] = gatewaysOf(cluster, 1);
+  expect(next).not.toBe(hung);
+  process.kill(next!, "SIGSTOP");
+  expect((await cluster.terminate(1)).code).toBe(0);
+});
+
 test("when the leader is killed with its gateways, clients go on at the others, once and in order", async () => {
   const cluster = await start(3, "--gateways", "1");
   const leader = await cluster.leader();

@@ -87,8 +87,9 @@ test("a node whose history lacks events that the others have rebuilds it from it
 test("a node whose log is too short to repair its history copies a member's", async () => {
   const deposits = await start(3, SHORT_LOG);
   await makeHole(3, true);
-  await cluster.programOf(3).prints(/copied the rows.*repaired the history/s);
+  await cluster.programOf(3).prints(/repaired the history/);
   await listsAll(3, deposits);
+  expect(cluster.outputOf(3)).toContain("copied the rows");
 });
 
 test("a hole that nothing can repair shows in the node's health and metrics", async () => {

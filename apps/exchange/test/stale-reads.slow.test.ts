@@ -63,8 +63,9 @@ async function codesOf(socket: WebSocket): Promise<Record<string, string>> {
       }
       if (Object.keys(codes).length === names.length) resolve();
     });
-    for (const [id, { example }] of queries.entries())
+    for (const [id, { example }] of queries.entries()) {
       socket.send(JSON.stringify({ id, query: names[id], body: example }));
+    }
   });
   return codes;
 }

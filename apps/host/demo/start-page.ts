@@ -3,6 +3,8 @@ import { Problem, PROBLEM_MEDIA_TYPE } from "@lockstep/gateway/problem";
 
 /** Duration after which a start counts as long. Such a node waits for other members, for example to repair its log. */
 const LONG_START_MS = 2_000;
+/** The same behind a load balancer, which tries another node for a write when the port is closed, but not after a 503. */
+export const LONG_BALANCED_START_MS = 30_000;
 
 /**
  * Answers at the gateway's address during a long start: `/livez` with 200, so that a supervisor does not kill

@@ -1,5 +1,5 @@
 import { lookup } from "node:dns/promises";
-import { createServer } from "node:net";
+import { createServer, type Server } from "node:net";
 import { accessKeySource } from "@lockstep/gateway/access/access-keys";
 import type { ClusterStatus } from "@lockstep/domain/contract/cluster-port";
 import { createGateway, type Gateway } from "@lockstep/gateway/gateway";
@@ -26,6 +26,8 @@ let port: NodePort | undefined;
 let nodeStatus: ClusterStatus;
 let gateway: Gateway | undefined;
 let logFile: LogFile | undefined;
+/** Servers at further addresses of the host. */
+const otherServers: Server[] = [];
 
 function send(message: FromGateway): void {
   process.send!(message, () => {}); // Without its node, the process ends.
@@ -71,6 +73,7 @@ async function listen({ app }: Gateway, { host, port: at }: GatewaySettings): Pr
     const other = createServer((socket) => app.server.emit("connection", socket));
     other.on("error", () => {}); // The machine has the name, and not the address.
     other.listen(Number(new URL(url).port || 80), address);
+    otherServers.push(other);
   }
   return url;
 }
@@ -98,6 +101,9 @@ process.on("message", (message: ToGateways | GuardAnswers) => {
       return guard.settle(message.answers);
     case "reopen log":
       return logFile?.reopen();
+    case "stop accepting":
+      for (const other of otherServers) other.close();
+      return gateway?.app.stopAccepting();
     case "stop":
       void stop();
   }

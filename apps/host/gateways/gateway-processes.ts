@@ -49,6 +49,11 @@ export class GatewayProcesses {
             logger.error({ code }, `a gateway process cannot start: ${text}`);
             return reject(Object.assign(new Error(text), { code }));
           }
+          case "hung":
+            return logger.error(
+              { pid: message.pid },
+              `a gateway process has not answered for ${message.seconds} s: killing it`,
+            );
           case "ended":
             logger.warn(
               { pid: message.pid, how: message.how },
@@ -84,6 +89,11 @@ export class GatewayProcesses {
 
   reopenLog(): void {
     this.#post({ kind: "reopen log" });
+  }
+
+  /** Closes the port for new connections. */
+  stopAccepting(): void {
+    this.#post({ kind: "stop accepting" });
   }
 
   /** Lets the processes answer the requests under way, and end. */

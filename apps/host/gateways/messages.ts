@@ -36,6 +36,7 @@ export type ToGateways =
   | { readonly kind: "open"; readonly settings: GatewaySettings; readonly status: ClusterStatus }
   | { readonly kind: "status"; readonly status: ClusterStatus }
   | { readonly kind: "reopen log" }
+  | { readonly kind: "stop accepting" }
   | { readonly kind: "stop" };
 
 /** Question to the port's guard. */
@@ -76,7 +77,7 @@ export type FromGateway =
   | { readonly kind: "loaded" }
   | { readonly kind: "listening"; readonly url: string }
   | { readonly kind: "failed"; readonly failure: StartFailure }
-  /** Counts for `/metrics` since the process started. */
+  /** Counts for `/metrics` since the process started. They also show that it runs. */
   | { readonly kind: "counts"; readonly counts: GatewayCounts };
 
 /** Message from the node to the keeper. */
@@ -87,6 +88,8 @@ export type FromKeeper =
   | GuardAnswers
   | Extract<FromGateway, { readonly kind: "listening" | "failed" }>
   | { readonly kind: "counts"; readonly id: number; readonly counts: readonly GatewayCounts[] }
+  /** The process has sent nothing for this time, and is killed. */
+  | { readonly kind: "hung"; readonly pid: number | undefined; readonly seconds: number }
   | { readonly kind: "ended"; readonly pid: number | undefined; readonly how: string };
 
 export interface KeeperData {

@@ -17,7 +17,7 @@ const { directory } = data;
 const PAGE_EVENTS = 500;
 /** Interval at which the members are asked again for events that were left out. */
 const LENGTHEN_MS = 60_000;
-type Question = Extract<ToHistory, { readonly kind: "query" | "read" }>;
+type Question = Extract<ToHistory, { readonly kind: "query" | "read" | "reach" }>;
 
 const port = parentPort!;
 const { application } = (await import(data.application)) as { application: Application };
@@ -78,6 +78,7 @@ port.on("message", (word: ToHistory) => {
       return;
     case "query":
     case "read":
+    case "reach":
       if (hasRowsFor(word)) return answer(word);
       waiting.set(word.id, word);
       if (!rows.history.isCommitted) schedule.changed(true);
@@ -93,8 +94,9 @@ port.on("message", (word: ToHistory) => {
       return;
     case "members":
       ({ members } = word);
-      if (rows.hasLeftOut && performance.now() - lengthenedMs > LENGTHEN_MS && !isOutdated)
+      if (rows.hasLeftOut && performance.now() - lengthenedMs > LENGTHEN_MS && !isOutdated) {
         void renew(lengthen);
+      }
       return;
     case "forget":
       waiting.delete(word.id);
@@ -167,6 +169,7 @@ function hasRowsFor(question: Question): boolean {
 }
 
 function answer(question: Question): void {
+  if (question.kind === "reach") return tell({ kind: "reached", id: question.id });
   if (question.kind === "read") return tell({ kind: "page", id: question.id, page: readPage(question) });
   const { id, message, principalId, roles } = question;
   const { history } = rows;

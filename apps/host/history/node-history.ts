@@ -36,7 +36,10 @@ export interface HistoryQuestion {
 export type HistoryAnswer = (message: Uint8Array | undefined, position: number) => void;
 
 type Answer = Extract<FromHistory, { readonly id: number }>;
-type Question = Extract<ToHistory, { readonly kind: "query" | "read" | "copy" | "digest" | "repair" }>;
+type Question = Extract<
+  ToHistory,
+  { readonly kind: "query" | "read" | "reach" | "copy" | "digest" | "repair" }
+>;
 type Unnumbered<Word> = Word extends unknown ? Omit<Word, "id"> : never;
 
 interface Asked {
@@ -111,6 +114,23 @@ export class NodeHistory {
   start(): void {
     this.thread.start();
     if (this.compareTimer === undefined) this.compareIn(COMPARE_MS);
+  }
+
+  /**
+   * Starts the thread, and waits until its rows have what the node has applied.
+   *
+   * @returns false if that takes longer than the given time
+   */
+  async catchUp(timeoutMs: number): Promise<boolean> {
+    this.start();
+    const deadlineMs = performance.now() + timeoutMs;
+    const reach = (): Promise<Answer | undefined> =>
+      this.request(
+        { kind: "reach", minPosition: this.options.feed.position },
+        Math.max(0, deadlineMs - performance.now()),
+      );
+    // Twice: while the thread loads its code, the node receives what it has missed.
+    return (await reach()) !== undefined && (await reach()) !== undefined;
   }
 
   /** Position after which the rows are complete; 0 if nothing is missing. */
@@ -192,8 +212,9 @@ export class NodeHistory {
     this.thread.tell({ kind: "members", members });
     const { completeSince, position, lag } = this.figures;
     this.digestingMs = 0;
-    if (lag < COMPARE_LAG_MAX)
+    if (lag < COMPARE_LAG_MAX) {
       await this.comparison.round(members, { after: completeSince, through: position });
+    }
     this.compareIn(Math.max(COMPARE_MS, this.digestingMs / COMPARE_SHARE));
   }
 

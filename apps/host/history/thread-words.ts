@@ -61,6 +61,8 @@ export type ToHistory =
       readonly after: EventPlace;
       readonly minPosition: number;
     }
+  /** Requests a message when the rows are complete up to this position. */
+  | { readonly kind: "reach"; readonly id: number; readonly minPosition: number }
   /** Requests the rows as a file, for a member with the same projections and a shorter history. */
   | {
       readonly kind: "copy";
@@ -118,5 +120,6 @@ export type FromHistory =
   | { readonly kind: "copied"; readonly id: number; readonly isThere: boolean }
   /** Undefined if the rows have nothing of the range, or are about to be replaced. */
   | { readonly kind: "digested"; readonly id: number; readonly digest: EventsDigest | undefined }
+  | { readonly kind: "reached"; readonly id: number }
   | { readonly kind: "repaired"; readonly id: number; readonly isReplaced: boolean }
   | { readonly kind: "committed"; readonly state: RowsState };

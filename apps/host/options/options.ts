@@ -5,6 +5,7 @@ import { DEFAULT_SNAPSHOT_POLICY, type SnapshotPolicy } from "@lockstep/cluster/
 import type { ClusterMember } from "@lockstep/cluster/node/start-node";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { type Application, dataDirectoryOf, hasKeys } from "../application.ts";
+import { DRAIN_SECONDS_MAX, type DrainOption } from "./drain.ts";
 import { defaultGateways, GATEWAYS_MAX, type GatewaysOption } from "./gateways.ts";
 import { fromHome } from "./home-path.ts";
 import { type LinkOption, parseLink } from "./links.ts";
@@ -18,7 +19,7 @@ import { parseIssuer } from "../sign-in/provider-options.ts";
 import { parseLogAddress } from "../jetstream/log-address.ts";
 import { parseStreamAddress } from "../publish/stream-address.ts";
 
-export interface NodeOptions extends GatewaysOption {
+export interface NodeOptions extends GatewaysOption, DrainOption {
   readonly node: number;
   /** 1 for a cluster of one node, `--nodes 1`. */
   readonly nodes?: number | undefined;
@@ -414,6 +415,11 @@ export function parseOptions(application: Application, argv: readonly string[]):
       "--gateways <count>",
       "processes that answer HTTP and WebSockets in front of a node; 0 for none, the default up to four processors",
       integer(0, GATEWAYS_MAX),
+    )
+    .option(
+      "--drain-seconds <seconds>",
+      "time for which a stopping node serves on while /readyz answers 503; by default 7 for a member with --trust-proxy, else 0",
+      integer(0, DRAIN_SECONDS_MAX),
     )
     .option(
       "--rate-limit <requests>",

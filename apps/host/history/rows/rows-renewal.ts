@@ -77,8 +77,9 @@ export class RowsRenewal {
   async bridgeGap(): Promise<boolean> {
     const { directory, rows, members, pause } = this.options;
     const copy = join(directory, "history-copy");
-    if (!(await this.copy(copy, { members: members(), completeSince: Number.MAX_SAFE_INTEGER })))
+    if (!(await this.copy(copy, { members: members(), completeSince: Number.MAX_SAFE_INTEGER }))) {
       return false;
+    }
     await rows.replaceBy(copy);
     await pause();
     return true;
