@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { AnswersDifferError } from "@lockstep/cluster/consistency/answer-comparison";
 import { StateDiffersError } from "@lockstep/cluster/consistency/node-answers";
+import { checkAddressSpace, HISTORY_MAP_BYTES } from "@lockstep/cluster/log/disk/address-space";
 import { parseDiskReserve } from "@lockstep/cluster/log/disk/disk-space";
 import { readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import { type ClusterMember, type RunningNode, startNode } from "@lockstep/cluster/node/start-node";
@@ -39,6 +40,8 @@ import { logNameOf } from "./jetstream/log-address.ts";
 import { checkNoOtherLog } from "./jetstream/node-directory.ts";
 import { openPublisher } from "./publish/node-publisher.ts";
 import { openSecretBox } from "./files/key-file.ts";
+import { checkKeyFile } from "./files/key-file-check.ts";
+import { sharedOptionsOf } from "./options/shared-options.ts";
 import { linkTargets } from "./options/links.ts";
 import { hostAndPort, reachable } from "./options/members.ts";
 import { writeAddresses } from "./node-addresses.ts";
@@ -85,6 +88,11 @@ export async function startApplicationNode(
   if (options.production && !hasKeys(application)) throw new NoKeysError(application);
   await claimDirectory(options.data, application);
   if (members === undefined) checkFounders(options.data, [options.node]);
+  checkAddressSpaceFor(application, options);
+  const settings = [
+    ...(hasKeys(application) ? [checkKeyFile(options.data)] : []),
+    ...sharedOptionsOf(options),
+  ];
   const directory = join(options.data, `node-${options.node}`);
   mkdirSync(directory, { recursive: true });
   const logFile = options.logFile === undefined ? undefined : openLogFile(options.logFile);
@@ -127,6 +135,7 @@ export async function startApplicationNode(
     contracts: fingerprintsOf(application),
     links: linkTargets(application, options.link ?? [], services),
     activate: options.activate,
+    settings,
     build: { ...buildOf(application), code: codeFingerprintOf(application) },
     logger: {
       info: (facts, message) => logger.info(facts, message),
@@ -268,6 +277,11 @@ export async function startApplicationNode(
 function otherAddresses(node: RunningNode): string[] {
   const { members, nodeId } = node.status();
   return members.filter((member) => member.nodeId !== nodeId).map(({ clientAddress }) => clientAddress);
+}
+
+/** Refuses the start now, if the history's thread would fail later. @throws CodedError ADDRESS_SPACE */
+function checkAddressSpaceFor({ projections }: Application, { history }: NodeOptions): void {
+  if (projections !== undefined && history !== false) checkAddressSpace(HISTORY_MAP_BYTES, "the history");
 }
 
 function openHistory(

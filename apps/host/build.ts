@@ -1,5 +1,6 @@
-import { execFileSync } from "node:child_process";
-import { dirname } from "node:path";
+import { spawnSync } from "node:child_process";
+import { existsSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Build } from "@lockstep/cluster/maintenance/build-notes";
 import { type Application, fingerprintsOf, versionOf } from "./application.ts";
@@ -21,19 +22,39 @@ export function buildOf(application: Application): Build {
  * after uncommitted changes; else "unknown".
  */
 export function commitOfBuild(): string {
-  return process.env["LOCKSTEP_BUILD"] ?? commitOfCheckout() ?? "unknown";
+  return process.env["LOCKSTEP_BUILD"] || commitOfCheckout() || "unknown";
 }
 
 function commitOfCheckout(): string | undefined {
-  const args = ["describe", "--always", "--dirty", "--abbrev=12", "--exclude=*"];
-  try {
-    return execFileSync("git", args, {
-      cwd: dirname(fileURLToPath(import.meta.url)),
-      encoding: "utf8",
-      stdio: ["ignore", "pipe", "ignore"],
-      timeout: GIT_MS_MAX,
-    }).trim();
-  } catch {
-    return undefined; // No git, or no checkout.
+  const commit = git("rev-parse", "--short=12", "HEAD");
+  // Unlike `describe --dirty`, this does not write the index anew, which a node's umask would hide from other users.
+  const changes = commit && git("--no-optional-locks", "status", "--porcelain", "--untracked-files=no");
+  return changes ? `${commit}-dirty` : commit;
+}
+
+/** @returns undefined without Git, or without a checkout */
+function git(...args: readonly string[]): string | undefined {
+  const cwd = dirname(fileURLToPath(import.meta.url));
+  const { status, stdout } = spawnSync("git", [...trustedCheckout(cwd), ...args], {
+    cwd,
+    encoding: "utf8",
+    timeout: GIT_MS_MAX,
+  });
+  return status === 0 ? stdout.trim() : undefined;
+}
+
+/**
+ * Git refuses a checkout of another user, such as root's for a service, because its settings can name programs. If that
+ * user owns this file too, the process runs their code anyway.
+ *
+ * @returns the arguments that make Git accept the checkout around a directory; none if somebody else owns it
+ */
+function trustedCheckout(directory: string): string[] {
+  let root = directory;
+  while (!existsSync(join(root, ".git"))) {
+    if (dirname(root) === root) return [];
+    root = dirname(root);
   }
+  const isOwners = statSync(join(root, ".git")).uid === statSync(directory).uid;
+  return isOwners ? ["-c", `safe.directory=${root}`] : [];
 }

@@ -47,6 +47,13 @@ export function clusterMetrics(node: RunningNode, directory: string): GatewayPlu
         () => modifiedAt(node.status().snapshot?.file),
       ],
     });
+    const { commit = "unknown", code = "unknown" } = node.status().build ?? {};
+    new Gauge({
+      name: "lockstep_build_info",
+      help: "Always 1. The labels name the node's build: its commit, and a fingerprint of its compiled services.",
+      labelNames: ["commit", "code"] as const,
+      registers: [registry],
+    }).set({ commit, code: code.slice(0, 12) }, 1);
     void new Gauge({
       name: "lockstep_bound_used_ratio",
       help: "Used share of each limit on stored entities; at 1, commands that need another entity are rejected.",

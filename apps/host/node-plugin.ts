@@ -9,6 +9,7 @@ import { clusterRoutes } from "./cluster-routes.ts";
 import type { LogServers } from "./jetstream/log-servers.ts";
 import { logMetrics } from "./jetstream/log-metrics.ts";
 import { openSecretBox } from "./files/key-file.ts";
+import { refuseWhileMisconfigured } from "./misconfigured-node.ts";
 import type { NodeOptions } from "./options/options.ts";
 import { ownFirst } from "./versions/package-contracts.ts";
 import type { Mailer } from "./sign-in/mail-routes.ts";
@@ -46,6 +47,7 @@ export function nodePlugin(
     app.decorate("nodeOptions", options);
     const secrets = openSecretBox(options.data);
     app.decorate("secretFor", (purpose) => secrets.derive(purpose));
+    app.addHook("onRequest", refuseWhileMisconfigured(node));
     const nodeUrls = (): string[] => node.status().members.flatMap(({ gatewayUrl }) => gatewayUrl ?? []);
     app.decorate("nodeUrls", nodeUrls);
     await app.register(clusterRoutes(node, options));

@@ -1,3 +1,4 @@
+import type { SharedSetting } from "../consistency/shared-settings.ts";
 import type { ClusterStatus } from "@lockstep/domain/contract/cluster-port";
 import type { LinkFigures } from "../remote-services/courier.ts";
 import type { ContractFingerprint, Member } from "../node/ports.ts";
@@ -71,6 +72,10 @@ export interface NodeStatus extends ClusterStatus {
   readonly services?: readonly ServiceVersionStatus[];
   /** Editions of contracts that it runs. A new version is activated only when all members run the same. */
   readonly contracts: readonly ContractFingerprint[];
+  /** Settings that should be equal on all members; absent in earlier builds, like `build`. */
+  readonly settings?: readonly SharedSetting[];
+  /** Commit of the node's build, and the fingerprint of its compiled services. */
+  readonly build?: { readonly commit: string; readonly code: string | undefined } | undefined;
   readonly sessions: number;
   /** Links to other clusters, on the leader. */
   readonly links: readonly LinkFigures[];

@@ -15,6 +15,8 @@ export interface Quarantine {
    * True if the node does not differ, but the log has activated a version that its build does not support. Not stored.
    */
   readonly isOldBuild?: true;
+  /** Name of a setting, if the node differs only in that. Not stored. */
+  readonly setting?: string;
   /** Known facts and advice, for display. */
   readonly text: string;
 }

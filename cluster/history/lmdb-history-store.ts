@@ -1,10 +1,8 @@
 import { mkdirSync } from "node:fs";
 import { type Database, open, type RootDatabase } from "lmdb";
 import type { RowKey, RowRange } from "@lockstep/domain/contract/projection";
+import { checkAddressSpace, HISTORY_MAP_BYTES } from "../log/disk/address-space.ts";
 import type { HistoryStore, SortedValues } from "./history-store.ts";
-
-/** Size of the address space, not of the file, which grows as it is filled. */
-const MAP_BYTES = 2 ** 40;
 
 interface FileStats {
   readonly pageSize: number;
@@ -29,13 +27,14 @@ export class LmdbHistoryStore implements HistoryStore {
   private copies: Promise<unknown> = Promise.resolve();
 
   constructor(directory: string) {
+    checkAddressSpace(HISTORY_MAP_BYTES, "the history");
     mkdirSync(directory, { recursive: true });
     this.root = open({
       path: directory,
       noSubdir: false, // Also when the directory's name has a dot.
       overlappingSync: true,
       maxDbs: 2,
-      mapSize: MAP_BYTES,
+      mapSize: HISTORY_MAP_BYTES,
       cache: false,
     });
     this.rows = new LmdbValues<object>(this.root.openDB({ name: "rows", encoding: "msgpack" }));

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import * as lmdb from "lmdb";
 import { at, block, constant, encode, type ValueOf } from "@lockstep/domain/contract/codec/layout";
 import { u32, u53 } from "@lockstep/domain/contract/fields";
+import { checkAddressSpace } from "./disk/address-space.ts";
 import { assert } from "../assert.ts";
 import { BATCH_FORMAT } from "./batches/batch.ts";
 import { formatOf, seal } from "../checksum.ts";
@@ -55,6 +56,7 @@ const LOCK_BYTES = 8_272;
  * Close it with `closeSegment`.
  */
 export function openSegment(path: string, readOnly: boolean): Segment {
+  checkAddressSpace(SEGMENT_MAP_BYTES, "a segment of the log");
   makeLockFile(path, readOnly);
   return lmdb.open<Uint8Array, number>(path, {
     overlappingSync: false,

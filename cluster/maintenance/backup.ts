@@ -4,6 +4,7 @@ import type { CarriedData } from "./carried-data.ts";
 import { NewDataDirectory } from "./data-directory.ts";
 import { AnswerComparison } from "../consistency/answer-comparison.ts";
 import { ANSWERS_NAME, StoredAnswers } from "../consistency/answer-files.ts";
+import { copyConfirmedSettings } from "../consistency/confirmed-settings.ts";
 import { LogReader } from "../log/log-reader.ts";
 import { NO_IDENTITY } from "../log/log-store.ts";
 import { type NodeState, StateFile } from "../log/disk/state-file.ts";
@@ -72,6 +73,7 @@ async function copyNode(options: BackupOptions, ids: NodeState): Promise<BackupR
   try {
     const carriedPosition = (await carried?.copy(from, target.unfinished)) ?? 0;
     const term = await copyLog(options, target, carriedPosition);
+    copyConfirmedSettings(from, target.unfinished);
     let report: BackupReport | undefined;
     await target.finish(term, NO_IDENTITY, async () => {
       report = await readBack(target.unfinished, makeMachine, notice);

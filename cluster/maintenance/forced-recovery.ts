@@ -4,6 +4,7 @@ import { CarriedAnswers } from "./carried-answers.ts";
 import type { CarriedData } from "./carried-data.ts";
 import { NewDataDirectory } from "./data-directory.ts";
 import { noteRestore } from "./restore-note.ts";
+import { copyConfirmedSettings } from "../consistency/confirmed-settings.ts";
 import { DirectoryLock } from "../log/disk/directory-lock.ts";
 import { LogReader } from "../log/log-reader.ts";
 import type { LogStore } from "../log/log-store.ts";
@@ -130,6 +131,7 @@ export class ForcedRecovery {
         await target.room();
       }
       answers.finish();
+      copyConfirmedSettings(directory, target.unfinished);
       noteRestore(target.unfinished, plan.lastPosition);
       await target.finish(hardState.term, { incarnation: 1, founders: [nodeId] }, async () => {
         await carried?.copy(directory, target.unfinished);

@@ -46,7 +46,8 @@ function peersOf(
     clusterId,
     introductionTo: (memberId) => {
       const introduction = node().members.introductionTo(memberId);
-      return isShared ? withoutPromises(introduction) : introduction;
+      const { announced: settings } = node().standing.settings;
+      return { ...(isShared ? withoutPromises(introduction) : introduction), settings };
     },
     onIntroduced: (memberId, identity) => node().inbox.onIntroduced(memberId, identity),
     onOverheard: (introduction) => node().inbox.onOverheard(introduction),

@@ -1,4 +1,5 @@
 import type { NodeCore, NodeParts } from "./node-parts.ts";
+import type { AnnouncedSetting } from "../consistency/shared-settings.ts";
 import { answerFetch, answerSnapshotFetch, fetchSource } from "../log/recovery/log-fetch.ts";
 import { memberOf } from "../members/member-id.ts";
 import { isForNode, type Message, MessageType } from "../raft/message.ts";
@@ -54,8 +55,13 @@ export class MemberInbox {
     this.parts.wake();
   }
 
-  onIntroduced(nodeId: number, introduction: Introduction & Partial<ServiceBuild>): void {
-    const { versionMax = 1, fingerprints = [] } = introduction;
+  onIntroduced(
+    nodeId: number,
+    introduction: Introduction & Partial<ServiceBuild> & { readonly settings?: readonly AnnouncedSetting[] },
+  ): void {
+    const { versionMax = 1, fingerprints = [], settings = [] } = introduction;
+    this.parts.standing.settings.onAnnounced(nodeId, settings);
+    this.parts.standing.compareSettings();
     this.parts.activation.onBuildAnnounced(nodeId, { versionMax, fingerprints });
     this.parts.members.onMemberIntroduced(nodeId, introduction);
     this.parts.wake();
@@ -70,6 +76,7 @@ export class MemberInbox {
   /** Notes that the connection to a member closed: its process may be dead. */
   onClosed(nodeId: number): void {
     this.parts.activation.forget(nodeId);
+    this.parts.standing.settings.forget(nodeId);
     this.closed.push(nodeId);
     this.parts.wake();
   }

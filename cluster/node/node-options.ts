@@ -1,3 +1,5 @@
+import type { ConfirmedSettings, SharedSetting } from "../consistency/shared-settings.ts";
+import type { Build } from "../maintenance/build-notes.ts";
 import type { AnswerKeeper } from "../consistency/answer-notes.ts";
 import type { RunningCode } from "../consistency/seniority.ts";
 import type { QuarantineMark } from "../consistency/quarantine.ts";
@@ -49,6 +51,11 @@ export interface NodeOptions {
   activate?: ActivationPolicy | undefined;
   /** Position at which the log ended when it was restored; `undefined` if it never was. */
   restoredPosition?: number | undefined;
+  /** Settings that all members should have alike, and where confirmed ones are stored. */
+  settings?: readonly SharedSetting[] | undefined;
+  confirmedSettings?: ConfirmedSettings | undefined;
+  /** Name of the build, for operators. */
+  build?: Pick<Build, "commit" | "code"> | undefined;
   gatekeeper: Gatekeeper;
   clock: Clock;
   scheduler: Scheduler;

@@ -3,6 +3,7 @@ import { frames } from "../client-protocol/frame-codec.ts";
 import { Ingress } from "../client-protocol/ingress.ts";
 import { PendingQueries } from "../client-protocol/pending-queries.ts";
 import { NodeConsistency } from "../consistency/node-consistency.ts";
+import { SettingsCheck } from "../consistency/shared-settings.ts";
 import { MemoryQuarantineMark } from "../consistency/quarantine.ts";
 import { type RunningCode, Seniority, UNKNOWN_CODE } from "../consistency/seniority.ts";
 import { assertLimits } from "../limits.ts";
@@ -167,6 +168,13 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     mark,
     hasHaltedAlone: () => consistency.hasHaltedAlone,
     onQuarantine,
+    settings: new SettingsCheck({
+      nodeId,
+      own: options.settings ?? [],
+      confirmed: options.confirmedSettings ?? { stored: {}, save: () => {} },
+      voters: allVoterNumbers,
+    }),
+    turnClientsAway,
   });
   const leaderTasks = new LeaderTasks({ ...core, activation, activate, restoredPosition });
   const stages = new StageWatch({ log, raft, clock });
@@ -320,6 +328,10 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
   /** Sends clients to other nodes; administrators may connect again. */
   function onQuarantine(): void {
     storage.withholdSnapshots();
+    turnClientsAway();
+  }
+
+  function turnClientsAway(): void {
     builder.dropAll();
     ingress.turnAway();
     wake();

@@ -2,6 +2,7 @@ import type { NodeCore } from "./node-parts.ts";
 import type { Leader, Welcome } from "../client-protocol/frame-codec.ts";
 import { MemberRole, PROTOCOL_VERSION } from "../client-protocol/frame.ts";
 import type { Quarantine, QuarantineMark } from "../consistency/quarantine.ts";
+import type { SettingsCheck } from "../consistency/shared-settings.ts";
 import type { DiskSpace } from "../log/disk/disk-space.ts";
 import { memberOf } from "../members/member-id.ts";
 import type { NodeMembership } from "../members/node-membership.ts";
@@ -15,6 +16,9 @@ interface NodeStandingParts extends NodeCore {
   readonly hasHaltedAlone: () => boolean;
   /** Disconnects the clients: this node serves none from now on. */
   readonly onQuarantine: () => void;
+  readonly settings: SettingsCheck;
+  /** Disconnects the clients, for a reason that may pass. */
+  readonly turnClientsAway: () => void;
 }
 
 /** The role of a node, its leader, and the reasons why it does not lead, apply or serve clients. */
@@ -27,6 +31,8 @@ export class NodeStanding {
   isStopping = false;
   /** Set when the log has activated a version that this build does not support. */
   private outdated: Quarantine | undefined;
+  /** Set while a secret of this node is not the cluster's. */
+  private misconfigured: Quarantine | undefined;
 
   constructor(private readonly parts: NodeStandingParts) {
     this.nodeId = parts.nodeId;
@@ -44,12 +50,12 @@ export class NodeStanding {
 
   /** Reason why this node serves no client; `undefined` if it does. */
   get quarantine(): Quarantine | undefined {
-    return this.parts.mark.stored ?? this.outdated;
+    return this.parts.mark.stored ?? this.outdated ?? this.misconfigured;
   }
 
-  /** Reason why the node applies nothing; `undefined` if it does. */
+  /** Reason why the node applies or answers nothing; `undefined` if it does. */
   get haltedReason(): string | undefined {
-    return this.parts.applier.haltedReason;
+    return this.parts.applier.haltedReason ?? this.misconfigured?.text;
   }
 
   /** Reason why the disk has no room for commands; `undefined` if it has. */
@@ -100,6 +106,28 @@ export class NodeStanding {
     const { nodeId, clusterId, role } = this;
     const clockMs = Math.floor(this.parts.clock.monotonicUs() / 1_000);
     return { version: PROTOCOL_VERSION, role, nodeId, clusterId, clockMs, ...this.leader() };
+  }
+
+  get settings(): SettingsCheck {
+    return this.parts.settings;
+  }
+
+  /** Takes the node out of service while its secrets differ from the others': it stores, applies and votes as before. */
+  compareSettings(): void {
+    const { settings, logger, turnClientsAway } = this.parts;
+    const difference = settings.compare();
+    if (difference?.name === this.misconfigured?.setting) return;
+    if (difference === undefined) {
+      this.misconfigured = undefined;
+      return;
+    }
+    const { name, nodeIds } = difference;
+    const text =
+      `SECRET_DIFFERS: this node has another ${name} than node ${nodeIds.join(" and node ")}, and serves no clients. ` +
+      "Copy the cluster's file into its data directory, and restart it.";
+    this.misconfigured = { index: this.appliedIndex, position: undefined, setting: name, text };
+    logger.error({ nodeIds }, text);
+    turnClientsAway();
   }
 
   /** Takes a node out of service whose build is too old: it stores, acknowledges and votes as before. */

@@ -185,6 +185,7 @@ export class Node {
     this.lastTickMs = this.standing.nowMs;
     this.time.observeWall(this.nodeId, clock.wallUs(), monotonicUs);
     this.time.follow(monotonicUs);
+    this.standing.compareSettings();
     this.raft.isBarredFromLead = this.standing.isUnfitToLead || this.standing.shortage !== undefined;
     this.raft.tick();
     this.majority.look(this.raft.leader !== 0, this.standing.nowMs);

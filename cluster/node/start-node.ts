@@ -1,3 +1,4 @@
+import { createHmac } from "node:crypto";
 import { writeSync } from "node:fs";
 import type { NodeStatus } from "../client/admin-messages.ts";
 import { ClusterClient, type ClusterClientOptions } from "../client/cluster-client.ts";
@@ -5,6 +6,8 @@ import { nodeWorld } from "../client/node-world.ts";
 import { SecretGatekeeper } from "../client/proof.ts";
 import { clientSecretPath, openClientSecret } from "../client-protocol/client-secret.ts";
 import { restoredPositionOf } from "../maintenance/restore-note.ts";
+import { FileConfirmedSettings } from "../consistency/confirmed-settings.ts";
+import type { SharedSetting } from "../consistency/shared-settings.ts";
 import { FileQuarantineMark } from "../consistency/quarantine.ts";
 import { HistoryFeed } from "../history/history-feed.ts";
 import { inlineMore } from "../inlining.ts";
@@ -74,6 +77,13 @@ export async function startNode(options: StartNodeOptions): Promise<RunningNode>
     await log.close();
     throw error;
   }
+}
+
+/** Lists the secret of clients if the members are to share it: by default, each has one in its own directory. */
+function clientSecretSettings({ secretDirectory }: StartNodeOptions, secret: Uint8Array): SharedSetting[] {
+  if (secretDirectory === undefined) return [];
+  const fingerprint = createHmac("sha256", secret).update("fingerprint").digest("hex").slice(0, 16);
+  return [{ name: "client-secret", fingerprint, isRequired: true }];
 }
 
 async function openLog(
@@ -155,6 +165,11 @@ async function startOn(
     contracts: options.contracts ?? [],
     activate: options.activate ?? "asked",
     restoredPosition: restoredPositionOf(options.dataDirectory),
+    settings: [...clientSecretSettings(options, secret), ...(options.settings ?? [])],
+    confirmedSettings: new FileConfirmedSettings(options.dataDirectory, (message) =>
+      logger.warn({}, message),
+    ),
+    build: options.build,
     quarantine: new FileQuarantineMark(options.dataDirectory),
     repairedBatches,
     gatekeeper: new SecretGatekeeper({ secret, nodeId, clusterId }),

@@ -1,3 +1,4 @@
+import type { SharedSetting } from "../consistency/shared-settings.ts";
 import type { Service } from "@lockstep/domain/contract/context";
 import type { LogListener, LogStore } from "../log/log-store.ts";
 import type { ArchivePolicy } from "../log/disk/archive.ts";
@@ -62,6 +63,8 @@ export interface StartNodeOptions {
   readonly activate?: ActivationPolicy | undefined;
   /** Fingerprints of the services' contracts, announced to the other members, and shown to operators. */
   readonly contracts?: readonly ContractFingerprint[];
+  /** Settings that all members should have alike, besides the secret of clients. */
+  readonly settings?: readonly SharedSetting[];
   /** Build to note in the data directory, so that a replay can show whether it runs another one. */
   readonly build?: Build | undefined;
   /**

@@ -4,6 +4,7 @@ import type { LinkFigures } from "@lockstep/cluster/remote-services/courier";
 import type { Application } from "@lockstep/host/application";
 import type { NamedCluster } from "./named-cluster.ts";
 import { WrongSecretError, connectNatively } from "./native-client.ts";
+import { buildLines, optionWarnings } from "./node-differences.ts";
 import { type Cell, textTable } from "../output/text-table.ts";
 
 /** Longest wait for a node; even on a busy machine it answers sooner. */
@@ -102,9 +103,12 @@ export function statusText(application: Application, nodes: readonly NodeReport[
       `node ${nodeId} at position ${node.position}: state hash ${node.stateHash}, output digest ${node.outputDigest}`,
     );
   }
+  const up = nodes.filter((node) => node.role !== "unreachable");
   return [
     textTable(head, rows),
     ...lines,
+    ...buildLines(up),
+    ...optionWarnings(up),
     ...secretWarnings(nodes),
     ...leaderWarnings(nodes),
     ...editionWarnings(application, nodes),
@@ -177,7 +181,8 @@ export function healthOf(
     const isClockOff = Math.abs(clockOffsetMs) > CLOCK_OFFSET_NOTICE_MS;
     return isClockOff ? `its clock is wrong by ${Math.round(clockOffsetMs / 1_000)} s` : "good";
   }
-  const { index, position, isOldBuild } = quarantine;
+  const { index, position, isOldBuild, setting } = quarantine;
+  if (setting !== undefined) return `another ${setting}`;
   if (isOldBuild === true) return "old build";
   return `quarantined at ${position === undefined ? `index ${index}` : `position ${position}`}`;
 }

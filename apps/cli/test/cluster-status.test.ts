@@ -82,3 +82,28 @@ test("status names quarantined nodes with their position, and repaired nodes", (
   expect(lines).toContain(`node 2: ${text}`);
   expect(lines).toContain("node 3 was repaired at its start: 7 batches came from other nodes");
 });
+
+test("status names the build, and warns of another commit, other compiled services, or an earlier release", () => {
+  const textOf = (...builds: (readonly [commit: string, code: string] | undefined)[]): string =>
+    statusText(
+      application,
+      builds.map((build, at) => ({
+        ...report(at + 1, contracts),
+        build: build && { commit: build[0], code: build[1] },
+      })),
+    );
+  expect(textOf(["a", "1"], ["a", "1"])).toMatch(/^build a$/m);
+  expect(textOf(["a", "1"], ["a", "1"], ["b", "1"])).toContain(
+    "different builds: a on node 1, 2; b on node 3",
+  );
+  expect(textOf(["a", "1"], ["a", "2"])).toContain("a (services 1) on node 1; a (services 2) on node 2");
+  expect(textOf(undefined, ["a", "1"])).toContain("an earlier release on node 1; a on node 2");
+});
+
+test("status warns of an option in which the nodes differ", () => {
+  const nodes = ["a", "b", "a"].map((fingerprint, at) => ({
+    ...report(at + 1, contracts),
+    settings: [{ name: "--payments", fingerprint, isRequired: false }],
+  }));
+  expect(statusText(application, nodes)).toContain("differ in --payments (node 1, 3 against node 2)");
+});

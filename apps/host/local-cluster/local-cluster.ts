@@ -3,10 +3,11 @@ import { randomInt } from "node:crypto";
 import { closeSync, mkdirSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { clientSecretPath, openClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
-import { SecretBox } from "@lockstep/gateway/access/secret-box";
 import { commitOfBuild } from "../build.ts";
 import { claimDirectory } from "../files/data-owner.ts";
-import type { Application } from "../application.ts";
+import { checkKeyFile } from "../files/key-file-check.ts";
+import { openSecretBox } from "../files/key-file.ts";
+import { type Application, hasKeys } from "../application.ts";
 import { givenWithout, startCommandOf } from "../options/command-lines.ts";
 import { checkFounders } from "../options/founders.ts";
 import { checkPorts } from "./local-ports.ts";
@@ -54,7 +55,8 @@ export async function startLocalCluster(
     members.map(({ nodeId }) => nodeId),
   );
   openClientSecret(data); // One secret for all nodes; the same holds for SecretBox's file.
-  SecretBox.open(join(data, "api-keys.secret"));
+  if (hasKeys(application)) checkKeyFile(data);
+  else openSecretBox(data);
   const state = { isStopping: false };
   // The token founds a cluster only if all directories are empty; a node that lost its directory joins the others.
   const initToken = randomInt(1, 2 ** 48 - 1);

@@ -5,6 +5,7 @@ import { syncDirectory } from "../disk/directory.ts";
 import { DamagedLmdbLog } from "./damaged-lmdb-log.ts";
 import type { DamagedLog } from "./damaged-log.ts";
 import { DirectoryLock } from "../disk/directory-lock.ts";
+import { checkAddressSpace } from "../disk/address-space.ts";
 import { checkSpace } from "../disk/disk-space.ts";
 import { LmdbLog } from "../lmdb-log.ts";
 import { LogCorruptError, WrongDirectoryError } from "../log-errors.ts";
@@ -12,7 +13,7 @@ import type { LogListener } from "../log-store.ts";
 import { keepFilesPrivate, makePrivate } from "../disk/private-files.ts";
 import { type Recovery, recoverLog, refuse } from "./recovery.ts";
 import { SegmentList } from "../segment-list.ts";
-import { listSegments } from "../segment.ts";
+import { listSegments, SEGMENT_MAP_BYTES } from "../segment.ts";
 import { StateFile } from "../disk/state-file.ts";
 
 export interface LmdbLogOptions {
@@ -46,6 +47,7 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbLog> {
   const directory = resolve(options.directory);
   const segmentDirectory = join(directory, "log");
   const statePath = join(directory, "state");
+  checkAddressSpace(SEGMENT_MAP_BYTES, "a segment of the log"); // Before the process that verifies it fails.
   keepFilesPrivate();
   if (mkdirSync(segmentDirectory, { recursive: true }) !== undefined) {
     syncDirectory(directory);

@@ -78,6 +78,8 @@ export class NodeReport {
       versionMax: machine.versionMax,
       services,
       contracts: options.contracts ?? [],
+      settings: options.settings ?? [],
+      build: options.build && { commit: options.build.commit, code: options.build.code },
       sessions: machine.sessions.count,
       links: links?.figures ?? [],
       connections: ingress.clients.size,

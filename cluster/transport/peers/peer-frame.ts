@@ -10,6 +10,7 @@ import {
 import { u16, u32, u53 } from "@lockstep/domain/contract/fields";
 import { assert } from "../../assert.ts";
 import { checksum } from "../../checksum.ts";
+import type { AnnouncedSetting } from "../../consistency/shared-settings.ts";
 import { limits } from "../../limits.ts";
 import { MEMBER_NUMBER_MAX } from "../../members/member-id.ts";
 import type { Introduction, PeerAddress, ServiceBuild } from "../../node/ports.ts";
@@ -55,7 +56,7 @@ export const PEER_HEAD_BYTES_MAX = 65_536;
 export const PEER_BODY_BYTES_MAX: number = limits.appendBytesMax;
 const REFUSED_TEXT_BYTES_MAX = 1_024;
 
-/** Fields of a Hello or Welcome. Behind them are the fingerprints, then the members. */
+/** Fields of a Hello or Welcome. Behind them are the fingerprints, the members, then settings up to the end. */
 export const peerGreeting = block({
   versions: at(16, block({ min: u16("a Welcome: the version to use"), max: u16("a Welcome: 0") })),
   fingerprints: u32("how many"),
@@ -82,6 +83,8 @@ const contract = block({
 });
 /** Address of a member: UTF-8 behind these fields, zeros to a multiple of 8. */
 const member = block({ nodeId: u53("of the member"), textBytes: u32("of its address") }, 16);
+/** Setting that all members must share; earlier builds neither send nor read one. */
+const setting = block({ name: bytes(28), isConfirmed: u32("0 or 1"), fingerprint: bytes(8) });
 /** Fields of a Refused, with UTF-8 behind them. */
 const refusal = block({ code: at(16, u16("PeerErrorCode")), textBytes: at(20, u32("of the reason")) });
 
@@ -89,6 +92,7 @@ const refusal = block({ code: at(16, u16("PeerErrorCode")), textBytes: at(20, u3
 export interface PeerIdentity extends Introduction, ServiceBuild {
   readonly clusterId: number;
   readonly nodeId: number;
+  readonly settings?: readonly AnnouncedSetting[];
 }
 
 export interface PeerHello extends PeerIdentity {
@@ -176,7 +180,13 @@ function encodeGreeting(type: PeerFrameType, hello: PeerHello): Uint8Array {
   const addresses = hello.members.map(({ peerAddress }) => new TextEncoder().encode(peerAddress));
   let offset = peerGreeting.bytes + contracts.length * contract.bytes;
   const size = addresses.reduce((sum, text) => sum + memberBytes(text.byteLength), offset);
-  const head = newHead(type, size);
+  const settings = (hello.settings ?? []).map(({ name, isConfirmed, fingerprint }) => ({
+    name: Buffer.concat([Buffer.from(name)], 28),
+    isConfirmed: Number(isConfirmed),
+    fingerprint: Buffer.from(fingerprint, "hex"),
+  }));
+  const head = newHead(type, size + settings.length * setting.bytes);
+  listOf(setting, settings.length).write(head, size, settings);
   const { length: members } = addresses;
   peerGreeting.write(head, 0, { ...hello, fingerprints: contracts.length, members });
   listOf(contract, contracts.length).write(head, peerGreeting.bytes, contracts);
@@ -211,8 +221,22 @@ export function decodePeerHello(view: DataView, offset: number, headBytes: numbe
         from += memberBytes(textBytes);
         return checkedAddress({ nodeId, peerAddress });
       }),
+      ...settingsBehind(head, from),
     };
   });
+}
+
+function settingsBehind(head: DataView, from: number): Pick<PeerIdentity, "settings"> {
+  const count = Math.floor((head.byteLength - from) / setting.bytes);
+  if (count <= 0) return {};
+  const settings = listOf(setting, count).read(head, from);
+  return {
+    settings: settings.map(({ name, isConfirmed, fingerprint }) => ({
+      name: Buffer.from(name).toString().replaceAll("\0", ""),
+      fingerprint: Buffer.from(fingerprint).toString("hex"),
+      isConfirmed: isConfirmed !== 0,
+    })),
+  };
 }
 
 /** This node will dial the address: a text that is no address must not come further. */

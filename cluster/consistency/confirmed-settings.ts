@@ -1,0 +1,50 @@
+import { copyFileSync, existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { syncFile } from "../log/disk/directory.ts";
+import type { ConfirmedSettings } from "./shared-settings.ts";
+
+const FILE = "confirmed-settings.json";
+
+/** Fingerprints of the settings with which a node's data has run, in a file of its directory. */
+export class FileConfirmedSettings implements ConfirmedSettings {
+  readonly path: string;
+  stored: Readonly<Record<string, string>> = {};
+
+  /**
+   * @param notice called when the disk refuses the file: a confirmation then ends with the process
+   * @throws CodedError SETTINGS_FILE
+   */
+  constructor(
+    directory: string,
+    private readonly notice: (message: string) => void = () => {},
+  ) {
+    this.path = join(directory, FILE);
+    if (!existsSync(this.path)) return;
+    try {
+      this.stored = { ...(JSON.parse(readFileSync(this.path, "utf8")) as Record<string, string>) };
+    } catch (error) {
+      const advice = "check that the node has the secrets of its cluster, and delete the file";
+      throw new CodedError("SETTINGS_FILE", `${this.path} cannot be read (${String(error)}): ${advice}`);
+    }
+  }
+
+  save(name: string, fingerprint: string): void {
+    this.stored = { ...this.stored, [name]: fingerprint };
+    const unfinished = `${this.path}.new`;
+    try {
+      writeFileSync(unfinished, `${JSON.stringify(this.stored, undefined, 2)}\n`);
+      syncFile(unfinished);
+      renameSync(unfinished, this.path);
+    } catch (error) {
+      this.notice(`the fingerprint of ${name} could not be stored: ${String(error)}`);
+    }
+  }
+}
+
+/** Gives a copy of a node's data the fingerprints of the original. */
+export function copyConfirmedSettings(from: string, into: string): void {
+  if (!existsSync(join(from, FILE))) return;
+  copyFileSync(join(from, FILE), join(into, FILE));
+  syncFile(join(into, FILE));
+}
