@@ -152,3 +152,40 @@ describe("after the sale", () => {
     expect(host.send("ReturnTickets", { tickets: tickets(2) })[0]).toMatchObject({ amount: 400 });
   });
 });
+
+describe("a scan that is reported late", () => {
+  const minuteUs = 60_000_000;
+  const changes: [string, string, (host: BoxOfficeHost) => unknown][] = [
+    ["refunded", "TicketRefunded", (host) => host.send("ReturnTickets", { tickets: tickets(1) })],
+    ["refunded with its show", "TicketRefunded", (host) => host.send("CancelShow", { showId: 7 })],
+    [
+      "given away",
+      "CodeReplaced",
+      (host) => host.send("TransferTickets", { toAccountId: 3, tickets: tickets(1) }, customer(2)),
+    ],
+  ];
+
+  test.each(changes)("counts if it was before the ticket was %s", (_, refusal, change) => {
+    const host = sold().activate(4);
+    const scannedAt = host.now + minuteUs;
+    host.now += 2 * minuteUs;
+    change(host);
+    host.now += 2 * minuteUs;
+    expect(scan(host, { issue: 0 }).message).toBe(refusal);
+    expect(scan(host, { issue: 0, scannedAt: scannedAt + 2 * minuteUs }).message).toBe(refusal);
+    expect(scan(host, { issue: 0, scannedAt })).toMatchObject({
+      message: "TicketScanned",
+      enteredAt: scannedAt,
+    });
+    expect(host.send("ShowReport", { showId: 7 })[0]).toMatchObject({ enteredCount: 1 });
+  });
+
+  test("is not earlier than the sale, whatever the device's clock says", () => {
+    const host = drawn(["......"], {}, 4);
+    host.now += minuteUs;
+    const soldAt = host.now;
+    buy(host, holdSeats(host, [0])[0].holdId);
+    host.now += minuteUs;
+    expect(scan(host, { scannedAt: 1 })).toMatchObject({ enteredAt: soldAt });
+  });
+});

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { readHallText } from "../ticketing/seating/hall-text.ts";
 import { BoxOfficeHost, customer, type Message } from "./ticketing-host.ts";
 import { reply, showTerms } from "./ticketing-office.ts";
 
@@ -200,4 +201,17 @@ test.each([
   const host = new BoxOfficeHost().activate(3);
   build(`Stalls\n${line}`, host);
   expect(seatsOf(host, 1)).toBe("|A1 A3 A5 |B1 B3 B5 |D1 D3 D5");
+});
+
+test.each([
+  ["Boxes\nA: 1-4 category 2", 2],
+  ["Boxes\nA: 1-4 Kategorie 2 | 5-8", 2],
+  ["Boxes\nA: category 2, category 3 1-4", 2],
+  ["Boxes\nA cat 2: 1-4", 2],
+  ["Boxes, category two\nA: 1-4", 1],
+  ["Boxes cat. 2\nA: 1-4", 1],
+  ["Boxes [category 2]\nA: 1-4", 1],
+  ["Logen, Preisgruppe 2\nA: 1-4", 1],
+])("%j names a category that no seat would get, and is rejected with its line", (text, line) => {
+  expect(readHallText(text)).toMatchObject({ value: line });
 });

@@ -88,3 +88,12 @@ test("a ticket is no longer offered after it was refunded, used or exchanged", (
   expect(after("ExchangeTickets", { showId: 7, tickets, seats: [{ seat: 5 }] })).toBe("NotOffered");
   expect(after("CheckIn", { ticketId })).toBe("TicketUsed");
 });
+
+test("nobody offers a ticket for more than was last paid for it, also after a gift", () => {
+  const host = sold().activate(4);
+  resell(host, 600, 2, 3);
+  expect(offer(host, 601, 3)).toEqual({ message: "PriceAboveCap", value: 600 });
+  host.send("TransferTickets", { toAccountId: 4, tickets }, customer(3));
+  expect(offer(host, 601, 4)).toEqual({ message: "PriceAboveCap", value: 600 });
+  expect(offer(host, 600, 4).message).toBe("TicketOffered");
+});

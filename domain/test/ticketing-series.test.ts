@@ -117,3 +117,12 @@ test("a payment for several evenings is returned in full if one of them is gone"
   expect(drawings(host)).toEqual(["......", "......", "h....."]);
   expect(drawing(host)).toBe("......");
 });
+
+test("a series with a cancelled evening is listed and sold without it", () => {
+  const host = season().activate(4);
+  host.send("CancelShow", { showId: 7 });
+  expect(host.send("Series", { seriesId: 1 })[0]).toMatchObject({ shows: [{ showId: 8 }, { showId: 9 }] });
+  expect(host.send("SeriesList", {})[0]).toMatchObject({ series: [{ showCount: 2 }] });
+  const holds = holdsOf(subscribe(host));
+  expect(host.send("BuyHolds", { holds }, customer(2))[0]).toMatchObject({ amount: 2 * 1_800 });
+});

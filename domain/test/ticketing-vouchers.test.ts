@@ -1,7 +1,7 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { Role } from "../contract/context.ts";
 import { SeatUse } from "../ticketing/ticketing-messages.ts";
-import { type BoxOfficeHost, type Caller, customer, type Message } from "./ticketing-host.ts";
+import { type BoxOfficeHost, type Caller, customer, type Message, payee } from "./ticketing-host.ts";
 import { buy, drawn, holdSeats, reply, showTerms } from "./ticketing-office.ts";
 
 const clerk: Caller = { principalId: 20, roles: Role.Clerk };
@@ -101,4 +101,51 @@ test("a free seat of the press is exchanged at the full price for a seat of the 
   const exchange = (showId: number, ticketId: number): Message =>
     host.send("ExchangeTickets", { showId, tickets: [{ ticketId }], seats: [{ seat: 11 }] }, customer(2))[0]!;
   expect([exchange(7, 1), exchange(8, 2)]).toMatchObject([{ paidAmount: 1_000 }, { paidAmount: 1_000 }]);
+});
+
+describe("a code for one customer", () => {
+  function entered(): BoxOfficeHost {
+    const host = drawn(["......", "......"], {}, 4);
+    create(host, { usesMax: 1, discountPpm: 500_000 });
+    expect([use(host, 2), use(host, 3)]).toEqual(["VoucherUsed", "VoucherUsedUp"]);
+    return host;
+  }
+  const bought = (host: BoxOfficeHost): Message[] => buy(host, holdSeats(host, [0])[0].holdId);
+  const wait = (host: BoxOfficeHost): void => void (host.now += 2 * showTerms.holdDurationUs);
+  const tickets = [{ ticketId: 1 }];
+
+  test.each<[string, string, (host: BoxOfficeHost) => unknown]>([
+    ["holds seats", "VoucherUsedUp", (host) => holdSeats(host, [0])],
+    ["has bought", "VoucherUsedUp", (host) => [bought(host), wait(host)]],
+    [
+      "has given the ticket away",
+      "VoucherUsedUp",
+      (host) => [bought(host), host.send("TransferTickets", { toAccountId: payee, tickets }, customer(2))],
+    ],
+    [
+      "has released the seats",
+      "VoucherUsed",
+      (host) => host.send("ReleaseHold", { holdId: holdSeats(host, [0])[0].holdId }, customer(2)),
+    ],
+    ["has let the hold expire", "VoucherUsed", (host) => [holdSeats(host, [0]), wait(host)]],
+    ["has chosen no seats for a long time", "VoucherUsed", wait],
+    [
+      "has returned the ticket",
+      "VoucherUsed",
+      (host) => [bought(host), host.send("ReturnTickets", { tickets })],
+    ],
+    [
+      "has entered another code",
+      "VoucherUsed",
+      (host) => [
+        create(host, { code: "OTHER" }),
+        host.send("UseVoucher", { showId: 7, accountId: 2, code: "OTHER" }, customer(2)),
+      ],
+    ],
+  ])("when the first customer %s, the second gets %s", (_, answer, act) => {
+    const host = entered();
+    act(host);
+    expect(use(host, 3)).toBe(answer);
+    if (answer === "VoucherUsed") expect(use(host, 2)).toBe("VoucherUsedUp");
+  });
 });

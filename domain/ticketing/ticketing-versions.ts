@@ -99,3 +99,13 @@ export const ORGANISERS_HALLS = 3;
 export const ALL_ALPHABETS = 3;
 /** A clerk or operator that owns the account which a show pays sells for the house with it, and is no customer. */
 export const OWNERS_SELL = 3;
+/** The use of a voucher goes to another customer if the first one has bought nothing with it. */
+export const LAPSED_VOUCHERS = 4;
+/** A scan that a device reports late counts if the code was valid then, and never lies before the sale. */
+export const LATE_SCANS = 4;
+/** A resold ticket is offered again for at most what its holder paid. */
+export const RESALE_CAPS = 4;
+/** Series leave out their cancelled shows. */
+export const SHORTER_SERIES = 4;
+/** A hall text with a price category that would apply to no seat is rejected. */
+export const HALL_TEXT_CATEGORIES = 4;

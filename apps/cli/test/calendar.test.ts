@@ -65,6 +65,30 @@ describe("a calendar", () => {
     );
   });
 
+  test.each([
+    "2027-12-24 Christmas (observed)",
+    "Christmas (observed): 2027-12-24",
+    "Fri 24.12.2027 Heiligabend",
+    "2027-12-24T00:00:00Z,Christmas",
+    "2027-12-24 00:00:00 Christmas",
+    "Friday, December 24th, 2027 - Christmas",
+    'Christmas,"Friday, Dec. 24, 2027"',
+    "24th of December 2027\u00a0Christmas",
+  ])("has the holiday in %j", (line) => {
+    expect([...parseHolidays(line)]).toEqual(["2027-12-24"]);
+  });
+
+  test.each([
+    "2027-12-24 13:00 early close",
+    "2027-12-24 closes at 1 p.m.",
+    "24-26 December 2027",
+    "24th to 26th December 2027",
+    "2027-12-24 to 2027-12-26",
+    "12/11/2027 Veterans Day",
+  ])("refuses %j, which is not one whole certain day", (line) => {
+    expect(() => parseHolidays(line)).toThrow("line 1 of the holiday file");
+  });
+
   test("has holidays from below titles, from any column, and with months in words", () => {
     const tables = [
       "sep=;\nHolidays 2026\nName;Date\nNew Year;2026-01-01\nCompany day;2026-07-03",

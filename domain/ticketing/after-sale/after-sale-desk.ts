@@ -7,10 +7,10 @@ import { noPlaces, type Payment } from "../payments/payment-book.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
 import { type SeatName, seatNameOf } from "../seating/seat-names.ts";
 import { noSeat, type Show } from "../halls/show.ts";
-import { TicketFlag } from "../tickets/ticket-table.ts";
+import { TicketFlag, ticketTime } from "../tickets/ticket-table.ts";
 import { type Decoder, encoders, RefundWay, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import { WAYS_BACK } from "../ticketing-versions.ts";
+import { RESALE_CAPS, WAYS_BACK } from "../ticketing-versions.ts";
 import { quoteExchange } from "./exchange-quote.ts";
 import { selectTickets } from "./ticket-selection.ts";
 
@@ -63,7 +63,8 @@ export class AfterSaleDesk extends Desk {
     const selected = selectTickets(this.office, [{ ticketId }], true, context);
     if (selected === undefined) return;
     const { tickets } = this.office;
-    const paid = tickets.pageOf(ticketId).price[tickets.rowOf(ticketId)];
+    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
+    const paid = Math.max(0, page.price[at] - page.resaleDiscount[at]);
     if (this.isUsed(ticketId)) return context.reject(RejectionCode.TicketUsed, ticketId);
     if (price > paid) return context.reject(RejectionCode.PriceAboveCap, paid);
     if (price === 0) this.office.offers.delete(ticketId);
@@ -188,7 +189,9 @@ export class AfterSaleDesk extends Desk {
     if (context.version >= WAYS_BACK) this.office.charges.keep(ticketId);
     else ticketCosts.handOver(ticketId, fromAccountId, price, page.price[at]);
     page.accountId[at] = toAccountId;
-    this.office.tickets.replaceCode(ticketId);
+    tickets.replaceCode(ticketId, ticketTime(context));
+    show.vouchers.keep(show.customerOf(fromAccountId));
+    if (price > 0 && context.version >= RESALE_CAPS) page.resaleDiscount[at] = page.price[at] - price;
     this.office.offers.delete(ticketId);
     const event = { ticketId, showId: show.terms.id, ...this.placeOf(ticketId) };
     new encoders.TicketHanded().publish(context).set({ ...event, accountId: fromAccountId, isGone: true });

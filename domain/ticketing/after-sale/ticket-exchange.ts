@@ -348,6 +348,7 @@ export class TicketExchange extends Desk {
       page.price[at] = price + page.fee[at];
       page.priceList[at] = priceList;
       tickets.replaceCode(ticketId);
+      if (show !== selected.show) selected.show.vouchers.keep(selected.show.customerOf(selected.accountId));
     }
     this.occupy(selected);
     change.show = show;

@@ -16,15 +16,19 @@ export class DoorDesk extends Desk {
   /** Checks a ticket in. The earliest scan counts, even if an offline device reports it later. */
   onCheckIn(command: Decoder<"CheckIn">, context: Context): void {
     const { ticketId, showId, issue, scannedAt = context.now } = command.toObject();
-    const show = this.find(ticketId, context);
+    const isEarlier = this.wasBeforeVoid(ticketId, scannedAt, context);
+    const show = this.find(ticketId, context, isEarlier);
     if (show === undefined) return;
     const page = this.office.tickets.pageOf(ticketId);
     const at = this.office.tickets.rowOf(ticketId);
     if (showId !== undefined && showId !== show.terms.id) {
       return context.reject(RejectionCode.OtherShow, show.terms.id);
     }
-    if (issue !== undefined && issue !== page.issue[at]) return context.reject(RejectionCode.CodeReplaced);
-    const time = Math.min(scannedAt, context.now);
+    const isFormerCode = isEarlier && page.status[at] === TicketStatus.Valid && issue === page.issue[at] - 1;
+    const isValidCode = issue === undefined || issue === page.issue[at] || isFormerCode;
+    if (!isValidCode) return context.reject(RejectionCode.CodeReplaced);
+    // The clock of a device may be wrong.
+    const time = Math.max(page.soldAt[at], Math.min(scannedAt, context.now));
     const first = page.enteredAt[at];
     if ((page.flags[at] & TicketFlag.Inside) !== 0) {
       if (time < first) page.enteredAt[at] = time;
@@ -79,12 +83,21 @@ export class DoorDesk extends Desk {
     });
   }
 
-  /** Finds a valid ticket that the caller may scan, or rejects the command. */
-  private find(ticketId: number, context: Context): Show | undefined {
+  /** True if a scan happened after the sale of a ticket, and before its refund or its last change of hands. */
+  private wasBeforeVoid(ticketId: number, scannedAt: number, { now }: Context): boolean {
+    const { tickets } = this.office;
+    if (!tickets.has(ticketId)) return false;
+    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
+    return scannedAt >= page.soldAt[at] && scannedAt < Math.min(page.voidedAt[at], now);
+  }
+
+  /** Finds a ticket that the caller may scan, or rejects the command. @param wasValid true if it was when it was scanned */
+  private find(ticketId: number, context: Context, wasValid = false): Show | undefined {
     const { shows, tickets } = this.office;
     const show = shows.get(tickets.showOf(ticketId));
     if (!mayScan(context) && !this.office.mayRun(show, context)) context.reject(RejectionCode.Forbidden);
     else if (show === undefined) context.reject(RejectionCode.UnknownTicket, ticketId);
+    else if (wasValid) return show;
     else if (tickets.statusOf(ticketId) === TicketStatus.Refunded) {
       context.reject(RejectionCode.TicketRefunded, ticketId);
     } else if (show.phase === SalePhase.Cancelled && context.version >= WAYS_BACK) {

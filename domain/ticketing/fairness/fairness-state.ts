@@ -1,7 +1,7 @@
-import { key, StoredEntity, text } from "../../contract/state/stored-entity.ts";
+import { key, number, StoredEntity, text } from "../../contract/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
 import { partOfShows, type TicketingState } from "../office/ticketing-state.ts";
-import { WIDER_STATE } from "../ticketing-versions.ts";
+import { LAPSED_VOUCHERS, WIDER_STATE } from "../ticketing-versions.ts";
 import { voucherFields } from "./vouchers.ts";
 import { partyFields } from "./waiting-list.ts";
 import { type QueueCopy, queueFields, WaitingRoom } from "./waiting-room.ts";
@@ -72,6 +72,16 @@ export const fairnessParts: readonly StatePart<TicketingState>[] = [
     ({ vouchers }) => Array.from(vouchers.codeOf, ([customerId, code]) => ({ customerId, code })),
     ({ vouchers }, { customerId, code }) => vouchers.codeOf.set(customerId, code),
   ),
+  {
+    ...partOfShows(
+      "voucherLapse",
+      customersMax,
+      { customerId: key, lapsesAt: number },
+      ({ vouchers }) => Array.from(vouchers.lapsesAt, ([customerId, lapsesAt]) => ({ customerId, lapsesAt })),
+      ({ vouchers }, { customerId, lapsesAt }) => vouchers.lapsesAt.set(customerId, lapsesAt),
+    ),
+    since: LAPSED_VOUCHERS,
+  },
   partOfShows(
     "waiting",
     partsMax,

@@ -1,7 +1,9 @@
 import { Desk } from "../desk.ts";
 import { utf8Length } from "../../contract/values/text.ts";
 import type { Context } from "../../contract/context.ts";
+import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
+import { LAPSED_VOUCHERS } from "../ticketing-versions.ts";
 import type { Voucher } from "./vouchers.ts";
 
 const million = 1_000_000;
@@ -72,10 +74,19 @@ export class VoucherDesk extends Desk {
     const { vouchers } = show;
     const customerId = show.customerOf(accountId);
     const isAgain = vouchers.codeOf.get(customerId) === voucher.code;
-    if (!isAgain && voucher.usedCount >= voucher.usesMax) {
-      return context.reject(RejectionCode.VoucherUsedUp, voucher.usesMax);
+    if (!isAgain) {
+      const missingCount = Math.max(0, voucher.usedCount + 1 - voucher.usesMax);
+      const lapsed = missingCount === 0 ? [] : lapsedUses(show, voucher.code, context.now);
+      if (lapsed.length < missingCount) return context.reject(RejectionCode.VoucherUsedUp, voucher.usesMax);
+      for (const other of lapsed.slice(0, missingCount)) vouchers.giveBack(other);
+      // The voucher that this one replaces has bought nothing.
+      if (vouchers.lapsesAt.has(customerId) && show.seatCountOf(accountId) === 0)
+        vouchers.giveBack(customerId);
+      vouchers.byCode.set(voucher.code, { ...voucher, usedCount: voucher.usedCount + 1 - missingCount });
+      const lapsesAt =
+        Math.max(context.now, voucher.isPresale ? 0 : show.terms.onSaleAt) + show.terms.holdDurationUs;
+      if (context.version >= LAPSED_VOUCHERS) vouchers.lapsesAt.set(customerId, lapsesAt);
     }
-    if (!isAgain) vouchers.byCode.set(voucher.code, { ...voucher, usedCount: voucher.usedCount + 1 });
     vouchers.codeOf.set(customerId, voucher.code);
     const { seatsMax, isPresale, discountPpm, allocation } = voucher;
     new encoders.VoucherUsed().reply(context).set({
@@ -87,6 +98,16 @@ export class VoucherDesk extends Desk {
       allocation: allocation === 0 ? undefined : allocation,
     });
   }
+}
+
+/** Lists the customers that have entered a code, have had the time to use it, and have no seats; by their numbers. */
+function lapsedUses({ vouchers, customerSeats }: Show, code: string, now: number): number[] {
+  const lapsed: number[] = [];
+  for (const [customerId, lapsesAt] of vouchers.lapsesAt) {
+    const isIdle = lapsesAt <= now && !customerSeats.has(customerId);
+    if (isIdle && vouchers.codeOf.get(customerId) === code) lapsed.push(customerId);
+  }
+  return lapsed.sort((a, b) => a - b);
 }
 
 /** Ignores case and surrounding blanks. Letters whose capitals take more bytes stay small, so that the code fits its field. */

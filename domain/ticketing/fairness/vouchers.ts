@@ -24,6 +24,31 @@ export class Vouchers {
   /** Voucher code of each customer. */
   readonly codeOf: Map<number, string> = new Map();
 
+  /**
+   * Cluster time from which another customer may take over the use of a customer without seats. Customers that keep
+   * their use for good have no entry.
+   */
+  readonly lapsesAt: Map<number, number> = new Map();
+
+  /** Ends the use of a customer, so that another one can have it. */
+  giveBack(customerId: number): void {
+    const voucher = this.byCode.get(this.codeOf.get(customerId)!)!;
+    this.byCode.set(voucher.code, { ...voucher, usedCount: voucher.usedCount - 1 });
+    this.codeOf.delete(customerId);
+    this.lapsesAt.delete(customerId);
+  }
+
+  /** Notes a hold: the use lapses as soon as the customer has no seats any more. Seats of the office are not counted. */
+  onHeld(customerId: number, isByOffice: boolean): void {
+    if (isByOffice) this.keep(customerId);
+    else if (this.lapsesAt.has(customerId)) this.lapsesAt.set(customerId, 0);
+  }
+
+  /** Makes a use final, because a ticket lives on with another holder or in another show. */
+  keep(customerId: number): void {
+    this.lapsesAt.delete(customerId);
+  }
+
   of(customerId: number): Voucher | undefined {
     const code = this.codeOf.get(customerId);
     const voucher = code === undefined ? undefined : this.byCode.get(code);
@@ -34,7 +59,11 @@ export class Vouchers {
   add(voucher: Voucher): void {
     const { code } = voucher;
     if (this.byCode.has(code)) {
-      for (const [customerId, used] of this.codeOf) if (used === code) this.codeOf.delete(customerId);
+      for (const [customerId, used] of this.codeOf) {
+        if (used !== code) continue;
+        this.codeOf.delete(customerId);
+        this.lapsesAt.delete(customerId);
+      }
     }
     this.byCode.set(code, voucher);
   }

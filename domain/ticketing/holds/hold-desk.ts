@@ -408,6 +408,7 @@ export class HoldDesk extends Desk {
     if (show.vouchers.codeOf.size === 0 || subscriptionId !== 0) return;
     const accountId = holds.accountId[slot];
     const voucher = show.vouchers.of(show.customerOf(accountId));
+    show.vouchers.onHeld(show.customerOf(accountId), holds.byOffice[slot] === 1);
     const { discountPpm, seatsMax, allocation } = voucher ?? noVoucher;
     const isForAllocation = allocation !== 0 && version >= ALLOCATION_DISCOUNTS;
     const discountedSeats = isForAllocation ? seatsOfAllocation(this.office, slot, voucher!) : noSeats;

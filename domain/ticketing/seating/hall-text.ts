@@ -3,8 +3,14 @@ import type { AreaPlan, HallPlan, RowPlan, SeatPlan, SeatedSectionPlan } from ".
 import { type Refusal, refuse } from "../office/refusal.ts";
 import { ticketingLimits } from "../ticketing-limits.ts";
 import { RejectionCode, SeatAttributes } from "../ticketing-messages.ts";
-import { ALL_ALPHABETS, HALL_TEXT_NUMBERS, HALL_TEXT_WORDS, NAMED_AISLES } from "../ticketing-versions.ts";
-import { withKnownWords } from "./hall-words.ts";
+import {
+  ALL_ALPHABETS,
+  HALL_TEXT_CATEGORIES,
+  HALL_TEXT_NUMBERS,
+  HALL_TEXT_WORDS,
+  NAMED_AISLES,
+} from "../ticketing-versions.ts";
+import { mentionsCategory, withKnownWords } from "./hall-words.ts";
 import { numberIn, readSectionLine } from "./section-line.ts";
 
 const ROW_NAME_BYTES = 8;
@@ -15,6 +21,8 @@ const rowDepth = 90;
 const sectionGap = 200;
 const firstRowAt = 400;
 
+/** Category without seats behind it. In `1-4 category 2`, it may mean all seats before it, or some. */
+const idleCategory = /category \d+[ ,]*(?:$|\||category)/i;
 const aisleWord = /\b(?:aisle|gap)\b/gi;
 
 /** Letters after a seat, such as `7w`, and the attributes that they stand for. */
@@ -39,7 +47,7 @@ export const seatLetters: Readonly<Record<string, number>> = {
  */
 export function readHallText(
   text: string,
-  version: number = HALL_TEXT_NUMBERS,
+  version: number = HALL_TEXT_CATEGORIES,
 ): HallPlan["sections"] | Refusal {
   const reader = new HallReader(version);
   const lines = text.split(version >= HALL_TEXT_NUMBERS ? /\r\n?|[\n\u0085\u2028\u2029]/ : /\r?\n/);
@@ -86,6 +94,7 @@ class HallReader {
   private readSection(line: string, at: number): boolean {
     const section = readSectionLine(line, this.version);
     if (section === undefined) return false;
+    if (this.version >= HALL_TEXT_CATEGORIES && mentionsCategory(section.name)) return false;
     const { name, category, capacity } = section;
     this.category = category;
     this.rows = capacity === undefined ? [] : undefined;
@@ -99,6 +108,8 @@ class HallReader {
 
   private readRows(named: string, text: string): boolean {
     if (this.rows === undefined) return false;
+    if (this.version >= HALL_TEXT_CATEGORIES && (mentionsCategory(named) || idleCategory.test(text)))
+      return false;
     const names = readRowNames(named, this.seatsLeft, this.version);
     if (names === undefined) return false;
     const seatsMax = Math.floor(this.seatsLeft / names.length);

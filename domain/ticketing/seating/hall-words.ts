@@ -9,6 +9,12 @@ const rangeOfRows = /(?<=\b(?:[a-z]|\d+)) (?:to|bis|à) (?=(?:[a-z]|\d+) ?(?:,|$
 /** Row that was copied from a spreadsheet, with a seat in each cell. */
 const cells = /^([^\t:]+)\t+(?=\d)/;
 
+const anyCategory =
+  /(?<!\p{L})(?:(?:price ?|preis)?(?:category|kategorie|cat[ée]gorie|categor[ií]a)|(?:[ck]at|pk|pg|price|preis|(?:price |preis)(?:band|group|level|zone|class|gruppe|klasse|stufe))[ .:#]{0,3}\d)/iu;
+
+/** True if the name of a section or row speaks of a price category, such as `Boxes cat. 2` or `Boxes, category two`. */
+export const mentionsCategory = (name: string): boolean => anyCategory.test(name);
+
 /**
  * Writes a line of a hall text with the words and marks that the reader knows: `Logen (Kategorie 2)` becomes
  * `Logen, category 2`, and `A to C: 1 to 12; 14` becomes `A-C: 1-12, 14`. The time is proportional to the line's length.

@@ -10,7 +10,8 @@ import {
   type Unchanged,
 } from "../../contract/state/stored-entity.ts";
 import type { Show } from "../halls/show.ts";
-import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
+import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import { SHORTER_SERIES } from "../ticketing-versions.ts";
 
 /** Shows that belong together. */
 export const storedSeries = new StoredEntity("series", {
@@ -55,7 +56,9 @@ export class SeriesDesk extends Desk {
     const series = this.office.series.get(seriesId);
     if (series === undefined) return context.reject(RejectionCode.UnknownSeries, seriesId);
     const { name, discountPpm } = series;
-    const shows = showsOf(series, this.office.shows).map(({ terms }) => ({ showId: terms.id }));
+    const shows = showsOf(series, this.office.shows, context.version).map(({ terms }) => ({
+      showId: terms.id,
+    }));
     const discount = discountPpm === 0 ? {} : { discountPpm };
     new encoders.SeriesDetails().reply(context).set({ seriesId, name, shows, ...discount });
   }
@@ -64,18 +67,26 @@ export class SeriesDesk extends Desk {
     const after = query.hasAfterSeriesId ? query.afterSeriesId : 0;
     const found = seriesInOrder(this.office.series).filter(({ seriesId }) => seriesId > after);
     new encoders.SeriesPage().reply(context).set({
-      series: found.slice(0, listMax).map(({ seriesId, name, showIds }) => {
-        return { seriesId, name, showCount: showIds.length };
+      series: found.slice(0, listMax).map((series) => {
+        const { seriesId, name, showIds } = series;
+        const isCounted = (showId: number): boolean =>
+          !isLeftOut(this.office.shows.get(showId), context.version);
+        return { seriesId, name, showCount: showIds.filter(isCounted).length };
       }),
     });
   }
 }
 
-/** Lists the shows of a series that are in memory, in the order of their dates. */
-export function showsOf({ showIds }: Series, shows: ReadonlyMap<number, Show>): Show[] {
-  const found = showIds.flatMap((showId) => shows.get(showId) ?? []);
+/** Lists the shows of a series that are in memory and not cancelled, in the order of their dates. */
+export function showsOf({ showIds }: Series, shows: ReadonlyMap<number, Show>, version = 1): Show[] {
+  const found = showIds
+    .flatMap((showId) => shows.get(showId) ?? [])
+    .filter((show) => !isLeftOut(show, version));
   return found.sort((a, b) => a.terms.startsAt - b.terms.startsAt || a.terms.id - b.terms.id);
 }
+
+const isLeftOut = (show: Show | undefined, version: number): boolean =>
+  version >= SHORTER_SERIES && show?.phase === SalePhase.Cancelled;
 
 /** Removes a past show from its series, and a series without other shows. */
 export function leaveSeries(series: Map<number, Series>, showId: number): void {

@@ -39,7 +39,7 @@ export class SubscriptionDesk extends Desk {
     const { change, shows: all } = this.office;
     const series = this.office.series.get(wish.seriesId);
     if (series === undefined) return context.reject(RejectionCode.UnknownSeries, wish.seriesId);
-    const shows = showsOf(series, all).filter(
+    const shows = showsOf(series, all, context.version).filter(
       ({ terms }) => terms.startsAt === 0 || terms.startsAt > context.now,
     );
     if (shows.length === 0) return context.reject(RejectionCode.SaleClosed);

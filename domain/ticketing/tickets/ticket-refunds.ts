@@ -9,7 +9,7 @@ import { type Charge, sumOf } from "../payments/ticket-charges.ts";
 import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
 import { RefundWay, RejectionCode, SalePhase, TicketStatus } from "../ticketing-messages.ts";
 import { KEPT_AMOUNTS, LARGER_HOUSES, NO_REFUNDS_INSIDE, WAYS_BACK } from "../ticketing-versions.ts";
-import { TicketFlag } from "./ticket-table.ts";
+import { TicketFlag, ticketTime } from "./ticket-table.ts";
 
 interface RefundTerms {
   /** Amount that the payee keeps of each price. */
@@ -149,7 +149,8 @@ export class TicketRefunds extends Desk {
   }
 
   /** Restores the seats of refunded tickets to their state before the hold. */
-  private takeBack(show: Show, accountId: number, ticketIds: readonly number[], { version }: Context): void {
+  private takeBack(show: Show, accountId: number, ticketIds: readonly number[], context: Context): void {
+    const { version } = context;
     const { tickets, change, offers, ticketCosts, charges } = this.office;
     change.show = show;
     change.count = 0;
@@ -158,7 +159,7 @@ export class TicketRefunds extends Desk {
     for (const [nth, ticketId] of ticketIds.entries()) {
       const page = tickets.pageOf(ticketId);
       const at = tickets.rowOf(ticketId);
-      tickets.cancel(ticketId);
+      tickets.cancel(ticketId, ticketTime(context));
       if (version >= KEPT_AMOUNTS) page.keptAmount[at] = page.price[at] - change.refunded[nth].amount;
       offers.delete(ticketId);
       ticketCosts.byTicket.delete(ticketId);

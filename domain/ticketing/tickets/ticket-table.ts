@@ -1,9 +1,9 @@
-import type { ArrayCopier } from "../../contract/context.ts";
+import type { ArrayCopier, Context } from "../../contract/context.ts";
 import { copyTable, f64, i32, type TableOf, tableOf, u32, u8 } from "../../contract/state/stored-columns.ts";
 import { since } from "../../contract/state/stored-entity.ts";
 import { normalPriceType } from "../prices/tariff.ts";
 import { RefundWay, TicketStatus } from "../ticketing-messages.ts";
-import { KEPT_AMOUNTS, WIDER_STATE } from "../ticketing-versions.ts";
+import { KEPT_AMOUNTS, LATE_SCANS, RESALE_CAPS, WIDER_STATE } from "../ticketing-versions.ts";
 
 /** Tickets of one page: a power of two, so that a few bits of the ticket's id are its row. */
 const ticketsPerPage = 8_192;
@@ -48,7 +48,16 @@ export const ticketFields = {
   paymentId: since(WIDER_STATE, f64, 0),
   /** Part of the price of a refunded ticket that was not paid back, with the fee. */
   keptAmount: since(KEPT_AMOUNTS, f64, 0),
+  /** Cluster time of the sale; 0 if it is unknown. */
+  soldAt: since(LATE_SCANS, f64, 0),
+  /** Cluster time of the refund; of a valid ticket, that of its last change of hands. 0 if there was none. */
+  voidedAt: since(LATE_SCANS, f64, 0),
+  /** Amount by which the last resale was cheaper than the price. */
+  resaleDiscount: since(RESALE_CAPS, f64, 0),
 };
+
+/** Returns the time to note in a ticket: none before the version whose snapshots have it. */
+export const ticketTime = ({ now, version }: Context): number => (version >= LATE_SCANS ? now : 0);
 
 /** Page of tickets with consecutive ids, in columns. */
 export class TicketPage extends tableOf(ticketFields) {
@@ -143,17 +152,20 @@ export class TicketTable {
   }
 
   /** Issues a valid ticket. The caller fills in the columns. @returns its id */
-  issue(): number {
+  issue(soldAt = 0): number {
     const ticketId = this.lastId + 1;
-    this.makeRoom(ticketId).status[this.rowOf(ticketId)] = TicketStatus.Valid;
+    const page = this.makeRoom(ticketId);
+    page.status[this.rowOf(ticketId)] = TicketStatus.Valid;
+    page.soldAt[this.rowOf(ticketId)] = soldAt;
     this.validCount++;
     return ticketId;
   }
 
   /** Voids the code of a ticket, and gives it a new one. */
-  replaceCode(ticketId: number): void {
-    const { issue } = this.pageOf(ticketId);
+  replaceCode(ticketId: number, voidedAt = 0): void {
+    const { issue, voidedAt: times } = this.pageOf(ticketId);
     const at = this.rowOf(ticketId);
+    times[at] = voidedAt;
     issue[at] = Math.max(issue[at], this.issuesSkippedThrough) + 1;
   }
 
@@ -169,7 +181,8 @@ export class TicketTable {
   }
 
   /** Marks a ticket as refunded, and no longer valid. */
-  cancel(ticketId: number): void {
+  cancel(ticketId: number, voidedAt = 0): void {
+    this.pageOf(ticketId).voidedAt[this.rowOf(ticketId)] = voidedAt;
     this.pageOf(ticketId).status[this.rowOf(ticketId)] = TicketStatus.Refunded;
     this.validCount--;
   }

@@ -6,7 +6,7 @@ import { noSection } from "../office/office-change.ts";
 import { holdFee, seatFee, seatPrice } from "../prices/seat-price.ts";
 import { normalPriceType } from "../prices/tariff.ts";
 import { noSeat } from "../halls/show.ts";
-import { TicketFlag } from "./ticket-table.ts";
+import { TicketFlag, ticketTime } from "./ticket-table.ts";
 import { encoders, HoldStatus, RejectionCode } from "../ticketing-messages.ts";
 
 /**
@@ -121,7 +121,7 @@ export class Till extends Desk {
       const seat = area === noSection ? change.seats[i] : noSeat;
       const priceType = priceTypes[i] ?? normalPriceType;
       const fee = seatFee(show, holds, slot, i, seat);
-      const ticketId = tickets.issue();
+      const ticketId = tickets.issue(ticketTime(context));
       const page = tickets.pageOf(ticketId);
       const row = tickets.rowOf(ticketId);
       page.showId[row] = show.terms.id;

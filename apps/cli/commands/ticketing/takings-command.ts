@@ -42,18 +42,21 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       const shows = (await listShows(client)).filter(({ startsAt = 0 }) => startsAt >= from && startsAt < to);
       const rows: Record<string, string | number>[] = [];
       for (const show of shows) rows.push(...(await rowOf(client, show, assets)));
-      if (csv === true) return write(csvTable(COLUMNS, rows));
+      if (csv === true) return write(csvTable([...COLUMNS, OFFSET], rows));
+      const shown = COLUMNS.toSpliced(COLUMNS.indexOf("begins") + 1, 0, OFFSET);
       console.log(
         rows.length === 0
           ? "none of your shows begins in that time"
           : textTable(
-              COLUMNS,
-              rows.map((row) => COLUMNS.map((column) => row[column]!)),
+              shown,
+              rows.map((row) => shown.map((column) => row[column]!)),
             ),
       );
     });
 }
 
+/** Column with the zone of `begins`. It is the last one in CSV, so that formulas keep their columns. */
+const OFFSET = "time zone (UTC offset)";
 const COLUMNS = [
   "id",
   "show",
@@ -86,6 +89,7 @@ async function rowOf(
       id: showId,
       show: name,
       begins: startsAt === undefined ? "" : hallTime(startsAt, timeZone),
+      [OFFSET]: startsAt === undefined ? "" : offsetAt(startsAt, timeZone),
       tickets: report.sales.reduce((sum, { ticketCount }) => sum + ticketCount, 0),
       ...(Object.fromEntries(amounts) as Record<string, string>),
       currency: asset.code,
@@ -103,4 +107,11 @@ async function rowOf(
 function hallTime(timeUs: number, timeZone: string | undefined): string {
   const parts = { dateStyle: "short", timeStyle: "short" } as const; // Swedish dates are 2027-03-01 19:30.
   return new Intl.DateTimeFormat("sv-SE", timeZone ? { ...parts, timeZone } : parts).format(timeUs / 1_000);
+}
+
+/** Formats the zone of `hallTime`: `UTC+02:00`. */
+function offsetAt(timeUs: number, timeZone: string | undefined): string {
+  const format = new Intl.DateTimeFormat("en", { timeZoneName: "longOffset", ...(timeZone && { timeZone }) });
+  const name = format.formatToParts(timeUs / 1_000).find(({ type }) => type === "timeZoneName")!;
+  return name.value.replace("GMT", "UTC");
 }

@@ -88,7 +88,14 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
   change("offer", async ({ guest, held, ticketIds }) => {
     const offered = held.tickets.filter(({ ticketId }) => ticketIds.includes(ticketId));
     for (const { ticketId, price } of offered) {
-      await guest.office.command("ticketing.offer-ticket", { ticketId, price });
+      await guest.office.command("ticketing.offer-ticket", { ticketId, price }).catch((error: unknown) => {
+        if (!(error instanceof RejectedError) || error.code !== "PRICE_ABOVE_CAP") throw error;
+        // The guest bought it from another one for less.
+        return guest.office.command("ticketing.offer-ticket", {
+          ticketId,
+          price: Number(error.problem.value),
+        });
+      });
     }
     return "/tickets?said=offered";
   });
