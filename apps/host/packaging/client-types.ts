@@ -1,5 +1,5 @@
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { accessContract } from "@lockstep/domain/access/access-contract";
 import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import { generateApplicationTypes } from "@lockstep/domain/contract/generator/json-types";
@@ -13,7 +13,8 @@ import { repositoryRoot } from "../application-folder.ts";
 
 /**
  * Build step of `npm pack -w @lockstep/client`, whose package comes without the domain. It writes the types of messages out into
- * `dist/types`, because there are no contracts to infer them from, and copies the one module of the domain that the client runs.
+ * `dist/types`, because there are no contracts to infer them from, and copies the modules of the domain that the client runs,
+ * which import nothing themselves.
  */
 const compiled = join(repositoryRoot, "apps/client/dist");
 const output = join(compiled, "types");
@@ -29,13 +30,24 @@ const contracts = [
 ];
 
 rmSync(output, { recursive: true, force: true });
-for (const file of readdirSync(compiled).filter((name) => name.endsWith(".d.ts"))) {
+const files = readdirSync(compiled, { recursive: true, encoding: "utf8" }).filter(
+  (path) => !/^(examples|messages)\b/.test(path),
+);
+for (const file of files.filter((path) => path.endsWith(".d.ts"))) {
   cpSync(join(compiled, file), join(output, file));
 }
 writeFileSync(join(output, "lockstep-api.d.ts"), generateApplicationTypes(contracts, "LockstepApi"));
 
-cpSync(join(repositoryRoot, "domain/dist/exchange/order-life.js"), join(compiled, "order-life.js"));
-const account = join(compiled, "own-account.js");
-const source = readFileSync(account, "utf8");
-writeFileSync(account, source.replace("@lockstep/domain/exchange/order-life", "./order-life.js"));
-rmSync(join(compiled, "tsconfig.tsbuildinfo"), { force: true }); // The next build of the clone writes the module again.
+for (const file of files.filter((path) => path.endsWith(".js"))) {
+  const source = readFileSync(join(compiled, file), "utf8");
+  const standalone = source.replaceAll(
+    /(?<=from ")@lockstep\/domain\/([^"]+)/g,
+    (_specifier, module: string) => {
+      const copy = `${basename(module)}.js`;
+      cpSync(join(repositoryRoot, "domain/dist", `${module}.js`), join(compiled, dirname(file), copy));
+      return `./${copy}`;
+    },
+  );
+  if (standalone !== source) writeFileSync(join(compiled, file), standalone);
+}
+rmSync(join(compiled, "tsconfig.tsbuildinfo"), { force: true }); // The next build of the clone writes these modules again.
