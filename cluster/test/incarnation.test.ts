@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { MemoryLogDisk } from "../log/memory-log.ts";
 import { memberOf, raftIdOf } from "../members/member-id.ts";
 import { ChangeType } from "../raft/configuration.ts";
-import { MemoryStorage } from "./memory-storage.ts";
+import { MemoryStorage } from "../raft/memory-storage.ts";
 import { MessageType } from "../raft/message.ts";
 import { Ear, type Rig, type TestNode } from "./node-rig.ts";
 import { caller, patient, threeWithNotes } from "./noted-cluster.ts";

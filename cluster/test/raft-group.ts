@@ -1,6 +1,6 @@
 import { type Configuration, type ConfigurationChange, LEAVE_JOINT } from "../raft/configuration.ts";
 import { type Entry, EntryKind } from "../raft/storage.ts";
-import { MemoryStorage } from "./memory-storage.ts";
+import { MemoryStorage } from "../raft/memory-storage.ts";
 import { createMessage, type Message, type MessageType } from "../raft/message.ts";
 import type { EntryCodec, RaftOptions } from "../raft/options.ts";
 import { type AppendTask, Raft } from "../raft/raft.ts";

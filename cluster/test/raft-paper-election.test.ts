@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { MemoryStorage } from "./memory-storage.ts";
+import { MemoryStorage } from "../raft/memory-storage.ts";
 import { MessageType } from "../raft/message.ts";
 import { Role } from "../raft/core.ts";
 import { entry, Group, logOf, Member, message } from "./raft-group.ts";

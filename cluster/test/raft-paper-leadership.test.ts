@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { ChangeType, Transition } from "../raft/configuration.ts";
 import { EntryKind } from "../raft/storage.ts";
-import { MemoryStorage } from "./memory-storage.ts";
+import { MemoryStorage } from "../raft/memory-storage.ts";
 import { MessageType } from "../raft/message.ts";
 import { Role } from "../raft/core.ts";
 import { Group, logOf, Member, message } from "./raft-group.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { ChangeType, EMPTY_CONFIGURATION, LEAVE_JOINT, Transition } from "../raft/configuration.ts";
 import type { ConfigurationChange, MemberChange } from "../raft/configuration.ts";
-import { MemoryStorage } from "./memory-storage.ts";
+import { MemoryStorage } from "../raft/memory-storage.ts";
 import { MessageType } from "../raft/message.ts";
 import { Role } from "../raft/core.ts";
 import { encodeChange, Group } from "./raft-group.ts";

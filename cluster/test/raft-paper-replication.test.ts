@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
-import { MemoryStorage } from "./memory-storage.ts";
+import { MemoryStorage } from "../raft/memory-storage.ts";
 import { MessageType } from "../raft/message.ts";
 import { ProgressState } from "../raft/progress.ts";
 import { entry, Group, logOf, Member, message } from "./raft-group.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { LEAVE_JOINT } from "../raft/configuration.ts";
-import { MemoryStorage } from "./memory-storage.ts";
+import { MemoryStorage } from "../raft/memory-storage.ts";
 import { type AppendTask, Raft } from "../raft/raft.ts";
 import { Role } from "../raft/core.ts";
 

@@ -2,7 +2,7 @@ import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import autocannon from "autocannon";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
 import { measureDiskSync } from "../floors/disk-sync.ts";
-import { DEVELOPMENT_KEY } from "../floors/exchange-process.ts";
+import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { setUpFloor } from "../floors/floor-setup.ts";
 import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";

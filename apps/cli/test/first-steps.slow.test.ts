@@ -1,22 +1,12 @@
 import { execFile } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterEach, expect, test } from "vitest";
 import { ExchangeProcess } from "@lockstep/test-kit/processes/exchange-process";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { commands, TOOL } from "./first-steps-page.ts";
 
 afterEach(stopProcesses);
-
-const page = readFileSync(new URL("../../../docs/first-steps.md", import.meta.url), "utf8");
-const TOOL = "npm run lockstep -- ";
-
-/** The page's commands, each on one line. */
-const commands = page
-  .replaceAll(/ \\\n +/g, " ")
-  .split("\n")
-  .filter((line) => line.startsWith("    "))
-  .map((line) => line.replace(/ +#.*$/, "").trim());
 
 /** Commands that need a cluster; apps/exchange/test covers them with three processes. */
 const ofClusters = new Set(["node", "members", "init", "transfer-leader"]);

@@ -96,7 +96,7 @@ export async function openLog(address: LogAddress, logger?: Logger): Promise<Ope
 
 const LOOK_MS = 5_000;
 
-interface SnapshotKeeperOptions {
+export interface SnapshotKeeperOptions {
   readonly log: JetStreamLog;
   readonly copies: SnapshotCopies;
   /** The node's data directory. */
@@ -109,7 +109,7 @@ interface SnapshotKeeperOptions {
  * Copies the writer's snapshots beside the log, for nodes with an empty disk, and trims the log before the older of the
  * two copies.
  */
-class SnapshotKeeper {
+export class SnapshotKeeper {
   private readonly timer: NodeJS.Timeout;
   private copiedIndex = 0;
   private isBusy = false;

@@ -1,42 +1,73 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
 import { repositoryRoot } from "../application-folder.ts";
 import { samples } from "../create/samples.ts";
 import { templateFiles } from "../create/template.ts";
-import { partsOf, SCOPE } from "./parts.ts";
-
-/** Modules that only a clone uses. */
-const OF_CLONE =
-  /(^|[/\\])(dist|node_modules|test|example|packaging|translator|fuzz|torture|plays|processes)[/\\]|(vite\.config|build-page|page-build|manual-build|markdown)\.ts$/;
+import { aliasSources } from "./alias-sources.ts";
+import { type Alias, planAliases, unexportedPlaces } from "./aliases.ts";
+import { movedModules } from "./moved-modules.ts";
+import { modulesOf, type Part, partsOf, SCOPE } from "./parts.ts";
+import { releasedSurface } from "./releases.ts";
+import { importedModule, readSurface } from "./surface.ts";
 
 /**
  * Build step of `npm pack`: puts the compiled parts of the clone into `dist`, as one package. Imports of
- * `@lockstep/domain/…` become `lockstep/domain/…`.
+ * `@lockstep/domain/…` become `lockstep/domain/…`, and the modules and exports of earlier releases get aliases.
  */
 const output = join(repositoryRoot, "dist");
 const { name } = JSON.parse(readFileSync(join(repositoryRoot, "package.json"), "utf8")) as { name: string };
 const ownImports = (text: string): string => text.replaceAll(SCOPE, `${name}/`);
 
+const present = readSurface(repositoryRoot);
+const { aliases, problems } = planAliases(releasedSurface(), present, movedModules);
+if (problems.length > 0) throw new Error(`apps/host/packaging/moved-modules.ts: ${problems.join("\n")}`);
+const unexported = unexportedPlaces(aliases);
+/** Present modules whose names an alias takes, to add former exports. Their code is in a file with this ending. */
+const extended = new Set(aliases.map(({ module }) => module).filter((module) => present.has(module)));
+const OWN = ".own";
+const fileOf = (module: string): string => (extended.has(module) ? module + OWN : module);
+
 rmSync(output, { recursive: true, force: true });
-for (const part of partsOf(repositoryRoot)) copyCompiled(part.folder, join(output, part.name));
+for (const part of partsOf(repositoryRoot)) copyCompiled(part);
+aliases.forEach(writeAlias);
 cpSync(join(repositoryRoot, "apps/web/dist/page"), join(output, "web/page"), { recursive: true });
 for (const [name, { example }] of Object.entries(samples)) copySample(example, join(output, "samples", name));
 copyExamples(join(repositoryRoot, "apps/examples"), join(output, "examples"));
 
 /** Copies the compiled output of existing sources; output of deleted sources is left out. */
-function copyCompiled(folder: string, to: string): void {
-  const sources = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(
-    (path) => path.endsWith(".ts") && !OF_CLONE.test(path),
-  );
-  for (const source of sources) {
-    const base = source.slice(0, -".ts".length);
-    const compiled = join(folder, "dist", base);
-    if (!existsSync(`${compiled}.js`)) continue; // A module of the page, which is in the page's bundle.
-    for (const extension of [".js", ".d.ts"]) {
-      write(join(to, base + extension), ownImports(readFileSync(compiled + extension, "utf8")));
-    }
-    write(join(to, `${base}.js.map`), sourceMap(`${compiled}.js.map`, join(folder, source)));
+function copyCompiled(part: Part): void {
+  for (const path of modulesOf(part)) {
+    const module = `${part.name}/${path}`;
+    const [compiled, to] = [join(part.folder, "dist", path), join(output, fileOf(module))];
+    const read = (extension: string): string =>
+      ownImports(importsOfOwnCode(module, readFileSync(compiled + extension, "utf8")));
+    const added = unexported
+      .filter((place) => place.module === module)
+      .map(({ name }) => `export { ${name} };\n`);
+    const end = `${added.join("")}//# sourceMappingURL=${basename(to)}.js.map`;
+    write(`${to}.js`, read(".js").replace(/\/\/# sourceMappingURL=\S+\s*$/, end));
+    write(`${to}.d.ts`, read(".d.ts"));
+    write(`${to}.js.map`, sourceMap(`${compiled}.js.map`, join(part.folder, `${path}.ts`)));
   }
+}
+
+/** Lets a module import the code of others, and never an alias: what an alias imports could close a cycle. */
+function importsOfOwnCode(module: string, text: string): string {
+  return text.replaceAll(/(?<=\b(?:from |import |import\()")[^"\n]+(?=")/g, (specifier) =>
+    extended.has(importedModule(module, specifier))
+      ? specifier.replace(/(\.[jt]s)?$/, `${OWN}$1`)
+      : specifier,
+  );
+}
+
+function writeAlias(alias: Alias): void {
+  const { code, types } = aliasSources(
+    alias,
+    fileOf,
+    (module, name) => present.get(module)?.get(name) === "value",
+  );
+  write(join(output, `${alias.module}.js`), code);
+  write(join(output, `${alias.module}.d.ts`), types);
 }
 
 /** Adds the source text to a source map, because the package has no sources. */

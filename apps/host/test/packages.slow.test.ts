@@ -2,7 +2,6 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { repositoryRoot } from "../application-folder.ts";
 import { WorkFolder } from "./work-folder.ts";
 
 const KEY = { "x-lockstep-key": "dev" };
@@ -20,8 +19,7 @@ afterAll(() => folder.remove());
 let packed: string;
 let missing: string | undefined;
 beforeAll(async () => {
-  const printed = await folder.run("npm", "pack", repositoryRoot, "--silent");
-  packed = `./${printed.trim().split("\n").at(-1)}`;
+  packed = await folder.pack();
   try {
     await folder.run("npm", "install", "--save-dev", packed);
   } catch (error) {

@@ -1,11 +1,13 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
+import { setTimeout } from "node:timers/promises";
 import { until } from "@lockstep/test-kit/until";
+import { repositoryRoot } from "../application-folder.ts";
 
 /** Settings of this test run and of the developer's shell, which the commands must not inherit. */
 const OWN_SETTINGS = /^(VITEST|SLOW_TESTS|NODE_ENV|TEST|DEV|PROD|MODE|LOCKSTEP_|npm_|INIT_CWD)/;
@@ -33,6 +35,28 @@ export class WorkFolder {
     const options = { cwd: join(this.directory, folder), env: this.env, maxBuffer: 2 ** 26 };
     const { stdout, stderr } = await promisify(execFile)(command, args, options);
     return stdout + stderr;
+  }
+
+  /**
+   * Packs the clone, or one of its workspaces, into the folder. Tests take turns, because packing writes into the clone.
+   * @returns the path of the package, relative to the folder
+   */
+  async pack(...workspace: readonly string[]): Promise<string> {
+    const turn = join(tmpdir(), `lockstep-packing-${process.ppid}`);
+    while (mkdirSync(turn, { recursive: true }) === undefined) await setTimeout(100);
+    try {
+      const args = [
+        "pack",
+        ...workspace.flatMap((name) => ["-w", name]),
+        "--pack-destination",
+        this.directory,
+      ];
+      const options = { cwd: repositoryRoot, env: this.env, maxBuffer: 2 ** 26 };
+      const { stdout } = await promisify(execFile)("npm", args, options);
+      return `./${stdout.trim().split("\n").at(-1)}`;
+    } finally {
+      rmSync(turn, { recursive: true });
+    }
   }
 
   /**

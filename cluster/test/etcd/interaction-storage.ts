@@ -1,7 +1,7 @@
 import type { Configuration } from "../../raft/configuration.ts";
 import type { AppendTask } from "../../raft/raft.ts";
 import type { Entry, Snapshot } from "../../raft/storage.ts";
-import { MemoryStorage } from "../memory-storage.ts";
+import { MemoryStorage } from "../../raft/memory-storage.ts";
 
 /**
  * A memory log whose snapshots are made by the state machine on request: the state after the last applied entry.

@@ -1,8 +1,8 @@
 import { assert } from "../assert.ts";
-import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
-import type { Configuration } from "../raft/configuration.ts";
-import { EMPTY_HARD_STATE, limitSize, NO_TERM } from "../raft/storage.ts";
-import type { Entry, EntryId, HardState, Snapshot, Storage } from "../raft/storage.ts";
+import { EMPTY_CONFIGURATION } from "./configuration.ts";
+import type { Configuration } from "./configuration.ts";
+import { EMPTY_HARD_STATE, limitSize, NO_TERM } from "./storage.ts";
+import type { Entry, EntryId, HardState, Snapshot, Storage } from "./storage.ts";
 
 const NO_DATA = new Uint8Array(0);
 

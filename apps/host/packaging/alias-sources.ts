@@ -1,0 +1,61 @@
+import { posix } from "node:path";
+import { type Alias, REFERENCE } from "./aliases.ts";
+import { isPlace } from "./move-table.ts";
+
+/**
+ * Writes an alias as a module of the package.
+ * @param fileOf returns the file, without its extension, that has the code of a present module
+ */
+export function aliasSources(
+  { module, successors, exports, used }: Alias,
+  fileOf: (module: string) => string,
+  isValue: (module: string, name: string) => boolean,
+): { readonly code: string; readonly types: string } {
+  const from = (target: string): string => {
+    const path = posix.relative(posix.dirname(module), `${fileOf(target)}.js`);
+    return `from "${path.startsWith(".") ? path : `./${path}`}";`;
+  };
+  const locals = [...used.keys()];
+  const code = successors.slice(0, 1).map((successor) => `export * ${from(successor)}`);
+  const types = [...code];
+  for (const [name, found] of exports) {
+    if (isPlace(found)) {
+      const line = `export { ${found.name} as ${name} } ${from(found.module)}`;
+      types.push(line);
+      if (isValue(found.module, found.name)) code.push(line);
+      continue;
+    }
+    if (found.value !== undefined) {
+      code.push(`export const ${name} = ${found.value[0]};`);
+      types.push(`export declare const ${name}: ${found.value[1]};`);
+    }
+    if (found.type !== undefined) types.push(`export type ${name} = ${found.type};`);
+  }
+  const withImports = (lines: readonly string[]): string => {
+    const text = lines.join("\n");
+    const imports = [...used].flatMap(([reference, place], at) =>
+      text.includes(reference) ? [`import { ${place.name} as $${at} } ${from(place.module)}`] : [],
+    );
+    return [
+      ...imports,
+      text.replaceAll(REFERENCE, (reference) => `$${locals.indexOf(reference)}`),
+      "export {};\n",
+    ].join("\n");
+  };
+  return { code: withImports(code), types: withImports(types) };
+}
+
+/**
+ * Returns the entries of a workspace's `exports` with which a clone finds the modules that have moved inside of that
+ * workspace. An entry names one file, so only the package has the rest of a split module, and renamed exports.
+ */
+export function workspaceAliases(part: string, aliases: readonly Alias[]): Record<string, object> {
+  const entries = aliases.flatMap(({ module, successors: [successor = module] }) => {
+    if (successor === module || ![module, successor].every((each) => each.startsWith(`${part}/`))) return [];
+    const path = successor.slice(part.length + 1);
+    return [
+      [`.${module.slice(part.length)}`, { source: `./${path}.ts`, default: `./dist/${path}.js` }] as const,
+    ];
+  });
+  return Object.fromEntries(entries.toSorted(([one], [other]) => (one < other ? -1 : 1)));
+}

@@ -1,0 +1,148 @@
+import type { ExportKind, Exports, Surface } from "./surface.ts";
+
+/** Rows of former names; `moved-modules.ts` explains them. */
+export type Moves = Readonly<Record<string, string | readonly string[] | Derivation | Gone>>;
+
+/** Marks what no longer exists in any form. */
+export interface Gone {
+  readonly reason: string;
+}
+
+/** Defines a former export by present ones. @returns undefined for a name that it does not know */
+export type Derivation = (former: FormerExport) => Definition | undefined;
+
+export interface FormerExport {
+  readonly module: string;
+  readonly name: string;
+  readonly kind: ExportKind;
+  /** All that releases exported from its module. */
+  readonly siblings: Exports;
+}
+
+/** Source text, in which `<<module#name>>` stands for an export, wherever it is now. */
+export interface Definition {
+  /** JavaScript expression, and its type; absent for a type. */
+  readonly value?: readonly [expression: string, type: string];
+  /** Meaning of the name as a type, if it has one. */
+  readonly type?: string;
+}
+
+/** An export of today. */
+export interface Place {
+  readonly module: string;
+  readonly name: string;
+}
+
+export type Whereabouts = Place | Definition | Gone;
+
+export const isPlace = (found: Whereabouts): found is Place => "module" in found;
+export const isGone = (found: Whereabouts): found is Gone => "reason" in found;
+
+interface Row {
+  /** One expansion of the table's key. */
+  readonly key: string;
+  /** Matches modules; its group is what `*` stands for in the target. */
+  readonly modules: RegExp;
+  /** Exported name, or `*`; undefined for a row of whole modules. */
+  readonly name: string | undefined;
+  readonly target: Moves[string];
+}
+
+/** Finds what has become of former modules and exports, through any number of moves. */
+export class MoveTable {
+  /** Rows of single names come first. */
+  readonly #rows: readonly Row[];
+  readonly #present: Surface;
+  readonly #used = new Set<Row>();
+
+  constructor(moves: Moves, present: Surface) {
+    const rows = Object.entries(moves).flatMap(([key, target]) => rowsOf(key, target));
+    const rank = ({ name }: Row): number => (name === undefined ? 2 : Number(name === "*"));
+    this.#rows = rows.toSorted((one, other) => rank(one) - rank(other));
+    this.#present = present;
+  }
+
+  /** Lists the present modules that a former one has become; itself if it still exists. */
+  modulesOf(module: string, seen: readonly string[] = []): string[] | Gone {
+    if (this.#present.has(module)) return [module];
+    if (seen.includes(module)) return [];
+    for (const [row, target] of this.#matches(module, undefined)) {
+      if (typeof target === "function") continue;
+      const found = Array.isArray(target) ? this.#modulesOfAll(target, [...seen, module]) : target;
+      if (Array.isArray(found) && found.length === 0) continue;
+      this.#used.add(row);
+      return found;
+    }
+    return [];
+  }
+
+  /** @returns undefined if no row tells */
+  find(former: FormerExport, seen: readonly string[] = []): Whereabouts | undefined {
+    const { module, name } = former;
+    const kind = this.#present.get(module)?.get(name);
+    if (kind === "value" || kind === former.kind) return { module, name };
+    if (seen.includes(`${module}#${name}`)) return undefined;
+    for (const [row, target] of this.#matches(module, name)) {
+      const follow = (next: string): Whereabouts | undefined => {
+        const [nextModule, nextName = name] = next.split("#");
+        return this.find({ ...former, module: nextModule || module, name: nextName }, [
+          ...seen,
+          `${module}#${name}`,
+        ]);
+      };
+      const found =
+        typeof target === "function"
+          ? target(former)
+          : Array.isArray(target)
+            ? target.map(follow).find(Boolean)
+            : target;
+      if (found === undefined) continue;
+      this.#used.add(row);
+      return found;
+    }
+    return undefined;
+  }
+
+  /** Lists the rows that no search so far has needed. */
+  unusedRows(): string[] {
+    return this.#rows.filter((row) => !this.#used.has(row)).map(({ key }) => key);
+  }
+
+  #modulesOfAll(modules: readonly string[], seen: readonly string[]): string[] | Gone {
+    const found = modules.map((module) => this.modulesOf(module, seen));
+    const present = found.flatMap((each) => (Array.isArray(each) ? each : []));
+    return present.length > 0 ? present : (found.find((each) => !Array.isArray(each)) ?? []);
+  }
+
+  *#matches(
+    module: string,
+    name: string | undefined,
+  ): Iterable<readonly [Row, string[] | Derivation | Gone]> {
+    for (const row of this.#rows) {
+      const isOfName =
+        row.name === undefined || (name !== undefined && (row.name === name || row.name === "*"));
+      const match = isOfName ? row.modules.exec(module) : null;
+      if (match === null) continue;
+      const { target } = row;
+      if (typeof target === "function" || (typeof target === "object" && "reason" in target)) {
+        yield [row, target];
+      } else yield [row, [target].flat().map((each) => each.replace("*", match[1]))];
+    }
+  }
+}
+
+/** Expands the lists in braces of a key. */
+function rowsOf(key: string, target: Moves[string]): Row[] {
+  const [modules, names] = key.split("#") as [string, string?];
+  const [, before = modules, list = "", after = ""] = /^([^{]*)\{([^}]*)\}(.*)$/.exec(modules) ?? [];
+  const words = (text: string): string[] => text.split(",").map((word) => word.trim());
+  return words(list).flatMap((word) => {
+    const pattern = `${before}(${word})${after}`.replace("*()", "(.+)");
+    return (names === undefined ? [undefined] : words(names.replace(/^\{|\}$/g, ""))).map((name) => ({
+      key: before + word + after + (name === undefined ? "" : `#${name}`),
+      modules: new RegExp(`^${pattern}$`),
+      name,
+      target,
+    }));
+  });
+}

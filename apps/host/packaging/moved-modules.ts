@@ -1,0 +1,381 @@
+import { codedError, ofMessages, unexported, value } from "./derived-exports.ts";
+import type { Gone, Moves } from "./move-table.ts";
+
+const gone = (reason: string): Gone => ({ reason });
+const SNAPSHOT_CODE = gone("snapshots follow from lists of fields: see StoredState");
+const RAFT_SIMULATOR = gone("the simulator of whole nodes has replaced that of Raft alone");
+const BOOK_MODEL = gone("orderBookModel keeps its book in another form");
+const INTERNAL = gone("rewritten or no longer exported; the manual never offered it");
+
+const CATALOG = "<<gateway/catalog#Catalog>>";
+const DOCUMENTATION = "gateway/documentation/documentation-server";
+const keysOf = (fields: string): Moves[string] =>
+  value(`Object.keys(<<${fields}>>)`, `readonly (keyof typeof <<${fields}>>)[]`);
+
+/**
+ * What has become of the modules and exports of releases. `npm pack` generates aliases from it, and `npm run generate`
+ * the `exports` of the workspaces. Add a row with every move; a test names what is missing.
+ *
+ *     "domain/exchange/*": "trading/*"                    a folder, with everything below it
+ *     "gateway/{csv, cors}": "gateway/http/*"             some modules of a folder
+ *     "host/links": "host/options/links"                  a module
+ *     "host/options": ["host/options", "host/flags"]      a module that was split; the main part first
+ *     "host/links#{linksOf, Link}": "host/link-table"     exports that have moved
+ *     "host/links#linksOf": "#readLinks"                  a renamed export; or "host/link-table#readLinks"
+ *     "host/links#NoLinkError": codedError                an export that follows from others: see derived-exports.ts
+ *     "host/links#parse": gone("why")                     an export or a module without a successor
+ *
+ * A target may be a former name itself, so rows stay as they are when their target moves again. Rows count only for
+ * what a module no longer has, and the first one that leads somewhere wins.
+ */
+export const movedModules: Moves = {
+  // Modules that kept their names in other folders.
+  "binance/{account, account-events, history-rows}": "binance/account/*",
+  "binance/{exchange-info, kline-intervals, klines, market-data, symbols, tickers, trades}":
+    "binance/markets/*",
+  "binance/{client-order-ids, listed-orders, order-changes, order-entry, order-form, order-history}":
+    "binance/orders/*",
+  "binance/{order-ids, order-list-queries, order-lists, order-queries}": "binance/orders/*",
+  "binance/{binance-error, binance-request, parameters, recent-values, signed-form, to-binance-error}":
+    "binance/requests/*",
+  "cli/commands/{calendar-commands, import-commands, market-commands, trading-list-commands}":
+    "cli/commands/exchange/*",
+  "cli/commands/{capture-command, history-command, log-commands, replay-command}": "cli/commands/log/*",
+  "cli/commands/{key-commands, members-commands, node-commands, recover-commands}": "cli/commands/cluster/*",
+  "cli/commands/{snapshot-commands, status-commands, upgrade-commands}": "cli/commands/cluster/*",
+  "cli/commands/{project-commands, request-commands, schema-commands}": "cli/commands/services/*",
+  "cli/commands/{queue-command, takings-command}": "cli/commands/ticketing/*",
+  "cli/commands/init-command": "cli/commands/cluster/init-command",
+  "cli/commands/order-commands": "cli/commands/exchange/order-commands",
+  "cli/commands/{history-rows-commands, state-commands}": "cli/commands/log/*",
+  "cli/commands/contract-commands": "cli/commands/services/contract-commands",
+  "cli/commands/ticket-commands": "cli/commands/ticketing/ticket-commands",
+  "client/{decimals, in-decimals, market, markets, order-book, own-account}": "client/exchange/*",
+  "client/{connection, credentials, http-client, no-answer, promise, requester, requests-in-flight}":
+    "client/requests/*",
+  "client/{subscription, subscriptions}": "client/requests/*",
+  "cli/{cluster-status, credentials, first-account, gateway-probe, member-addresses, named-cluster}":
+    "cli/connection/*",
+  "cli/{native-client, role-names, running-node}": "cli/connection/*",
+  "cli/{calendar, import-account, moment-option, name-options, named-request, pasted-words}": "cli/input/*",
+  "cli/{positive-integer, request-fields, seat-names}": "cli/input/*",
+  "cli/lobster-import": "cli/lobster/lobster-import",
+  "cli/{break-point, decoded-commands, log-segments, node-directory, open-past, replay-comparison}":
+    "cli/node-data/*",
+  "cli/{snapshot-files}": "cli/node-data/*",
+  "cli/{entity-text, progress, rejection-text, terminal-text, text-table, written-table}": "cli/output/*",
+  "cluster/log/{batch, batch-builder, cluster-time, command-cursor, sealed-entry-codec, sequencer}":
+    "cluster/log/batches/*",
+  "cluster/log/{term-runs}": "cluster/log/batches/*",
+  "cluster/log/{archive, directory, directory-lock, disk-space, private-files, state-file}":
+    "cluster/log/disk/*",
+  "cluster/log/{damage, damaged-lmdb-log, damaged-log, lmdb-log-opening, log-fetch, log-repair}":
+    "cluster/log/recovery/*",
+  "cluster/log/{recovery, segment-rebuild, segment-verification, segment-verifier, verifier-process}":
+    "cluster/log/recovery/*",
+  "cluster/node/{admin-request, admin-requests, past-states}": "cluster/node/administration/*",
+  "cluster/node/{election-log, majority-watch, stage-latencies, stage-watch}": "cluster/node/watches/*",
+  "cluster/snapshots/{snapshot-fetch, snapshot-offer, snapshot-receiver, snapshot-sender}":
+    "cluster/snapshots/transfer/*",
+  "cluster/snapshots/{snapshot-transfer, transfer-word}": "cluster/snapshots/transfer/*",
+  "cluster/state-machine/{service-calls, service-context, service-table}": "cluster/state-machine/services/*",
+  "cluster/state-machine/{byte-ring, digest, idempotency, outputs, payload-slab, reply-ring, session}":
+    "cluster/state-machine/tables/*",
+  "cluster/state-machine/{session-table, skips, slot-index, timers}": "cluster/state-machine/tables/*",
+  "cluster/transport/{peer-batch-memory, peer-certificates, peer-error, peer-frame, peer-frame-reader}":
+    "cluster/transport/peers/*",
+  "cluster/transport/{peer-greeting, peer-inlet, peer-listener, peer-message, peer-outbox, peer-outlet}":
+    "cluster/transport/peers/*",
+  "cluster/transport/{peer-stream, peer-tcp, peer-transfer, peer-wire}": "cluster/transport/peers/*",
+  "domain/contract/codec/{contract-messages, contract-service, message-set, service-binding}":
+    "domain/contract/codec/binding/*",
+  "domain/contract/codec/{service-types, typed-client}": "domain/contract/codec/binding/*",
+  "domain/contract/contract-error": "domain/contract/errors/contract-error",
+  "domain/contract/{json, json-schema, known-ids, parse-json}": "domain/contract/json/*",
+  "domain/contract/{contract-changes, contract-schema, contract-shape, field-order, names, primitives}":
+    "domain/contract/schema/*",
+  "domain/contract/{reserved-names, schema}": "domain/contract/schema/*",
+  "domain/contract/{base64, find-place, integer-kinds, integers, text, wall-clock}":
+    "domain/contract/values/*",
+  "domain/exchange/{account-agreements, connections, inner-context, joint-orders, market-calendar}":
+    "domain/exchange/commands/*",
+  "domain/exchange/{market-operations, order-changes, order-check, order-entry, order-links, orders-end}":
+    "domain/exchange/commands/*",
+  "domain/exchange/{trade-corrections}": "domain/exchange/commands/*",
+  "domain/exchange/{candles, closed-order-rows, exchange-rows, placed-order-rows, standing-trades}":
+    "domain/exchange/history/*",
+  "domain/exchange/{auction-price, book-checksum, level-pages, market, market-memory, market-rules}":
+    "domain/exchange/markets/*",
+  "domain/exchange/{markets, order-book, price-ladder, trading-hours, trigger-queue, triggers}":
+    "domain/exchange/markets/*",
+  "domain/exchange/{exchange-commands, exchange-enums, exchange-events, exchange-fields}":
+    "domain/exchange/messages/*",
+  "domain/exchange/{exchange-questions, exchange-rejections, exchange-replies}": "domain/exchange/messages/*",
+  "domain/exchange/{account-terms, client-order-ids, closed-orders, closed-records, fees}":
+    "domain/exchange/orders/*",
+  "domain/exchange/{order-conditions, order-fields, order-flags, order-pool, order-terms, orders}":
+    "domain/exchange/orders/*",
+  "domain/exchange/{unfilled-orders}": "domain/exchange/orders/*",
+  "domain/exchange/{market-data, message-layout, order-answers, order-events, order-fills}":
+    "domain/exchange/output/*",
+  "domain/exchange/{recent-trades}": "domain/exchange/output/*",
+  "domain/exchange/{balance-events, call-auctions, conditional-rules, market-phases, market-sweep}":
+    "domain/exchange/trading/*",
+  "domain/exchange/{matching, order-execution, order-rules, phase-rules, settlement, trading}":
+    "domain/exchange/trading/*",
+  "domain/exchange/{triggered-orders}": "domain/exchange/trading/*",
+  "domain/ticketing/{catalogue, catalogue-state, chart, chart-builder, chart-desk, demo-hall}":
+    "domain/ticketing/halls/*",
+  "domain/ticketing/{demo-shows, hall-plan, seating-plan, show}": "domain/ticketing/halls/*",
+  "domain/ticketing/{best-available, hold-changes, hold-checks, hold-counter, hold-desk, hold-table}":
+    "domain/ticketing/holds/*",
+  "domain/ticketing/{outage-watch, own-seats, seat-lists, single-seat-rule}": "domain/ticketing/holds/*",
+  "domain/ticketing/{contract-part, ticketing-fields, ticketing-rejections}": "domain/ticketing/messages/*",
+  "domain/ticketing/{box-office, office-change, office-events, refusal}": "domain/ticketing/office/*",
+  "domain/ticketing/{sold-tickets, ticket-table, till}": "domain/ticketing/tickets/*",
+  "gateway/{access-keys, authentication-plugin, authenticator, key-cache, page-access, replay-guard}":
+    "gateway/access/*",
+  "gateway/{request-signature, secret-box, signed-write}": "gateway/access/*",
+  "gateway/{documentation-server, example, openapi}": "gateway/documentation/*",
+  "gateway/{catch-up, decoded-event, event-hub, event-stream, past-events, recent-events}":
+    "gateway/events/*",
+  "gateway/{answer-headers, bare-route, csv, field-forms, field-reader, graceful-close, health-routes}":
+    "gateway/http/*",
+  "gateway/{http-routes, json-body, leader-redirect, load-limits, parameters, problem-answers}":
+    "gateway/http/*",
+  "gateway/{counted-histogram, metrics, request-counts, request-histogram, stage-histogram}":
+    "gateway/metrics/*",
+  "gateway/{answer-desk, cluster-plugin, cluster-rejections, gateway-cluster, idempotency}":
+    "gateway/requests/*",
+  "gateway/{request-options, requests, to-problem}": "gateway/requests/*",
+  "host/history/{commit-schedule, history-directory, kept-rows, member-copy, member-proof, pace}":
+    "host/history/rows/*",
+  "host/history/{remake-rows, room}": "host/history/rows/*",
+  "host/{demo-filler, demo-program, developer, start-page}": "host/demo/*",
+  "host/{data-owner, directory-size, key-file, text-file}": "host/files/*",
+  "host/{local-cluster, local-ports, node-control, ready, signals}": "host/local-cluster/*",
+  "host/{command-lines, founders, home-path, links, members, missing-values, options, origins, proxies}":
+    "host/options/*",
+  "host/{contract-editions, contract-fingerprint, generated-messages}": "host/versions/*",
+  "test-kit/checkers/{bit-set, counterexample, key-value-model, linearizability, linearization-search}":
+    "test-kit/checkers/linearizability/*",
+  "test-kit/checkers/{open-operations, register-model, seen-configurations, sequential-model}":
+    "test-kit/checkers/linearizability/*",
+  "test-kit/{any-request, batch-maker, book-drawing, message-words, random, table-drawing, vocabulary}":
+    "test-kit/drawing/*",
+  "test-kit/{determinism-guard, machine-run, services-state, small-cluster, tested}": "test-kit/machine/*",
+
+  // Modules that were renamed, joined or split.
+  "binance/streams/stream-source": "binance/streams/polled-stream",
+  "cli/cluster-identity": "cli/connection/gateway-probe",
+  "cli/nearest-names": "host/forms/nearest-names",
+  "client/generated/access-api": "client/messages/access",
+  "client/generated/accounts-api": "client/messages/accounts",
+  "client/generated/exchange-api": "client/messages/exchange",
+  "client/generated/exchange-history-api": "client/messages/exchange-history",
+  "client/generated/statement-api": "client/messages/statement",
+  "client/generated/ticketing-api": "client/messages/ticketing",
+  "client/generated/ticketing-history-api": "client/messages/ticketing-history",
+  "cluster/client/cluster-port": "domain/contract/cluster-port",
+  "cluster/history/memory-history-store": "test-kit/memory/memory-history-store",
+  "cluster/history/projection": [
+    "domain/contract/projection",
+    "cluster/history/history",
+    "domain/contract/values/wall-clock",
+  ],
+  "cluster/log/damaged-memory-log": "test-kit/memory/damaged-memory-log",
+  "cluster/remote-services/link-messages": "cluster/state-machine/system-messages",
+  "cluster/snapshots/memory-snapshots": "test-kit/memory/memory-snapshots",
+  "cluster/state-machine/service": "domain/contract/context",
+  "cluster/u53": "domain/contract/values/integers",
+  "domain/exchange/{lobster, lobster-rows}": "cli/lobster/*",
+  "exchange/{other-forms, reference-data}": "host/forms/*",
+  "host/thread-priority": "cluster/thread-priority",
+  "test-kit/simulator/raft/memory-storage": "cluster/raft/memory-storage",
+  "web/page-folder": "web/page-assets",
+
+  // Exports that have moved, or have other names.
+  "binance/commission#commissionOf": "binance/account/account",
+  "binance/exchange-info#wantedSymbols": "binance/markets/wanted-symbols",
+  "binance/order-changes#amendOrder": "binance/orders/amendments",
+  "binance/order-changes#cancelledBody": "binance/orders/cancelled-orders",
+  "cli/application-machine#replayableOf": "host/versions/service-versions",
+  "cli/commands/*#{addCalendarCommands, addCaptureCommand, addContractCommands}": "#addCommands",
+  "cli/commands/*#{addHistoryCommand, addImportCommands, addInitCommand}": "#addCommands",
+  "cli/commands/*#{addKeyCommands, addLogCommands, addMarketCommands}": "#addCommands",
+  "cli/commands/*#{addMembersCommands, addNodeCommands, addProjectCommands}": "#addCommands",
+  "cli/commands/*#{addQueueCommand, addRecoverCommands, addReplayCommand}": "#addCommands",
+  "cli/commands/*#{addRequestCommands, addSchemaCommands, addSnapshotCommands}": "#addCommands",
+  "cli/commands/*#{addStateCommands, addStatusCommands, addTakingsCommand}": "#addCommands",
+  "cli/commands/*#{addTicketCommands, addTradingListCommands, addUpgradeCommands}": "#addCommands",
+  "cli/sbe/sbe-schema-error#SbeSchemaError": "cli/sbe/xml-element",
+  "cli/shared-files#copySharedFiles": "cli/node-data/application-machine",
+  "cluster/client-protocol/event-ring#EventPlace": "domain/contract/cluster-port",
+  "cluster/client-protocol/frame#{Leader, Refused, Welcome}": "cluster/client-protocol/frame-codec",
+  "cluster/client-protocol/frame#SubscribeFrame": "cluster/client-protocol/frame-codec#Subscribe",
+  "cluster/history/history-store#{RowKey, RowRange}": "domain/contract/projection",
+  "cluster/remote-services/link-commands#UnknownReason": "domain/contract/outcome",
+  "cluster/state-machine/service#ClusteredService": "domain/contract/context#Service",
+  "cluster/state-machine/service#ServiceCaller": "domain/contract/context#Caller",
+  "cluster/state-machine/service#ServiceContext": "domain/contract/context#Context",
+  "cluster/state-machine/service#ServiceOutput": "domain/contract/context#Output",
+  "cluster/state-machine/service#ServiceRecordOutput": "domain/contract/context#RecordOutput",
+  "cluster/state-machine/system-messages#{SYSTEM_SCHEMA_ID, SystemRejection}":
+    "domain/contract/errors/system-rejections",
+  "domain/exchange/placed-order-rows#PlacedOrder": "domain/exchange/history/followed-orders#FollowedOrder",
+  "domain/exchange/written-number#writtenNumber": "cli/lobster/lobster-rows",
+  "domain/ticketing/chart#ChartSeat": "domain/ticketing/halls/chart-seats",
+  "exchange/seat-subject#seatSubject": "exchange/subjects",
+  "exchange/traders/purses#fillPurses": "exchange/traders/traders",
+  "gateway/cluster-rejections#CLUSTER_SCHEMA_ID": "domain/contract/errors/system-rejections#SYSTEM_SCHEMA_ID",
+  "gateway/websocket/json-message#SubscriptionWish": "#SubscriptionRequest",
+  "gateway/kebab#kebab": "domain/contract/schema/names",
+  "host/jetstream/log-connection#codeOf": "host/jetstream/log-stream",
+  "host/jetstream/snapshot-keeper#SnapshotKeeper": "host/jetstream/node-log",
+  "host/options#Wish": "#ParsedOptions",
+  "host/shell-word#shellWord": "host/options/command-lines",
+  "host/time-machine/past-change#pastChange": "host/time-machine/past-states",
+
+  // Exports that follow from present ones.
+  "domain/access/access-messages#*": ofMessages,
+  "domain/accounts/accounts-messages#*": ofMessages,
+  "domain/exchange/{exchange-messages, exchange-history-messages}#*": ofMessages,
+  "domain/history/statement-messages#*": ofMessages,
+  "domain/partitions/partitions-messages#*": ofMessages,
+  "domain/ticketing/{ticketing-messages, ticketing-history-messages}#*": ofMessages,
+  "domain/exchange/account-terms#accountTermNames": keysOf(
+    "domain/exchange/messages/exchange-fields#accountTerms",
+  ),
+  "domain/exchange/market-rules#marketRuleNames": keysOf("domain/exchange/markets/market-rules#ruleFields"),
+  "domain/exchange/market-rules#marketRuleNames1": keysOf(
+    "domain/exchange/messages/exchange-fields#marketFields",
+  ),
+  "domain/exchange/recent-trades#tradeFieldNames": keysOf("domain/exchange/output/recent-trades#tradeFields"),
+  "domain/ticketing/ticketing-replies#ticketingReplies": value(
+    "<<domain/ticketing/ticketing-contract#ticketingContract>>.replies",
+    "Readonly<Record<string, <<domain/contract/contract#MessageDefinition>>>>",
+  ),
+  "domain/partitions/partitions-messages#PartitionsAccounts": () => ({
+    type: 'Pick<<<domain/accounts/accounts-messages#BoundAccounts>>, "deposit" | "withdraw">',
+  }),
+  "gateway/websocket/text-frame#textFrame": value(
+    "(text) => <<gateway/websocket/text-frames#textFrames>>([text])",
+    "(text: string) => Buffer",
+  ),
+  "cli/credentials#KeyFileError": codedError,
+  "cli/named-request#UnknownNameError": codedError,
+  "cli/native-client#NoLeaderError": codedError,
+  "cli/open-past#ForeignCaptureError": codedError,
+  "cli/open-past#NoPastError": codedError,
+  "cli/running-node#NoLocalNodeError": codedError,
+  "cluster/log/disk-space#NoSpaceError": codedError,
+  "cluster/log/file-lock#FileLockError": codedError,
+  "cluster/maintenance/data-directory#DirectoryTakenError": codedError,
+  "cluster/maintenance/forced-recovery#ForcedRecoveryError": codedError,
+  "cluster/node/member-connections#SharedLogMembersError": codedError,
+  "cluster/node/start-node#MembersMissingError": codedError,
+  "cluster/state-machine/service-calls#{TooManyCallsError, UnknownServiceError}": codedError,
+  "host/application-folder#{NotCompiledError, UnknownApplicationError}": codedError,
+  "host/data-owner#OtherApplicationError": codedError,
+  "host/founders#OtherMembersError": codedError,
+  "host/generated-messages#StaleMessagesError": codedError,
+  "host/links#NoLinkError": codedError,
+  "host/local-ports#{AlreadyRunningError, PortTakenError}": codedError,
+  "partitions/local-partitions#PartitionEndedError": codedError,
+  "partitions/partition-links#UnknownLinkError": codedError,
+
+  // Functions that their modules no longer export.
+  "cluster/transport/open-files#openFilesMax": unexported("cluster/transport/tcp", "() => number"),
+  "domain/ticketing/seating/seat-names#plainSeatName": unexported(
+    "domain/ticketing/seating/seat-names",
+    "(name: string) => string",
+  ),
+  "gateway/csv#csvLines": unexported(
+    "gateway/http/csv",
+    "(columns: readonly string[], rows: readonly Readonly<Record<string, unknown>>[]) => string",
+  ),
+  "gateway/documented-channels#channelsText": unexported(
+    DOCUMENTATION,
+    `(catalog: ${CATALOG}, service: string) => string`,
+  ),
+  "gateway/documented-channels#eventSchemas": unexported(
+    DOCUMENTATION,
+    `(catalog: ${CATALOG}) => Readonly<Record<string, object>>`,
+  ),
+  "gateway/documented-forms#withOtherForms": unexported(
+    DOCUMENTATION,
+    '(route: import("fastify").FastifySchema, entry: <<gateway/catalog#RequestEntry>>, forms: <<gateway/http/field-forms#FieldForms>>) => import("fastify").FastifySchema',
+  ),
+  "gateway/open-files#openFilesMax": unexported("gateway/limits", "() => number"),
+  "host/history/member-proof#isMemberProof": unexported(
+    "host/history/rows/member-proof",
+    "(secret: Uint8Array, proof: unknown, nowMs: number) => boolean",
+  ),
+
+  // What is gone.
+  "domain/contract/codec/range-checks#RangeChecks": gone("rangeCheck makes a function with other parameters"),
+  "domain/contract/generator/json-types#generateJsonTypes": gone(
+    "types follow from the contracts: see JsonOf",
+  ),
+  "domain/ticketing/{claims-state, each-entity, ticketing-copy}": SNAPSHOT_CODE,
+  "domain/ticketing/after-sale/after-sale-state#{loadAfterSale, writeAfterSale}": SNAPSHOT_CODE,
+  "domain/ticketing/catalogue-state#{loadCharts, loadShows, writeCharts, writeShows}": SNAPSHOT_CODE,
+  "domain/ticketing/fairness/fairness-state#{FairnessCopy, adoptFairness, copyFairness, loadFairness, writeFairness}":
+    SNAPSHOT_CODE,
+  "domain/ticketing/series/series-desk#{loadSeries, writeSeries}": SNAPSHOT_CODE,
+  "domain/ticketing/shows/show-state#{loadChanges, writeChanges}": SNAPSHOT_CODE,
+  "domain/ticketing/ticketing-snapshot#{loadState, writeState}": SNAPSHOT_CODE,
+  "test-kit/models/{book-matching, book-orders}": BOOK_MODEL,
+  "test-kit/models/order-book-model#BookState": BOOK_MODEL,
+  "test-kit/simulator/raft/{raft-faults, raft-history, raft-mutants, raft-process, raft-simulation}":
+    RAFT_SIMULATOR,
+  "test-kit/simulator/world/simulated-snapshots#SnapshotCounts": gone("the simulator counts in one place"),
+  "test-kit/tested#highestVersion": gone("each service has a version of its own"),
+  "web/contract-route": gone("the web UI's own plugin serves /v1/contract"),
+
+  // What is gone from the parts that docs/packages.md does not list.
+  "binance/{caller-counts, rest-routes, usage-headers}": INTERNAL,
+  "binance/streams/depth-stream": INTERNAL,
+  "cli/commands/log-copy-commands": INTERNAL,
+  "cli/{gateway-client, gateway-error, markets, refusal, stages}": INTERNAL,
+  "cluster/log/file-log": INTERNAL,
+  "cluster/node/{member-node, served-node}": INTERNAL,
+  "exchange/{decimal-forms, moments}": INTERNAL,
+  "exchange/traders/{opening, unless-refused}": INTERNAL,
+  "partitions/partition-routes": INTERNAL,
+  "binance/account-events#readEvent": INTERNAL,
+  "binance/commission#{rateOf, ratesOf}": INTERNAL,
+  "binance/streams/ticker-streams#{allTickersStream, averagePriceStream, miniTickerBody, partialDepthStream}":
+    INTERNAL,
+  "binance/streams/ticker-streams#{tickerBody, windowTickerStream}": INTERNAL,
+  "cli/application-machine#machineOf": INTERNAL,
+  "cli/commands/ticket-commands#Show": INTERNAL,
+  "cli/commands/upgrade-commands#upgradeText": INTERNAL,
+  "cli/credentials#{Credentials, authenticationHeaders}": INTERNAL,
+  "cli/gateway-probe#{isAlive, reasonOf}": INTERNAL,
+  "cli/request-fields#checked": INTERNAL,
+  "cluster/client-protocol/frame#{Challenge, Hello}": INTERNAL,
+  "cluster/client-protocol/frame-codec#{decodeChallenge, decodeError, decodeHello, decodeNotLeader}":
+    INTERNAL,
+  "cluster/client-protocol/frame-codec#{decodeNumberAndText, decodeRefused, decodeSubscribe, decodeWelcome}":
+    INTERNAL,
+  "cluster/client-protocol/frame-codec#{encodeAnswer, encodeChallenge, encodeError, encodeHalted}": INTERNAL,
+  "cluster/client-protocol/frame-codec#{encodeHello, encodeKeepAlive, encodeNotLeader, encodePlace}":
+    INTERNAL,
+  "cluster/client-protocol/frame-codec#{encodeRefused, encodeRequest, encodeSubscribe, encodeUnsubscribe}":
+    INTERNAL,
+  "cluster/client-protocol/frame-codec#encodeWelcome": INTERNAL,
+  "cluster/client-protocol/ingress#IngressNode": INTERNAL,
+  "cluster/client-protocol/pending-queries#QueryOutcome": INTERNAL,
+  "cluster/history/projection#{HistoryProjection, ProjectionRows, RowTable, WrittenMessage}": INTERNAL,
+  "cluster/log/file-lock#lockFile": INTERNAL,
+  "cluster/members/membership-plans#MembershipWish": INTERNAL,
+  "cluster/node/node-parts#NodeParts": INTERNAL,
+  "cluster/raft/options#{ReadMode, RemovalMode}": INTERNAL,
+  "cluster/raft/raft-log#{AppendKind, StableResult}": INTERNAL,
+  "cluster/remote-services/link-messages#{LinkOpened, OpenLink}": INTERNAL,
+  "cluster/snapshots/snapshot-offer#encodeOffer": INTERNAL,
+  "cluster/state-machine/replay#versionActivatedFrom": INTERNAL,
+  "cluster/state-machine/system-messages#{SessionClosed, SessionOpened}": INTERNAL,
+  "exchange/reference-data#known": INTERNAL,
+};

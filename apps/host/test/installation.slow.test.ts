@@ -1,0 +1,129 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { commands, TOOL } from "../../cli/test/first-steps-page.ts";
+import { repositoryRoot } from "../application-folder.ts";
+import { planAliases } from "../packaging/aliases.ts";
+import { movedModules } from "../packaging/moved-modules.ts";
+import { releasedSurface } from "../packaging/releases.ts";
+import { readSurface } from "../packaging/surface.ts";
+import { WorkFolder } from "./work-folder.ts";
+
+// What a newcomer does in the first minutes, with the packed packages. CI runs it for every commit, so nothing skips.
+
+const LOCKSTEP = "node_modules/lockstep/dist/cli/main.js";
+const TSC = join(repositoryRoot, "node_modules/.bin/tsc");
+const TSC_OPTIONS = "--noEmit --strict --ignoreConfig --target es2023 --module nodenext --types node".split(
+  " ",
+);
+/** Parts whose modules can be imported without starting a program. */
+const LIBRARY = /^(domain|gateway|host|test-kit|web)\/(?!.*(main|worker|thread|process)$)/;
+
+const folder = new WorkFolder();
+Object.assign(folder.env, { npm_config_prefer_offline: "true", npm_config_update_notifier: "false" });
+afterAll(() => folder.remove());
+
+const write = (path: string, text: string): void => writeFileSync(join(folder.directory, path), text);
+
+beforeAll(async () => {
+  const packages = [await folder.pack("@lockstep/client"), await folder.pack()];
+  write("package.json", '{ "type": "module" }');
+  await folder.run("npm", "install", "@types/node@20.19.43", ...packages);
+  mkdirSync(join(folder.directory, "alone"));
+  write("alone/package.json", '{ "type": "module" }');
+  await folder.runIn("alone", "npm", "install", `.${packages[0]}`);
+});
+
+test("every export of every release that is not listed as gone can be imported, and has a type", async () => {
+  const released = releasedSurface();
+  const { aliases, gone } = planAliases(released, readSurface(repositoryRoot), movedModules);
+  const kept = [...released].flatMap(([module, exports]) => {
+    const names = [...exports].filter(([name]) => !gone.includes(`${module}#${name}`));
+    return gone.includes(module) ? [] : [{ module, names }];
+  });
+  const values = kept
+    .filter(({ module, names }) => LIBRARY.test(module) && names.length > 0)
+    .map(({ module, names }) => [module, names.filter(([, kind]) => kind === "value").map(([name]) => name)]);
+  expect(values.length).toBeGreaterThan(600);
+  // Some modules of the test kit run the clone's examples, which no package has had in compiled form.
+  const examples = readdirSync(join(repositoryRoot, "apps/examples"));
+  write(
+    "values.js",
+    `for (const [module, names] of ${JSON.stringify(values)}) {
+      const exports = await import("lockstep/" + module).catch((error) => {
+        if (!${JSON.stringify(examples)}.some((name) => error.url?.includes("/dist/" + name + "/"))) throw error;
+      });
+      if (exports === undefined) continue;
+      for (const name of names) if (exports[name] === undefined) console.log("missing:", module, name);
+    }`,
+  );
+  expect(await folder.run(process.execPath, "values.js")).toBe("");
+
+  const aliased = kept.filter(({ module }) => aliases.some((alias) => alias.module === module));
+  const imports = aliased.map(({ module, names }, at) => {
+    const list = names.map(([name]) => `${name} as ${name}_${at}`).join(", ");
+    return `import type { ${list} } from "lockstep/${module}";`;
+  });
+  write("types.ts", imports.join("\n"));
+  const errors = await folder
+    .run(TSC, ...TSC_OPTIONS, "types.ts")
+    .catch(({ stdout }: { stdout: string }) => stdout);
+  // Declarations of some libraries need types that the package does not install.
+  const isOwn = (line: string): boolean =>
+    /^(types\.ts|error)/.test(line) ||
+    aliased.some(({ module }) => line.includes(`lockstep/dist/${module}.d.ts(`));
+  expect(errors.split("\n").filter(isOwn)).toEqual([]);
+});
+
+test("a program for an earlier release encodes and decodes an order, and recognises an error by its class", async () => {
+  write(
+    "earlier.js",
+    `import { CancelOrderDecoder, CancelOrderEncoder, validateExchangeRequest } from "lockstep/domain/exchange/exchange-messages";
+    import { MessageBuffer } from "lockstep/domain/contract/message-buffer";
+    import { applicationFolder, NotCompiledError, UnknownApplicationError } from "lockstep/host/application-folder";
+    const buffer = new MessageBuffer();
+    new CancelOrderEncoder().claim(buffer).set({ accountId: 7, orderId: 9 });
+    console.log(new CancelOrderDecoder().wrap(buffer.view, 0).orderId, validateExchangeRequest(buffer.view, 0, buffer.copy().length));
+    try { applicationFolder("none"); } catch (error) { console.log(error instanceof UnknownApplicationError, error instanceof NotCompiledError); }`,
+  );
+  expect(await folder.run(process.execPath, "earlier.js")).toBe("9 undefined\ntrue false\n");
+});
+
+test("the first steps work on three nodes, and so does the first program of the client with nothing but its package", async () => {
+  await folder.startNodes("", LOCKSTEP, "start");
+  const program = readFileSync(join(repositoryRoot, "apps/client/examples/first-steps.ts"), "utf8");
+  write("alone/first-steps.js", program);
+  expect(await folder.runIn("alone", process.execPath, "first-steps.js")).toContain("best offer");
+  write("alone/first-steps.ts", program);
+  await folder.runIn("alone", TSC, ...TSC_OPTIONS, "first-steps.ts");
+
+  const printed: string[] = [];
+  const toRun = commands.filter((line) => /^(npm run|curl) /.test(line) && !line.includes("--break-at")); // That waits for a debugger.
+  for (let line = toRun.shift(); line !== undefined; line = toRun.shift()) {
+    const script = line.replace(TOOL, "npx lockstep ").replace("http://127.0.0.1:8080", folder.url);
+    printed.push(await folder.run("sh", "-c", script));
+    const next = /^buy it with: (.+)$/m.exec(printed.at(-1)!)?.[1];
+    if (next !== undefined) toRun.unshift(next);
+  }
+  const all = printed.join("");
+  for (const text of [
+    "filled, 0.25 executed",
+    '"status":"filled"',
+    "buy it with",
+    "filled, 0.10 executed",
+    "state hash",
+  ]) {
+    expect(all).toContain(text);
+  }
+  await folder.stopNodes();
+});
+
+test("a new project is built, starts, and answers", async () => {
+  await folder.run("npx", "lockstep", "create", "tally");
+  await folder.runIn("tally", "npm", "run", "build");
+  await folder.startNodes("tally", "dist/main.js");
+  expect(await folder.runIn("tally", "npx", "lockstep", "send", "add", '{"amount":5}')).toContain(
+    '{"total":5}',
+  );
+  await folder.stopNodes();
+});

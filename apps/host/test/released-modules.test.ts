@@ -1,0 +1,109 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { repositoryRoot } from "../application-folder.ts";
+import { aliasSources, workspaceAliases } from "../packaging/alias-sources.ts";
+import { planAliases, unexportedPlaces } from "../packaging/aliases.ts";
+import { value } from "../packaging/derived-exports.ts";
+import type { Moves } from "../packaging/move-table.ts";
+import { movedModules } from "../packaging/moved-modules.ts";
+import { partsOf } from "../packaging/parts.ts";
+import { releasedSurface } from "../packaging/releases.ts";
+import { parseSurfaces, readSurface, sourcesOf } from "../packaging/surface.ts";
+
+describe("this build", () => {
+  const { aliases, problems } = planAliases(releasedSurface(), readSurface(repositoryRoot), movedModules);
+
+  test("has every module and export of every release, or a row for it in packaging/moved-modules.ts", () => {
+    expect(problems).toEqual([]);
+  });
+
+  test("still declares the functions that only aliases export", () => {
+    const sources = sourcesOf(repositoryRoot);
+    const missing = unexportedPlaces(aliases).filter(
+      ({ module, name }) =>
+        !new RegExp(`^function ${name}\\(`, "m").test(readFileSync(sources.get(module)!, "utf8")),
+    );
+    expect(missing).toEqual([]);
+  });
+
+  const workspaces = partsOf(repositoryRoot).filter(({ folder }) => existsSync(join(folder, "package.json")));
+  test.each(workspaces)(
+    "lets a clone import the former modules of $name; npm run generate writes that",
+    async ({ name, folder }) => {
+      const path = join(folder, "package.json");
+      const manifest = JSON.parse(readFileSync(path, "utf8")) as { exports?: Record<string, unknown> };
+      const own = Object.entries(manifest.exports ?? {}).filter(([key]) => key === "." || key.includes("*"));
+      if (own.some(([key]) => key === "./*")) {
+        manifest.exports = { ...Object.fromEntries(own), ...workspaceAliases(name, aliases) };
+      }
+      await expect(`${JSON.stringify(manifest, undefined, 2)}\n`).toMatchFileSnapshot(path);
+    },
+  );
+});
+
+describe("the table of moves", () => {
+  /** Returns the code of each alias, and the problems. A line of a surface is a module with its exports. */
+  function plan(released: string, present: string, moves: Moves): Record<string, unknown> {
+    const { aliases, problems } = planAliases(parseSurfaces([released]), parseSurfaces([present]), moves);
+    const codes = aliases.map((alias) => {
+      const { code } = aliasSources(
+        alias,
+        (module) => module,
+        () => true,
+      );
+      return [alias.module, code.split("\n").slice(0, -2)];
+    });
+    return { ...Object.fromEntries(codes), problems };
+  }
+
+  test("names a module or an export that has vanished, and a row that nothing needs", () => {
+    expect(plan("a/one x y | T\na/two z", "a/one x", { "a/three": "a/one" })["problems"]).toEqual([
+      "no row for a/one#{T, y}",
+      "no row for a/two#{z}",
+      "nothing needs the row a/three",
+    ]);
+  });
+
+  test("does not take a type for a former value", () => {
+    expect(plan("a/one X", "a/one | X", {})["problems"]).toEqual(["no row for a/one#{X}"]);
+  });
+
+  test("follows a module through a move of its own and then of its folder", () => {
+    const moves = { "a/{one, two}": "a/inner/*", "a/inner/*": "b/*" };
+    expect(plan("a/one x\na/two y\na/inner/deep/three z", "b/one x\nb/two y\nb/deep/three z", moves)).toEqual(
+      {
+        "a/one": ['export * from "../b/one.js";'],
+        "a/two": ['export * from "../b/two.js";'],
+        "a/inner/deep/three": ['export * from "../../../b/deep/three.js";'],
+        problems: [],
+      },
+    );
+  });
+
+  test("finds each export of a split module in its part", () => {
+    expect(plan("a/one x y", "a/left x\na/right y", { "a/one": ["a/left", "a/right"] })).toEqual({
+      "a/one": ['export * from "./left.js";', 'export { y as y } from "./right.js";'],
+      problems: [],
+    });
+  });
+
+  test("follows renamed and derived exports into a module that has moved", () => {
+    const moves = { "a/one#x": "#renamed", "a/one#y": value("<<a/one#x>> + 1", "number"), "a/*": "b/*" };
+    expect(plan("a/one x y", "b/one renamed", moves)).toEqual({
+      "a/one": [
+        'import { renamed as $0 } from "../b/one.js";',
+        'export * from "../b/one.js";',
+        'export { renamed as x } from "../b/one.js";',
+        "export const y = $0 + 1;",
+      ],
+      problems: [],
+    });
+  });
+
+  test("ends its search in rows that lead in a circle", () => {
+    expect(plan("a/one x", "a/other x", { "a/one": "a/two", "a/two": "a/one" })["problems"]).toContain(
+      "no row for a/one#{x}",
+    );
+  });
+});

@@ -1,1 +1,0 @@
-export { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
