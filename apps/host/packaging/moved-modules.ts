@@ -13,7 +13,7 @@ const keysOf = (fields: string): Moves[string] =>
   value(`Object.keys(<<${fields}>>)`, `readonly (keyof typeof <<${fields}>>)[]`);
 
 /**
- * What has become of the modules and exports of releases. `npm pack` generates aliases from it, and `npm run generate`
+ * Present places of the modules and exports of releases. `npm pack` generates aliases from it, and `npm run generate`
  * the `exports` of the workspaces. Add a row with every move; a test names what is missing.
  *
  *     "domain/exchange/*": "trading/*"                    a folder, with everything below it

@@ -1,7 +1,7 @@
 // Before version 4, an operator could change a market's tick size and lot size. Events keep the ticks and lots of their
 // time, while clients read every answer in the market's present units. So the history recounts older events.
 
-/** What one tick and one lot of a market are worth. */
+/** Worth of one tick and one lot of a market. */
 export interface Units {
   /** Minor units of the base asset. */
   readonly lotSize: number;
