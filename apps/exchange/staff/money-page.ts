@@ -3,6 +3,7 @@ import type { Receipt } from "../books/bills.ts";
 import type { NamedShow } from "../books/show-names.ts";
 import type { MatchedTransfer, TransferResult } from "../payments/bank/match-transfers.ts";
 import { referenceOf } from "../payments/bank/transfer-reference.ts";
+import { confirmed, NO_DEFAULT_BUTTON } from "../site/confirmation.ts";
 import { type Html, html } from "../site/html.ts";
 import type { HouseClock } from "./house-clock.ts";
 import { decimal, WAYS } from "./month-file.ts";
@@ -83,8 +84,7 @@ export function moneyPage(facts: MoneyFacts): Html {
           isRefused ? "the card could not take it" : WAYS[way],
           (isRefused || way === "transfer") &&
             html`<form method="post" action="/staff/money/refunds/${refundId}">
-              ${isRefused && html`<button>Paid in cash</button>`}
-              <button name="way" value="transfer">Transferred</button>
+              ${confirmed("Book the refund", `Has the guest received ${money(assetId, amount)}?`, [isRefused && html`<button>Paid in cash</button> `, html`<button name="way" value="transfer">Transferred</button>`])}
             </form>`,
         ]),
         ...owed.accounts.map(({ accountId, name, assetId, amount }) => [
@@ -94,7 +94,7 @@ export function moneyPage(facts: MoneyFacts): Html {
           "cash, from the account",
           html`<form method="post" action="/staff/money/accounts/${accountId}">
             <input type="hidden" name="asset" value="${assetId}" />
-            <button name="amount" value="${amount}">Paid in cash</button>
+            ${confirmed("Book the refund", `Has the guest received ${money(assetId, amount)}?`, html`<button name="amount" value="${amount}">Paid in cash</button>`)}
           </form>`,
         ]),
         ...owed.shows.map(({ showId, assetId, amount, ticketCount }) => [
@@ -115,7 +115,9 @@ export function moneyPage(facts: MoneyFacts): Html {
         money(assetId, amount),
         referenceOf(paymentId),
         payBy === 0 ? "free again" : clock.text(payBy),
-        html`<form method="post" action="/staff/money/invoices/${paymentId}"><button>Cancel</button></form>`,
+        html`<form method="post" action="/staff/money/invoices/${paymentId}">
+          ${confirmed("Cancel", "The invoice becomes void, and its seats are free.", html`<button>Cancel the invoice</button>`)}
+        </form>`,
       ]),
     )}
     <details id="invoice" ${holdId !== "" && "open"}>
@@ -164,7 +166,8 @@ export function moneyPage(facts: MoneyFacts): Html {
     <h2>Delete a guest's data</h2>
     <form method="post" action="/staff/money/forget">
       <label>Mail address, or the name that the window noted <input name="guest" required /></label>
-      <button>Delete name and address</button>
+      ${NO_DEFAULT_BUTTON}
+      ${confirmed("Delete name and address", "This cannot be undone.", html`<button>Delete them for good</button>`)}
     </form>`;
 }
 

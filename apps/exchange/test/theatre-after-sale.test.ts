@@ -224,7 +224,7 @@ test("a form without a chosen ticket gives none back, also for a show without a 
   const ticketIds = await buy(visitor, "ida", 10, ["0", "1"]);
   const page = await read(visitor, await visitor.submit("/tickets/10/return"));
   expect(page).toContain("Please choose at least one ticket.");
-  expect(page).toContain("for each ticket. The service fee does not go back.</small>");
+  expect(page).toContain("for each ticket. The service fee does not go back.</p>");
   expect(ticketsIn(page)).toEqual(ticketIds);
 });
 

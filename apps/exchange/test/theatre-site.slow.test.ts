@@ -116,7 +116,10 @@ describe.skipIf(!hasBrowser)("a theatre's site on three nodes", () => {
       await atHome.getByRole("link", { name: language.say("changeTickets") }).click();
       await readable(atHome);
       await atHome.getByRole("checkbox").first().uncheck();
-      await atHome.getByRole("button", { name: language.say("giveBack") }).click();
+      await atHome.getByRole("checkbox").first().press("Enter");
+      await atHome.locator(".confirm summary").dblclick();
+      await atHome.locator(".confirm summary").click();
+      await atHome.getByRole("button", { name: language.say("giveBackNow") }).click();
       await atHome.getByText(language.say("givenBack")).waitFor();
       expect(await atHome.locator(".tickets small").allInnerTexts()).toEqual([ticketIds[0]]);
       await until(() => mailsOfGuest().length > 1, "the mail about the money arrives");

@@ -205,6 +205,7 @@ describe.skipIf(!hasBrowser)("the exchange's page, in a browser in front of thre
     await page.keyboard.press("Enter");
     const result = page.getByRole("form", { name: "Order" }).getByRole("status");
     await expect.poll(() => result.innerText()).toContain("The price is 15.4 % above the market's.");
+    await page.waitForTimeout(800); // An earlier press would be taken for a slip.
     await page.keyboard.press("Enter");
     await expect.poll(() => result.innerText()).toMatch(/^Bought 0\.01 BTC for /);
   });

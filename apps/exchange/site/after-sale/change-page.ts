@@ -1,3 +1,4 @@
+import { confirmed, NO_DEFAULT_BUTTON } from "../confirmation.ts";
 import type { TicketsOfEvening } from "../guest-tickets.ts";
 import { type Content, type Html, html } from "../html.ts";
 import type { Page, Visit } from "../layout.ts";
@@ -38,6 +39,7 @@ export function changePage({ language }: Visit, change: ChangePage): Page {
     body: html`
       ${said}
       <form class="cart" method="post">
+        ${NO_DEFAULT_BUTTON}
         <fieldset>
           <legend>${show.name}</legend>
           <p>${language.say("whichTickets")}</p>
@@ -56,7 +58,11 @@ export function changePage({ language }: Visit, change: ChangePage): Page {
         </fieldset>
         ${
           returnableUntil !== undefined &&
-          action("return", terms(returnableUntil).filter(Boolean).join(" "), language.say("giveBack"))
+          confirmed(
+            language.say("giveBack"),
+            terms(returnableUntil).filter(Boolean).join(" "),
+            html`<button formaction="/tickets/${show.showId}/return">${language.say("giveBackNow")}</button>`,
+          )
         }
         ${isChangeable && action("exchange", language.say("exchangeText"), language.say("exchange"))}
         ${action("gift", language.say("passOnText"), language.say("passOn"))}

@@ -1,7 +1,6 @@
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
-import { submitted, typedInto } from "../controls/bound.ts";
-import { SmallButton } from "../controls/buttons.tsx";
+import { typedInto } from "../controls/bound.ts";
 import { ConfirmButton } from "../controls/confirm-button.tsx";
 import { PanelHead } from "../controls/panel-head.tsx";
 import { TextField } from "../controls/text-field.tsx";
@@ -30,11 +29,15 @@ export function CorrectionsPanel({ market: { marketId, symbol } }: { readonly ma
   return (
     <section aria-label="Corrections">
       <PanelHead title="Corrections" />
-      <form class="row-form" onSubmit={submitted(bust)}>
+      <form class="row-form">
         <TextField label="Trade" placeholder="its number" {...typedInto(tradeId)} />
-        <SmallButton type="submit" disabled={!isNumber}>
-          Take back
-        </SmallButton>
+        <ConfirmButton
+          type="submit"
+          disabled={!isNumber}
+          text="Take back"
+          question={`Bust trade ${tradeId.value.trim()}?`}
+          onConfirm={bust}
+        />
         <ConfirmButton
           text={`Delist ${symbol}`}
           question={`Cancel all orders and delist ${symbol}?`}

@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { LinkButton, SmallButton } from "../controls/buttons.tsx";
+import { ConfirmButton } from "../controls/confirm-button.tsx";
 import { TextField } from "../controls/text-field.tsx";
 import { Tick } from "../controls/tick.tsx";
 import type { Market } from "../session/reference-data.ts";
@@ -33,15 +34,16 @@ export function HoursPanel({ market: { marketId, symbol } }: { readonly market: 
     <section aria-label="Trading hours">
       <PanelHead title="Trading hours">
         {hours.value.length > 0 && (
-          <LinkButton
-            onClick={() =>
+          <ConfirmButton
+            look={LinkButton}
+            text="Always open again"
+            question="Delete all its trading hours?"
+            onConfirm={() =>
               void act(`${symbol} is always open.`, (from) =>
                 from.command("exchange.clear-trading-hours", { marketId }),
               )
             }
-          >
-            Always open again
-          </LinkButton>
+          />
         )}
       </PanelHead>
       {hours.value.length === 0 && <p class="empty">None: it is always open.</p>}

@@ -85,6 +85,10 @@ export async function findNodeUrls(): Promise<string[]> {
     report = await ask(location.origin, FIRST_ANSWER_MS_MAX);
   }
   noteClusterTime(report === undefined ? [] : [report.clusterTimeUs]);
+  if (report !== undefined) knownIds.set(location.origin, report.nodeId);
+  for (const { nodeId, gatewayUrl } of report?.members ?? []) {
+    if (gatewayUrl !== undefined) knownIds.set(gatewayUrl, nodeId);
+  }
   return [location.origin, ...(report === undefined ? [] : othersOf(report))];
 }
 
@@ -121,6 +125,7 @@ export async function lookAtNodes(): Promise<void> {
 
 let nodeUrls: readonly string[] = [];
 const logWatch = new LogWatch();
+/** Numbers of the nodes by their URLs, so that a node that never answers has its own, too. */
 const knownIds = new Map<string, number>();
 
 async function viewOf(url: string, at: number): Promise<NodeView> {

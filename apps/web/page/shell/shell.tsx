@@ -2,6 +2,7 @@ import { type Signal, signal } from "@preact/signals";
 import type { ComponentType, JSX } from "preact";
 import { later } from "../controls/later.tsx";
 import { roles } from "../session/reference-data.ts";
+import { ignoreRepeatedPresses } from "../controls/repeated-presses.ts";
 import { clientState } from "../session/session.ts";
 import { ConnectionNotice } from "./connection-notice.tsx";
 import { SettingsMenu } from "./settings-menu.tsx";
@@ -45,6 +46,7 @@ export function writePlace(text: string): void {
 /** Opens the screen that the address names, now and after each change; without a name, the first one. */
 export function openScreens(all: readonly Screen[]): void {
   screens.value = all;
+  ignoreRepeatedPresses();
   addEventListener("hashchange", openFromAddress);
   openFromAddress();
   clientState.subscribe((state) => {

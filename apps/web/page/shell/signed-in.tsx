@@ -1,5 +1,7 @@
 import { type Signal, signal, useSignalEffect } from "@preact/signals";
 import type { JSX } from "preact";
+import { LinkButton } from "../controls/buttons.tsx";
+import { ConfirmButton } from "../controls/confirm-button.tsx";
 import { addPasskey, person, ways } from "../session/person.ts";
 import type { Reply } from "../session/reply.ts";
 import { client } from "../session/session.ts";
@@ -45,18 +47,17 @@ export function SignedIn(): JSX.Element | null {
         {passkeys.map(({ identity: id, label }) => (
           <li key={id}>
             Passkey {label}
-            <button
-              type="button"
-              class="link-button"
+            <ConfirmButton
+              look={LinkButton}
               aria-label={`Remove passkey ${label}`}
-              onClick={() =>
+              text="Remove"
+              question="Remove it for good?"
+              onConfirm={() =>
                 void change(() =>
                   client.peek()!.command("access.unlink-identity", { kind: "passkey", identity: id }),
                 )
               }
-            >
-              Remove
-            </button>
+            />
           </li>
         ))}
       </ul>

@@ -26,7 +26,8 @@ for (const button of document.querySelectorAll<HTMLButtonElement>("[data-prints]
   button.addEventListener("click", () => print());
 }
 // A second click would send the same form again.
-addEventListener("submit", ({ target }) => {
+addEventListener("submit", ({ target, submitter }) => {
+  if (submitter?.getAttribute("formmethod") === "dialog") return; // Nothing is sent.
   const buttons = (target as HTMLFormElement).querySelectorAll("button");
   setTimeout(() => buttons.forEach((button) => (button.disabled = true)));
 });

@@ -71,7 +71,7 @@ function Scrubber(): JSX.Element {
         {ago === 0 ? "the newest" : `${ago.toLocaleString("en")} commands ago`}
       </span>
       <TradeSteps />
-      <span class="steps">
+      <span class="steps" data-repeats>
         <SmallButton disabled={position.value <= firstPosition} onClick={() => goTo(position.peek() - 1)}>
           ◀ step
         </SmallButton>

@@ -46,7 +46,7 @@ export function TradeSteps(): JSX.Element {
   const before = all.findLast((at) => at < position.value);
   const after = all.find((at) => at > position.value);
   return (
-    <span class="steps">
+    <span class="steps" data-repeats>
       <SmallButton disabled={before === undefined} onClick={() => goTo(before!)}>
         ◀ trade
       </SmallButton>

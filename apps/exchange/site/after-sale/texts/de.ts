@@ -7,6 +7,7 @@ export const de: typeof en = {
   changeTitle: "Ihre Karten ändern",
   whichTickets: "Welche Karten?",
   giveBack: "Zurückgeben",
+  giveBackNow: "Ja, zurückgeben",
   giveBackText: "Sie bekommen den Preis so zurück, wie Sie bezahlt haben.",
   giveBackFee: "Sie bekommen den Preis so zurück, wie Sie bezahlt haben, abzüglich {fee} je Karte.",
   giveBackServiceFee: "Die Servicegebühr wird nicht erstattet.",

@@ -6,6 +6,7 @@ export const en = {
   changeTitle: "Change your tickets",
   whichTickets: "Which tickets?",
   giveBack: "Give back",
+  giveBackNow: "Yes, give them back",
   giveBackText: "You get the price back the way you paid.",
   giveBackFee: "You get the price back the way you paid, less {fee} for each ticket.",
   giveBackServiceFee: "The service fee does not go back.",

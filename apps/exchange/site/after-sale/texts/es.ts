@@ -7,6 +7,7 @@ export const es: typeof en = {
   changeTitle: "Cambiar sus entradas",
   whichTickets: "¿Qué entradas?",
   giveBack: "Devolver",
+  giveBackNow: "Sí, devolverlas",
   giveBackText: "Le devolvemos el precio por el medio de su pago.",
   giveBackFee: "Le devolvemos el precio por el medio de su pago, menos {fee} por entrada.",
   giveBackServiceFee: "Los gastos de gestión no se devuelven.",

@@ -7,6 +7,7 @@ export const fr: typeof en = {
   changeTitle: "Modifier vos billets",
   whichTickets: "Quels billets ?",
   giveBack: "Rendre",
+  giveBackNow: "Oui, les rendre",
   giveBackText: "Nous vous rendons le prix par le moyen de votre paiement.",
   giveBackFee: "Nous vous rendons le prix par le moyen de votre paiement, moins {fee} par billet.",
   giveBackServiceFee: "Les frais de service ne sont pas remboursés.",

@@ -56,7 +56,7 @@ export function SeatMap({ feed, onPick }: SeatMapProps): JSX.Element {
               ))}
             </svg>
           </div>
-          <div class="zoom-buttons">
+          <div class="zoom-buttons" data-repeats>
             <SmallButton aria-label="Larger plan" onClick={zoomIn}>
               +
             </SmallButton>

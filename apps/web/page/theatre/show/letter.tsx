@@ -2,8 +2,9 @@ import { type Signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { ShowFeed } from "../../box-office/show-feed.ts";
-import { submitted, typedInto } from "../../controls/bound.ts";
+import { typedInto } from "../../controls/bound.ts";
 import { ActionButton } from "../../controls/buttons.tsx";
+import { ConfirmButton } from "../../controls/confirm-button.tsx";
 import { TextArea } from "../../controls/text-area.tsx";
 import { TextField } from "../../controls/text-field.tsx";
 import type { Reply } from "../../session/reply.ts";
@@ -30,12 +31,18 @@ export function Letter({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const isWritten = subject.value.trim() !== "" && text.value.trim() !== "";
   return (
     <>
-      <form class="form-column" aria-label="Letter" onSubmit={submitted(submit)}>
+      <form class="form-column" aria-label="Letter">
         <TextField label="Subject" {...typedInto(subject)} />
         <TextArea label="Text; an empty line begins a paragraph" rows={6} {...typedInto(text)} />
-        <ActionButton type="submit" class="quiet" disabled={!isWritten || !isOnline.value}>
-          Send it to all guests
-        </ActionButton>
+        <ConfirmButton
+          look={ActionButton}
+          type="submit"
+          class="quiet"
+          disabled={!isWritten || !isOnline.value}
+          text="Send it to all guests"
+          question="Send it now?"
+          onConfirm={submit}
+        />
       </form>
       {undelivered.value.length > 0 && (
         <ul class="plain-list" aria-label="Mails that did not arrive">

@@ -88,9 +88,21 @@ function Times({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       <TextField label="Begins" type="datetime-local" {...typedInto(begins)} />
       <TextField label="On sale from" type="datetime-local" {...typedInto(onSale)} />
       <TextField label="Sale ends" type="datetime-local" {...typedInto(ends)} />
-      <ActionButton type="submit" class="quiet" disabled={changed.length === 0 || !isOnline.value}>
-        Change the times
-      </ActionButton>
+      {changed.some(([field]) => field === "startsAt") ? (
+        <ConfirmButton
+          look={ActionButton}
+          type="submit"
+          class="quiet"
+          disabled={!isOnline.value}
+          text="Change the times"
+          question="Move the show, and email all its guests?"
+          onConfirm={submit}
+        />
+      ) : (
+        <ActionButton type="submit" class="quiet" disabled={changed.length === 0 || !isOnline.value}>
+          Change the times
+        </ActionButton>
+      )}
     </form>
   );
 }

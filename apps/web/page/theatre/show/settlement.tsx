@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { moneyText } from "../../box-office/purchase/money.ts";
 import type { ShowFeed } from "../../box-office/show-feed.ts";
 import { ActionButton } from "../../controls/buttons.tsx";
+import { ConfirmButton } from "../../controls/confirm-button.tsx";
 import { client, isOnline } from "../../session/session.ts";
 import { act } from "../../tickets/office.ts";
 
@@ -26,9 +27,14 @@ export function Settlement({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       <p>
         Account {organiserAccountId} gets the earnings, less {commissionPpm / 10_000} % commission.
       </p>
-      <ActionButton class="quiet" disabled={!isOnline.value} onClick={() => void settle()}>
-        Settle the show
-      </ActionButton>
+      <ConfirmButton
+        look={ActionButton}
+        class="quiet"
+        disabled={!isOnline.value}
+        text="Settle the show"
+        question={`Pay account ${organiserAccountId}?`}
+        onConfirm={() => void settle()}
+      />
     </>
   );
 }

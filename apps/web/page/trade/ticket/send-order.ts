@@ -1,5 +1,6 @@
 import type { exchange, LockstepError } from "@lockstep/client";
 import { type Signal, signal } from "@preact/signals";
+import { QUESTION_MS } from "../../controls/repeated-presses.ts";
 import { accountId, type Market } from "../../session/reference-data.ts";
 import { client } from "../../session/session.ts";
 import { readDateTime } from "../../units/time.ts";
@@ -17,6 +18,9 @@ export interface Outcome {
 export const outcome: Signal<Outcome | undefined> = signal();
 export const isSending: Signal<boolean> = signal(false);
 
+/** Time at which the form last asked about a far price. */
+let askedMs = 0;
+
 const farPrice = import("./far-price.ts");
 
 /**
@@ -28,7 +32,9 @@ export async function sendOrder(market: Market, checked: CheckedOrder, prices: P
   if (!checked.isComplete || isSending.peek() || from === undefined) return;
   const doubt = (await farPrice).farPriceText(draft.values, checked, prices, market);
   const question = doubt && `${doubt} Send it again to confirm it.`;
-  if (question !== undefined && outcome.peek()?.text !== question) {
+  const isAnswer = outcome.peek()?.text === question && performance.now() - askedMs >= QUESTION_MS;
+  if (question !== undefined && !isAnswer) {
+    askedMs = performance.now();
     outcome.value = { tone: "complaint", text: question };
     return;
   }
