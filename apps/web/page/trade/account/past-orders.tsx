@@ -1,16 +1,13 @@
 import type { exchange } from "@lockstep/client";
 import type { JSX } from "preact";
-import { type Market, markets } from "../../session/reference-data.ts";
 import { momentText } from "../../units/time.ts";
 import type { ClosedOrder, Fill } from "../../session/own-account.ts";
 import { ColumnHeads } from "../../controls/column-heads.tsx";
-
-function marketOf(marketId: number): Market | undefined {
-  return markets.value.find((market) => market.marketId === marketId);
-}
+import { fillTexts, usePastMarkets } from "./past-markets.ts";
 
 /** Table of closed orders. */
 export function ClosedOrderRows({ orders }: { readonly orders: readonly ClosedOrder[] }): JSX.Element {
+  const marketOf = usePastMarkets(orders);
   if (orders.length === 0) return <p class="empty">No order has ended yet.</p>;
   return (
     <table>
@@ -27,7 +24,7 @@ export function ClosedOrderRows({ orders }: { readonly orders: readonly ClosedOr
               <td>{priceTicks === undefined ? "market" : units?.priceText(priceTicks)}</td>
               <td>
                 {units?.quantityText(executedLots)}
-                {quantityLots !== undefined && ` of ${units?.quantityText(quantityLots)}`}
+                {quantityLots !== undefined && units && ` of ${units.quantityText(quantityLots)}`}
               </td>
               <td class="dim">{endText(order)}</td>
             </tr>
@@ -60,25 +57,17 @@ const CANCEL_TEXTS: Readonly<Record<exchange.CancelReason, string>> = {
 
 /** Table of executions, with their fees. */
 export function FillRows({ fills }: { readonly fills: readonly Fill[] }): JSX.Element {
+  const marketOf = usePastMarkets(fills);
   if (fills.length === 0) return <p class="empty">Nothing was executed yet.</p>;
   return (
     <table>
       <ColumnHeads names={["Time", "Market", "Side", "Price", "Quantity", "Amount", "Fee"]} />
       <tbody>
         {fills.map((fill) => {
-          const {
-            orderId,
-            tradeId,
-            marketId,
-            side,
-            timeUs,
-            priceTicks,
-            quantityLots,
-            quoteAmount,
-            feeAmount,
-            position,
-          } = fill;
-          const { units, symbol } = marketOf(marketId) ?? {};
+          const { orderId, tradeId, marketId, side, timeUs, quoteAmount, feeAmount, position } = fill;
+          const market = marketOf(marketId);
+          const { units, symbol } = market ?? {};
+          const texts = market && fillTexts(fill, market);
           return (
             <tr key={`${orderId} ${tradeId}`}>
               <td class="dim">
@@ -92,8 +81,8 @@ export function FillRows({ fills }: { readonly fills: readonly Fill[] }): JSX.El
               </td>
               <td>{symbol}</td>
               <td class={side}>{side === "buy" ? "Buy" : "Sell"}</td>
-              <td>{units?.priceText(priceTicks)}</td>
-              <td>{units?.quantityText(quantityLots)}</td>
+              <td>{texts?.price}</td>
+              <td>{texts?.quantity}</td>
               <td>{units?.amountText(quoteAmount)}</td>
               <td class="dim">{units?.amountText(feeAmount)}</td>
             </tr>
