@@ -18,7 +18,9 @@ export class LockstepError extends Error {
   static from(problem: Readonly<Record<string, unknown>>): LockstepError {
     const { code, detail, value } = problem;
     // A rejection's text explains its value: "…; value is the lowest accepted bid."
-    const text = String(detail).replace(/(; value (?:is|counts) .*)\.$/, `$1: ${String(value)}.`);
+    const given = String(detail);
+    const isExplained = given.endsWith(".") && /; value (?:is|counts) /.test(given);
+    const text = isExplained ? `${given.slice(0, -1)}: ${String(value)}.` : given;
     return new LockstepError(String(code), text, problem);
   }
 

@@ -128,7 +128,7 @@ const CHARACTERS: Readonly<Record<string, string>> = { lt: "<", gt: ">", quot: '
 /** Returns the text of HTML that was rendered here, for the search. */
 function plainText(html: string): string {
   return html
-    .replaceAll(/<[^>]*>/g, "")
+    .replaceAll(/<[^<>]*>/g, "")
     .replaceAll(/&(lt|gt|quot|#39|amp);/g, (_, name: string) => CHARACTERS[name]!)
     .trim();
 }

@@ -10,7 +10,8 @@ import { fileURLToPath } from "node:url";
  */
 export async function assetTags(name: "site"): Promise<string> {
   const page = await readFile(join(builtPage, `${name}.html`), "utf8").catch(() => "");
-  return page.match(/<(?:script|link)\s[^>]*"\/assets\/[^>]*>(?:<\/script>)?/g)?.join("\n") ?? "";
+  const tags = page.match(/<(?:script|link)\s[^<>]*>(?:<\/script>)?/g) ?? [];
+  return tags.filter((tag) => tag.includes('"/assets/')).join("\n");
 }
 
 const here: string = dirname(fileURLToPath(import.meta.url));

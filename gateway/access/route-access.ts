@@ -6,7 +6,7 @@ import { sharedPlugin } from "../shared-plugin.ts";
 import { DEVELOPMENT_KEY_ID, type Principal } from "./authenticator.ts";
 import { isSessionId } from "./browser-sessions.ts";
 import type { KeyRight } from "./key-limits.ts";
-import { hasKeyHeader } from "./request-signature.ts";
+import { KEY_HEADER } from "./request-signature.ts";
 
 /**
  * Callers that a route admits; each route declares it as `config.access`.
@@ -87,8 +87,13 @@ export const routeAccess: FastifyPluginAsync<{ readonly production: boolean }> =
     app.decorate("declaredRoutes", routes);
     app.decorate("isInternal", async (request: FastifyRequest): Promise<boolean> => {
       if (!needsKey(request)) return true;
-      if (!hasKeyHeader(request.headers)) return false;
-      return lackOfRead(await app.principalOf(request)) === undefined;
+      if (request.headers[KEY_HEADER] === undefined) return false;
+      try {
+        return lackOfRead(await app.principalOf(request)) === undefined;
+      } catch (error) {
+        if (error instanceof Problem) return false; // The route is public, so a wrong key is like none.
+        throw error;
+      }
     });
     app.addHook("onRoute", (route) => {
       const { url, config = {} } = route;

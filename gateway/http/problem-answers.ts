@@ -1,8 +1,8 @@
 import { maxHeaderSize, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import type { FastifyBaseLogger, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { Problem, PROBLEM_MEDIA_TYPE, type ProblemBody, type ProblemCode } from "../problem.ts";
-import { toProblem } from "../requests/to-problem.ts";
+import { Problem, PROBLEM_MEDIA_TYPE, type ProblemBody } from "../problem.ts";
+import { fastifyProblem, toProblem } from "../requests/to-problem.ts";
 
 /** Answers every error, Fastify's own included, with application/problem+json and a stable code. */
 export function answerErrorsWithProblems(app: FastifyInstance): void {
@@ -25,32 +25,12 @@ export function sendProblemBody(reply: FastifyReply, body: ProblemBody): void {
 }
 
 export function sendError(error: unknown, reply: FastifyReply, logger: FastifyBaseLogger): void {
-  const code = fastifyProblem(error);
-  if (code === undefined) return sendProblemBody(reply, toProblem(error, logger));
+  if (fastifyProblem(error) !== "UNSUPPORTED_MEDIA_TYPE")
+    return sendProblemBody(reply, toProblem(error, logger));
   const { "content-type": type = "" } = reply.request.headers;
-  const detail =
-    code === "UNSUPPORTED_MEDIA_TYPE"
-      ? `The body came ${type === "" ? "without a type" : `as ${type.slice(0, 60)}`}; send it with Content-Type: application/json.`
-      : (error as Error).message;
-  sendProblem(reply, new Problem(code, detail));
-}
-
-/** Returns the gateway's stable code for an error of Fastify. */
-function fastifyProblem(error: unknown): ProblemCode | undefined {
-  if (error instanceof Problem) return undefined;
-  const { code, statusCode } = error as { code?: unknown; statusCode?: unknown };
-  switch (code) {
-    case "FST_ERR_CTP_BODY_TOO_LARGE":
-      return "BODY_TOO_LARGE";
-    case "FST_ERR_CTP_INVALID_MEDIA_TYPE":
-      return "UNSUPPORTED_MEDIA_TYPE";
-    case "FST_ERR_VALIDATION":
-      return "INVALID_PARAMETER";
-    default:
-      return typeof statusCode === "number" && statusCode >= 400 && statusCode < 500
-        ? "MALFORMED_REQUEST"
-        : undefined;
-  }
+  const came = type === "" ? "without a type" : `as ${type.slice(0, 60)}`;
+  const detail = `The body came ${came}; send it with Content-Type: application/json.`;
+  sendProblem(reply, new Problem("UNSUPPORTED_MEDIA_TYPE", detail));
 }
 
 /** @param methodsByPath methods of each route; the router itself would take the path for a pattern, and fail on some */

@@ -1,5 +1,5 @@
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
-import { Problem, type ProblemBody, PROBLEMS, RejectedError } from "../problem.ts";
+import { Problem, type ProblemBody, type ProblemCode, PROBLEMS, RejectedError } from "../problem.ts";
 
 /** Converts an error for the client. Unexpected ones are logged, and not shown. */
 export function toProblem(
@@ -9,8 +9,28 @@ export function toProblem(
   if (error instanceof Problem) return error.body();
   if (error instanceof RejectedError) return error.problem;
   if (error instanceof ContractError) return contractProblem(error).body();
+  const code = fastifyProblem(error);
+  if (code !== undefined) return new Problem(code, (error as Error).message).body();
   logger.warn({ err: error }, "a request failed on an unexpected error");
   return new Problem("INTERNAL", "The gateway failed; its log has the reason.").body();
+}
+
+/** Returns the gateway's stable code for an error of Fastify. */
+export function fastifyProblem(error: unknown): ProblemCode | undefined {
+  if (error instanceof Problem) return undefined;
+  const { code, statusCode } = (error ?? {}) as { code?: unknown; statusCode?: unknown };
+  switch (code) {
+    case "FST_ERR_CTP_BODY_TOO_LARGE":
+      return "BODY_TOO_LARGE";
+    case "FST_ERR_CTP_INVALID_MEDIA_TYPE":
+      return "UNSUPPORTED_MEDIA_TYPE";
+    case "FST_ERR_VALIDATION":
+      return "INVALID_PARAMETER";
+    default:
+      return typeof statusCode === "number" && statusCode >= 400 && statusCode < 500
+        ? "MALFORMED_REQUEST"
+        : undefined;
+  }
 }
 
 /** @returns an error that names the wrong field, its value and what the field takes */

@@ -1,4 +1,5 @@
 import { type exchange, type Market, readAmount, UnitError, writeAmount } from "@lockstep/client";
+import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
 import { commissionOf } from "../account/account.ts";
 import type { Exchange } from "../exchange.ts";
@@ -299,7 +300,7 @@ function checkPlaces(name: string, text: string, placesMax: number): void {
   }
 }
 
-const placesOf = (text: string): number => /\.(\d*?)0*$/.exec(text)?.[1]!.length ?? 0;
+const placesOf = (text: string): number => withoutTrailingZeros(text).split(".")[1]?.length ?? 0;
 
 function readUnits(name: string, text: string, filter: string, read: (text: string) => number): number {
   if (!DECIMAL.test(text)) throw illegal(name, DECIMAL.source);

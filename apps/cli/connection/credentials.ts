@@ -15,7 +15,7 @@ export function keyFileText({ key, secret }: Credentials): string {
 export function readKeyFile(path: string): Credentials {
   const text = readTextFile(path);
   const valueOf = (name: string): string | undefined =>
-    new RegExp(String.raw`^\s*${name}\s+(\S+)\s*$`, "m").exec(text)?.[1];
+    new RegExp(String.raw`^[ \t\uFEFF]*${name}[ \t]+(\S+)[ \t]*$`, "m").exec(text)?.[1];
   const [key, secret] = [valueOf("key"), valueOf("secret")];
   if (key === undefined || secret === undefined) {
     throw new CodedError(

@@ -35,10 +35,10 @@ const ADVICE: Readonly<Record<string, string>> = {
  * @param detail of the gateway's problem; one that is not a service's rejection is returned unchanged
  */
 export function rejectionText(detail: string, value: unknown, units?: TraderUnits): string {
-  const match = /^The request was rejected: (.*?)(?:; value is (.*))?\.$/.exec(detail);
-  if (typeof value !== "number") return match?.[1] ?? detail;
-  if (match === null) return `${detail} (${value})`;
-  const [, reason = "", meaning] = match;
+  const match = /^The request was rejected: (.*)\.$/.exec(detail)?.[1]!.split("; value is ", 2);
+  if (typeof value !== "number") return match?.[0] ?? detail;
+  if (match === undefined) return `${detail} (${value})`;
+  const [reason = "", meaning] = match;
   return `${reason} (${meaning === undefined ? value : explained(reason, meaning, value, units)})`;
 }
 
@@ -59,5 +59,5 @@ const EARLIEST_TIME_US = 1e15;
 const UNITS: readonly (readonly [RegExp, keyof TraderUnits])[] = [
   [/^the quantity is |, in lots$/, "quantity"],
   [/^price times quantity is |, in minor units$/, "amount"],
-  [/; .*\bprice\b/, "price"],
+  [/^[^;]*; .*\bprice\b/, "price"],
 ];

@@ -11,7 +11,11 @@ export function textTable(head: readonly string[], rows: readonly (readonly Cell
     chars: { ...NO_LINES },
   });
   table.push(...rows.map((row) => row.map((cell) => (typeof cell === "string" ? shownText(cell) : cell))));
-  return table.toString().replaceAll(/ +$/gm, "");
+  return table
+    .toString()
+    .split("\n")
+    .map((line) => line.trimEnd())
+    .join("\n");
 }
 
 const NO_LINES = {

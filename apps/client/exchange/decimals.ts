@@ -10,7 +10,7 @@ export interface Decimal {
  * @returns undefined if the text is not such a decimal
  */
 export function readDecimal(text: string | number): Decimal | undefined {
-  const match = /^(\d*)\.?(\d*)(?:e([-+]?\d{1,2}))?$/i.exec(String(text).trim());
+  const match = /^(\d*)(?:\.(\d*))?(?:e([-+]?\d{1,2}))?$/i.exec(String(text).trim());
   if (match === null) return undefined;
   const [, whole = "", fraction = "", exponent = "0"] = match;
   const places = fraction.length - Number(exponent);
@@ -37,7 +37,7 @@ export function plainDecimal(input: string): string {
   }
   const match = NUMBER.exec(text);
   if (match === null) {
-    const isNumber = /^[\d ',._]*\d[\d ',._]*$/.test(text);
+    const isNumber = /^[ ',._]*\d[\d ',._]*$/.test(text);
     throw new RangeError(`“${typed}” ${isNumber ? "has its separators in odd places" : "is not an amount"}`);
   }
   const [, head = "", mark = "", groups = "", digits = "", fraction = ""] = match;

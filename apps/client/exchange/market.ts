@@ -165,7 +165,7 @@ class Grid {
       throw new UnitError(this.#what, text, `${EXPECTED}${reason}`);
     }
     if (this.#places < 3 && /^[1-9]\d{0,2}\.\d{3}$/.test(plain)) {
-      const either = `${plain.replace(".", "")} or ${plain.replace(/\.?0+$/, "")}`;
+      const either = `${plain.replace(".", "")} or ${Number(plain)}`;
       throw new UnitError(this.#what, text, `${either}: ${plain} can be either`);
     }
     return readDecimal(plain);

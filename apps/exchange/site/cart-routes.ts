@@ -52,7 +52,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
 
   const said = (request: FastifyRequest<CartRoute>): Html | undefined => {
     const key = request.query.said as keyof typeof SAID;
-    return SAID[key] === undefined ? undefined : notice(site.visit(request).language.say(key), SAID[key]);
+    return Object.hasOwn(SAID, key) ? notice(site.visit(request).language.say(key), SAID[key]) : undefined;
   };
 
   async function sendCart(

@@ -40,7 +40,7 @@ export async function explain(
   evening: Evening,
 ): Promise<Html | undefined> {
   const { refused, value } = query;
-  if (typeof refused !== "string") return undefined;
+  if (typeof refused !== "string" || refused in Object.prototype) return undefined;
   const count = Number(value);
   const aboutSeat = ABOUT_A_SEAT[refused];
   if (aboutSeat !== undefined) {

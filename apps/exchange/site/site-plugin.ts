@@ -32,6 +32,8 @@ export function theatreSite(folder: string): GatewayPlugin {
     const { publicUrl } = app;
     const house = { ...readHouse(folder), ...(publicUrl !== undefined && { url: publicUrl }) };
     const site = new Site(app, house);
+    app.removeAllContentTypeParsers(); // Handlers read forms only.
+    app.addHook("preValidation", async (request) => void (request.body ??= new URLSearchParams()));
     app.addContentTypeParser(
       "application/x-www-form-urlencoded",
       { parseAs: "string" },

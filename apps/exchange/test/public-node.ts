@@ -31,7 +31,7 @@ export async function demoData(): Promise<{ readonly data: string; readonly oper
 /** Starts a node in this process as a theatre runs it in public: with a site and a public URL, on the demo's data. */
 export async function startPublicNode(
   options: Partial<NodeOptions> = {},
-): Promise<{ readonly node: ApplicationNode; readonly operator: ApiKey }> {
+): Promise<{ readonly node: ApplicationNode; readonly data: string; readonly operator: ApiKey }> {
   const { data, operator } = await demoData();
   const node = await startApplicationNode(application, {
     publicUrl: PUBLIC_URL,
@@ -47,7 +47,7 @@ export async function startPublicNode(
     logLevel: "silent",
     ...options,
   });
-  return { node, operator };
+  return { node, data, operator };
 }
 
 let requestCount = 0;

@@ -44,7 +44,8 @@ export function proofRoutes(makeChecker: (secret: Uint8Array) => ProofChecker): 
       "/v1/ticketing/prove",
       { schema: proveSchema, config: { access: { right: "trade", accountOf } } },
       async ({ body, principal }) => {
-        const { principalId, roles } = principal!;
+        const { principalId } = principal!;
+        const { roles } = principal!.limits ?? principal!;
         // Refuses the account of another principal.
         await app.cluster.query({ principalId, roles }, "accounts.account", { accountId: body.accountId });
         const isGood = await checker.check(body.accountId, body.proof);

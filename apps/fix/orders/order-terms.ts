@@ -1,4 +1,5 @@
 import { type exchange, type Market, readAmount } from "@lockstep/client";
+import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
 import { orderNumberOf } from "@lockstep/binance/orders/order-numbers";
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import type { Field, Fields } from "../codec/message.ts";
@@ -201,8 +202,7 @@ function readKind(message: Fields): Kind {
 }
 
 /** Removes zeros at the end of a decimal: people may read `1.200` as thousands, and FIX does not. */
-const withoutZeros = (text: string): string =>
-  text.endsWith("0") && text.includes(".") ? text.replace(/\.?0+$/, "") || "0" : text;
+const withoutZeros = (text: string): string => withoutTrailingZeros(text) || "0";
 
 const missing = (name: string): OrderRefusal => new OrderRefusal(UNSUPPORTED, `this OrdType needs ${name}`);
 

@@ -1,5 +1,6 @@
 import { type exchange, type Market, readAmount, writeAmount } from "@lockstep/client";
 import { isClosed, type LivingOrder, type OrderStatusName } from "@lockstep/domain/exchange/order-life";
+import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
@@ -124,7 +125,7 @@ function averagePrice({ market, executedLots, quoteAmount }: ReportedOrder): str
   const average = amount / Number(market.quantity(executedLots));
   if (average === 0) return "0";
   const zeros = Math.max(0, -Math.ceil(Math.log10(average)));
-  return average.toFixed(Math.min(AVERAGE_PLACES + zeros, 20)).replace(/\.?0+$/, "");
+  return withoutTrailingZeros(average.toFixed(Math.min(AVERAGE_PLACES + zeros, 20)));
 }
 
 /** Describes the end of an order whose market's ticks and lots the exchange no longer has, from its last report. */

@@ -22,7 +22,7 @@ function datesIn(fields: object, definitions: Definitions): object {
       return [name, (value as object[]).map((entry) => datesIn(entry, definition.fields))];
     }
     const isMoment = definition?.unit === MOMENT && typeof value === "number" && value > 0;
-    return [name, isMoment ? dateOf(value).replace(/\.?0+Z$/, "Z") : value];
+    return [name, isMoment ? dateOf(value).replace(/\.?0{1,6}Z$/, "Z") : value];
   });
   return Object.fromEntries(members) as object;
 }

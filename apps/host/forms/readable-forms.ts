@@ -1,4 +1,4 @@
-import { type exchangeHistory, Market, UnitError } from "@lockstep/client";
+import { type exchangeHistory, LockstepError, Market, UnitError } from "@lockstep/client";
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Caller } from "@lockstep/gateway/cluster-port";
@@ -7,6 +7,7 @@ import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster"
 import { kebab } from "@lockstep/domain/contract/schema/names";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { keepDecimals, writtenDecimal } from "@lockstep/domain/contract/json/parse-json";
+import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
 import {
   areOtherForms,
   type FormTree,
@@ -104,7 +105,8 @@ class ReadableForms implements FieldForms {
       const form = tree.forms.get(name);
       if (form === undefined) return [name, value];
       if (given[form.field] !== undefined) throw invalid(name, value, `${form.field} or ${name}, not both`);
-      const written = writtenDecimal(given, name)?.replace(/\.?0+$/, "") ?? value;
+      const decimal = writtenDecimal(given, name);
+      const written = decimal === undefined ? value : withoutTrailingZeros(decimal);
       return [form.field, value === null ? null : read(form, written, units)];
     });
     const fields = Object.fromEntries(await Promise.all(members)) as Fields;
@@ -200,6 +202,7 @@ function read(form: OtherForm, value: unknown, units: KnownUnits): number {
     if (number !== undefined) return number;
   } catch (error) {
     if (error instanceof UnitError) throw invalid(form.name, value, error.expected);
+    if (error instanceof LockstepError) throw invalid(form.name, value, "a known market or asset");
     throw error;
   }
   if (units.refusal !== undefined) throw units.refusal;

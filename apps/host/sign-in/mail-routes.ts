@@ -93,6 +93,6 @@ const WRONG = "The code is wrong, used or older than ten minutes. Ask for a new 
 /** @throws Problem */
 function mailOf({ mail }: CodeRequest): string {
   const text = typeof mail === "string" ? mail.trim() : "";
-  if (text.length <= ADDRESS_CHARACTERS_MAX && /^[^\s@]+@[^\s@]+\.[^\s@]+$/.test(text)) return text;
+  if (text.length <= ADDRESS_CHARACTERS_MAX && /^[^\s@]+@[^\s@][^\s@.]*\.[^\s@]+$/.test(text)) return text;
   throw new Problem("INVALID_PARAMETER", "Enter a mail address, such as ann@example.org.", { field: "mail" });
 }

@@ -1,7 +1,7 @@
 import { createHmac } from "node:crypto";
 import { type BrowserSessions, newSessionId } from "@lockstep/gateway/access/browser-sessions";
 import { SessionCookie } from "@lockstep/gateway/access/session-cookie";
-import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Configuration } from "openid-client";
 import { localPath, type PageAddress } from "./page-address.ts";
 import type { ProviderOptions } from "./provider-options.ts";
@@ -50,8 +50,14 @@ export function providerRoutes(
     const { buildAuthorizationUrl, calculatePKCECodeChallenge } = await import("openid-client");
     const sessionId = newSessionId();
     const page = Buffer.from(localPath(request.query.page)).toString("base64url");
+    const provider = await configuration().catch((error: unknown) => {
+      app.log.warn({ err: error }, "the sign-in provider does not answer");
+    });
+    if (provider === undefined) {
+      return refuse(reply, localPath(request.query.page), "The provider does not answer. Try again later.");
+    }
     visits.write(request, reply, `${sessionId}.${page}`);
-    const url = buildAuthorizationUrl(await configuration(), {
+    const url = buildAuthorizationUrl(provider, {
       redirect_uri: callbackFor(request),
       scope: "openid",
       code_challenge: await calculatePKCECodeChallenge(derive("verifier", sessionId)),
@@ -67,9 +73,7 @@ export function providerRoutes(
   app.get(CALLBACK, fromProvider, async (request, reply) => {
     const [sessionId, page = ""] = visits.read(request)?.split(".") ?? [];
     const path = localPath(Buffer.from(page, "base64url").toString());
-    const refuse = (reason: string) =>
-      reply.redirect(`${path}#sign-in-refused/${encodeURIComponent(reason)}`, 303);
-    if (sessionId === undefined) return refuse("The sign-in took too long. Try again.");
+    if (sessionId === undefined) return refuse(reply, path, "The sign-in took too long. Try again.");
     visits.remove(request, reply);
     try {
       const { authorizationCodeGrant } = await import("openid-client");
@@ -87,13 +91,18 @@ export function providerRoutes(
       const { iss, sub } = tokens.claims()!;
       const proof = { sessionId, kind: "provider", identity: `${iss} ${sub}` } as const;
       if ((await findIdentity(app.cluster, proof)) === undefined) {
-        return await refuse(`No operator has linked the account ${sub} to a principal yet.`);
+        return await refuse(reply, path, `No operator has linked the account ${sub} to a principal yet.`);
       }
       await sessions.begin(request, reply, proof, SIGNED_IN_S);
       return await reply.redirect(path, 303);
     } catch (error) {
       app.log.warn({ err: error }, "a sign-in at the provider failed");
-      return refuse("The provider did not confirm the sign-in. Try again.");
+      return refuse(reply, path, "The provider did not confirm the sign-in. Try again.");
     }
   });
+}
+
+/** Sends the browser back to its page, which shows the reason. */
+function refuse(reply: FastifyReply, path: string, reason: string): FastifyReply {
+  return reply.redirect(`${path}#sign-in-refused/${encodeURIComponent(reason)}`, 303);
 }

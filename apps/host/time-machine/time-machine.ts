@@ -70,6 +70,7 @@ export class TimeMachine {
   private startThread(): Worker {
     const thread = new Worker(compiledBeside(import.meta.url, "past-thread.js"), {
       workerData: this.workerData,
+      execArgv: ["--enable-source-maps"], // Options of a test's process would lead compiled code to sources.
     });
     thread.unref();
     thread.on("message", (answer: PastAnswer) => {

@@ -49,8 +49,8 @@ const decimals = new WeakMap<object, Map<string, string>>();
 const DECIMAL = /[\s:,[]-?\d+\.\d/;
 
 function withDecimalsAsText(text: string): unknown {
-  // The pattern finds every number whole, so that the digits of an integer are scanned once.
-  const marked = text.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?/gs, (found) =>
+  // The pattern finds every string and number whole, so that each character is scanned once.
+  const marked = text.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"?|-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?/gs, (found) =>
     found.startsWith('"') || !found.includes(".") ? found : `"${found}"`,
   );
   return JSON.parse(marked);

@@ -213,3 +213,11 @@ export function isFixedUtf8(view: DataView, offset: number, length: number): boo
   }
   return isUtf8(view, offset, used) && isZero(view, offset + used, offset + length);
 }
+
+/** Removes the zeros at the end of a decimal's fraction, and a point without digits behind it: `12.50` becomes `12.5`. */
+export function withoutTrailingZeros(decimal: string): string {
+  if (!decimal.includes(".")) return decimal;
+  let end = decimal.length;
+  while (decimal[end - 1] === "0") end--;
+  return decimal.slice(0, decimal[end - 1] === "." && end < decimal.length ? end - 1 : end);
+}

@@ -5,7 +5,7 @@ const evenWord = /(?<!\p{L})(?:gerade|paire?s?|par(?:es)?)(?!\p{L})/giu;
 /** Word before the name of a row, which is no part of the name: `Row A`. */
 const rowWord = /(?<=^|, ?)(?:rows?|reihen?|rangées?|filas?) (?=\S)/giu;
 const rangeOfNumbers = /(?<=\d) ?(?:to|bis|à|a|\.{2,3}|…) ?(?=\d)/gi;
-const rangeOfRows = /(?<=\b(?:[a-z]|\d+)) (?:to|bis|à) (?=(?:[a-z]|\d+) ?(?:,|$))/gi;
+const rangeOfRows = / (?<=\b(?:[a-z]|\d+) )(?:to|bis|à) (?=(?:[a-z]|\d+) ?(?:,|$))/gi;
 /** Row that was copied from a spreadsheet, with a seat in each cell. */
 const cells = /^([^\t:]+)\t+(?=\d)/;
 

@@ -28,7 +28,7 @@ export function enlivenPlan(form: HTMLFormElement): void {
 
   const refresh = async (): Promise<void> => {
     const part = new FormData(form).get("part");
-    const address = form.action.replace(/\w+$/, `taken${part === null ? "" : `?part=${part as string}`}`);
+    const address = form.action.replace(/\/\w+$/, `/taken${part === null ? "" : `?part=${part as string}`}`);
     if (!document.hidden) {
       const answer = await fetch(address).catch(() => undefined);
       if (answer?.ok === true) markTaken(seats, new Set((await answer.json()) as number[]));

@@ -64,7 +64,7 @@ export function readPrices(
 
 /** Reads a percentage such as `7`, `5.5` or `5,5`. @returns millionths; undefined for other texts */
 export function readPercent(text: string): number | undefined {
-  const typed = text.trim().replace(/\s*%$/, "").replace(",", ".");
+  const typed = text.trim().replace(/%$/, "").trimEnd().replace(",", ".");
   if (typed === "") return 0;
   return /^\d{1,3}(\.\d{1,4})?$/.test(typed) ? Math.round(Number(typed) * 10_000) : undefined;
 }
