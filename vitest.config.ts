@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, statfsSync } from "node:fs";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
+import { SkipReporter } from "./apps/testing/test/skip-reporter.ts";
 
 /** Tests that start many processes have files of their own, so that the others are done in two minutes. */
 const isSlowRun = process.env["SLOW_TESTS"] === "1";
@@ -23,6 +24,7 @@ export default defineConfig({
     // Tests start many nodes and services, whose memory is taken at start. The system gives it empty; the C library would sooner or
     // later give it from its own heap, and clear it first, which takes five times as long.
     env: { ...temporaryDirectory(), MALLOC_MMAP_THRESHOLD_: `${2 ** 17}` },
+    ...(process.env["FAIL_ON_SKIP"] === "1" && { reporters: ["default", new SkipReporter()] }),
     setupFiles: ["apps/testing/test/property-seed.ts"],
     pool: "forks",
     // V8 optimizes a function when it has run for longer: most tests are over by then, and a third of their time went into it.

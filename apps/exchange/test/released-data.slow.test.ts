@@ -4,13 +4,16 @@ import { relative, resolve } from "node:path";
 import { repositoryRoot } from "@lockstep/host/application-folder";
 import { expect, test } from "vitest";
 
-/** Data that released builds stored, beside the checkout, with a script that tests a build on them. */
-const script = resolve(repositoryRoot, "../shared/released/cd98dec/data/check.sh");
-
-test("data that a released build stored open whole: logs, snapshots, captures, backups, and a cluster's directories", (context) => {
-  if (!existsSync(script)) context.skip(`${relative(repositoryRoot, script)} is not here`);
-  const { status, stdout, stderr } = spawnSync("bash", [script], { cwd: repositoryRoot, encoding: "utf8" });
-  expect(stdout.split("\n").filter((line) => line.startsWith("BAD"))).toEqual([]);
-  expect(stdout).toContain("ok    three nodes start");
-  expect([status, stderr]).toEqual([0, expect.any(String)]);
-}, 900_000);
+test.for(["cd98dec", "0731baa", "dccc272"])(
+  "data that release %s stored open whole: logs, snapshots, captures, backups, and a cluster's directories",
+  { timeout: 900_000 },
+  (release, context) => {
+    // The data lie beside the checkout, with a script that tests a build on them.
+    const script = resolve(repositoryRoot, `../shared/released/${release}/data/check.sh`);
+    if (!existsSync(script)) context.skip(`${relative(repositoryRoot, script)} is not here`);
+    const { status, stdout, stderr } = spawnSync("bash", [script], { cwd: repositoryRoot, encoding: "utf8" });
+    expect(stdout.split("\n").filter((line) => line.startsWith("BAD"))).toEqual([]);
+    expect(stdout).toContain("ok    three nodes start");
+    expect([status, stderr]).toEqual([0, expect.any(String)]);
+  },
+);
