@@ -47,7 +47,7 @@ function git(...args: readonly string[]): string | undefined {
  * Git refuses a checkout of another user, such as root's for a service, because its settings can name programs. If that
  * user owns this file too, the process runs their code anyway.
  *
- * @returns the arguments that make Git accept the checkout around a directory; none if somebody else owns it
+ * @returns the arguments that make Git accept the checkout around a directory; none if a third user owns it
  */
 function trustedCheckout(directory: string): string[] {
   let root = directory;

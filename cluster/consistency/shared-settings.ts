@@ -82,8 +82,9 @@ export class SettingsCheck {
       const rivals = claims.filter(
         (claim) => claim.fingerprint !== own.fingerprint && weightOf(claim) >= weightOf(own),
       );
-      if (rivals.length > 0)
+      if (rivals.length > 0) {
         return { name: own.name, nodeIds: rivals.map((rival) => rival.nodeId).sort((a, b) => a - b) };
+      }
       if (own.isConfirmed) continue;
       const all = voters();
       const agreeing = sideOf(own).filter((claim) => all.includes(claim.nodeId));

@@ -18,8 +18,9 @@ function meet(values: string): { serving: string; confirmed: string } {
     return { nodeId: at + 1, check, stored, isUp: value !== "-" };
   }).filter(({ isUp }) => isUp);
   for (const node of nodes) {
-    for (const other of nodes)
+    for (const other of nodes) {
       if (other !== node) node.check.onAnnounced(other.nodeId, other.check.announced);
+    }
   }
   const names = (some: typeof nodes): string => some.map(({ nodeId }) => nodeId).join("");
   const serving = names(nodes.filter(({ check }) => check.compare() === undefined));

@@ -1,7 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import type { StateMachine } from "../state-machine/state-machine.ts";
-import { encodeActivateVersion, encodeTimePassed, SystemTemplate } from "../state-machine/system-messages.ts";
+import {
+  encodeActivateVersion,
+  encodeRestored,
+  encodeTimePassed,
+  SystemTemplate,
+} from "../state-machine/system-messages.ts";
 import { BatchMaker, encodeRun, eventsOf, framesOf, START_US } from "./state-machine-batches.ts";
 import {
   answers,
@@ -206,6 +211,14 @@ describe("timers", () => {
     const outputs = machine.apply(maker.system([encodeTimePassed()]));
     expect(eventsOf(outputs).map((event) => event.templateId)).toEqual([Note.Reminded]);
     expect(machine.nextDeadline).toBe(Infinity);
+  });
+
+  test("that are overdue after a restore wait until the ids have jumped", () => {
+    const { machine, maker, sessionId } = machineWithSession();
+    machine.apply(maker.make([run(sessionId, 1, [note(Note.Remind, 7, 100)])]));
+    expect(eventsOf(machine.apply(maker.system([encodeRestored()], 200)))).toEqual([]);
+    expect(machine.ids.lastId).toBeGreaterThan(START_US / 10);
+    expect(eventsOf(machine.apply(maker.system([encodeTimePassed()])))).toHaveLength(1);
   });
 
   test("have no caller, and fire again only when they are set again", () => {

@@ -73,7 +73,7 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     new encoders.AccountOpened().reply(context).accountId = accountId;
   }
 
-  /** Skips account ids, so that a deposit for an account of the lost time reaches nobody else. */
+  /** Skips account ids, so that a deposit for an account of the lost time reaches no other customer. */
   onRestored(context: Context): void {
     const { accountsCount, assetsCount, isCopy } = this.ledger;
     if (isCopy) return;

@@ -146,6 +146,6 @@ describe("a code for one customer", () => {
     const host = entered();
     act(host);
     expect(use(host, 3)).toBe(answer);
-    if (answer === "VoucherUsed") expect(use(host, 2)).toBe("VoucherUsedUp");
+    expect(use(host, 2)).toBe(answer === "VoucherUsed" ? "VoucherUsedUp" : "VoucherUsed");
   });
 });

@@ -45,7 +45,7 @@ test("every id in a reply or event is covered by the test of restores, or needs 
   expect([...names].filter((name) => !known.includes(name))).toEqual([]);
 });
 
-/** What the backup has, and each later cluster changes in the same way. */
+/** Entities of the backup, which each later cluster changes in the same way. */
 interface Before {
   readonly ticketId: string;
   readonly orderId: string;

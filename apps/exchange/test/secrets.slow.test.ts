@@ -18,8 +18,9 @@ test.each(SECRETS)("a member with another %s serves nobody, and the others go on
   await lockstep("init", "--data", shared);
   const machines = [1, 2, 3].map((node) => {
     const data = makeDirectory();
-    for (const name of SECRETS)
+    for (const name of SECRETS) {
       if (node < 3 || name !== wrong) copyFileSync(join(shared, name), join(data, name));
+    }
     const args = [
       "--node",
       `${node}`,

@@ -80,8 +80,9 @@ export class VoucherDesk extends Desk {
       if (lapsed.length < missingCount) return context.reject(RejectionCode.VoucherUsedUp, voucher.usesMax);
       for (const other of lapsed.slice(0, missingCount)) vouchers.giveBack(other);
       // The voucher that this one replaces has bought nothing.
-      if (vouchers.lapsesAt.has(customerId) && show.seatCountOf(accountId) === 0)
+      if (vouchers.lapsesAt.has(customerId) && show.seatCountOf(accountId) === 0) {
         vouchers.giveBack(customerId);
+      }
       vouchers.byCode.set(voucher.code, { ...voucher, usedCount: voucher.usedCount + 1 - missingCount });
       const lapsesAt =
         Math.max(context.now, voucher.isPresale ? 0 : show.terms.onSaleAt) + show.terms.holdDurationUs;

@@ -139,8 +139,9 @@ export class HoldTable extends tableOf(allFields) {
 
   /** Skips whole turns of the ring until the ids are at least this, so that holds go on in the next slot. */
   skipTo(holdId: number): void {
-    if (holdId > this.lastId)
+    if (holdId > this.lastId) {
       this.lastId += Math.ceil((holdId - this.lastId) / this.capacity) * this.capacity;
+    }
   }
 
   /** Ends a pending hold. */

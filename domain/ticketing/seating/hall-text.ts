@@ -108,8 +108,9 @@ class HallReader {
 
   private readRows(named: string, text: string): boolean {
     if (this.rows === undefined) return false;
-    if (this.version >= HALL_TEXT_CATEGORIES && (mentionsCategory(named) || idleCategory.test(text)))
+    if (this.version >= HALL_TEXT_CATEGORIES && (mentionsCategory(named) || idleCategory.test(text))) {
       return false;
+    }
     const names = readRowNames(named, this.seatsLeft, this.version);
     if (names === undefined) return false;
     const seatsMax = Math.floor(this.seatsLeft / names.length);
