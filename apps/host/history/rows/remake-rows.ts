@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { History } from "@lockstep/cluster/history/history";
 import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
 import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
@@ -63,7 +64,8 @@ export async function remakeRows(options: RemakeOptions): Promise<Remade> {
     await history.close();
     if (machine !== undefined) break;
     if (leaveOutThrough !== undefined) return "trimmed";
-    if (!(await options.copy())) emptyHistoryDirectory(making, application);
+    await options.copy();
+    if (!existsSync(making)) emptyHistoryDirectory(making, application); // A failed copy removes the directory.
     leaveOutThrough = options.leaveOutThrough;
   }
   if (machine.halt === undefined) return "made";
