@@ -47,3 +47,5 @@ export const FIXED_UNITS = 4;
 export const SHORT_AMOUNTS = 4;
 /** `CheckOrder` looks for the order that `afterOrderId` names. Gateways of earlier builds send any id. */
 export const CHECKED_LINKS = 4;
+/** An account has a share of the orders of a market that every trade visits. */
+export const SHARES = 4;

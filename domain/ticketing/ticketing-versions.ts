@@ -109,3 +109,5 @@ export const RESALE_CAPS = 4;
 export const SHORTER_SERIES = 4;
 /** A hall text with a price category that would apply to no seat is rejected. */
 export const HALL_TEXT_CATEGORIES = 4;
+/** An account has a share of the pending holds, and an organiser of the halls, shows and emails to all guests. */
+export const SHARES = 4;

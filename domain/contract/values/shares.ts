@@ -20,6 +20,11 @@ export function isWithinShare(held: number, used: number, max: number): boolean 
   return held < FREE_ROOM_FACTOR * free || held < max / SMALL_HOLDER_FRACTION;
 }
 
+/** Applies `isWithinShare` to a table that keeps no counts. It counts only when the table is so full that it matters. */
+export function mayAdd(used: number, max: number, countHeld: () => number): boolean {
+  return isWithinShare(used, used, max) || isWithinShare(countHeld(), used, max);
+}
+
 /** Counts how much of a table each holder has; a holder is usually a principal. */
 export class Holdings<Holder = number> {
   private readonly held = new Map<Holder, number>();

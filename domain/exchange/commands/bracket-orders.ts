@@ -34,15 +34,13 @@ export class BracketOrders implements OrdersBehind {
 
   allow(message: Decoder<"PlaceOrder">, _lots: number, market: Market, context: Context): boolean {
     const { stopTriggerSide, takeProfitPriceTicks } = this.exits;
-    const { limits, orders } = this.trading;
+    const { limits, orders, rules } = this.trading;
     const isPrice = takeProfitPriceTicks > 0 && takeProfitPriceTicks <= PRICE_TICKS_MAX;
     if (!isPrice) return refuse(context, RejectionCode.BadPrice, takeProfitPriceTicks);
     if (!this.isStop(message, market)) return refuse(context, RejectionCode.BadTrigger, market.lastPrice);
     if (!this.allowIds(message, context)) return false;
-    const { trailingOrdersMax } = limits;
-    if (stopTriggerSide !== undefined && (market.triggers?.visitedCount ?? 0) >= trailingOrdersMax) {
-      return refuse(context, RejectionCode.BookFull, trailingOrdersMax);
-    }
+    if (stopTriggerSide !== undefined && !rules.allowVisited(message.accountId, market, context))
+      return false;
     const { openOrdersMax } = market.rules;
     const ordersCount = isResting(message.timeInForce) || message.hasTrigger ? 3 : 2;
     if (orders.openCountOf(message.accountId) + ordersCount > openOrdersMax) {

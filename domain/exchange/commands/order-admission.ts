@@ -24,7 +24,7 @@ export class OrderAdmission {
   private readonly conditional: ConditionalRules;
 
   constructor(private readonly trading: Trading) {
-    this.conditional = new ConditionalRules(trading.rules, trading.limits);
+    this.conditional = new ConditionalRules(trading.rules);
   }
 
   /**

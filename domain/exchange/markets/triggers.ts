@@ -107,6 +107,12 @@ export class Triggers {
   get visitedCount(): number {
     return this.trailing.length + this.watching.length;
   }
+  /** Counts the orders of an account among those of `visitedCount`. */
+  visitedCountOf(accountId: number): number {
+    return [...this.trailing, ...this.watching].filter((slot) => this.pool.account(slot) === accountId)
+      .length;
+  }
+
   /** True if orders go by the best bid or the best offer. */
   get watchesBook(): boolean {
     return this.watching.length > 0;

@@ -1,5 +1,4 @@
 import type { Context } from "../../contract/context.ts";
-import type { ExchangeLimits } from "../exchange-limits.ts";
 import {
   type Decoder,
   MarketPhase,
@@ -23,11 +22,9 @@ import { risesFor, watchedPrice } from "../markets/triggers.ts";
 /** Rules for orders with later terms: those that wait for a trigger, hide lots, or spend an amount. */
 export class ConditionalRules {
   private readonly rules: OrderRules;
-  private readonly limits: ExchangeLimits;
 
-  constructor(rules: OrderRules, limits: ExchangeLimits) {
+  constructor(rules: OrderRules) {
     this.rules = rules;
-    this.limits = limits;
   }
 
   /** @returns the lots of an order that enters the market at once; -1 if it is rejected */
@@ -132,12 +129,9 @@ export class ConditionalRules {
     );
   }
 
-  /** Bounds the number of orders that every trade, or every change of the best prices, visits. */
   private allowTrailing(message: Decoder<"PlaceOrder">, market: Market, context: Context): boolean {
-    const { trailingOrdersMax } = this.limits;
     const isVisited = message.hasTrailingTicks || message.hasTriggerSide;
-    if (!isVisited || (market.triggers?.visitedCount ?? 0) < trailingOrdersMax) return true;
-    return refuse(context, RejectionCode.BookFull, trailingOrdersMax);
+    return !isVisited || this.rules.allowVisited(message.accountId, market, context);
   }
 }
 

@@ -1,5 +1,6 @@
 import type { Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
+import { mayAdd } from "../../contract/values/shares.ts";
 import type { AccountTerms } from "../orders/account-terms.ts";
 import type { ExchangeLimits } from "../exchange-limits.ts";
 import {
@@ -16,7 +17,7 @@ import { MarketSweep } from "./market-sweep.ts";
 import { BUY } from "../markets/order-book.ts";
 import type { Orders } from "../orders/orders.ts";
 import { NO_BID, NO_OFFER, PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
-import { PAGES_OF_ACCOUNTS, SWEEPING_MARKET_ORDERS } from "../exchange-versions.ts";
+import { PAGES_OF_ACCOUNTS, SHARES, SWEEPING_MARKET_ORDERS } from "../exchange-versions.ts";
 
 // V8 folds a module's own constants into its code, but loads exported and imported ones each time.
 const priceMax: number = PRICE_TICKS_MAX;
@@ -176,6 +177,17 @@ export class OrderRules {
     const fullUntilUs = this.orders.unfilled.fullUntilUs(accountId, rules, context.now);
     if (fullUntilUs === 0) return true;
     return refuse(context, RejectionCode.TooManyUnfilledOrders, fullUntilUs);
+  }
+
+  /** True if the account may add to the orders that every trade, or every change of the best prices, visits. */
+  allowVisited(accountId: number, { triggers }: Market, context: Context): boolean {
+    const { trailingOrdersMax } = this.limits;
+    const count = triggers?.visitedCount ?? 0;
+    const hasRoom =
+      context.version >= SHARES
+        ? mayAdd(count, trailingOrdersMax, () => triggers?.visitedCountOf(accountId) ?? 0)
+        : count < trailingOrdersMax;
+    return hasRoom || refuse(context, RejectionCode.BookFull, trailingOrdersMax);
   }
 
   /** True if the exchange has room for one more order that expires. */

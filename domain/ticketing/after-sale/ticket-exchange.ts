@@ -92,7 +92,7 @@ export class TicketExchange extends Desk {
     const amount = change.paidAmount;
     const underWay = payments.underWayForTicket(ticketIds[0], accountId);
     if (underWay !== undefined) return context.reject(RejectionCode.PaymentUnderWay, underWay);
-    if (checks.room() !== 0) return context.reject(change.refusedCode, change.refusedValue);
+    if (checks.room(accountId, context) !== 0) return context.reject(change.refusedCode, change.refusedValue);
     const { id: showId, assetId } = show.terms;
     // A ticket may keep a place that another one of them has now.
     const free = seats.filter((seat) => !ticketIds.includes(show.owner[seat]));

@@ -1,5 +1,6 @@
 import type { Accounts } from "../../accounts/accounts.ts";
-import type { Context } from "../../contract/context.ts";
+import { type Context, Role } from "../../contract/context.ts";
+import { mayAdd } from "../../contract/values/shares.ts";
 import type { Chart } from "./chart.ts";
 import { proofUsMax } from "../fairness/proofs.ts";
 import type { SeatingPlan } from "./seating-plan.ts";
@@ -17,7 +18,7 @@ import {
   showsMaxAtFirst,
 } from "../ticketing-limits.ts";
 import { RejectionCode, SalePhase, SaleSwitch } from "../ticketing-messages.ts";
-import { LARGER_HOUSES, REOPENED_SALES, TYPED_PRICES } from "../ticketing-versions.ts";
+import { LARGER_HOUSES, REOPENED_SALES, SHARES, TYPED_PRICES } from "../ticketing-versions.ts";
 
 /**
  * Charts and shows, as operators set them up. `ChartBuilder` makes the charts. Methods return undefined on
@@ -36,13 +37,13 @@ export class Catalogue {
     readonly limits: TicketingLimits,
   ) {}
 
-  /** @param context has the current time, which decides if the sale begins at once */
+  /** @param context has the current time, which decides if the sale begins at once, and the caller, if there is one */
   createShow(
     terms: ShowTerms,
     chartId: number,
     prices: readonly GivenPrice[],
     fee: ServiceFee,
-    { now, version }: Pick<Context, "now" | "version">,
+    { now, version, roles = Role.Operator }: Pick<Context, "now" | "version"> & { readonly roles?: number },
   ): Refusal | undefined {
     const chart = this.charts.get(chartId);
     if (terms.id < 1 || terms.id > idMax) return refuse(RejectionCode.IdOutOfRange, terms.id);
@@ -50,7 +51,11 @@ export class Catalogue {
     if (isTaken) return refuse(RejectionCode.ShowExists, terms.id);
     const showsMax =
       version >= LARGER_HOUSES ? this.limits.showsMax : Math.min(this.limits.showsMax, showsMaxAtFirst);
-    if (this.shows.size >= showsMax) return refuse(RejectionCode.LimitReached, showsMax);
+    const hasShare = version >= SHARES && (roles & Role.Operator) === 0;
+    const hasRoom = hasShare
+      ? mayAdd(this.shows.size, showsMax, () => this.showCountOf(terms))
+      : this.shows.size < showsMax;
+    if (!hasRoom) return refuse(RejectionCode.LimitReached, showsMax);
     if (chart === undefined) return refuse(RejectionCode.UnknownChart, chartId);
     if (!chart.sealed) return refuse(RejectionCode.ChartNotSealed, chartId);
     const refused = this.checkTerms(terms, { now, version }) ?? checkFee(fee);
@@ -62,6 +67,16 @@ export class Catalogue {
     show.phase = now >= terms.onSaleAt ? SalePhase.OnSale : SalePhase.Announced;
     this.shows.set(terms.id, show);
     return undefined;
+  }
+
+  /** Returns the owner of the account that a show pays: an organiser can name no other than its own. */
+  organiserOf({ payeeAccountId }: ShowTerms): number {
+    return this.accounts.ownerOf(payeeAccountId);
+  }
+
+  private showCountOf(terms: ShowTerms): number {
+    const organiser = this.organiserOf(terms);
+    return [...this.shows.values()].filter((show) => this.organiserOf(show.terms) === organiser).length;
   }
 
   putAway(showId: number): void {

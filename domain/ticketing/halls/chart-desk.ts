@@ -1,11 +1,12 @@
 import { Desk } from "../desk.ts";
 import { type Context, Role } from "../../contract/context.ts";
+import { mayAdd } from "../../contract/values/shares.ts";
 import { ChartBuilder } from "./chart-builder.ts";
 import type { Chart } from "./chart.ts";
 import type { Refusal } from "../office/refusal.ts";
 import { readHallText } from "../seating/hall-text.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
-import { ORGANISERS_HALLS } from "../ticketing-versions.ts";
+import { ORGANISERS_HALLS, SHARES } from "../ticketing-versions.ts";
 
 /** Form of a zone's name. The rules of the zones change every year, so the log has only the name. */
 const isPlace = /^(UTC|[A-Z][A-Za-z]+(\/[A-Z][\w+-]*)+)$/;
@@ -15,14 +16,14 @@ export class ChartDesk extends Desk {
   private readonly builder = new ChartBuilder(this.office.catalogue);
 
   onCreateChart(command: Decoder<"CreateChart">, context: Context): void {
-    if (!mayBuild(context)) return context.reject(RejectionCode.Forbidden);
+    if (!this.allowNew(context)) return;
     const { chartId, name, focalX, focalY } = command.toObject();
     const refusal = this.builder.createChart(chartId, name, focalX, focalY);
     this.answerNew(refusal, chartId, context);
   }
 
   onBuildChart(command: Decoder<"BuildChart">, context: Context): void {
-    if (!mayBuild(context)) return context.reject(RejectionCode.Forbidden);
+    if (!this.allowNew(context)) return;
     const { chartId, name, plan } = command.toObject();
     const sections = readHallText(plan, context.version);
     const refusal = Array.isArray(sections)
@@ -58,6 +59,18 @@ export class ChartDesk extends Desk {
     if (!isPlace.test(timeZone)) return context.reject(RejectionCode.BadTimeZone);
     chart.timeZone = timeZone;
     this.answer(undefined, chartId, context);
+  }
+
+  /** Rejects the command unless the caller may add a hall: an operator, or an organiser within its share. */
+  private allowNew(context: Context): boolean {
+    const { charts, limits } = this.office.catalogue;
+    const countOwn = (): number =>
+      [...charts.values()].filter((chart) => chart.organiserId === context.principalId).length;
+    const hasRoom =
+      context.version < SHARES || isOperator(context) || mayAdd(charts.size, limits.chartsMax, countOwn);
+    if (!mayBuild(context)) context.reject(RejectionCode.Forbidden);
+    else if (!hasRoom) context.reject(RejectionCode.LimitReached, limits.chartsMax);
+    return mayBuild(context) && hasRoom;
   }
 
   /** True if the caller may change the hall: an operator or its organiser. Only operators learn that a hall does not exist. */

@@ -14,6 +14,7 @@ import {
   OWNERS_SELL,
   PATIENCE,
   PAYMENTS_FIRST,
+  SHARES,
   WHEELCHAIR_PLACES,
 } from "../ticketing-versions.ts";
 
@@ -92,9 +93,11 @@ export class HoldChecks extends Desk {
     return show.vouchers.of(show.customerOf(accountId))?.isPresale === true;
   }
 
-  room(): number {
+  /** Checks that the account may have one more pending hold. */
+  room(accountId: number, { version }: Context): number {
     const { holds, change } = this.office;
-    return holds.isFull ? change.refuse(RejectionCode.LimitReached, holds.pendingMax) : 0;
+    const isFull = version >= SHARES ? !holds.hasRoomFor(accountId) : holds.isFull;
+    return isFull ? change.refuse(RejectionCode.LimitReached, holds.pendingMax) : 0;
   }
 
   /**

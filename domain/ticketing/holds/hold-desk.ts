@@ -72,7 +72,7 @@ export class HoldDesk extends Desk {
       checks.seats(show, seats, count, noSlot, context) ||
       checks.neighbours(show, seats, count, wheelchairs, context) ||
       checks.patience(show, accountId, seats, count, context) ||
-      checks.room();
+      checks.room(accountId, context);
     if (refused !== 0) {
       ownSeats.giveBack(show);
       return refused;
@@ -97,7 +97,7 @@ export class HoldDesk extends Desk {
       checks.owner(accountId, context) ||
       checks.customer(show, accountId, count, context) ||
       checks.admission(show, accountId, context) ||
-      checks.room();
+      checks.room(accountId, context);
     if (code !== 0) return code;
     if (section >= show.plan.sectionCount || (section >= 0 && show.plan.sectionCapacity[section] > 0)) {
       return change.refuse(RejectionCode.UnknownSection, section + 1);
@@ -140,7 +140,7 @@ export class HoldDesk extends Desk {
       checks.owner(accountId, context) ||
       checks.customer(show, accountId, count, context) ||
       checks.admission(show, accountId, context) ||
-      checks.room();
+      checks.room(accountId, context);
     if (code !== 0) return code;
     if (!(show.plan.sectionCapacity[area] > 0)) return change.refuse(RejectionCode.UnknownSection, area + 1);
     const free = show.sectionFree[area];
@@ -275,7 +275,12 @@ export class HoldDesk extends Desk {
     const status = holds.status[holds.find(place.holdId)];
     const isReleased = status === HoldStatus.Voided && context.version >= PAYMENTS_FIRST;
     const isOver = status === HoldStatus.Posted || isReleased;
-    if (show === undefined || show.phase === SalePhase.Cancelled || isOver || checks.room() !== 0) {
+    if (
+      show === undefined ||
+      show.phase === SalePhase.Cancelled ||
+      isOver ||
+      checks.room(accountId, context) !== 0
+    ) {
       return noSlot;
     }
     const seats = Int32Array.from(place.seats);

@@ -8,6 +8,7 @@ import {
   type StateOf,
   type Unchanged,
 } from "../../contract/state/stored-entity.ts";
+import { isWithinShare } from "../../contract/values/shares.ts";
 import { noSeat } from "../halls/show.ts";
 import { HoldStatus } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS, WIDER_STATE } from "../ticketing-versions.ts";
@@ -111,6 +112,13 @@ export class HoldTable extends tableOf(allFields) {
 
   get isFull(): boolean {
     return this.pendingCount >= this.pendingMax;
+  }
+
+  /** True if the account has not used up its share. Its holds are counted only in a table that is nearly full. */
+  hasRoomFor(accountId: number): boolean {
+    const { pendingCount, pendingMax } = this;
+    if (isWithinShare(pendingCount, pendingCount, pendingMax)) return true;
+    return isWithinShare(this.pendingOf("accountId", accountId).length, pendingCount, pendingMax);
   }
 
   /** Finds a hold. @returns its slot, or `noSlot` */

@@ -9,6 +9,7 @@ import {
   type Unchanged,
 } from "../../contract/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+import { Holdings } from "../../contract/values/shares.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { MAILS } from "../ticketing-versions.ts";
 import { type MailKind, takenMax } from "./mails-part.ts";
@@ -97,10 +98,20 @@ export class MailBook {
     this.fail(oldest, "too many mails were waiting", now);
   }
 
-  addRound(round: Pick<Round, "kind" | "showId" | "accountIds" | "subject" | "text">, now: number): void {
+  /** @param senderOf returns the organiser of a show. Without room, the one with the most rounds loses its oldest */
+  addRound(
+    round: Pick<Round, "kind" | "showId" | "accountIds" | "subject" | "text">,
+    now: number,
+    senderOf: (showId: number) => number = () => 0,
+  ): void {
     const letterId = ++this.lastId;
     this.rounds.set(letterId, { ...round, letterId, notedAt: now, madeCount: 0 });
-    if (this.rounds.size > roundsMax) this.rounds.delete(this.rounds.keys().next().value!);
+    if (this.rounds.size <= roundsMax) return;
+    const rounds = [...this.rounds.values()];
+    const holdings = new Holdings();
+    for (const { showId } of rounds) holdings.add(senderOf(showId), 1);
+    const largest = holdings.largest();
+    this.rounds.delete(rounds.find(({ showId }) => senderOf(showId) === largest)!.letterId);
   }
 
   /** Number of mails that were not sent yet. */

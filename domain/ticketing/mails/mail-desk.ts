@@ -5,6 +5,7 @@ import type { DueMail } from "./mail-book.ts";
 import type { MailKind } from "./mails-part.ts";
 import { type Decoder, encoders, RejectionCode, TicketStatus } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
+import { SHARES } from "../ticketing-versions.ts";
 
 const listMax = 100;
 const languagesMax = 1_000_000;
@@ -39,10 +40,10 @@ export class MailDesk extends Desk {
   writeToAll(
     kind: MailKind,
     show: Show,
-    { now }: Context,
+    { now, version }: Context,
     letter: { readonly subject: string; readonly text: string } = { subject: "", text: "" },
   ): number {
-    const { contacts, mails, tickets } = this.office;
+    const { catalogue, contacts, mails, tickets } = this.office;
     const showId = show.terms.id;
     const accountIds = new Set<number>();
     if (contacts.byAccount.size === 0) return 0;
@@ -50,7 +51,12 @@ export class MailDesk extends Desk {
       const accountId = tickets.accountOf(id);
       if (tickets.statusOf(id) === TicketStatus.Valid && this.hasMail(accountId)) accountIds.add(accountId);
     }
-    if (accountIds.size > 0) mails.addRound({ kind, showId, accountIds: [...accountIds], ...letter }, now);
+    const senderOf = (id: number): number => {
+      const terms = catalogue.shows.get(id)?.terms;
+      return version < SHARES || terms === undefined ? 0 : catalogue.organiserOf(terms);
+    };
+    if (accountIds.size > 0)
+      mails.addRound({ kind, showId, accountIds: [...accountIds], ...letter }, now, senderOf);
     return accountIds.size;
   }
 
