@@ -1,6 +1,7 @@
-import { readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
+import { LogReader } from "@lockstep/cluster/log/log-reader";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
@@ -20,15 +21,22 @@ const SHORT_LOG = ["--segment-mib", "1", "--snapshot-commands", "280", "--archiv
 async function start(nodes: number, args: readonly string[] = []): Promise<DepositLedger> {
   cluster = await ClusterProcesses.start(nodes, { args: [...WARNINGS, ...args] });
   const deposits = await DepositLedger.open(cluster.client());
-  const firstSegment = (nodeId: number): string =>
-    readdirSync(join(cluster.directoryOf(nodeId), "log")).sort()[0]!;
-  const begun = firstSegment(1);
-  const isTrimmed = (): boolean => cluster.nodeIds.every((nodeId) => firstSegment(nodeId) !== begun);
   deposits.startSending();
-  await until(() => deposits.acknowledged > 200 && (args !== SHORT_LOG || isTrimmed()), "enough deposits");
+  await until(() => deposits.acknowledged > 200, "enough deposits");
+  for (const nodeId of args === SHORT_LOG ? cluster.nodeIds : []) {
+    await until(() => isTrimmed(cluster.directoryOf(nodeId)), `the log of node ${nodeId} is trimmed`);
+  }
   await deposits.stopSending();
   for (const nodeId of cluster.nodeIds) await listsAll(nodeId, deposits);
   return deposits;
+}
+
+async function isTrimmed(directory: string): Promise<boolean> {
+  if (existsSync(join(directory, "log", "000000000001.lmdb"))) return false;
+  const log = await LogReader.open(directory, { archive: false });
+  const { firstIndex } = log;
+  await log.close();
+  return firstIndex > 1;
 }
 
 /** Restarts a node with rows that lack the first events of each list. @param isOfEarlierBuild leaves them unchecked */
