@@ -111,8 +111,9 @@ export class FixSessions {
       this.add(session, report);
       while (context.version < SHARES && this.bytes > BYTES_MAX && this.sessions.size > 1) this.forgetFirst();
     }
-    while (context.version >= SHARES && this.hasTooManyBytes())
+    while (context.version >= SHARES && this.hasTooManyBytes()) {
       this.forgetOfLargestHolder(({ bytes }) => bytes);
+    }
     new encoders.FixReportsRecorded().reply(context).set({ epoch, timeUs: context.now });
   }
 

@@ -41,8 +41,9 @@ export class ReplayGuard {
       this.#youngSinceMs = nowMs;
     }
     if (this.#young.has(signature) || this.#old.has(signature)) return "replayed";
-    if (!isWithinShare(this.#youngHeld.of(principalId), this.#young.size, this.#perGenerationMax))
+    if (!isWithinShare(this.#youngHeld.of(principalId), this.#young.size, this.#perGenerationMax)) {
       return "full";
+    }
     this.#youngHeld.add(principalId, 1);
     this.#young.add(signature);
     return "new";

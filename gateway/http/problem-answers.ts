@@ -25,8 +25,9 @@ export function sendProblemBody(reply: FastifyReply, body: ProblemBody): void {
 }
 
 export function sendError(error: unknown, reply: FastifyReply, logger: FastifyBaseLogger): void {
-  if (fastifyProblem(error) !== "UNSUPPORTED_MEDIA_TYPE")
+  if (fastifyProblem(error) !== "UNSUPPORTED_MEDIA_TYPE") {
     return sendProblemBody(reply, toProblem(error, logger));
+  }
   const { "content-type": type = "" } = reply.request.headers;
   const came = type === "" ? "without a type" : `as ${type.slice(0, 60)}`;
   const detail = `The body came ${came}; send it with Content-Type: application/json.`;

@@ -65,8 +65,9 @@ export class Requests {
     if (limits !== undefined) {
       const refusal = this.#rights.refusal(limits, message);
       if (refusal?.isForRoles === false) return this.#refuse(caller, refusal.reason, handler);
-      if (refusal === undefined)
+      if (refusal === undefined) {
         return this.submit({ principalId, roles: limits.roles }, message, idempotencyKey, handler);
+      }
       // Without its idempotency key: a key that may only read must not use up the share of its principal.
       return this.submit(
         { principalId, roles: 0 },

@@ -89,8 +89,9 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     reply: FastifyReply,
     { said, transfers }: { readonly said?: string; readonly transfers?: readonly MatchedTransfer[] } = {},
   ): Promise<FastifyReply> {
-    if (request.principal!.limits?.may("read") === false)
+    if (request.principal!.limits?.may("read") === false) {
       return sendPage(reply, "Money", html`<p>${said ?? "Done."}</p>`);
+    }
     const { day = today(), hold: holdId = "" } = request.query;
     const facts = await moneyFacts(officeOf(request), clock, dayIn(day), hasHistory, bookkeeperOf(request));
     const body = moneyPage({ ...facts, holdId, transfers, said });

@@ -14,7 +14,7 @@ import { STRIPE_KEY, TestStripeServer } from "./stripe-server.ts";
 
 export interface Route {
   readonly method: string;
-  /** As it was registered, such as `/shows/:showId`. */
+  /** Path as it was registered, such as `/shows/:showId`. */
   readonly url: string;
 }
 

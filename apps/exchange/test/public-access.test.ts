@@ -64,8 +64,9 @@ describe("a key for one account of a shop", () => {
           text.includes(`"${field}":${JSON.stringify(id)},`),
         );
         // The book shows the ids of all orders, without their accounts. An empty list only repeats the question.
-        if (isShown && name !== "book-orders" && !text.includes(":[]"))
+        if (isShown && name !== "book-orders" && !text.includes(":[]")) {
           shown.push(`${service}.${name}: ${text}`);
+        }
       }
     }
     expect(shown).toEqual([]);

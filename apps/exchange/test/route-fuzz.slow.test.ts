@@ -81,8 +81,9 @@ beforeAll(async () => {
   const [guest] = (await node.send({}, hold)).cookies;
   credential = { key: await node.key(principalId), headers: { cookie: `guest=${guest!.value}` } };
   subscribe(HANDLER_START, watchFields);
-  for (const form of [URLSearchParams, FormData])
+  for (const form of [URLSearchParams, FormData]) {
     for (const get of ["get", "getAll"]) watchCalls(form.prototype, get);
+  }
   watchCalls(Parameters.prototype, "text");
 });
 afterAll(async () => {
@@ -100,8 +101,9 @@ const encoded = (fields: object): string =>
 function requestWith({ method, url }: Route, fields: object, parameter = "1"): Sent {
   const path = url.replaceAll(/:\w+|\*/g, () => encodeURIComponent(parameter));
   if (method !== "POST") return { method, path, query: encoded(fields) };
-  if (isOfBinance(url) || !/^\/(v1|webhooks)\//.test(url))
+  if (isOfBinance(url) || !/^\/(v1|webhooks)\//.test(url)) {
     return { method, path, headers: FORM, body: encoded(fields) };
+  }
   return { method, path, headers: { "content-type": "application/json" }, body: JSON.stringify(fields) };
 }
 
@@ -121,8 +123,9 @@ async function fieldsOf(route: Route): Promise<Record<string, unknown>> {
     count = Object.keys(fields).length;
     read.clear();
     await node.send(credential, requestWith(route, fields));
-    for (const name of read)
+    for (const name of read) {
       if (!/^(timestamp|signature|recvWindow)$/.test(name)) fields[name] = usualValue(name);
+    }
   }
   return fields;
 }
@@ -138,8 +141,9 @@ function* hostileRequests(route: Route, fields: Record<string, unknown>): Genera
   for (const text of hostileTexts(URL_CHARACTERS).filter((each) => each !== "\0")) {
     for (const name of HEADERS) yield [name, { ...plain, headers: { ...plain.headers, [name]: text } }];
   }
-  if (/[:*]/.test(route.url))
+  if (/[:*]/.test(route.url)) {
     for (const text of hostileTexts(90)) yield ["path", requestWith(route, usual, text)];
+  }
   if (route.method !== "POST") return;
   for (const body of ["null", "[]", "7", '"text"', "{"]) {
     yield ["body", { ...plain, headers: { "content-type": "application/json" }, body }];

@@ -17,8 +17,9 @@ export class SkipReporter implements Reporter {
       .filter(({ moduleId }) => !MAY_SKIP.some((file) => file.test(moduleId)))
       .flatMap((module) => [...module.children.allTests("skipped")])
       .filter(({ name }) => !STAND_IN.test(name));
-    for (const { module, fullName } of skipped)
+    for (const { module, fullName } of skipped) {
       console.error(`must not skip: ${module.moduleId}: ${fullName}`);
+    }
     if (skipped.length > 0) process.exitCode = 1;
   }
 }

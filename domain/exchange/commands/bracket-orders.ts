@@ -39,8 +39,9 @@ export class BracketOrders implements OrdersBehind {
     if (!isPrice) return refuse(context, RejectionCode.BadPrice, takeProfitPriceTicks);
     if (!this.isStop(message, market)) return refuse(context, RejectionCode.BadTrigger, market.lastPrice);
     if (!this.allowIds(message, context)) return false;
-    if (stopTriggerSide !== undefined && !rules.allowVisited(message.accountId, market, context))
+    if (stopTriggerSide !== undefined && !rules.allowVisited(message.accountId, market, context)) {
       return false;
+    }
     const { openOrdersMax } = market.rules;
     const ordersCount = isResting(message.timeInForce) || message.hasTrigger ? 3 : 2;
     if (orders.openCountOf(message.accountId) + ordersCount > openOrdersMax) {

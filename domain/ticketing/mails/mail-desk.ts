@@ -55,8 +55,9 @@ export class MailDesk extends Desk {
       const terms = catalogue.shows.get(id)?.terms;
       return version < SHARES || terms === undefined ? 0 : catalogue.organiserOf(terms);
     };
-    if (accountIds.size > 0)
+    if (accountIds.size > 0) {
       mails.addRound({ kind, showId, accountIds: [...accountIds], ...letter }, now, senderOf);
+    }
     return accountIds.size;
   }
 

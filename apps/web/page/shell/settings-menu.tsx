@@ -1,12 +1,14 @@
 import type { JSX } from "preact";
 import { Choice } from "../controls/choice.tsx";
+import { later } from "../controls/later.tsx";
 import { Segments } from "../controls/segments.tsx";
 import { changeLook, look } from "../look/look.ts";
 import { accountId, accountIds } from "../session/reference-data.ts";
 import { client, signOut } from "../session/session.ts";
 import { person } from "../session/person.ts";
 import { isUtc } from "../units/time.ts";
-import { SignedIn } from "./signed-in.tsx";
+
+const SignedIn = later(import("./signed-in.tsx").then((part) => part.SignedIn));
 
 /** Closes the menu in code, because its button disappears with the account. */
 function leave(isEverywhere: boolean): void {
