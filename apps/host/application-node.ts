@@ -32,7 +32,7 @@ import { DemoFiller } from "./demo/demo-filler.ts";
 import { drain } from "./gateways/drain.ts";
 import { GatewayProcesses } from "./gateways/gateway-processes.ts";
 import { drainSecondsOf } from "./options/drain.ts";
-import { checkFounders } from "./options/founders.ts";
+import { checkFounders, checkNoOtherNode } from "./options/founders.ts";
 import { historyPlugin } from "./history/history-plugin.ts";
 import { withHistory } from "./history/history-port.ts";
 import { NodeHistory } from "./history/node-history.ts";
@@ -87,7 +87,10 @@ export async function startApplicationNode(
   const { members } = options;
   if (options.production && !hasKeys(application)) throw new NoKeysError(application);
   await claimDirectory(options.data, application);
-  if (members === undefined) checkFounders(options.data, [options.node]);
+  if (members === undefined) {
+    checkFounders(options.data, [options.node]);
+    checkNoOtherNode(options.data, options.node, options.cluster);
+  }
   checkAddressSpaceFor(application, options);
   const settings = [
     ...(hasKeys(application) ? [checkKeyFile(options.data)] : []),

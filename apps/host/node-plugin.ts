@@ -59,10 +59,12 @@ export function nodePlugin(
     const mailer = await application.mailer?.(options);
     app.decorate("mailer", mailer);
     app.addHook("onClose", async () => mailer?.close());
-    const { publicUrl } = options;
+    const { publicUrl, site } = options;
+    const page = site === undefined ? undefined : "/staff/"; // A public site takes the place of the staff's page.
     const provider = providerOf(options);
-    await app.register(signInPlugin({ title: application.name, mailer, provider, publicUrl, nodeUrls }));
-    const { site } = options;
+    await app.register(
+      signInPlugin({ title: application.name, mailer, provider, publicUrl, page, nodeUrls }),
+    );
     const plugins = site === undefined ? application.plugins : application.site?.(site);
     for (const plugin of plugins ?? []) await app.register(plugin);
     await app.register(manualPlugin);

@@ -12,6 +12,7 @@ import type { KeySource, StoredKey } from "./key-cache.ts";
 import { storedPublicKey } from "./public-keys.ts";
 import { redirectToLeader } from "../http/leader-redirect.ts";
 import { Problem, RejectedError } from "../problem.ts";
+import type { Requirement } from "./route-access.ts";
 import type { SecretBox } from "./secret-box.ts";
 import { signatureKey } from "./signed-write.ts";
 
@@ -67,7 +68,7 @@ export const keyRoute: FastifyPluginAsync<{ readonly secretBox: SecretBox }> = a
   const { cluster } = app;
   app.post("/keys", {
     schema: KEY_ROUTE_SCHEMA,
-    config: { access: { roles: Role.Operator, right: "operate", refusal: "Only operators may make keys." } },
+    config: { access: KEY_MAKERS },
     onRequest: redirectToLeader(cluster.requests),
     handler: async (request) => {
       const {
@@ -96,6 +97,14 @@ export const keyRoute: FastifyPluginAsync<{ readonly secretBox: SecretBox }> = a
       return { keyId, ...(secret === undefined ? {} : { secret }) }; // Only now can a program use the key, so it never had more rights.
     },
   });
+};
+
+const KEY_MAKERS: Requirement = {
+  roles: Role.Operator,
+  right: "operate",
+  refusal: "Only operators may make keys.",
+  // `makerOf` checks the further ones.
+  accountOf: ({ body }) => parseInt(String((body as KeyRequest | null | undefined)?.accounts), 10),
 };
 
 /**

@@ -1,4 +1,4 @@
-import { BlockList, isIPv6 } from "node:net";
+import { BlockList, isIP, isIPv6 } from "node:net";
 import type { Caller } from "../cluster-port.ts";
 import { Problem } from "../problem.ts";
 
@@ -58,14 +58,18 @@ export class KeyLimits {
   lackOfAccount(accountId: string | undefined): string | undefined {
     const { accounts } = this;
     if (accounts.size === 0 || (accountId !== undefined && accounts.has(accountId))) return undefined;
-    return `The key may use only these accounts: ${[...accounts].join(", ")}.`;
+    const why = accountId === undefined ? " This request names none of them as accountId." : "";
+    return `The key may use only these accounts: ${[...accounts].join(", ")}.${why}`;
   }
 
   /** Returns the name of a limit in which other limits allow more than these; undefined if there is none. */
   exceededBy({ rights, accounts, addresses, expiresAtUs = 0 }: StoredLimits): string | undefined {
     if (!isWithin(rights, this.#rights)) return "rights";
     if (!isWithin(wordsOf(accounts), this.accounts)) return "accounts";
-    if (!isWithin(wordsOf(addresses), new Set(this.#networks))) return "addresses";
+    const networks = wordsOf(addresses);
+    const areOwn =
+      networks.length > 0 && networks.every((inner) => this.#networks.some((own) => contains(own, inner)));
+    if (this.#networks.length > 0 && !areOwn) return "addresses";
     return (expiresAtUs || Infinity) > this.#expiresAtUs ? "expiresAtUs" : undefined;
   }
 
@@ -86,6 +90,15 @@ const NOT_ALLOWED: Readonly<Record<KeyRight, string>> = {
 /** Compares two lists of which an empty one allows everything. */
 function isWithin(list: readonly string[], allowed: ReadonlySet<string>): boolean {
   return allowed.size === 0 || (list.length > 0 && list.every((entry) => allowed.has(entry)));
+}
+
+/** Returns true if all addresses of `inner`, a network or an address, are in the network `outer`. */
+function contains(outer: string, inner: string): boolean {
+  const [address, prefix = "Infinity"] = inner.split("/");
+  const [outerAddress, outerPrefix = "Infinity"] = outer.split("/");
+  const family = isIP(address);
+  if (family === 0 || family !== isIP(outerAddress) || !(Number(prefix) >= Number(outerPrefix))) return false;
+  return listOf([outer]).check(address, family === 6 ? "ipv6" : "ipv4");
 }
 
 function wordsOf(list: string): readonly string[] {

@@ -41,7 +41,8 @@ export async function account(request: BinanceRequest): Promise<object> {
   // Fees belong to markets, so an account shows the highest of them.
   const makerPpm = Math.max(0, ...all.map(({ terms }) => terms.makerFeePpm));
   const takerPpm = Math.max(0, ...all.map(({ terms }) => terms.takerFeePpm));
-  const canTrade = !suspended && (caller.roles & TRADERS) !== 0;
+  const { limits } = caller;
+  const canTrade = !suspended && ((limits ?? caller).roles & TRADERS) !== 0 && limits?.may("trade") !== false;
   return {
     makerCommission: Math.ceil(makerPpm / 100),
     takerCommission: Math.ceil(takerPpm / 100),

@@ -86,7 +86,8 @@ async function probe(origin: string, signal: AbortSignal): Promise<FoundGateway>
   }
   if (answer.status === undefined) throw new SilentGateway(origin, "it is not a gateway of Lockstep");
   const { clusterId, members } = answer;
-  return clusterId === undefined || members === undefined
+  // Through a proxy, a node in production leaves out the addresses.
+  return clusterId === undefined || members?.[0]?.clientAddress === undefined
     ? { origin }
     : { origin, cluster: { clusterId, members } };
 }

@@ -244,7 +244,9 @@ async function clusterBehind(urls: readonly string[]): Promise<Required<FoundGat
   const { origin, cluster } = await findGateway(urls);
   if (cluster !== undefined) return { origin, cluster };
   const where = "name the cluster by --data or --client";
-  throw new NoGatewayError(`${origin} is not ready and does not know its nodes' addresses: ${where}`);
+  throw new NoGatewayError(
+    `${origin} does not tell its nodes' addresses, because it is a proxy or is not ready: ${where}`,
+  );
 }
 
 const unique = (texts: readonly string[]): string[] => [...new Set(texts)];

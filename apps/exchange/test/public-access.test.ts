@@ -101,6 +101,7 @@ describe("an operator's key with limits", () => {
       principalId: 1,
       ...limits,
       rights: ["read"],
+      addresses: "10.1.0.0/16, 10.0.0.100",
       expiresAtUs: expiresAtUs - 1,
     });
     expect(made.json()).toMatchObject({ secret: expect.any(String) });
@@ -110,6 +111,9 @@ describe("an operator's key with limits", () => {
     ["rights", []],
     ["rights", ["read", "moveMoney"]],
     ["addresses", ""],
+    ["addresses", "10.0.0.0/7"],
+    ["addresses", "10.0.0.1;192.0.2.7"],
+    ["addresses", "10.0.0.0/8;192.0.2.7"],
     ["addresses", "10.0.0.0/8 192.0.2.7"],
     ["expiresAtUs", 0],
     ["expiresAtUs", undefined],
@@ -118,6 +122,13 @@ describe("an operator's key with limits", () => {
   ])("makes no key whose %s are %j", async (field, value) => {
     const made = await node.makeKey(key, { principalId: 1, ...limits, [field]: value });
     expect(made.json()).toMatchObject({ code: "FORBIDDEN", field });
+  });
+
+  test("makes keys only for its own accounts", async () => {
+    const maker = await node.key(1, { accounts: "1 4" });
+    const statusFor = async (accounts: string): Promise<number> =>
+      (await node.makeKey(maker, { principalId: 1, accounts })).statusCode;
+    expect(await Promise.all(["4", "", "4 5", "4;5"].map(statusFor))).toEqual([200, 403, 403, 403]);
   });
 
   test("makes no key for a public key, which would work before it has its limits", async () => {

@@ -77,6 +77,8 @@ function headline({ name }: Application, nodes: readonly Ready[], isMember: bool
     return `Lockstep ${name}: nodes ${nodes.map(({ nodeId }) => nodeId).join(", ")} are ${state}.`;
   }
   const { nodeId, position, halted } = nodes[0]!;
-  const state = halted === undefined ? `ready (position ${position})` : `up, but HALTED: ${halted}`;
-  return `Lockstep ${name}: node ${nodeId} is ${state}${isMember ? ", and is connecting to the others" : ""}.`;
+  if (halted !== undefined) {
+    return `Lockstep ${name}: node ${nodeId} is up, but HALTED: ${halted.replace(/\.$/, "")}.`;
+  }
+  return `Lockstep ${name}: node ${nodeId} is ready (position ${position})${isMember ? ", and is connecting to the others" : ""}.`;
 }

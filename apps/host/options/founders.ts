@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { StateFile } from "@lockstep/cluster/log/disk/state-file";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { nodeDirectoriesIn } from "../node-addresses.ts";
 
 /**
  * Refuses to start with another number of nodes than the logs belong to: extra nodes would wait for an operator to add
@@ -31,4 +32,23 @@ export function checkFounders(directory: string, nodeIds: readonly number[]): vo
 
 function addedSince(states: readonly { nodeId: number; incarnation: number }[]): number[] {
   return states.filter(({ incarnation }) => incarnation > 0).map(({ nodeId }) => nodeId);
+}
+
+/**
+ * Refuses to found a cluster beside the log of another node of the same cluster, such as a restored one: the new one would
+ * be empty, and look healthy.
+ *
+ * @throws CodedError OTHER_NODE
+ */
+export function checkNoOtherNode(directory: string, nodeId: number, clusterId: number): void {
+  const states = nodeDirectoriesIn(directory)
+    .map((each) => join(each, "state"))
+    .filter((path) => StateFile.exists(path))
+    .map((path) => StateFile.read(path));
+  const other = states.find((state) => state.clusterId === clusterId);
+  if (other === undefined || states.some((state) => state.nodeId === nodeId)) return;
+  throw new CodedError(
+    "OTHER_NODE",
+    `${directory} has the data of node ${other.nodeId}, and none of node ${nodeId}: start it with --node ${other.nodeId}`,
+  );
 }

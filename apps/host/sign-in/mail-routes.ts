@@ -36,7 +36,13 @@ export function mailRoutes(
     mailer,
     title,
     address,
-  }: { readonly mailer: Mailer; readonly title: string; readonly address: PageAddress },
+    page,
+  }: {
+    readonly mailer: Mailer;
+    readonly title: string;
+    readonly address: PageAddress;
+    readonly page?: string | undefined;
+  },
 ): void {
   const secret = app.secretFor("sign-in by mail");
   const codes = new MailCodes(secret);
@@ -54,7 +60,7 @@ export function mailRoutes(
     }
     const { code, link, request: kept } = codes.make(mail);
     const origin = address.originFor(request);
-    const url = origin && `${origin}${localPath(body.page)}#sign-in/${link}`;
+    const url = origin && `${origin}${localPath(body.page ?? page)}#sign-in/${link}`;
     // Nothing waits for the mail: the time of the answer would tell whether a person has the address.
     void sendCode(mail, code, url).catch((error: unknown) => {
       app.log.warn({ err: error }, "a code to sign in was not sent");

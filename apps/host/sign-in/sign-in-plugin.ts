@@ -17,6 +17,8 @@ export interface SignInOptions {
   readonly provider?: ProviderOptions | undefined;
   /** Address of the pages that people type, such as `https://tickets.example`; undefined for those of the nodes. */
   readonly publicUrl?: string | undefined;
+  /** Path of the page with the sign-in form, for requests that name none; `/` by default. */
+  readonly page?: string | undefined;
   /** Returns the addresses of the nodes' gateways. */
   readonly nodeUrls: () => readonly string[];
 }
@@ -25,14 +27,21 @@ export interface SignInOptions {
  * People sign in: by a code in a mail, by passkey, or at the house's provider. Each way proves an identity, and ends in
  * the same browser session. The log knows whose identity it is, and which roles the person has.
  */
-export function signInPlugin({ title, mailer, provider, publicUrl, nodeUrls }: SignInOptions): GatewayPlugin {
+export function signInPlugin({
+  title,
+  mailer,
+  provider,
+  publicUrl,
+  page,
+  nodeUrls,
+}: SignInOptions): GatewayPlugin {
   return async (app) => {
     const sessions = app.browserSessions;
     if (sessions === undefined) return; // The application has no access service, and so no principals.
     const address = new PageAddress(publicUrl, nodeUrls);
     const providerName = provider && new URL(provider.issuer).host;
     sessionRoutes(app, sessions, { mail: mailer !== undefined, passkey: true, provider: providerName });
-    if (mailer !== undefined) mailRoutes(app, sessions, { mailer, title, address });
+    if (mailer !== undefined) mailRoutes(app, sessions, { mailer, title, address, page });
     passkeyRoutes(app, sessions, title);
     if (provider !== undefined) providerRoutes(app, sessions, provider, address);
   };

@@ -58,6 +58,13 @@ test("another application's logs are left alone", async () => {
   expect(node.node.status().halted).toBeUndefined();
 });
 
+test("the data of one node does not found an empty cluster under another node's number", async () => {
+  node = await start(auction, "--no-demo");
+  await node.stop();
+  node = undefined;
+  await expect(start(auction, "--node 2")).rejects.toThrow(/has the data of node 1, and none of node 2/);
+});
+
 test("a cluster of one is not started as three, nor by another member; and three not as one", async () => {
   node = await start(auction, "--no-demo");
   await node.stop();

@@ -34,6 +34,17 @@ describe("a door without network", () => {
     expect([await list.read(others.codeOf(coded)), await list.read("A 12")]).toEqual([undefined, undefined]);
   });
 
+  test("refuses a ticket that a restore has lost, and admits one that was sold since the list", async () => {
+    const list = await opened();
+    list.takeAll(7, [{ ...known, ticketId: "900" }]);
+    const pass = (ticketId: string): object => list.pass({ showId: 7, ticketId, issue: 0 }, 7, false, now);
+    expect([pass("12"), pass("902"), pass("901")]).toMatchObject([
+      { code: "UNKNOWN_TICKET" },
+      { isInside: true },
+      { isInside: true },
+    ]);
+  });
+
   test("admits a ticket once, and again after its guest has left", async () => {
     const list = await opened(known);
     const pass = (isLeaving: boolean, nowUs: number): object =>

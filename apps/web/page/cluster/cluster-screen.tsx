@@ -13,6 +13,8 @@ import { PanelHead } from "../controls/panel-head.tsx";
 /** Screen with the nodes, on which the user can see the effect of a node's loss. */
 export function ClusterScreen(): JSX.Element {
   const last = moments.value.at(-1)?.commandsPerSecond ?? 0;
+  const memberCount = Math.max(0, ...nodes.value.map(({ report }) => report?.members.length ?? 0));
+  const unseenCount = memberCount - nodes.value.length;
   return (
     <main class="cluster">
       <h1 class="spoken">Cluster</h1>
@@ -21,6 +23,12 @@ export function ClusterScreen(): JSX.Element {
           <NodeCard key={node.nodeId} node={node} />
         ))}
       </div>
+      {unseenCount > 0 && (
+        <p class="dim">
+          {unseenCount} more nodes are members. This page cannot reach them, as behind a proxy; use{" "}
+          <code>lockstep status</code>.
+        </p>
+      )}
       <div class="panel incident" role="status">
         {actionComplaint.value === undefined ? (
           <IncidentText what={incident.value} />

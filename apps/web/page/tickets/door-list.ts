@@ -31,6 +31,8 @@ const SIGNATURE_BYTES = 64;
 /** Tickets and key with which a page checks codes while the network is away. */
 export class DoorList {
   readonly #tickets = new Map<string, KnownTicket>();
+  /** Highest ticket id in the complete list of each show. */
+  readonly #listedUpTo = new Map<number, number>();
   #key: CryptoKey | undefined;
 
   /** @param publicKey 32 bytes in base64url, as `ticketing/ticket-key` has them */
@@ -40,6 +42,15 @@ export class DoorList {
 
   take(tickets: readonly KnownTicket[]): void {
     for (const ticket of tickets) this.#tickets.set(ticket.ticketId, ticket);
+  }
+
+  /** Takes all tickets that a show has now. */
+  takeAll(showId: number, tickets: readonly KnownTicket[]): void {
+    this.take(tickets);
+    this.#listedUpTo.set(
+      showId,
+      tickets.reduce((last, { ticketId }) => Math.max(last, Number(ticketId)), 0),
+    );
   }
 
   /** Reads a scanned or typed code. @returns undefined if the house has not signed it */
@@ -81,6 +92,9 @@ export class DoorList {
       priceName: "",
     };
     if (showId !== 0 && coded.showId !== showId) return { code: "OTHER_SHOW", value: coded.showId };
+    // An older ticket that the list lacks was lost in a restore, unless it came to this show by an exchange.
+    const isOlder = coded.issue === 0 && Number(coded.ticketId) < (this.#listedUpTo.get(coded.showId) ?? 0);
+    if (isOlder && !this.#tickets.has(coded.ticketId)) return { code: "UNKNOWN_TICKET" };
     if (ticket.status === "refunded") return { code: "TICKET_REFUNDED" };
     if (coded.issue < ticket.issue) return { code: "CODE_REPLACED" };
     if (!isLeaving && ticket.isInside) return { code: "TICKET_INSIDE", value: ticket.enteredAt ?? nowUs };

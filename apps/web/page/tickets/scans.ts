@@ -139,7 +139,7 @@ export function followDoor(): () => void {
       let count = 0;
       for (const showId of showIds) {
         const tickets = await ticketsForDoor(from, showId);
-        list.take(tickets);
+        list.takeAll(showId, tickets);
         count += tickets.length;
         await hallAt(showId); // The usher reads the names of places without a network too.
       }
@@ -185,6 +185,7 @@ function reasonText(reason: string, value: number, message: string): string {
     return `Refused: this ticket is for ${name}${startsAt === undefined ? "" : `, ${beginningOf(show!)}`}.`;
   }
   if (reason === "TICKET_REFUNDED") return "Refused: this ticket was returned.";
+  if (reason === "UNKNOWN_TICKET") return "Refused: the box office has no such ticket.";
   if (reason === "CODE_REPLACED") return "Refused: the ticket has a newer code, and possibly another holder.";
   if (["OUT_OF_RANGE", "INVALID_PARAMETER"].includes(reason)) return "Refused: this is not a ticket's code.";
   return `Refused: ${message}`;
