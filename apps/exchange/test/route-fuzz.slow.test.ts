@@ -23,12 +23,25 @@ const HEADERS = [
 /** Longest texts that the server takes. */
 const [URL_CHARACTERS, BODY_CHARACTERS] = [5_000, 80_000];
 
+/** Stands for a new email address in each request, so that the limit of emails to one address ends no handler early. */
+const ANY_ADDRESS = "guest@example.org";
+let addressCount = 0;
+
 /** Makes long runs that end in a character that does not fit, and a few short odd values. */
 function hostileTexts(length: number): string[] {
   const runs = ["a", "1", "0", " ", "/a", "a.", "a@", "1,", '"\\'].map((unit) =>
     unit.repeat(length / unit.length),
   );
-  return [...runs.map((run) => `${run}!`), `1.${"0".repeat(length)}1`, "", "-1", "1e999", "\0", "__proto__"];
+  return [
+    ...runs.map((run) => `${run}!`),
+    `/${"a".repeat(length)}!`,
+    `1.${"0".repeat(length)}1`,
+    "",
+    "-1",
+    "1e999",
+    "\0",
+    "__proto__",
+  ];
 }
 
 /** Values that pass the first checks, so that a handler goes on to its other fields. */
@@ -41,7 +54,7 @@ function usualValue(name: string): string {
     interval: "1m",
     month: "2027-01",
   };
-  if (/mail/i.test(name)) return "ann@example.org";
+  if (/mail/i.test(name)) return ANY_ADDRESS;
   return /^(day|until)$/.test(name) ? "2027-01-01" : (usual[name as keyof typeof usual] ?? "1");
 }
 
@@ -98,7 +111,10 @@ const encoded = (fields: object): string =>
     .map(([name, value]) => `${name}=${encodeURIComponent(String(value))}`)
     .join("&");
 
-function requestWith({ method, url }: Route, fields: object, parameter = "1"): Sent {
+function requestWith({ method, url }: Route, given: object, parameter = "1"): Sent {
+  const fresh = (value: unknown): unknown =>
+    value === ANY_ADDRESS ? `${addressCount++}${ANY_ADDRESS}` : value;
+  const fields = Object.fromEntries(Object.entries(given).map(([name, value]) => [name, fresh(value)]));
   const path = url.replaceAll(/:\w+|\*/g, () => encodeURIComponent(parameter));
   if (method !== "POST") return { method, path, query: encoded(fields) };
   if (isOfBinance(url) || !/^\/(v1|webhooks)\//.test(url)) {
