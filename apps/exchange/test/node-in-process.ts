@@ -1,23 +1,25 @@
 import { WebSocket } from "ws";
 import { TestClient } from "../../../gateway/test/websocket-client.ts";
 import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import type { NodeOptions } from "@lockstep/host/options/options";
 import { application } from "../application.ts";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 
 export const DEVELOPMENT_KEY = "dev";
 
 /** Starts a single node with the demo in this process: log on the disk, native port and gateway on free ports. */
-export function startNodeInProcess({ data = makeDirectory() } = {}): Promise<ApplicationNode> {
+export function startNodeInProcess(options: Partial<NodeOptions> = {}): Promise<ApplicationNode> {
   return startApplicationNode(application, {
     node: 1,
     cluster: 1,
-    data,
+    data: options.data ?? makeDirectory(),
     host: "127.0.0.1",
     port: 0,
     clientPort: 0,
     demo: true,
     production: false,
     logLevel: "silent",
+    ...options,
   });
 }
 

@@ -1,8 +1,7 @@
 import { signRequest } from "@lockstep/gateway/access/request-signature";
-import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import type { ApplicationNode } from "@lockstep/host/application-node";
 import type { NodeOptions } from "@lockstep/host/options/options";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
-import { application } from "../application.ts";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "./node-in-process.ts";
 
 export const PUBLIC_URL = "https://tickets.theatre.example";
@@ -33,20 +32,7 @@ export async function startPublicNode(
   options: Partial<NodeOptions> = {},
 ): Promise<{ readonly node: ApplicationNode; readonly data: string; readonly operator: ApiKey }> {
   const { data, operator } = await demoData();
-  const node = await startApplicationNode(application, {
-    publicUrl: PUBLIC_URL,
-    site: makeDirectory(),
-    node: 1,
-    cluster: 1,
-    data,
-    host: "127.0.0.1",
-    port: 0,
-    clientPort: 0,
-    demo: true,
-    production: false,
-    logLevel: "silent",
-    ...options,
-  });
+  const node = await startNodeInProcess({ publicUrl: PUBLIC_URL, site: makeDirectory(), data, ...options });
   return { node, data, operator };
 }
 
