@@ -15,6 +15,16 @@ export const importRules: readonly ImportRule[] = [
   { folder: "cluster/raft/", allowed: ["cluster/raft/*", "cluster/assert", "cluster/limits"] },
   { folder: "cluster/", allowed: ["cluster/*", "domain/contract/*", "node:*", "lmdb", "@node-rs/crc32"] },
   {
+    folder: "gateway/client/",
+    allowed: [
+      "gateway/client/*",
+      "domain/contract/*",
+      "domain/access/*",
+      "domain/accounts/*",
+      "domain/history/*",
+    ],
+  },
+  {
     folder: "gateway/",
     allowed: [
       "gateway/*",

@@ -1,4 +1,4 @@
-import type { LockstepApi, Market, Markets } from "@lockstep/client";
+import type { LockstepApi, Market, Markets } from "@lockstep/trading/client";
 import { Role } from "@lockstep/domain/contract/context";
 import type { Caller } from "@lockstep/gateway/cluster-port";
 import type { LimitedCaller } from "@lockstep/gateway/access/key-limits";

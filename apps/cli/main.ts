@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import type { LockstepError } from "@lockstep/client";
+import type { LockstepError } from "@lockstep/gateway/client";
 import { Command } from "commander";
 import { loadApplication, usualApplication } from "@lockstep/host/application-folder";
 import { ownerOf } from "@lockstep/host/files/data-owner";

@@ -24,8 +24,8 @@ import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { pagePlugin } from "@lockstep/web/page-plugin";
 import { booksReport } from "./books-report.ts";
 import { demo } from "./demo.ts";
-import { withKnownZones } from "./hall-zones.ts";
-import { payments } from "./payments/payments-plugin.ts";
+import { withKnownZones } from "@lockstep/theatre/hall-zones";
+import { payments } from "@lockstep/theatre/payments/payments-plugin";
 import { labelOf, subjects } from "./subjects.ts";
 
 /** Only gateways load these routes; tools, and the threads for history and snapshots, do not need them. */
@@ -41,7 +41,7 @@ const routes: GatewayPlugin = async (app) => {
 const theatre =
   (directory: string): GatewayPlugin =>
   async (app) => {
-    const { theatreSite } = await import("./site/site-plugin.ts");
+    const { theatreSite } = await import("@lockstep/theatre/site/site-plugin");
     await app.register(theatreSite(directory));
   };
 
@@ -81,7 +81,8 @@ export const application: Application = {
     routes,
   ],
   servesFix: true,
-  mailer: async (options) => (await import("./mails/open-mailer.ts")).openMailer(options, "Lockstep"),
+  mailer: async (options) =>
+    (await import("@lockstep/theatre/emails/open-mailer")).openMailer(options, "Lockstep"),
   demo,
   firstSteps: ({ url, developmentKey, tool, site }) =>
     site === undefined

@@ -2,13 +2,13 @@ import { binancePlugin } from "@lockstep/binance/binance-plugin";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { ReferenceData } from "@lockstep/host/forms/reference-data";
 import type {} from "@lockstep/host/node-plugin"; // app.mailer
-import { Outbox } from "./mails/outbox.ts";
-import { mailRoutes } from "./mails/mail-routes.ts";
-import { moneyRoutes } from "./staff/money-routes.ts";
-import { ProofOfWork } from "./tickets/proof-of-work.ts";
-import { proofRoutes } from "./tickets/proof-routes.ts";
-import { ticketMetrics } from "./tickets/ticket-metrics.ts";
-import { ticketRoutes } from "./tickets/ticket-routes.ts";
+import { Outbox } from "@lockstep/theatre/emails/outbox";
+import { mailRoutes } from "@lockstep/theatre/emails/mail-routes";
+import { moneyRoutes } from "@lockstep/theatre/staff/money-routes";
+import { ProofOfWork } from "@lockstep/theatre/documents/proof-of-work";
+import { proofRoutes } from "@lockstep/theatre/documents/proof-routes";
+import { ticketMetrics } from "@lockstep/theatre/documents/ticket-metrics";
+import { ticketRoutes } from "@lockstep/theatre/documents/ticket-routes";
 
 /** Routes of the exchange's gateways, beside those of its contracts and its page. */
 export const exchangeRoutes: GatewayPlugin = async (app) => {

@@ -22,7 +22,7 @@ const SOURCES = [
   join(packageFolder, "package.json"),
   join(packageFolder, "vite.config.ts"),
   join(packageFolder, "page"),
-  join(packageFolder, "../client"),
+  ...["../../gateway", "../trading", "../theatre"].map((folder) => join(packageFolder, folder, "client")),
   join(packageFolder, "manual-build.ts"),
   ...manualSources,
 ];

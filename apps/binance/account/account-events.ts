@@ -1,4 +1,4 @@
-import type { exchange, LockstepApi } from "@lockstep/client";
+import type { exchange, LockstepApi } from "@lockstep/trading/client";
 import type { ChannelEntry } from "@lockstep/gateway/catalog";
 import type { EventPlace } from "@lockstep/gateway/cluster-port";
 import type { DecodedEvent } from "@lockstep/gateway/events/decoded-event";

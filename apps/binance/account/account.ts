@@ -1,4 +1,4 @@
-import { type Market, writeAmount } from "@lockstep/client";
+import { type Market, writeAmount } from "@lockstep/trading/client";
 import { Role } from "@lockstep/domain/contract/context";
 import { wantedSymbols } from "../markets/wanted-symbols.ts";
 import type { BinanceRequest } from "../requests/binance-request.ts";

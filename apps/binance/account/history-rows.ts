@@ -1,4 +1,4 @@
-import type { LockstepApi } from "@lockstep/client";
+import type { LockstepApi } from "@lockstep/trading/client";
 import type { Caller } from "@lockstep/gateway/cluster-port";
 import type { Exchange } from "../exchange.ts";
 import { BinanceError } from "../requests/binance-error.ts";

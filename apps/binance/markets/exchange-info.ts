@@ -1,4 +1,4 @@
-import { type exchange, type Market, writeAmount } from "@lockstep/client";
+import { type exchange, type Market, writeAmount } from "@lockstep/trading/client";
 import type { BinanceRequest } from "../requests/binance-request.ts";
 import type { Exchange } from "../exchange.ts";
 import {

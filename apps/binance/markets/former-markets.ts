@@ -1,4 +1,4 @@
-import { type exchange, type exchangeHistory, Market, type MarketTerms } from "@lockstep/client";
+import { type exchange, type exchangeHistory, Market, type MarketTerms } from "@lockstep/trading/client";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import { firstOf, rowsOf } from "../account/history-rows.ts";
 import type { Exchange } from "../exchange.ts";

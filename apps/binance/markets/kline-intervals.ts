@@ -1,4 +1,4 @@
-import type { exchangeHistory } from "@lockstep/client";
+import type { exchangeHistory } from "@lockstep/trading/client";
 
 const SECOND = 1_000;
 const MINUTE = 60 * SECOND;

@@ -1,4 +1,4 @@
-import { type exchangeHistory, type Market, writeAmount } from "@lockstep/client";
+import { type exchangeHistory, type Market, writeAmount } from "@lockstep/trading/client";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
 import type { BinanceRequest } from "../requests/binance-request.ts";
 import { BinanceError, illegal } from "../requests/binance-error.ts";

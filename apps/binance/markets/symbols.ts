@@ -1,4 +1,4 @@
-import type { Market, Markets } from "@lockstep/client";
+import type { Market, Markets } from "@lockstep/trading/client";
 import { BinanceError } from "../requests/binance-error.ts";
 
 /** Markets by the symbols that Binance's clients use: `BTCUSD` for `BTC-USD`. */

@@ -1,4 +1,4 @@
-import type { exchange as contract, Market } from "@lockstep/client";
+import type { exchange as contract, Market } from "@lockstep/trading/client";
 import { RejectedError } from "@lockstep/gateway/problem";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
 import type { Exchange } from "../exchange.ts";

@@ -1,4 +1,4 @@
-import type { Market } from "@lockstep/client";
+import type { Market } from "@lockstep/trading/client";
 import type { BinanceRequest } from "../requests/binance-request.ts";
 import type { Exchange } from "../exchange.ts";
 import type { OrderList } from "./listed-orders.ts";

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { exchange, exchangeHistory, LockstepApi } from "@lockstep/client";
+import type { exchange, exchangeHistory, LockstepApi } from "@lockstep/trading/client";
 import type { ChannelEntry } from "@lockstep/gateway/catalog";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import { BinanceError, illegal } from "../requests/binance-error.ts";

@@ -1,4 +1,4 @@
-import type { exchange } from "@lockstep/client";
+import type { exchange } from "@lockstep/trading/client";
 
 export type ContingencyType = "OCO" | "OTO";
 export type ListedOrder = Pick<exchange.OrderNoted, "orderId" | "marketId" | "clientOrderId">;

@@ -1,4 +1,4 @@
-import type { exchange, Market } from "@lockstep/client";
+import type { exchange, Market } from "@lockstep/trading/client";
 import { RejectedError } from "@lockstep/gateway/problem";
 import type { BinanceRequest } from "../requests/binance-request.ts";
 import { BinanceError, unknownOrder } from "../requests/binance-error.ts";

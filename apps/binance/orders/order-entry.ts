@@ -1,4 +1,4 @@
-import { type exchange, type Market, readAmount, UnitError, writeAmount } from "@lockstep/client";
+import { type exchange, type Market, readAmount, UnitError, writeAmount } from "@lockstep/trading/client";
 import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
 import { commissionOf } from "../account/account.ts";

@@ -1,4 +1,4 @@
-import { type exchange, type Market, writeAmount } from "@lockstep/client";
+import { type exchange, type Market, writeAmount } from "@lockstep/trading/client";
 import { toBotOrderId } from "./order-ids.ts";
 
 /** Binance's names for the exchange's enums. */

@@ -1,4 +1,4 @@
-import { type exchangeHistory, type Market, writeAmount } from "@lockstep/client";
+import { type exchangeHistory, type Market, writeAmount } from "@lockstep/trading/client";
 import type { BinanceRequest } from "../requests/binance-request.ts";
 import { firstOf, rowsOf, type TimeRange, timeRange } from "../account/history-rows.ts";
 import { isOpen, listedOrderBody, type OrderAt, toMs } from "./order-form.ts";

@@ -1,4 +1,4 @@
-import type { exchange } from "@lockstep/client";
+import type { exchange } from "@lockstep/trading/client";
 import { RejectedError } from "@lockstep/gateway/problem";
 import type { BinanceRequest } from "../requests/binance-request.ts";
 import { BinanceError } from "../requests/binance-error.ts";

@@ -1,4 +1,4 @@
-import type { exchangeHistory, Market } from "@lockstep/client";
+import type { exchangeHistory, Market } from "@lockstep/trading/client";
 import { cursorOf } from "@lockstep/domain/contract/history-page";
 import { firstOf, rowsOf } from "../account/history-rows.ts";
 import { combinationInvalid, missingBoth } from "../requests/binance-error.ts";

@@ -1,4 +1,4 @@
-import type { LockstepApi } from "@lockstep/client";
+import type { LockstepApi } from "@lockstep/trading/client";
 import type { ChannelEntry } from "@lockstep/gateway/catalog";
 import type { EventPlace } from "@lockstep/gateway/cluster-port";
 import type { EventHub } from "@lockstep/gateway/events/event-hub";

@@ -1,4 +1,4 @@
-import type { exchange as contract } from "@lockstep/client";
+import type { exchange as contract } from "@lockstep/trading/client";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
 import { aggregateBody, isOneTaker } from "../markets/trades.ts";
 import { toMs } from "../orders/order-form.ts";

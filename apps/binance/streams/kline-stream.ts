@@ -1,4 +1,4 @@
-import { type Market, writeAmount } from "@lockstep/client";
+import { type Market, writeAmount } from "@lockstep/trading/client";
 import type { KlineInterval } from "../markets/kline-intervals.ts";
 import { boughtOf, type Kline, readKlines } from "../markets/klines.ts";
 import { tradeIdsIn } from "../markets/trades.ts";

@@ -1,4 +1,4 @@
-import type { Market } from "@lockstep/client";
+import type { Market } from "@lockstep/trading/client";
 import type { Exchange } from "../exchange.ts";
 
 export interface PolledStreamOptions {

@@ -1,4 +1,4 @@
-import type { Market } from "@lockstep/client";
+import type { Market } from "@lockstep/trading/client";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
 import type { Exchange } from "../exchange.ts";
 import { type DayTicker, readDayTicker, readWindowTicker, type TickerFigures } from "../markets/tickers.ts";

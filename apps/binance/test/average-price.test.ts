@@ -1,4 +1,4 @@
-import { Market } from "@lockstep/client";
+import { Market } from "@lockstep/trading/client";
 import { expect, test } from "vitest";
 import { averagePrice } from "../markets/market-data.ts";
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
-import { settledFromOutside } from "../../client/requests/promise.ts";
+import { settledFromOutside } from "@lockstep/gateway/client/requests/promise";
 
 const EXAMPLES = join(import.meta.dirname, "../examples");
 const PROGRAMS = ["ccxt", "binance", "binance-spot", "binance-api-node", "node-binance-api"];

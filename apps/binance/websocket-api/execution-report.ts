@@ -1,4 +1,4 @@
-import { type exchange as contract, type Market, writeAmount } from "@lockstep/client";
+import { type exchange as contract, type Market, writeAmount } from "@lockstep/trading/client";
 import type { OrderEvent } from "../account/account-events.ts";
 import {
   clientOrderIdOf,

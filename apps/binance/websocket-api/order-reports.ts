@@ -1,4 +1,4 @@
-import type { exchange as contract } from "@lockstep/client";
+import type { exchange as contract } from "@lockstep/trading/client";
 import type { OrderEvent } from "../account/account-events.ts";
 import type { Exchange } from "../exchange.ts";
 import type { OrderList } from "../orders/listed-orders.ts";

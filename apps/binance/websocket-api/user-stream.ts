@@ -1,4 +1,4 @@
-import { type accounts, writeAmount } from "@lockstep/client";
+import { type accounts, writeAmount } from "@lockstep/trading/client";
 import type { Principal } from "@lockstep/gateway/access/authenticator";
 import type { Exchange } from "../exchange.ts";
 import { withPending } from "../orders/order-queries.ts";

@@ -1,4 +1,4 @@
-import type { Credentials } from "@lockstep/client";
+import type { Credentials } from "@lockstep/gateway/client";
 import { readTextFile } from "@lockstep/host/files/text-file";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 

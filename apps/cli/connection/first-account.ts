@@ -1,4 +1,4 @@
-import type { HttpClient } from "@lockstep/client";
+import type { HttpClient } from "@lockstep/gateway/client";
 
 /** Default account of commands: the principal's first one. @throws Error if it has none */
 export async function firstAccount(client: HttpClient): Promise<number> {

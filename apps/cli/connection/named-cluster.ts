@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { type Api, type Credentials, HttpClient, type LockstepApi } from "@lockstep/client";
+import { type Api, type Credentials, HttpClient, type LockstepApi } from "@lockstep/gateway/client";
 import type { AdminRequest } from "@lockstep/cluster/client/admin-messages";
 import { type Application, dataDirectoryOf } from "@lockstep/host/application";
 import { addressesIn, clusterDirectoryIn, nodeDirectoryIn, secretOf } from "../node-data/node-directory.ts";

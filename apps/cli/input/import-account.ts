@@ -1,4 +1,4 @@
-import { type LockstepApi, type Market, Markets, readAmount, type Requester } from "@lockstep/client";
+import { type LockstepApi, type Market, Markets, readAmount, type Requester } from "@lockstep/trading/client";
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import type { EventPlace } from "@lockstep/domain/contract/cluster-port";
 import { ExchangeClient } from "@lockstep/domain/exchange/exchange-messages";

@@ -1,4 +1,4 @@
-import type { HttpClient, ticketing } from "@lockstep/client";
+import type { HttpClient, ticketing } from "@lockstep/theatre/client";
 import { type NamedSeats, SeatReader } from "@lockstep/domain/ticketing/seating/seat-reader";
 
 type Section = ticketing.ChartDetails["sections"][number];

@@ -1,4 +1,4 @@
-import type { LockstepError } from "@lockstep/client";
+import type { LockstepError } from "@lockstep/gateway/client";
 
 /** Formats the exchange's integers as a market's traders write them. */
 export interface TraderUnits {

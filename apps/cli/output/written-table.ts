@@ -1,4 +1,4 @@
-import type { Api, HttpClient } from "@lockstep/client";
+import type { Api, HttpClient } from "@lockstep/gateway/client";
 
 /** Writes the rows of a query to the standard output as CSV: one page, or all pages under one line of names. */
 export async function writeTable(

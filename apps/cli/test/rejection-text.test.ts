@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LockstepError } from "@lockstep/client";
+import { LockstepError } from "@lockstep/gateway/client";
 import { refusalText, rejectionText } from "../output/rejection-text.ts";
 
 const units = {

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { messagesOf } from "@lockstep/domain/contract/define-contract";
 import { generateApplicationTypes } from "@lockstep/domain/contract/generator/json-types";
@@ -11,7 +11,9 @@ const { protocols, projections = [] } = application;
 const all = [...protocols, ...projections.map(({ protocol }) => protocol)];
 
 test.each(all.map(({ contract }) => contract))("each message and enum of $name has its name", (contract) => {
-  const path = join(import.meta.dirname, `../messages/${contract.name}.ts`);
+  const path = ["../../gateway", "../trading", "../theatre"]
+    .map((folder) => join(import.meta.dirname, "..", folder, `client/messages/${contract.name}.ts`))
+    .find(existsSync)!;
   const names = [...readFileSync(path, "utf8").matchAll(/^export (?:interface|type) (\w+)/gm)].map(
     ([, name]) => name,
   );

@@ -1,8 +1,8 @@
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { readBankFile } from "../payments/bank/bank-file.ts";
-import { paymentsIn, referenceOf } from "../payments/bank/transfer-reference.ts";
-import { amountIn } from "../payments/bank/written-amount.ts";
+import { readBankFile } from "@lockstep/theatre/payments/bank/bank-file";
+import { paymentsIn, referenceOf } from "@lockstep/theatre/payments/bank/transfer-reference";
+import { amountIn } from "@lockstep/theatre/payments/bank/written-amount";
 
 test("a reference is found as people and banks write it, and a mistyped one is not", () => {
   const reference = referenceOf("17");

@@ -4,7 +4,7 @@ import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract
 import { ticketingCodecs } from "@lockstep/domain/ticketing/ticketing-messages";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { expect, test } from "vitest";
-import { withKnownZones } from "../hall-zones.ts";
+import { withKnownZones } from "@lockstep/theatre/hall-zones";
 
 const ticketing = protocol(ticketingContract, ticketingCodecs);
 const catalog = new Catalog([withKnownZones(ticketing)]);

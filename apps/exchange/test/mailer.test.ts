@@ -1,9 +1,9 @@
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { parseMailServer } from "@lockstep/host/options/mail-server";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { addressProblem } from "../mails/mailer.ts";
-import { openMailer } from "../mails/open-mailer.ts";
-import { Outbox } from "../mails/outbox.ts";
+import { addressProblem } from "@lockstep/theatre/emails/mailer";
+import { openMailer } from "@lockstep/theatre/emails/open-mailer";
+import { Outbox } from "@lockstep/theatre/emails/outbox";
 import { type ReceivedMail, TestMailServer } from "./mail-server.ts";
 
 let server: TestMailServer;

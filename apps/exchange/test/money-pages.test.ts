@@ -7,7 +7,7 @@ import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import type { LightMyRequestResponse } from "fastify";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
-import { referenceOf } from "../payments/bank/transfer-reference.ts";
+import { referenceOf } from "@lockstep/theatre/payments/bank/transfer-reference";
 import { DEVELOPMENT_KEY } from "./node-in-process.ts";
 
 const house = 3;

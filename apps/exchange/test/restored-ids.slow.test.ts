@@ -4,7 +4,7 @@ import { ExchangeProcess } from "@lockstep/test-kit/processes/exchange-process";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
 import { application } from "../application.ts";
-import { paymentsIn, referenceOf } from "../payments/bank/transfer-reference.ts";
+import { paymentsIn, referenceOf } from "@lockstep/theatre/payments/bank/transfer-reference";
 
 afterEach(stopProcesses);
 

@@ -3,10 +3,10 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { expect, test } from "vitest";
-import { type House, readHouse } from "../site/house.ts";
-import { html } from "../site/html.ts";
-import type { Language } from "../site/language.ts";
-import { type Letterhead, ticketDocument } from "../tickets/ticket-document.ts";
+import { type House, readHouse } from "@lockstep/theatre/site/house";
+import { html } from "@lockstep/theatre/site/html";
+import type { Language } from "@lockstep/theatre/site/language";
+import { type Letterhead, ticketDocument } from "@lockstep/theatre/documents/ticket-document";
 
 /** Reads a house whose folder has these files. */
 function houseOf(files: Readonly<Record<string, string | Buffer>>): House {

@@ -8,10 +8,10 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { violations } from "../../web/test/accessibility.ts";
 import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
 import { addCamera } from "../../web/test/camera.ts";
-import { Language } from "../site/language.ts";
-import { de } from "../site/languages/de.ts";
-import { en } from "../site/languages/en.ts";
-import { fr } from "../site/languages/fr.ts";
+import { Language } from "@lockstep/theatre/site/language";
+import { de } from "@lockstep/theatre/site/languages/de";
+import { en } from "@lockstep/theatre/site/languages/en";
+import { fr } from "@lockstep/theatre/site/languages/fr";
 import { TestMailServer } from "./mail-server.ts";
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { TicketCodes } from "../tickets/ticket-codes.ts";
+import { TicketCodes } from "@lockstep/theatre/documents/ticket-codes";
 
 const codes = new TicketCodes(new Uint8Array(32).fill(7));
 

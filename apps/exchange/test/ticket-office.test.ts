@@ -1,9 +1,9 @@
 import { LockstepClient } from "@lockstep/client";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { runPayments } from "../payments/payment-runner.ts";
-import { SandboxProvider } from "../payments/sandbox-provider.ts";
-import { TicketCodes } from "../tickets/ticket-codes.ts";
+import { runPayments } from "@lockstep/theatre/payments/payment-runner";
+import { SandboxProvider } from "@lockstep/theatre/payments/sandbox-provider";
+import { TicketCodes } from "@lockstep/theatre/documents/ticket-codes";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "./node-in-process.ts";
 
 const accountId = 1;

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import AdmZip from "adm-zip";
 import { expect, test } from "vitest";
-import { readHouse } from "../site/house.ts";
-import { walletPasses } from "../tickets/wallet-passes.ts";
+import { readHouse } from "@lockstep/theatre/site/house";
+import { walletPasses } from "@lockstep/theatre/documents/wallet-passes";
 
 const folder = makeDirectory();
 const wallet = join(folder, "wallet");

@@ -1,6 +1,6 @@
 import { LockstepClient } from "@lockstep/client";
-import { runPayments } from "../payments/payment-runner.ts";
-import { SandboxProvider } from "../payments/sandbox-provider.ts";
+import { runPayments } from "@lockstep/theatre/payments/payment-runner";
+import { SandboxProvider } from "@lockstep/theatre/payments/sandbox-provider";
 import { Chance } from "./chance.ts";
 import { startTraders } from "./traders.ts";
 

@@ -1,4 +1,4 @@
-import type { PriceLevel } from "@lockstep/client";
+import type { PriceLevel } from "@lockstep/trading/client";
 
 /** Price level whose state differs from the last report. */
 export interface LevelChange {

@@ -1,4 +1,4 @@
-import { type LockstepClient, Market, Markets, type MarketTerms } from "@lockstep/client";
+import { type LockstepClient, Market, Markets, type MarketTerms } from "@lockstep/trading/client";
 import { unlessUnanswered } from "../orders/refusals.ts";
 
 /** Markets of the exchange. A symbol may have had several, each with its own ticks and lots. */

@@ -4,7 +4,7 @@ import {
   type Market,
   OrderBook,
   type PriceLevel,
-} from "@lockstep/client";
+} from "@lockstep/trading/client";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";

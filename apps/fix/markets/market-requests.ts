@@ -4,7 +4,7 @@ import {
   type LockstepError,
   type Market,
   type Markets,
-} from "@lockstep/client";
+} from "@lockstep/trading/client";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import { entriesOf } from "../dictionary/dictionary.ts";

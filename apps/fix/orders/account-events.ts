@@ -1,4 +1,4 @@
-import type { ChannelSubscription, exchange, LockstepClient } from "@lockstep/client";
+import type { ChannelSubscription, exchange, LockstepClient } from "@lockstep/trading/client";
 import type { OrderEvent } from "./event-report.ts";
 
 /** States of all open orders: the beginning of a new session, or a replacement for events that the cluster no longer has. */

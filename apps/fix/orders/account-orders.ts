@@ -1,4 +1,4 @@
-import type { LockstepClient, Market } from "@lockstep/client";
+import type { LockstepClient, Market } from "@lockstep/trading/client";
 import type { FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";

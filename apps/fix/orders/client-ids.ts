@@ -1,4 +1,4 @@
-import type { ChannelSubscription, LockstepClient } from "@lockstep/client";
+import type { ChannelSubscription, LockstepClient } from "@lockstep/trading/client";
 import { standsForText } from "@lockstep/binance/orders/order-numbers";
 import { RecentValues } from "@lockstep/binance/requests/recent-values";
 

@@ -1,4 +1,4 @@
-import { type ChannelEvent, type exchange, type Market, writeAmount } from "@lockstep/client";
+import { type ChannelEvent, type exchange, type Market, writeAmount } from "@lockstep/trading/client";
 import { evolve, type OrderEvent as LifeEvent } from "@lockstep/domain/exchange/order-life";
 import type { Field } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";

@@ -1,4 +1,4 @@
-import type { exchange, Markets } from "@lockstep/client";
+import type { exchange, Markets } from "@lockstep/trading/client";
 import type { Fields, FixMessage } from "../codec/message.ts";
 import { entriesOf } from "../dictionary/dictionary.ts";
 import { Tag } from "../dictionary/fields.ts";

@@ -1,4 +1,4 @@
-import { LockstepError, type Markets } from "@lockstep/client";
+import { LockstepError, type Markets } from "@lockstep/trading/client";
 import type { FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import type { Request } from "../session/answers.ts";

@@ -1,4 +1,4 @@
-import { type exchange, type LockstepClient, type Market, writeAmount } from "@lockstep/client";
+import { type exchange, type LockstepClient, type Market, writeAmount } from "@lockstep/trading/client";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";

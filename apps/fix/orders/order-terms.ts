@@ -1,4 +1,4 @@
-import { type exchange, type Market, readAmount } from "@lockstep/client";
+import { type exchange, type Market, readAmount } from "@lockstep/trading/client";
 import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
 import { orderNumberOf } from "@lockstep/binance/orders/order-numbers";
 import { readTime, writeTime } from "../codec/fix-time.ts";

@@ -1,4 +1,4 @@
-import type { Market, Markets } from "@lockstep/client";
+import type { Market, Markets } from "@lockstep/trading/client";
 import { exchangeRejections } from "@lockstep/domain/exchange/messages/exchange-rejections";
 import { accountsRejections } from "@lockstep/domain/accounts/accounts-rejections";
 import { writeTime } from "../codec/fix-time.ts";

@@ -1,4 +1,4 @@
-import { LockstepError, UnitError } from "@lockstep/client";
+import { LockstepError, UnitError } from "@lockstep/trading/client";
 import { OrderRefusal } from "./order-terms.ts";
 
 /** Reason why an order or a change is refused, for the client. */

@@ -1,4 +1,4 @@
-import { type exchange, type Market, readAmount, writeAmount } from "@lockstep/client";
+import { type exchange, type Market, readAmount, writeAmount } from "@lockstep/trading/client";
 import { isClosed, type LivingOrder, type OrderStatusName } from "@lockstep/domain/exchange/order-life";
 import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
 import { writeTime } from "../codec/fix-time.ts";

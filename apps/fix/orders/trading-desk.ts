@@ -1,4 +1,4 @@
-import type { LockstepClient } from "@lockstep/client";
+import type { LockstepClient } from "@lockstep/trading/client";
 import type { Outbox } from "../session/outbox.ts";
 import type { ClientIds } from "./client-ids.ts";
 import type { OrderLists } from "./order-lists.ts";

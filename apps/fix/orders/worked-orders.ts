@@ -1,4 +1,4 @@
-import type { ChannelSubscription, exchange, Market, Markets } from "@lockstep/client";
+import type { ChannelSubscription, exchange, Market, Markets } from "@lockstep/trading/client";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";

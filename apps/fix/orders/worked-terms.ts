@@ -1,4 +1,4 @@
-import type { exchange, Market } from "@lockstep/client";
+import type { exchange, Market } from "@lockstep/trading/client";
 import type { Fields } from "../codec/message.ts";
 import { type FieldName, Tag } from "../dictionary/fields.ts";
 import { OrderRefusal, readLots, readSide, readTicks, UNSUPPORTED } from "./order-terms.ts";

@@ -1,4 +1,4 @@
-import type { Markets } from "@lockstep/client";
+import type { Markets } from "@lockstep/trading/client";
 import type { FixMessage } from "../codec/message.ts";
 
 /** Carries out a request of a client. It sends the request's command before it awaits anything, to keep their order. */

@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import { type Credentials, LockstepClient } from "@lockstep/client";
+import { type Credentials, LockstepClient } from "@lockstep/trading/client";
 import type { AcceptorLogger } from "../acceptor.ts";
 import { FrameReader } from "../codec/frame-reader.ts";
 import { readTime, writeTime } from "../codec/fix-time.ts";

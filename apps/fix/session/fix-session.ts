@@ -1,4 +1,4 @@
-import { type LockstepClient, type Market, Markets } from "@lockstep/client";
+import { type LockstepClient, type Market, Markets } from "@lockstep/trading/client";
 import { type Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { MarketDirectory } from "../markets/market-directory.ts";

@@ -1,4 +1,4 @@
-import { type LockstepClient, LockstepError } from "@lockstep/client";
+import { type LockstepClient, LockstepError } from "@lockstep/trading/client";
 import { FIX_ACCOUNTS_MAX } from "@lockstep/domain/access/fix-session-part";
 
 /** Accounts whose orders a session reports. */

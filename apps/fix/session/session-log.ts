@@ -1,4 +1,4 @@
-import type { access, LockstepClient } from "@lockstep/client";
+import type { access, LockstepClient } from "@lockstep/trading/client";
 
 /** Sent message that the log keeps. */
 export interface KeptReport {

@@ -1,4 +1,11 @@
-import { type Asset, type Market, type Markets, readAmount, UnitError, writeAmount } from "@lockstep/client";
+import {
+  type Asset,
+  type Market,
+  type Markets,
+  readAmount,
+  UnitError,
+  writeAmount,
+} from "@lockstep/trading/client";
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import { MOMENT, readMoment } from "@lockstep/domain/contract/values/moment";
 import { type Currency, currencyOf } from "@lockstep/domain/contract/values/money";

@@ -1,4 +1,4 @@
-import { type exchangeHistory, LockstepError, Market, UnitError } from "@lockstep/client";
+import { type exchangeHistory, LockstepError, Market, UnitError } from "@lockstep/trading/client";
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Caller } from "@lockstep/gateway/cluster-port";

@@ -6,8 +6,8 @@ import {
   Market,
   Markets,
   type MarketTerms,
-} from "@lockstep/client";
-import type { Requester } from "@lockstep/client";
+} from "@lockstep/trading/client";
+import type { Requester } from "@lockstep/gateway/client";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import { problemBody, RejectedError } from "@lockstep/gateway/problem";
 import type { ReadOptions } from "@lockstep/gateway/requests/requests";

@@ -29,6 +29,27 @@ const keysOf = (fields: string): Moves[string] =>
  * what a module no longer has, and the first one that leads somewhere wins.
  */
 export const movedModules: Moves = {
+  // The client, in a part for the framework and one for each business.
+  "client/{api, client, client-options, lockstep-error}": "gateway/client/*",
+  "client/requests/*": "gateway/client/requests/*",
+  "client/exchange/{decimals, in-decimals}": "gateway/client/units/*",
+  "client/exchange/market": ["trading/client/market", "gateway/client/index"],
+  "client/exchange/{markets, order-book}": "trading/client/*",
+  "client/exchange/own-account": ["client/own-account", "trading/client/own-account"],
+  "client/messages/{access, accounts, statement}": "gateway/client/messages/*",
+  "client/messages/{exchange, exchange-history, positions}": "trading/client/messages/*",
+  "client/messages/{ticketing, ticketing-history}": "theatre/client/messages/*",
+  "client/lockstep-api": "client/index",
+
+  // The ticket office's servers.
+  "exchange/site/*": "theatre/site/*",
+  "exchange/staff/*": "theatre/staff/*",
+  "exchange/payments/*": "theatre/payments/*",
+  "exchange/books/*": "theatre/books/*",
+  "exchange/tickets/*": "theatre/documents/*",
+  "exchange/mails/*": "theatre/emails/*",
+  "exchange/hall-zones": "theatre/hall-zones",
+
   // Modules that kept their names in other folders.
   "binance/{account, account-events, history-rows}": "binance/account/*",
   "binance/{exchange-info, kline-intervals, klines, market-data, symbols, tickers, trades}":

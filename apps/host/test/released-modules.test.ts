@@ -33,7 +33,7 @@ describe("this build", () => {
     async ({ name, folder }) => {
       const path = join(folder, "package.json");
       const manifest = JSON.parse(readFileSync(path, "utf8")) as { exports?: Record<string, unknown> };
-      const own = Object.entries(manifest.exports ?? {}).filter(([key]) => key === "." || key.includes("*"));
+      const own = Object.entries(manifest.exports ?? {}).filter(([key]) => /^\.$|\*|^\.\/client$/.test(key));
       if (own.some(([key]) => key === "./*")) {
         manifest.exports = { ...Object.fromEntries(own), ...workspaceAliases(name, aliases) };
       }

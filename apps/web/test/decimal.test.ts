@@ -1,4 +1,4 @@
-import { type Asset, type MarketTerms, plainDecimal } from "@lockstep/client";
+import { type Asset, type MarketTerms, plainDecimal } from "@lockstep/trading/client";
 import { expect, test } from "vitest";
 import { amountText } from "../page/units/decimal.ts";
 import { MarketUnits, readCount } from "../page/units/market-units.ts";

@@ -1,4 +1,4 @@
-import { TicketCodes } from "@lockstep/exchange/tickets/ticket-codes";
+import { TicketCodes } from "@lockstep/theatre/documents/ticket-codes";
 import { describe, expect, test } from "vitest";
 import { DoorList, type KnownTicket } from "../page/tickets/door-list.ts";
 

@@ -1,4 +1,4 @@
-import type { MarketTerms } from "@lockstep/client";
+import type { MarketTerms } from "@lockstep/trading/client";
 import { expect, test } from "vitest";
 import type { Market } from "../page/session/reference-data.ts";
 import { checkOrder } from "../page/trade/ticket/order-check.ts";

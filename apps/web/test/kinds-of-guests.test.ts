@@ -1,4 +1,4 @@
-import type { ticketing } from "@lockstep/client";
+import type { ticketing } from "@lockstep/theatre/client";
 import { PriceList } from "@lockstep/domain/ticketing/prices/tariff";
 import { expect, test } from "vitest";
 import { shownPrice } from "@lockstep/domain/ticketing/prices/shown-price";

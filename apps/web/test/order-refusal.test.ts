@@ -1,4 +1,4 @@
-import { LockstepError, type MarketTerms } from "@lockstep/client";
+import { LockstepError, type MarketTerms } from "@lockstep/trading/client";
 import { expect, test, vi } from "vitest";
 import { refusalText } from "../page/session/answered.ts";
 import type { Market } from "../page/session/reference-data.ts";

@@ -1,4 +1,4 @@
-import { LockstepClient } from "@lockstep/client";
+import { LockstepClient } from "@lockstep/gateway/client";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, writeFileSync } from "node:fs";
-import type { Credentials } from "@lockstep/client";
+import type { Credentials } from "@lockstep/gateway/client";
 import { AccessClient, RejectionCode, Roles } from "@lockstep/domain/access/access-messages";
 import type { SecretBox } from "@lockstep/gateway/access/secret-box";
 import { accepted, ClusterChannel } from "@lockstep/host/cluster-channel";

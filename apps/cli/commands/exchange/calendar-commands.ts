@@ -1,4 +1,4 @@
-import { type HttpClient, LockstepError, Markets } from "@lockstep/client";
+import { type HttpClient, LockstepError, Markets } from "@lockstep/trading/client";
 import { readTextFile } from "@lockstep/host/files/text-file";
 import { type Command, Option } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";

@@ -1,4 +1,4 @@
-import { Markets, writeAmount } from "@lockstep/client";
+import { Markets, writeAmount } from "@lockstep/trading/client";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { firstAccount } from "../../connection/first-account.ts";

@@ -5,7 +5,7 @@ import {
   type Market,
   Markets,
   writeAmount,
-} from "@lockstep/client";
+} from "@lockstep/trading/client";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { firstAccount } from "../../connection/first-account.ts";

@@ -1,4 +1,4 @@
-import type { Api, HttpClient } from "@lockstep/client";
+import type { Api, HttpClient } from "@lockstep/trading/client";
 import { type Command, InvalidArgumentError } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { firstAccount } from "../../connection/first-account.ts";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { Api } from "@lockstep/client";
+import type { Api } from "@lockstep/gateway/client";
 import { digestOf } from "@lockstep/cluster/history/history-digest";
 import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
 import { DirectoryLock } from "@lockstep/cluster/log/disk/directory-lock";

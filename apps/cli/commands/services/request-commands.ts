@@ -2,7 +2,7 @@ import { Catalog, type RequestEntry } from "@lockstep/gateway/catalog";
 import { ClusterChannel } from "@lockstep/host/cluster-channel";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { DEVELOPER } from "@lockstep/host/demo/developer";
-import { type Api, LockstepError } from "@lockstep/client";
+import { type Api, LockstepError } from "@lockstep/gateway/client";
 import type { Command } from "commander";
 import type { Caller } from "@lockstep/domain/contract/cluster-port";
 import type { NamedCluster } from "../../connection/named-cluster.ts";

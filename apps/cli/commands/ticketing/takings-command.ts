@@ -2,10 +2,10 @@ import {
   type Asset,
   type HttpClient,
   LockstepError,
-  Markets,
+  Assets,
   type ticketing,
   writeAmount,
-} from "@lockstep/client";
+} from "@lockstep/theatre/client";
 import { csvTable } from "@lockstep/gateway/http/csv";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
@@ -38,7 +38,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .option("--csv", "print CSV for a spreadsheet")
     .action(async ({ from = 0, to = Infinity, csv }: TakingsOptions) => {
       const client = await cluster.gatewayClient();
-      const { assets } = await Markets.load(client);
+      const { all: assets } = await Assets.load(client);
       const shows = (await listShows(client)).filter(({ startsAt = 0 }) => startsAt >= from && startsAt < to);
       const rows: Record<string, string | number>[] = [];
       for (const show of shows) rows.push(...(await rowOf(client, show, assets)));

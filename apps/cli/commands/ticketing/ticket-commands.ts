@@ -1,6 +1,6 @@
 import { DEFAULT_APPLICATION } from "@lockstep/host/application";
 import { toolCommandOf } from "@lockstep/host/options/command-lines";
-import { type HttpClient, Markets, type ticketing, writeAmount } from "@lockstep/client";
+import { Assets, type HttpClient, type ticketing, writeAmount } from "@lockstep/theatre/client";
 import { type Command, InvalidArgumentError } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { firstAccount } from "../../connection/first-account.ts";
@@ -157,9 +157,9 @@ async function termsOf(
   client: HttpClient,
   showId: number,
 ): Promise<{ money: (minorUnits: number) => string; seatNames: SeatNames }> {
-  const [terms, { assets }] = await Promise.all([
+  const [terms, { all: assets }] = await Promise.all([
     client.query("ticketing.show", { showId }),
-    Markets.load(client),
+    Assets.load(client),
   ]);
   const asset = assets.find(({ assetId }) => assetId === terms.assetId);
   return {

@@ -1,4 +1,4 @@
-import type { LockstepError } from "@lockstep/client";
+import type { LockstepError } from "@lockstep/theatre/client";
 import { timeText } from "../units/time.ts";
 import { moneyText } from "./purchase/money.ts";
 import { showFeed } from "./show-feed.ts";

@@ -1,6 +1,6 @@
 import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
 import { shownPrice } from "@lockstep/domain/ticketing/prices/shown-price";
-import type { LockstepClient, ticketing } from "@lockstep/client";
+import type { LockstepClient, ticketing } from "@lockstep/theatre/client";
 import { effect, type Signal, signal } from "@preact/signals";
 import { keepTrying } from "../session/keep-trying.ts";
 import { client } from "../session/session.ts";

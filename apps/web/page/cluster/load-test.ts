@@ -1,4 +1,4 @@
-import { isTransient, type LockstepClient, type LockstepError } from "@lockstep/client";
+import { isTransient, type LockstepClient, type LockstepError } from "@lockstep/gateway/client";
 import { accountId } from "../session/reference-data.ts";
 import { client } from "../session/session.ts";
 

@@ -1,4 +1,4 @@
-import type { Api, LockstepClient } from "@lockstep/client";
+import type { Api, LockstepClient } from "@lockstep/gateway/client";
 import { effect, type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { SmallButton } from "../controls/buttons.tsx";

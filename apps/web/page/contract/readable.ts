@@ -1,4 +1,4 @@
-import { writeAmount } from "@lockstep/client";
+import { writeAmount } from "@lockstep/gateway/client";
 import { fullMomentText } from "../units/time.ts";
 import { wordsOf } from "./contract.ts";
 

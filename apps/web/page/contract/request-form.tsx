@@ -1,4 +1,4 @@
-import type { Api, LockstepClient, LockstepError } from "@lockstep/client";
+import type { Api, LockstepClient, LockstepError } from "@lockstep/gateway/client";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { ActionButton } from "../controls/buttons.tsx";

@@ -1,4 +1,4 @@
-import type { access } from "@lockstep/client";
+import type { access } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";

@@ -1,4 +1,4 @@
-import { type Asset, readAmount } from "@lockstep/client";
+import { type Asset, readAmount } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { submitted, typedInto } from "../controls/bound.ts";

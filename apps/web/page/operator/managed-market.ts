@@ -1,4 +1,4 @@
-import type { exchange, LockstepClient } from "@lockstep/client";
+import type { exchange, LockstepClient } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 import { type Answer, answered } from "../session/answered.ts";
 import type { Reply } from "../session/reply.ts";

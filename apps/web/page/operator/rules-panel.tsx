@@ -1,4 +1,4 @@
-import { type exchange, plainDecimal } from "@lockstep/client";
+import { type exchange, plainDecimal } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { SmallButton } from "../controls/buttons.tsx";

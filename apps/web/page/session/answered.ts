@@ -1,4 +1,4 @@
-import type { LockstepError } from "@lockstep/client";
+import type { LockstepError } from "@lockstep/gateway/client";
 import type { Signal } from "@preact/signals";
 
 /** Answer that a screen shows below its buttons. */

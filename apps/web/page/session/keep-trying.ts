@@ -1,4 +1,4 @@
-import type { LockstepClient } from "@lockstep/client";
+import type { LockstepClient } from "@lockstep/gateway/client";
 import { client } from "./session.ts";
 
 const PAUSE_MS = 1_000;

@@ -1,4 +1,4 @@
-import { type Balance, type LockstepClient, type OpenOrder, OwnAccount } from "@lockstep/client";
+import { type Balance, type LockstepClient, type OpenOrder, OwnAccount } from "@lockstep/trading/client";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
 import { effect, type Signal, signal } from "@preact/signals";
 import { clusterNowUs } from "./cluster-clock.ts";
@@ -47,6 +47,7 @@ export function followOwnAccount(): void {
       balances.value = own.balances;
     });
     const own = new OwnAccount(from, {
+      paymentChannels: ["ticketing.customer"],
       accountId: id,
       onChange: draw,
       onOrderEvent: ({ event, body, place }, order) => {

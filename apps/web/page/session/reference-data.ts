@@ -1,4 +1,4 @@
-import type { Asset, LockstepClient, MarketTerms } from "@lockstep/client";
+import type { Asset, LockstepClient, MarketTerms } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 import { person } from "./person.ts";
 import { MarketUnits } from "../units/market-units.ts";

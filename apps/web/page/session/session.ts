@@ -5,7 +5,7 @@ import {
   HttpClient,
   LockstepClient,
   type LockstepError,
-} from "@lockstep/client";
+} from "@lockstep/gateway/client";
 import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import { findNodeUrls, lookAtNodes, watchNodes } from "./nodes.ts";
 import { findPerson, leave, person } from "./person.ts";

@@ -1,4 +1,4 @@
-import type { ticketing } from "@lockstep/client";
+import type { ticketing } from "@lockstep/theatre/client";
 import type { HallPlan } from "@lockstep/domain/ticketing/halls/hall-plan";
 import { readHallText } from "@lockstep/domain/ticketing/seating/hall-text";
 import { SeatAttributes } from "@lockstep/domain/ticketing/ticketing-messages";

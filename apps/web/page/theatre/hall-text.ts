@@ -1,4 +1,4 @@
-import type { LockstepClient, ticketing } from "@lockstep/client";
+import type { LockstepClient, ticketing } from "@lockstep/theatre/client";
 import type { HallPlan, RowPlan, SeatPlan } from "@lockstep/domain/ticketing/halls/hall-plan";
 import { writeHallText } from "@lockstep/domain/ticketing/seating/hall-text-writer";
 import { SeatAttributes } from "@lockstep/domain/ticketing/ticketing-messages";

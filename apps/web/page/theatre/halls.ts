@@ -1,4 +1,4 @@
-import type { LockstepClient, ticketing } from "@lockstep/client";
+import type { LockstepClient, ticketing } from "@lockstep/theatre/client";
 import { type Signal, signal } from "@preact/signals";
 import { hallOf } from "../box-office/hall/hall.ts";
 

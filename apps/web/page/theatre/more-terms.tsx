@@ -1,4 +1,4 @@
-import { type Asset, readAmount } from "@lockstep/client";
+import { type Asset, readAmount } from "@lockstep/theatre/client";
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { typedInto } from "../controls/bound.ts";

@@ -1,4 +1,4 @@
-import type { Asset, ticketing } from "@lockstep/client";
+import type { Asset, ticketing } from "@lockstep/theatre/client";
 import { showFeed } from "../box-office/show-feed.ts";
 import { person } from "../session/person.ts";
 import { accountId, assets, loadReferenceData, roles } from "../session/reference-data.ts";

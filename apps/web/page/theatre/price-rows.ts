@@ -1,4 +1,4 @@
-import { type Asset, readAmount, type ticketing, writeAmount } from "@lockstep/client";
+import { type Asset, readAmount, type ticketing, writeAmount } from "@lockstep/theatre/client";
 import { isFixedUtf8Text } from "@lockstep/domain/contract/values/text";
 import { readTyped } from "../units/market-units.ts";
 

@@ -1,4 +1,4 @@
-import type { LockstepClient } from "@lockstep/client";
+import type { LockstepClient } from "@lockstep/theatre/client";
 import { type Signal, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { Reply } from "../session/reply.ts";

@@ -1,4 +1,4 @@
-import type { LockstepClient, ticketing } from "@lockstep/client";
+import type { LockstepClient, ticketing } from "@lockstep/theatre/client";
 import { scannedTexts } from "@lockstep/domain/ticketing/door/scanned-texts";
 
 /** Ticket as a door without network knows it. */

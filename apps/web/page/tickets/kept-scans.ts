@@ -1,4 +1,4 @@
-import type { LockstepError } from "@lockstep/client";
+import type { LockstepError } from "@lockstep/theatre/client";
 import { http } from "../session/session.ts";
 import { isUnanswered } from "../session/unanswered.ts";
 

@@ -1,4 +1,4 @@
-import type { LockstepClient, LockstepError, ticketing } from "@lockstep/client";
+import type { LockstepClient, LockstepError, ticketing } from "@lockstep/theatre/client";
 import { effect, type Signal, signal } from "@preact/signals";
 import type { Hold } from "../box-office/purchase/customer.ts";
 import type { Section } from "../box-office/hall/hall.ts";

@@ -1,4 +1,4 @@
-import type { LockstepError, ticketing } from "@lockstep/client";
+import type { LockstepError, ticketing } from "@lockstep/theatre/client";
 import { effect, type Signal, signal } from "@preact/signals";
 import { type Hall, hallOf } from "../box-office/hall/hall.ts";
 import { beginningOf, shows, type ShowSummary } from "../box-office/show-feed.ts";

@@ -1,4 +1,4 @@
-import type { LockstepError } from "@lockstep/client";
+import type { LockstepError } from "@lockstep/gateway/client";
 import { http } from "../session/session.ts";
 
 const TRIES_MAX = 8;

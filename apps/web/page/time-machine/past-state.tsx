@@ -1,4 +1,4 @@
-import type { LockstepApi } from "@lockstep/client";
+import type { LockstepApi } from "@lockstep/gateway/client";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";

@@ -1,4 +1,4 @@
-import { writeAmount } from "@lockstep/client";
+import { writeAmount } from "@lockstep/gateway/client";
 
 /** Formats an amount in minor units for display: `-1234567` of an asset with 2 decimals is `−12,345.67`. */
 export function amountText(minorUnits: number, asset: { readonly decimals: number }): string {

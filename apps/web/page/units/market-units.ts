@@ -1,4 +1,4 @@
-import { type Asset, Market, type MarketTerms, readAmount, UnitError } from "@lockstep/client";
+import { type Asset, Market, type MarketTerms, readAmount, UnitError } from "@lockstep/trading/client";
 import { amountText, groupedText } from "./decimal.ts";
 
 /** Greatest number of steps in a price or quantity. */

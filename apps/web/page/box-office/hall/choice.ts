@@ -1,4 +1,4 @@
-import type { LockstepError, ticketing } from "@lockstep/client";
+import type { LockstepError, ticketing } from "@lockstep/theatre/client";
 import { type Signal, signal } from "@preact/signals";
 import { accountId } from "../../session/reference-data.ts";
 import { client } from "../../session/session.ts";

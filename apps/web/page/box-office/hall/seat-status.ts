@@ -3,7 +3,7 @@ import { type Hold, holds, type Ticket, tickets } from "../purchase/customer.ts"
 import { picked } from "./choice.ts";
 import { selectedShowId } from "../show-feed.ts";
 import { computed, type ReadonlySignal } from "@preact/signals";
-import type { ticketing } from "@lockstep/client";
+import type { ticketing } from "@lockstep/theatre/client";
 
 /** A seat's status for the signed-in account. */
 export type SeatStatus = "free" | "picked" | "yours" | "taken";

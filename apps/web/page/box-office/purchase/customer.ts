@@ -1,4 +1,4 @@
-import type { LockstepClient, ticketing } from "@lockstep/client";
+import type { LockstepClient, ticketing } from "@lockstep/theatre/client";
 import { effect, type Signal, signal } from "@preact/signals";
 import { keepTrying } from "../../session/keep-trying.ts";
 import { accountId } from "../../session/reference-data.ts";

@@ -1,4 +1,4 @@
-import type { ticketing } from "@lockstep/client";
+import type { ticketing } from "@lockstep/theatre/client";
 
 type ShowDetails = ticketing.ShowDetails;
 

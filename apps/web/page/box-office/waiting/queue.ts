@@ -1,4 +1,4 @@
-import type { LockstepClient, ticketing } from "@lockstep/client";
+import type { LockstepClient, ticketing } from "@lockstep/theatre/client";
 import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import { accountId } from "../../session/reference-data.ts";
 import { client } from "../../session/session.ts";

@@ -1,4 +1,4 @@
-import type { ticketing } from "@lockstep/client";
+import type { ticketing } from "@lockstep/theatre/client";
 import { type Signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";

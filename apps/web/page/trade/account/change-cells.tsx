@@ -1,4 +1,4 @@
-import type { OpenOrder } from "@lockstep/client";
+import type { OpenOrder } from "@lockstep/trading/client";
 import type { Signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { LinkButton } from "../../controls/buttons.tsx";

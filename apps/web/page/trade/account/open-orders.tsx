@@ -1,4 +1,4 @@
-import type { OpenOrder } from "@lockstep/client";
+import type { OpenOrder } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX, RefObject } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";

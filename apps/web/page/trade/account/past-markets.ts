@@ -1,4 +1,4 @@
-import type { exchangeHistory, MarketTerms } from "@lockstep/client";
+import type { exchangeHistory, MarketTerms } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { keepTrying } from "../../session/keep-trying.ts";

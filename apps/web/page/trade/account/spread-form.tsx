@@ -1,4 +1,4 @@
-import type { exchange, LockstepError } from "@lockstep/client";
+import type { exchange, LockstepError } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { chosenInto, submitted, typedInto } from "../../controls/bound.ts";

@@ -1,4 +1,4 @@
-import type { LockstepApi } from "@lockstep/client";
+import type { LockstepApi } from "@lockstep/trading/client";
 import type { Trade } from "../market/market-feed.ts";
 
 export type CandleInterval = LockstepApi["queries"]["exchange.candles"]["fields"]["interval"];

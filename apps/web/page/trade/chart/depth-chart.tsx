@@ -1,4 +1,4 @@
-import type { PriceLevel } from "@lockstep/client";
+import type { PriceLevel } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { bookFrame, feed } from "../market/market-feed.ts";

@@ -1,4 +1,4 @@
-import type { exchange } from "@lockstep/client";
+import type { exchange } from "@lockstep/trading/client";
 import type { SeriesMarker, UTCTimestamp } from "lightweight-charts";
 import type { Candle } from "./candles.ts";
 

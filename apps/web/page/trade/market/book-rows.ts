@@ -1,4 +1,4 @@
-import type { PriceLevel } from "@lockstep/client";
+import type { PriceLevel } from "@lockstep/trading/client";
 
 export interface BookRow {
   readonly priceTicks: number;

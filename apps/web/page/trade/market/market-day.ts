@@ -1,4 +1,4 @@
-import type { exchange, LockstepClient } from "@lockstep/client";
+import type { exchange, LockstepClient } from "@lockstep/trading/client";
 import { effect, type Signal, signal } from "@preact/signals";
 import { client } from "../../session/session.ts";
 import { selectedMarketId } from "./market-feed.ts";

@@ -4,7 +4,7 @@ import {
   type LockstepError,
   OrderBook,
   type QueryOptions,
-} from "@lockstep/client";
+} from "@lockstep/trading/client";
 import { effect, type Signal, signal } from "@preact/signals";
 import { oncePerFrame } from "../../session/frame.ts";
 import { type Market, markets } from "../../session/reference-data.ts";

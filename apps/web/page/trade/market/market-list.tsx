@@ -1,4 +1,4 @@
-import type { exchange, LockstepClient } from "@lockstep/client";
+import type { exchange, LockstepClient } from "@lockstep/trading/client";
 import { effect, type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { later } from "../../controls/later.tsx";

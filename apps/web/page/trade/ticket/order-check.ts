@@ -1,4 +1,4 @@
-import type { PriceLevel } from "@lockstep/client";
+import type { PriceLevel } from "@lockstep/trading/client";
 import type { Market } from "../../session/reference-data.ts";
 import { type DraftField, type DraftValues, fieldsOf } from "./order-draft.ts";
 

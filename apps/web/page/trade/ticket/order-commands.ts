@@ -1,4 +1,4 @@
-import type { LockstepClient, LockstepError, OpenOrder } from "@lockstep/client";
+import type { LockstepClient, LockstepError, OpenOrder } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 import { refusalText } from "../../session/answered.ts";
 import { accountId, markets } from "../../session/reference-data.ts";

@@ -1,4 +1,4 @@
-import type { exchange } from "@lockstep/client";
+import type { exchange } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 
 /** Text fields of the order form. */

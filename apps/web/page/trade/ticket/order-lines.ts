@@ -1,4 +1,4 @@
-import type { OpenOrder } from "@lockstep/client";
+import type { OpenOrder } from "@lockstep/trading/client";
 import { effect } from "@preact/signals";
 import { type IChartApi, type IPriceLine, type ISeriesApi, LineStyle } from "lightweight-charts";
 import { look, styleColour } from "../../look/look.ts";

@@ -1,4 +1,4 @@
-import type { exchange, LockstepError } from "@lockstep/client";
+import type { exchange, LockstepError } from "@lockstep/trading/client";
 import { refusalText } from "../../session/answered.ts";
 import type { Market } from "../../session/reference-data.ts";
 import { momentText } from "../../units/time.ts";

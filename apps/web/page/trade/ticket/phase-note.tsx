@@ -1,4 +1,4 @@
-import type { exchange } from "@lockstep/client";
+import type { exchange } from "@lockstep/trading/client";
 import type { JSX } from "preact";
 import { phases } from "../market/market-list.tsx";
 

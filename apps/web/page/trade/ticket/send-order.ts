@@ -1,4 +1,4 @@
-import type { exchange, LockstepError } from "@lockstep/client";
+import type { exchange, LockstepError } from "@lockstep/trading/client";
 import { type Signal, signal } from "@preact/signals";
 import { QUESTION_MS } from "../../controls/repeated-presses.ts";
 import { accountId, type Market } from "../../session/reference-data.ts";

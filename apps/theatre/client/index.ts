@@ -1,0 +1,2 @@
+export * from "@lockstep/gateway/client";
+export type { ticketing, ticketingHistory } from "./theatre-api.ts";

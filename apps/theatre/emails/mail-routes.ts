@@ -1,0 +1,105 @@
+import type { ticketing } from "../client/index.ts";
+import { Role } from "@lockstep/domain/contract/context";
+import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import { type Html, html } from "../site/html.ts";
+import { sendPage, staffOnly } from "../staff/staff-pages.ts";
+import type { Outbox, StoredMail } from "./outbox.ts";
+
+interface OutboxRoute {
+  readonly Params: { readonly name: string; readonly nth: string };
+}
+
+/**
+ * Shows an operator the mails that were not delivered, and those in the outbox.
+ *
+ * @param outbox undefined if a mail server sends the mails
+ */
+export function mailRoutes(outbox: Outbox | undefined): GatewayPlugin {
+  return async (app) => {
+    // Emails in the outbox have codes and links by which their readers sign in.
+    const options = staffOnly(app, Role.Operator, "Only operators may read the mails of guests.");
+
+    app.get("/staff/mails", options, async ({ principal }, reply) => {
+      const { body } = await app.cluster.query(principal, "ticketing.mails", {});
+      const { waitingCount, undelivered } = body as unknown as ticketing.MailList;
+      const failed = html`<h2>Not delivered</h2>
+        <p>${waitingCount === 1 ? "1 mail waits" : `${waitingCount} mails wait`} to be sent.</p>
+        <ul>
+          ${undelivered.map(
+            ({ name, mail, kind, showId, reason, failedAt }) =>
+              html`<li>
+                ${name} &lt;${mail}&gt;, ${kind}, show ${showId}, ${timeText(failedAt / 1_000)}: ${reason}
+              </li>`,
+          )}
+        </ul>`;
+      return sendPage(reply, "Mails", html`${failed}${outbox !== undefined && listOf(outbox)}`);
+    });
+    if (outbox === undefined) return;
+    app.get<OutboxRoute>("/staff/mails/:name", options, ({ params: { name } }, reply) => {
+      const mail = outbox.read(name);
+      if (mail === undefined) return reply.callNotFound();
+      return sendPage(
+        reply,
+        mail.subject,
+        html`<p><a href="/staff/mails">All mails</a></p>
+          <p>To ${receiverOf(mail)}, ${timeText(mail.sentMs)}</p>
+          <ul>
+            ${mail.attachments.map(
+              ({ filename }, nth) => html`<li><a href="/staff/mails/${name}/${nth}">${filename}</a></li>`,
+            )}
+          </ul>
+          ${
+            mail.html !== undefined &&
+            html`<iframe
+              title="Mail"
+              sandbox="allow-popups allow-top-navigation-by-user-activation"
+              srcdoc="${withPictures(mail)}"
+            ></iframe>`
+          }
+          <pre>${mail.text}</pre>`,
+      );
+    });
+    app.get<OutboxRoute>("/staff/mails/:name/:nth", options, ({ params: { name, nth } }, reply) => {
+      const attachment = outbox.read(name)?.attachments[Number(nth)];
+      if (attachment === undefined) return reply.callNotFound();
+      const { content, contentType, filename } = attachment;
+      return reply
+        .type(contentType)
+        .header("content-disposition", `inline; filename*=UTF-8''${encodeURIComponent(filename)}`)
+        .header("content-security-policy", "default-src 'none'; style-src 'unsafe-inline'; sandbox")
+        .send(Buffer.from(content, "base64"));
+    });
+  };
+}
+
+function listOf(outbox: Outbox): Html {
+  const mails = outbox.names().map((name) => ({ name, mail: outbox.read(name) }));
+  return html`<h2>Outbox</h2>
+    <p>
+      There is no mail server, so the mails stay here. To send mails, start the nodes with
+      <code>--mail</code>.
+    </p>
+    <ul>
+      ${mails.map(
+        ({ name, mail }) =>
+          mail !== undefined &&
+          html`<li>
+            <a href="/staff/mails/${name}">${mail.subject}</a> to ${receiverOf(mail)},
+            ${timeText(mail.sentMs)}
+          </li>`,
+      )}
+    </ul>`;
+}
+
+const timeText = (ms: number): string => new Date(ms).toLocaleString("en-GB");
+const receiverOf = ({ to }: StoredMail): string =>
+  typeof to === "string" ? to : `${to.name ?? ""} <${to.address}>`.trim();
+
+/** Puts the pictures of a mail into its HTML, as mail programs do. */
+function withPictures({ html: text = "", attachments }: StoredMail): string {
+  return attachments.reduce(
+    (shown, { cid, contentType, content }) =>
+      cid === undefined ? shown : shown.replaceAll(`cid:${cid}`, `data:${contentType};base64,${content}`),
+    text,
+  );
+}

@@ -1,0 +1,283 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { ticketing } from "../client/index.ts";
+import { RejectedError } from "@lockstep/gateway/problem";
+import { limitMails } from "@lockstep/host/sign-in/mail-limit";
+import { addressProblem } from "../emails/mailer.ts";
+import { calendarOf, passesOf, printTickets } from "../documents/printed-tickets.ts";
+import { ticketsOf } from "./guest-tickets.ts";
+import type { Guest } from "./guests.ts";
+import type { Html } from "./html.ts";
+import { notice } from "./layout.ts";
+import type { Texts } from "./language.ts";
+import { cartPage, type HeldEvening, type HeldPlace } from "./pages/cart.ts";
+import { type Contact, contactIn, isComplete, NO_CONTACT, textOf } from "./pages/contact.ts";
+import { paymentPage, ticketsPage } from "./pages/tickets.ts";
+import { type Evening, kindsIn, priceOf } from "./repertoire.ts";
+import { FORM, GUEST_FORM, PAGE } from "./route-options.ts";
+import type { Site } from "./site.ts";
+
+interface CartRoute {
+  readonly Params: { readonly id: string };
+  readonly Querystring: {
+    readonly said?: string;
+    /** Present when the guest comes back from the payment service, after the payment or without one. */
+    readonly paid?: string;
+    readonly back?: string;
+  };
+  readonly Body: URLSearchParams;
+}
+
+/** Mails with tickets that one address gets on request. */
+const MAILS_IN_TEN_MINUTES = 3;
+/** Sentences that a page shows when its address names them, with their tone. */
+const SAID = {
+  timedOut: false,
+  paymentFailed: false,
+  paymentLate: false,
+  ticketsNotPaid: false,
+  ticketsPaidLate: false,
+  refused: false,
+  keptCopy: true,
+  thanks: true,
+  ticketsSent: true,
+  givenBack: true,
+  exchanged: true,
+  offered: true,
+  withdrawn: true,
+} as const;
+
+/** Cart, payment and tickets of a guest. */
+export function cartRoutes(app: FastifyInstance, site: Site): void {
+  const { guests, repertoire } = site;
+
+  const said = (request: FastifyRequest<CartRoute>): Html | undefined => {
+    const key = request.query.said as keyof typeof SAID;
+    return Object.hasOwn(SAID, key) ? notice(site.visit(request).language.say(key), SAID[key]) : undefined;
+  };
+
+  async function sendCart(
+    request: FastifyRequest<CartRoute>,
+    reply: FastifyReply,
+    held: readonly HeldEvening[],
+    contact: Contact,
+    text = said(request),
+  ): Promise<FastifyReply> {
+    const { nowUs } = site;
+    return site.send(request, reply, cartPage(site.visit(request), held, { contact, said: text, nowUs }));
+  }
+
+  app.get<CartRoute>("/cart", PAGE, async (request, reply) => {
+    const guest = await guests.find(request);
+    if (guest === undefined) return sendCart(request, reply, [], NO_CONTACT);
+    const held = await heldBy(site, guest);
+    const paymentId = held.find(({ hold }) => hold.paymentId !== undefined)?.hold.paymentId;
+    if (paymentId !== undefined) return reply.redirect(`/payments/${paymentId}`, 303);
+    const contact = await guest.office.query("ticketing.contact", { accountId: guest.accountId });
+    return sendCart(request, reply, held, contact);
+  });
+
+  /** Adds a form that changes a hold, and returns to the cart. */
+  const change = (
+    path: string,
+    act: (guest: Guest, request: FastifyRequest<CartRoute>) => Promise<unknown>,
+  ): void => {
+    app.post<CartRoute>(path, FORM, async (request, reply) => {
+      const guest = await guests.find(request);
+      try {
+        if (guest !== undefined) await act(guest, request);
+      } catch (error) {
+        return reply.redirect(`/cart?said=${sayingOf(error)}`, 303);
+      }
+      return reply.redirect("/cart", 303);
+    });
+  };
+  change("/cart/release/:id", async ({ office }, { params: { id: holdId } }) => {
+    await office.command("ticketing.release-hold", { holdId });
+    site.heldSeats.remove(holdId);
+  });
+  change("/cart/extend/:id", ({ office }, { params: { id: holdId } }) =>
+    office.command("ticketing.extend-hold", { holdId }),
+  );
+  change("/cart/guests", (guest, { body }) => chooseKinds(guest, body));
+
+  app.post<CartRoute>("/cart/pay", FORM, async (request, reply) => {
+    const { body: form } = request;
+    const { language } = site.visit(request);
+    const guest = await guests.find(request);
+    if (guest === undefined) return reply.redirect("/cart", 303);
+    const { office } = guest;
+    const contact = contactIn(form);
+    try {
+      await chooseKinds(guest, form);
+      const held = await heldBy(site, guest);
+      if (held.length === 0) return await reply.redirect("/cart?said=timedOut", 303);
+      const total = held.reduce((sum, { hold }) => sum + hold.amount, 0);
+      if (!isComplete(contact)) {
+        return await sendCart(request, reply, held, contact, notice(language.say("badContact")));
+      }
+      if (total !== Number(form.get("total"))) {
+        const amount = language.money(total, held[0]!.evening.asset);
+        return await sendCart(
+          request,
+          reply,
+          held,
+          contact,
+          notice(language.say("priceChanged", { amount })),
+        );
+      }
+      await guests.introduce(guest, contact, language);
+      const [first, ...others] = held.map(({ hold: { holdId } }) => ({ holdId }));
+      if (total === 0) {
+        await office.command("ticketing.buy-holds", { holds: [first!, ...others] });
+        return await reply.redirect("/tickets?said=thanks", 303);
+      }
+      const { paymentId } = await office.command("ticketing.request-payment", { ...first!, others });
+      return await reply.redirect(`/payments/${paymentId}`, 303);
+    } catch (error) {
+      if (error instanceof RejectedError && error.code === "PAYMENT_UNDER_WAY") {
+        return reply.redirect(`/payments/${String(error.problem["value"])}`, 303);
+      }
+      return reply.redirect(`/cart?said=${sayingOf(error)}`, 303);
+    }
+  });
+
+  app.get<CartRoute>("/payments/:id", PAGE, async (request, reply) => {
+    const guest = await guests.find(request);
+    // Staff and customers of a shop pay without a session of the site.
+    const isPaidElsewhere = guest === undefined && "paid" in request.query;
+    if (guest === undefined) return reply.redirect(isPaidElsewhere ? "/tickets?said=thanks" : "/cart", 303);
+    const payment = await guest.office.query("ticketing.payment", { paymentId: request.params.id });
+    const { status, holds, isForTickets } = payment;
+    if (status === "bought") {
+      for (const { holdId } of holds) site.heldSeats.remove(holdId);
+      return reply.redirect("/tickets?said=thanks", 303);
+    }
+    if (isForTickets && (status === "failed" || status === "refunded")) {
+      const key = status === "failed" ? "ticketsNotPaid" : "ticketsPaidLate";
+      return reply.redirect(`/tickets?said=${key}`, 303);
+    }
+    if (status === "failed") {
+      const { length } = await heldBy(site, guest);
+      return reply.redirect(`/cart?said=${length === 0 ? "timedOut" : "paymentFailed"}`, 303);
+    }
+    if (status === "refunded") return reply.redirect("/cart?said=paymentLate", 303);
+    const evening = await repertoire.evening(holds[0]!.showId);
+    const isPaid = "paid" in request.query || status !== "requested";
+    // While the payment service does not answer, the page loads itself again.
+    const url = isPaid ? undefined : await site.payments?.pageOf(request.params.id).catch(() => undefined);
+    const service = { url, isBack: "back" in request.query, takesMoney: isPaid || site.takesMoney };
+    return site.send(request, reply, paymentPage(site.visit(request), payment, evening, service));
+  });
+  app.post<CartRoute>("/payments/:id/give-up", FORM, async (request, reply) => {
+    const paymentId = request.params.id;
+    const payment = await (await guests.find(request))?.office.query("ticketing.payment", { paymentId });
+    if (payment?.status === "requested") await site.payments?.close(paymentId);
+    return reply.redirect(payment?.isForTickets === true ? "/tickets" : "/cart", 303);
+  });
+
+  app.get<CartRoute>("/tickets", PAGE, async (request, reply) => {
+    const guest = await guests.find(request);
+    if (guest === undefined) {
+      return site.send(request, reply, ticketsPage(site.visit(request), [], NO_CONTACT, said(request)));
+    }
+    const contact = await guest.office.query("ticketing.contact", { accountId: guest.accountId });
+    const all = await ticketsOf(site, guest);
+    return site.send(request, reply, ticketsPage(site.visit(request), all, contact, said(request)));
+  });
+
+  const hasEnough = limitMails(app, MAILS_IN_TEN_MINUTES, ({ body }) =>
+    textOf(body as URLSearchParams, "mail"),
+  );
+  app.post<CartRoute>("/tickets/send", GUEST_FORM, async (request, reply) => {
+    const mail = textOf(request.body, "mail");
+    if (!(await hasEnough(request)) && addressProblem(mail) === undefined) {
+      await site.staff.command("ticketing.send-tickets-again", { mail });
+    }
+    return reply.redirect("/tickets?said=ticketsSent", 303);
+  });
+
+  /** Link in a mail, which opens the tickets or the held seats on any device. */
+  app.get<{ Params: { key: string; page: string } }>("/guests/:key/:page", PAGE, async (request, reply) => {
+    const { key, page } = request.params;
+    const isKnown = await guests.open(request, reply, key);
+    return reply.redirect(isKnown && page === "cart" ? "/cart" : "/tickets", 303);
+  });
+
+  app.post("/sign-out", FORM, (request, reply) => {
+    guests.leave(request, reply);
+    return reply.redirect("/", 303);
+  });
+
+  for (const [path, type, write] of [
+    ["/tickets.pdf", "application/pdf", printTickets],
+    ["/tickets.pkpasses", "application/vnd.apple.pkpasses", passesOf],
+  ] as const) {
+    app.get(path, PAGE, async (request, reply) => {
+      const guest = await guests.find(request);
+      const all = guest === undefined ? [] : await ticketsOf(site, guest);
+      const valid = all.filter(({ tickets }) => tickets.length > 0);
+      const file = valid.length === 0 ? undefined : await write(site, site.visit(request).language, valid);
+      if (file === undefined) return reply.redirect("/tickets", 303);
+      return reply.type(type).header("cache-control", "private, no-store").send(file);
+    });
+  }
+
+  app.get("/tickets.ics", PAGE, async (request, reply) => {
+    const guest = await guests.find(request);
+    const all = guest === undefined ? [] : await ticketsOf(site, guest);
+    const coming = all.filter(({ evening }) => evening.show.phase !== "cancelled");
+    const file = calendarOf(site, coming, `${site.visit(request).origin}/tickets`);
+    if (file === undefined) return reply.redirect("/tickets", 303);
+    return reply.type("text/calendar; charset=utf-8").header("cache-control", "private, no-store").send(file);
+  });
+}
+
+async function heldBy(site: Site, { accountId, office }: Guest): Promise<HeldEvening[]> {
+  const { holds } = await office.query("ticketing.holds", { accountId });
+  const all = await Promise.all(holds.map(({ holdId }) => office.query("ticketing.hold", { holdId })));
+  return Promise.all(
+    all
+      .filter(({ status }) => status === "pending")
+      .map(async (hold) => {
+        const evening = await site.repertoire.evening(hold.showId);
+        return { hold, evening, places: await placesOf(site, evening, hold) };
+      }),
+  );
+}
+
+async function placesOf(
+  { repertoire }: Site,
+  evening: Evening,
+  hold: ticketing.HoldDetails,
+): Promise<readonly HeldPlace[]> {
+  const { seats, seatCount, sectionNumber, guests, amount } = hold;
+  const area = evening.sections.find(({ number }) => number === sectionNumber);
+  if (area?.category === undefined) {
+    return Promise.all(
+      seats.map(async ({ seat, price }) => ({ ...(await repertoire.placeOf(evening, seat)), price })),
+    );
+  }
+  const { name, category } = area;
+  if (kindsIn(evening, category).length < 2) {
+    return [{ name: `${name} × ${seatCount}`, category, price: amount }];
+  }
+  return Array.from({ length: seatCount }, (_, at) => ({
+    name: `${name} ${at + 1}`,
+    category,
+    price: priceOf(evening, category, guests[at]?.priceType),
+  }));
+}
+
+/** Applies the kinds of guests that a form has for its holds. */
+async function chooseKinds({ office }: Guest, form: URLSearchParams): Promise<void> {
+  for (const holdId of form.getAll("hold")) {
+    const guests = form.getAll(`guest-${holdId}`).map((priceType) => ({ priceType: Number(priceType) }));
+    if (guests.length > 0) await office.command("ticketing.choose-price-types", { holdId, guests });
+  }
+}
+
+/** Chooses the sentence for a refusal. A hold that is gone has usually timed out. */
+function sayingOf(error: unknown): keyof Texts {
+  if (!(error instanceof RejectedError)) throw error;
+  return /^(HOLD_|UNKNOWN_HOLD)/.test(error.code) ? "timedOut" : "refused";
+}

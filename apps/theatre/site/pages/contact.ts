@@ -1,0 +1,58 @@
+import { addressProblem } from "../../emails/mailer.ts";
+import { type Html, html } from "../html.ts";
+import type { Visit } from "../layout.ts";
+
+/** Name and mail address that a guest leaves with the office. */
+export interface Contact {
+  readonly name: string;
+  readonly mail: string;
+}
+
+export const NO_CONTACT: Contact = { name: "", mail: "" };
+
+/** Fields of a form for the guest's name and mail address. An incomplete address says so, and has the focus. */
+export function contactFields({ language }: Visit, { name, mail }: Contact): Html {
+  const isBad = mail !== "" && addressProblem(mail) !== undefined;
+  return html`<label>
+      ${language.say("yourName")}
+      <input name="name" value="${name}" maxlength="100" required autocomplete="name" />
+    </label>
+    <label>
+      ${language.say("yourMail")}
+      <input
+        type="email"
+        name="mail"
+        value="${mail}"
+        maxlength="254"
+        required
+        autocomplete="email"
+        pattern="[^@]+@[^@]+\\.[^@.]{2,}"
+        title="name@example.org"
+        ${isBad && html`aria-invalid="true" aria-describedby="bad-mail" autofocus`}
+      />
+    </label>
+    ${isBad && html`<p class="bad" id="bad-mail">${language.say("badMail", { mail })}</p>`}
+    <p class="hint">${language.say("contactUse")}</p>`;
+}
+
+/** Reads the fields of a form that `contactFields` wrote. */
+export const contactIn = (form: URLSearchParams): Contact => ({
+  name: textOf(form, "name"),
+  mail: textOf(form, "mail"),
+});
+
+export const isComplete = ({ name, mail }: Contact): boolean =>
+  name !== "" && name.length <= 100 && addressProblem(mail) === undefined;
+
+/** Returns a field of a form without blanks around it; empty if the form lacks the field. */
+export const textOf = (form: URLSearchParams, name: string): string => (form.get(name) ?? "").trim();
+
+/** Names the guest of this browser's session, with a button that ends the session. */
+export function signedIn({ language }: Visit, contact: Contact): Html | undefined {
+  if (!isComplete(contact)) return undefined; // The guest has still to type it.
+  const { name, mail } = contact;
+  return html`<form class="signed-in" method="post" action="/sign-out">
+    <span>${language.say("signedInAs", { name: `${name} (${mail})` })}</span>
+    <button class="quiet">${language.say("signOut")}</button>
+  </form>`;
+}

@@ -1,0 +1,302 @@
+import type { ticketing } from "../../client/index.ts";
+import { TimeZone } from "@lockstep/host/time-zone";
+import { type Content, type Html, html } from "../html.ts";
+import { notice, type Page, type Visit } from "../layout.ts";
+import { type Offer, offersForm } from "../other-ways/offers.ts";
+import { type Waiting, waitingForm } from "../other-ways/waiting-list.ts";
+import { type Evening, priceOf, type Section } from "../repertoire.ts";
+import { NO_CONTACT } from "./contact.ts";
+import { saleText } from "./programme.ts";
+import { colourOf, type DrawnSection, seatPlan } from "./seat-plan.ts";
+
+export interface ShowPage {
+  readonly evening: Evening;
+  /** Free places of each section, by its number. */
+  readonly free: ReadonlyMap<number, number>;
+  /** Sections on the plan; none until the visitor chooses a part of a large hall. */
+  readonly drawn: readonly DrawnSection[];
+  readonly picked: ReadonlySet<number>;
+  /** Sentence that the visitor should read first. */
+  readonly said: Html | undefined;
+  /** True if the visitor holds seats of the show. */
+  readonly isInCart: boolean;
+  /** Tickets for which the guest wants other seats; usually none. */
+  readonly exchangedIds: readonly string[];
+  /** Tickets that other guests offer. */
+  readonly offers: readonly Offer[];
+  /** Waiting list of a sold-out show, with the guest's place on it. */
+  readonly waiting: Waiting | undefined;
+  /** Waiting room before the show, with the visitor's place in it. */
+  readonly queue:
+    | { readonly drawAt: number; readonly place: ticketing.QueuePlaceDetails | undefined }
+    | undefined;
+}
+
+export function showPage(visit: Visit, show: ShowPage): Page {
+  const { house, language, origin } = visit;
+  const { evening, said, isInCart, queue, offers, waiting } = show;
+  const { showId, name, startsAt, phase } = evening.show;
+  const text = house.textOf(name, language);
+  const hasPicture = house.pictureOf(name) !== undefined;
+  const when =
+    startsAt === undefined ? language.say("withoutDate") : language.moment(startsAt, evening.timeZone);
+  return {
+    title: name,
+    description: `${when}, ${evening.hall.name}. ${text ?? ""}`.slice(0, 300).trim(),
+    picture: hasPicture ? `${origin}/shows/${showId}/picture` : undefined,
+    facts: eventOf(visit, evening),
+    refreshS: queue?.place === undefined ? undefined : 10,
+    body: html`
+      <p class="when">
+        ${startsAt === undefined ? when : html`<time datetime="${isoOf(startsAt, evening.timeZone)}">${when}</time>`}
+        · ${evening.hall.name}
+      </p>
+      ${said} ${isInCart && html`<p class="notice good"><a href="/cart">${language.say("toCart")}</a></p>`}
+      ${hasPicture && html`<img class="picture" src="/shows/${showId}/picture" alt="" />`}
+      ${text !== undefined && text.split(/\n\s*\n/).map((paragraph) => html`<p class="about">${paragraph}</p>`)}
+      ${priceTable(visit, evening)} ${saleOf(visit, show)}
+      ${!evening.isOver && offers.length > 0 && offersForm(visit, evening, offers, waiting?.contact ?? NO_CONTACT)}
+      ${!evening.isOver && (phase === "onSale" || phase === "announced") && codeForm(visit, showId)}
+    `,
+  };
+}
+
+/** Returns the forms for choosing seats, or the reason why the show has none. */
+function saleOf(visit: Visit, show: ShowPage): Content {
+  const { language } = visit;
+  const { evening, queue } = show;
+  const { phase, freeCount } = evening.show;
+  if (phase === "cancelled") return notice(language.say("cancelledLong"));
+  if (evening.isOver) return html`<p>${saleText(visit, evening)}</p>`;
+  if (phase === "onSale" && freeCount === 0 && show.waiting !== undefined && !show.isInCart) {
+    return html`<p>${saleText(visit, evening)}</p>
+      ${waitingForm(visit, evening, show.waiting)}`;
+  }
+  if (phase === "paused" || phase === "closed" || freeCount === 0) {
+    return html`<p>${saleText(visit, evening)}</p>`;
+  }
+  if (queue !== undefined) return waitingRoom(visit, evening, queue);
+  if (show.exchangedIds.length > 0) return exchangeForms(visit, show);
+  return html`
+    ${phase === "announced" && html`<p>${saleText(visit, evening)}</p>`} ${bestForm(visit, show)}
+    ${planForm(visit, show, { action: "hold", button: language.say("reservePicked") })}
+  `;
+}
+
+/** Returns the forms for choosing seats, or places of an area, in exchange for tickets. */
+function exchangeForms(visit: Visit, show: ShowPage): Html {
+  const { language } = visit;
+  const { evening, free, exchangedIds } = show;
+  const { length: count } = exchangedIds;
+  const fields = exchangedIds.map((id) => html`<input type="hidden" name="ticket" value="${id}" />`);
+  const areas = evening.sections.filter(({ number, category }) => {
+    return category !== undefined && (free.get(number) ?? 0) >= count;
+  });
+  return html`<p class="notice good">${language.say("exchangeSeats", { count })}</p>
+    ${planForm(visit, show, { action: "exchange", method: "get", button: language.say("exchange"), fields })}
+    ${
+      areas.length > 0 &&
+      html`<form class="cart" action="/shows/${evening.show.showId}/exchange">
+        ${fields}
+        ${areas.map(({ number, name }) => {
+          const text = language.say("exchangePlaces", { section: name });
+          return html`<button class="quiet" name="section" value="${number}">${text}</button>`;
+        })}
+      </form>`
+    }`;
+}
+
+function priceTable({ language }: Visit, evening: Evening): Html {
+  const { prices } = evening.show;
+  const categories = [...new Set(prices.map(({ category }) => category))];
+  return html`<section>
+    <h2>${language.say("prices")}</h2>
+    <ul class="prices">
+      ${categories.map((category) => {
+        const kinds = prices.filter((price) => price.category === category);
+        return html`<li>
+          <i class="c${colourOf(category)}"></i> ${language.say("category", { category })}:
+          ${kinds
+            .map(({ priceType, priceName = "" }) => {
+              const amount = priceOf(evening, category, priceType);
+              const price = language.money(amount, evening.asset);
+              const kind = priceName === "" ? language.say("normalPrice") : priceName;
+              if (kinds.length > 1) return `${kind}\u00a0${price}`;
+              return amount === 0 ? language.say("free") : price;
+            })
+            .join(" · ")}
+        </li>`;
+      })}
+    </ul>
+  </section>`;
+}
+
+function bestForm({ language }: Visit, { evening, free, drawn }: ShowPage): Html {
+  const { show, sections } = evening;
+  const seated = sections.filter(({ category }) => category === undefined);
+  const isSeated = seated.length > 0;
+  // The seats of a large hall are not loaded, so it may have places for wheelchairs.
+  const mayTakeWheelchairs =
+    drawn.length < seated.length ||
+    drawn.some(({ seats }) => seats.some(({ attributes }) => attributes.includes("accessible")));
+  const label = ({ number, name }: Section): string =>
+    `${name}: ${language.say("freePlaces", { count: free.get(number) ?? 0 })}`;
+  return html`<form class="best" method="post" action="/shows/${show.showId}/hold">
+    <h2>${language.say("bestSeats")}</h2>
+    <label>
+      ${language.say("seatCount")}
+      <input type="number" name="count" value="2" min="1" max="${show.accountSeatsMax}" required />
+    </label>
+    <label>
+      ${language.say("where")}
+      <select name="section">
+        ${isSeated && html`<option value="">${language.say("anywhere")}</option>`}
+        ${sections.map(
+          (section) =>
+            html`<option value="${section.number}" ${(free.get(section.number) ?? 0) === 0 && " disabled"}>
+              ${label(section)}
+            </option>`,
+        )}
+      </select>
+    </label>
+    ${
+      mayTakeWheelchairs &&
+      html`<label>
+        ${language.say("wheelchairs")}
+        <input type="number" name="wheelchairs" value="0" min="0" max="20" />
+      </label>`
+    }
+    <button>${language.say("reserveBest")}</button>
+  </form>`;
+}
+
+interface PlanForm {
+  /** Last part of the address that gets the form. */
+  readonly action: string;
+  /** `get` for a form that changes nothing yet. */
+  readonly method?: "get" | "post";
+  readonly button: string;
+  readonly fields?: Content;
+}
+
+function planForm(
+  visit: Visit,
+  { evening, free, drawn, picked, exchangedIds }: ShowPage,
+  { action, method = "post", button, fields }: PlanForm,
+): Content {
+  const { language } = visit;
+  const { show, asset } = evening;
+  const seated = evening.sections.filter(({ category }) => category === undefined);
+  if (seated.length === 0) return undefined;
+  const isInParts = drawn.length < seated.length;
+  const tickets = exchangedIds.map((id) => `&ticket=${id}`).join("");
+  return html`<form class="pick" method="${method}" action="/shows/${show.showId}/${action}" id="plan">
+    ${fields}
+    <h2>${language.say("pickSeats")}</h2>
+    ${
+      isInParts &&
+      html`<nav class="parts" aria-label="${language.say("parts")}">
+        ${seated.map(({ number, name }) => {
+          const isDrawn = drawn.some(({ section }) => section.number === number);
+          return html`<a
+            href="/shows/${show.showId}?part=${number}${tickets}#plan"
+            ${isDrawn && html` aria-current="true"`}
+          >
+            ${name} <small>${language.say("freePlaces", { count: free.get(number) ?? 0 })}</small>
+          </a>`;
+        })}
+      </nav>`
+    }
+    ${
+      drawn.length === 0
+        ? html`<p>${language.say("choosePart")}</p>`
+        : html`
+            ${isInParts && html`<input type="hidden" name="part" value="${drawn[0]?.section.number}" />`}
+            ${seatPlan(visit, evening, drawn, picked)}
+            <p class="legend">
+              <i></i> ${language.say("taken")} <i class="picked"></i> ${language.say("picked")}
+            </p>
+            <p class="choice">
+              <output
+                data-none="${language.say("nothingPicked")}"
+                data-forms="${language.say("pickedSeats", { count: 1 }).replace("1", "#")} | ${language.say("pickedSeats", { count: 2 }).replace("2", "#")}"
+                data-currency="${asset.code}"
+                data-decimals="${asset.decimals}"
+              ></output>
+              <button>${button}</button>
+            </p>
+          `
+    }
+  </form>`;
+}
+
+function codeForm({ language }: Visit, showId: number): Html {
+  return html`<form class="code" method="post" action="/shows/${showId}/code">
+    <label>
+      ${language.say("code")}
+      <input name="code" maxlength="24" required autocomplete="off" autocapitalize="characters" />
+    </label>
+    <button class="quiet">${language.say("useCode")}</button>
+  </form>`;
+}
+
+function waitingRoom(
+  { language }: Visit,
+  { show: { showId }, timeZone }: Evening,
+  { drawAt, place }: NonNullable<ShowPage["queue"]>,
+): Html {
+  const ahead = place?.aheadCount ?? 0;
+  const position = ahead === 0 ? language.say("queueNext") : language.say("queueAhead", { count: ahead });
+  return html`<section class="queue">
+    <h2>${language.say("queueTitle")}</h2>
+    ${
+      place === undefined
+        ? html`<p>${language.say("queueText")}</p>
+            <form method="post" action="/shows/${showId}/queue">
+              <button>${language.say("joinQueue")}</button>
+            </form>`
+        : html`<p role="status">
+            ${place.place === undefined ? language.say("queueDraw", { time: language.moment(drawAt, timeZone) }) : position}
+          </p>`
+    }
+  </section>`;
+}
+
+/** Describes a show in the vocabulary of schema.org. */
+function eventOf({ house, origin }: Visit, evening: Evening): object {
+  const { show, hall, asset } = evening;
+  const url = `${origin}/shows/${show.showId}`;
+  const availability = show.phase === "announced" ? "PreOrder" : show.freeCount === 0 ? "SoldOut" : "InStock";
+  const prices = show.prices.map(
+    ({ category, priceType }) => priceOf(evening, category, priceType) / 10 ** asset.decimals,
+  );
+  return {
+    "@context": "https://schema.org",
+    "@type": "TheaterEvent",
+    name: show.name,
+    url,
+    ...(show.startsAt !== undefined && { startDate: isoOf(show.startsAt, evening.timeZone) }),
+    eventStatus: `https://schema.org/${show.phase === "cancelled" ? "EventCancelled" : "EventScheduled"}`,
+    eventAttendanceMode: "https://schema.org/OfflineEventAttendanceMode",
+    location: { "@type": "Place", name: hall.name, address: house.address ?? house.name },
+    organizer: { "@type": "Organization", name: house.name, url: origin },
+    ...(house.pictureOf(show.name) !== undefined && { image: `${url}/picture` }),
+    offers: {
+      "@type": "AggregateOffer",
+      url,
+      lowPrice: Math.min(...prices),
+      highPrice: Math.max(...prices),
+      priceCurrency: asset.code,
+      availability: `https://schema.org/${availability}`,
+      ...(show.onSaleAt > 0 && { validFrom: isoOf(show.onSaleAt, evening.timeZone) }),
+    },
+  };
+}
+
+/** Writes a time in the clock of a place, with its distance from Greenwich: `2027-03-02T19:30:00+01:00`. */
+function isoOf(timeUs: number, timeZone: string): string {
+  const minutes = TimeZone.named(timeZone)!.offsetAt(timeUs / 1_000);
+  const local = new Date(timeUs / 1_000 + minutes * 60_000).toISOString().slice(0, 19);
+  const [hours, rest] = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60];
+  return `${local}${minutes < 0 ? "-" : "+"}${String(hours).padStart(2, "0")}:${String(rest).padStart(2, "0")}`;
+}

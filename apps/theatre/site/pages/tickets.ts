@@ -1,0 +1,108 @@
+import type { ticketing } from "../../client/index.ts";
+import { renderSVG } from "uqr";
+import { Html, html } from "../html.ts";
+import { notice, type Page, type Visit } from "../layout.ts";
+import type { TicketsOfEvening } from "../guest-tickets.ts";
+import type { Evening } from "../repertoire.ts";
+import { type Contact, signedIn } from "./contact.ts";
+
+export function ticketsPage(
+  visit: Visit,
+  all: readonly TicketsOfEvening[],
+  contact: Contact,
+  said: Html | undefined,
+): Page {
+  const { language } = visit;
+  return {
+    title: language.say("yourTickets"),
+    body: html`
+      ${said}
+      <p class="hint">${language.say(all.length === 0 ? "noTickets" : "ticketsKept")}</p>
+      ${
+        all.length === 0 &&
+        html`<form class="cart" method="post" action="/tickets/send">
+          <p>${language.say("askForTickets")}</p>
+          <label>
+            ${language.say("yourMail")}
+            <input type="email" name="mail" maxlength="254" required autocomplete="email" />
+          </label>
+          <button>${language.say("sendTickets")}</button>
+        </form>`
+      }
+      ${all.length > 0 && html`<button class="quiet" data-prints hidden>${language.say("print")}</button>`}
+      ${
+        all.some(({ tickets }) => tickets.length > 0) &&
+        html`<p class="files">
+          <a href="/tickets.pdf">${language.say("asDocument")}</a> ·
+          <a href="/tickets.ics">${language.say("asCalendar")}</a>
+          ${
+            visit.house.passSigner !== undefined &&
+            html`· <a href="/tickets.pkpasses">${language.say("asPasses")}</a>`
+          }
+        </p>`
+      }
+      ${all.map(({ evening, tickets }) => {
+        const { show, hall, asset } = evening;
+        const when = show.startsAt === undefined ? "" : language.moment(show.startsAt, evening.timeZone);
+        return html`<section class="evening">
+          <h2>${show.name}</h2>
+          <p class="when">${when} · ${hall.name}</p>
+          ${show.phase === "cancelled" && notice(language.say("cancelledTicket"))}
+          <ul class="tickets">
+            ${tickets.map(
+              ({ place, price, kind, code, ticketId }) =>
+                html`<li>
+                  <div role="img" aria-label="${language.say("codeOf", { place })}">
+                    ${new Html(renderSVG(code, { ecc: "M" }))}
+                  </div>
+                  <b>${place}</b>
+                  <span>${language.money(price, asset)} ${kind}</span>
+                  <small>${ticketId}</small>
+                </li>`,
+            )}
+          </ul>
+          ${
+            tickets.length > 0 &&
+            html`<p><a href="/tickets/${show.showId}">${language.say("changeTickets")}</a></p>`
+          }
+        </section>`;
+      })}
+      ${contact.mail !== "" && html`<p class="files"><a href="/receipts">${language.say("receipts")}</a></p>`}
+      ${signedIn(visit, contact)}
+    `,
+  };
+}
+
+interface PaymentService {
+  /** Page of the payment service; undefined if the guest has paid there, or the service has no page. */
+  readonly url: string | undefined;
+  /** True if the guest has left that page without a payment. */
+  readonly isBack: boolean;
+  /** False if the house has no payment service, and a clerk has to take the money. */
+  readonly takesMoney: boolean;
+}
+
+/** Leads to the payment service, or shows the progress of a payment and loads itself again until the outcome is known. */
+export function paymentPage(
+  { language, house }: Visit,
+  { paymentId, amount }: ticketing.PaymentDetails,
+  evening: Evening,
+  { url, isBack, takesMoney }: PaymentService,
+): Page {
+  const title = language.say("paying");
+  const money = language.money(amount, evening.asset);
+  if (url === undefined) {
+    const text = language.say(takesMoney ? "payingText" : "payAtTheatre", { amount: money });
+    return { title, refreshS: 2, body: html`<p role="status">${text}</p>` };
+  }
+  // Payment services refuse to be shown in a frame of another site.
+  const isFramed = house.frames.length > 0;
+  return {
+    title,
+    ...(!isBack && !isFramed && { leadsTo: url }),
+    body: html`<form class="cart" method="post" action="/payments/${paymentId}/give-up">
+      <p><a class="button" href="${url}" target="_top">${language.say("pay", { amount: money })}</a></p>
+      <button class="quiet">${language.say("backToSeats")}</button>
+    </form>`,
+  };
+}

@@ -1,0 +1,114 @@
+import { promisify } from "node:util";
+import { gzip } from "node:zlib";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { Role } from "@lockstep/domain/contract/context";
+import { cookieOf, secureAttribute } from "@lockstep/gateway/access/session-cookie";
+import { ANONYMOUS } from "@lockstep/gateway/gateway-plugin";
+import type {} from "@lockstep/host/node-plugin"; // app.secretFor
+import { assetTags } from "@lockstep/web/page-assets";
+import { sendMails } from "../emails/mail-sender.ts";
+import type { Mailer } from "../emails/mailer.ts";
+import type { HostedPayments } from "../payments/payment-provider.ts";
+import type {} from "../payments/payments-plugin.ts"; // app.payments
+import { ProofOfWork } from "../documents/proof-of-work.ts";
+import { TicketCodes } from "../documents/ticket-codes.ts";
+import { Guests } from "./guests.ts";
+import type { House } from "./house.ts";
+import { chooseLanguage } from "./language.ts";
+import { layout, type Page, type Visit } from "./layout.ts";
+import { type Office, officeFor } from "./office.ts";
+import { Repertoire } from "./repertoire.ts";
+import { SeatsByAddress } from "./seats-by-address.ts";
+
+/** Most seats that the guests of one connection may hold at a time without paying. */
+const HELD_PER_CONNECTION_MAX = 60;
+const LANGUAGE_KEPT_S = 365 * 86_400;
+
+/** Parts that all pages of a theatre's site use. */
+export class Site {
+  readonly house: House;
+  readonly repertoire: Repertoire;
+  readonly guests: Guests;
+  readonly codes: TicketCodes;
+  readonly heldSeats: SeatsByAddress = new SeatsByAddress(HELD_PER_CONNECTION_MAX);
+  readonly proofs: ProofOfWork;
+  readonly mailer: Mailer;
+  /** Payment service with pages of its own; undefined for the demo's, which has none. */
+  readonly payments: HostedPayments | undefined;
+  /** True if a service takes the money of guests: that of the house, or the demo's. */
+  readonly takesMoney: boolean;
+  /** The cluster's services in the site's own name. */
+  readonly staff: Office;
+  readonly #app: FastifyInstance;
+
+  constructor(app: FastifyInstance, house: House) {
+    this.#app = app;
+    this.house = house;
+    this.mailer = app.mailer as Mailer; // As `application.mailer` makes it.
+    this.payments = app.payments;
+    const { demo, production } = app.nodeOptions;
+    this.takesMoney = app.payments !== undefined || (demo && !production); // The demo does not run in production.
+    this.staff = officeFor(app.cluster, { principalId: 0, roles: Role.Operator });
+    const isLeader = (): boolean => app.cluster.port.status().role === "leader";
+    app.addHook("onClose", sendMails(this, isLeader, app.log));
+    this.repertoire = new Repertoire(officeFor(app.cluster, ANONYMOUS), () => this.nowUs, house.timeZone);
+    this.guests = new Guests(app.cluster, app.secretFor("sessions of guests"));
+    this.codes = new TicketCodes(app.secretFor("ticket codes"));
+    this.proofs = new ProofOfWork(app.secretFor("proofs of customers"));
+  }
+
+  /** Time of the cluster in microseconds since 1970, which deadlines follow. */
+  get nowUs(): number {
+    return (Date.now() - (this.#app.cluster.port.status().clockOffsetMs ?? 0)) * 1_000;
+  }
+
+  /** Public address of the site, for mails. */
+  get origin(): string {
+    return this.house.url ?? this.#app.cluster.port.status().leaderGatewayUrl ?? "http://127.0.0.1:8080";
+  }
+
+  visit(request: FastifyRequest): Visit {
+    const { headers, query, url, protocol, host } = request;
+    const { house } = this;
+    const { languages } = house;
+    const asked = (query as Record<string, string>)["language"] ?? "";
+    const language =
+      languages.get(asked) ??
+      languages.get(cookieOf(request, "language")) ??
+      chooseLanguage(languages, headers["accept-language"] ?? "") ??
+      languages.get(house.language)!;
+    return { house, language, origin: house.url ?? `${protocol}://${host}`, path: url.split("?", 1)[0]! };
+  }
+
+  async send(request: FastifyRequest, reply: FastifyReply, page: Page): Promise<FastifyReply> {
+    const visit = this.visit(request);
+    const { language } = request.query as Record<string, string>;
+    if (language === visit.language.code) {
+      const attributes = `Max-Age=${LANGUAGE_KEPT_S}; Path=/; SameSite=Lax${secureAttribute(request, reply)}`;
+      reply.header("set-cookie", `language=${language}; ${attributes}`);
+    }
+    reply
+      .type("text/html; charset=utf-8")
+      .header("cache-control", "private, no-cache")
+      .header("vary", "Accept-Encoding, Accept-Language, Cookie")
+      .header("referrer-policy", "same-origin")
+      .header("content-security-policy", this.#policy());
+    const text = layout(visit, page, await assetTags("site"));
+    if (!/\bgzip\b/.test(request.headers["accept-encoding"] ?? "")) return reply.send(text);
+    return reply.header("content-encoding", "gzip").send(await promisify(gzip)(text));
+  }
+
+  #policy(): string {
+    const { frames } = this.house;
+    return [
+      "default-src 'none'",
+      "script-src 'self'",
+      "style-src 'self' 'unsafe-inline'", // Seats have their places on the plan as styles.
+      "img-src 'self' data:",
+      "connect-src 'self'",
+      "base-uri 'none'",
+      "form-action 'self'",
+      `frame-ancestors ${frames.length === 0 ? "'none'" : frames.join(" ")}`,
+    ].join("; ");
+  }
+}

@@ -1,0 +1,218 @@
+import type { accounts, ticketing, ticketingHistory } from "../client/index.ts";
+import type { Receipt } from "../books/bills.ts";
+import type { NamedShow } from "../books/show-names.ts";
+import type { MatchedTransfer, TransferResult } from "../payments/bank/match-transfers.ts";
+import { referenceOf } from "../payments/bank/transfer-reference.ts";
+import { confirmed, NO_DEFAULT_BUTTON } from "../site/confirmation.ts";
+import { type Html, html } from "../site/html.ts";
+import type { HouseClock } from "./house-clock.ts";
+import { decimal, WAYS } from "./month-file.ts";
+
+type Asset = accounts.AssetList["assets"][number];
+
+const RESULTS: Readonly<Record<TransferResult, string>> = {
+  paid: "paid",
+  known: "paid by this transfer before",
+  late: "the seats are gone: the money goes back",
+  noReference: "no reference",
+  severalReferences: "several references",
+  unknownInvoice: "no such invoice",
+  wrongAmount: "another amount",
+  wrongCurrency: "another currency",
+  paidBefore: "the invoice was paid before",
+  cancelled: "the invoice was cancelled",
+};
+
+export interface MoneyFacts {
+  readonly assets: readonly Asset[];
+  readonly clock: HouseClock;
+  readonly owed: ticketing.OwedMoneyList;
+  readonly invoices: ticketing.InvoiceList["invoices"];
+  readonly clerks: ticketingHistory.ClerkCashList["clerks"];
+  /** Names of the clerks, by their principals. */
+  readonly people: ReadonlyMap<number, string>;
+  readonly shows: ReadonlyMap<number, NamedShow>;
+  /** Accounts that take money for tickets. */
+  readonly payees: readonly number[];
+  /** Latest receipts of the day, the newest first. */
+  readonly receipts: readonly Receipt[];
+  /** Hold for which the clerk wants to write an invoice; may be empty. */
+  readonly holdId: string;
+  /** Day of the clerks' cash, such as `2027-03-02`. */
+  readonly day: string;
+  /** Transfers of the bank's file that was just read. */
+  readonly transfers: readonly MatchedTransfer[] | undefined;
+  /** Sentence about what was just done. */
+  readonly said: string | undefined;
+}
+
+/** Money of the ticket office: what is open, the bank's file, the cash of each clerk, and the books of a month. */
+export function moneyPage(facts: MoneyFacts): Html {
+  const {
+    assets,
+    clock,
+    owed,
+    invoices,
+    clerks,
+    people,
+    shows,
+    payees,
+    receipts,
+    holdId,
+    day,
+    transfers,
+    said,
+  } = facts;
+  const titleOf = (showId: number): string => {
+    const { name = "", startsAt } = shows.get(showId) ?? {};
+    return startsAt === undefined ? name : `${name}, ${clock.text(startsAt)}`;
+  };
+  const money = (assetId: number, amount: number): string => {
+    const { code, decimals } = assets.find((asset) => asset.assetId === assetId) ?? { code: "", decimals: 0 };
+    return `${decimal(amount, decimals)} ${code}`;
+  };
+  return html`${said !== undefined && html`<p role="status"><b>${said}</b></p>`}
+    ${transfers !== undefined && transferList(transfers)}
+    <h2>Guests get money back</h2>
+    ${table(
+      ["Guest", "Show", "Amount", "Way", "Action"],
+      [
+        ...owed.refunds.map(({ refundId, name, accountId, showId, assetId, amount, way, isRefused }) => [
+          name || `account ${accountId}`,
+          titleOf(showId),
+          money(assetId, amount),
+          isRefused ? "the card could not take it" : WAYS[way],
+          (isRefused || way === "transfer") &&
+            html`<form method="post" action="/staff/money/refunds/${refundId}">
+              ${confirmed("Book the refund", `Has the guest received ${money(assetId, amount)}?`, [isRefused && html`<button>Paid in cash</button> `, html`<button name="way" value="transfer">Transferred</button>`])}
+            </form>`,
+        ]),
+        ...owed.accounts.map(({ accountId, name, assetId, amount }) => [
+          name || `account ${accountId}`,
+          "",
+          money(assetId, amount),
+          "cash, from the account",
+          html`<form method="post" action="/staff/money/accounts/${accountId}">
+            <input type="hidden" name="asset" value="${assetId}" />
+            ${confirmed("Book the refund", `Has the guest received ${money(assetId, amount)}?`, html`<button name="amount" value="${amount}">Paid in cash</button>`)}
+          </form>`,
+        ]),
+        ...owed.shows.map(({ showId, assetId, amount, ticketCount }) => [
+          ticketCount === 1 ? "1 ticket" : `${ticketCount} tickets`,
+          titleOf(showId),
+          money(assetId, amount),
+          "cash, for the tickets",
+          "",
+        ]),
+      ],
+    )}
+    <h2>Invoices</h2>
+    ${table(
+      ["Invoice", "For", "Amount", "Reference", "Seats held until", "Action"],
+      invoices.map(({ paymentId, invoiceNumber, recipient, assetId, amount, payBy }) => [
+        html`<a href="/staff/money/invoices/${paymentId}">${invoiceNumber}</a>`,
+        recipient.split("\n", 1)[0],
+        money(assetId, amount),
+        referenceOf(paymentId),
+        payBy === 0 ? "free again" : clock.text(payBy),
+        html`<form method="post" action="/staff/money/invoices/${paymentId}">
+          ${confirmed("Cancel", "The invoice becomes void, and its seats are free.", html`<button>Cancel the invoice</button>`)}
+        </form>`,
+      ]),
+    )}
+    <details id="invoice" ${holdId !== "" && "open"}>
+      <summary>Write an invoice</summary>
+      <form method="post" action="/staff/money/invoices">
+        <label>Number of the hold <input name="hold" value="${holdId}" inputmode="numeric" required /></label>
+        <label>Seats wait until <input type="date" name="until" min="${day}" required /></label>
+        <label
+          >Name and address <textarea name="recipient" rows="4" maxlength="200" required></textarea>
+        </label>
+        <button>Write</button>
+      </form>
+    </details>
+    <form method="post" action="/staff/money/bank" enctype="multipart/form-data">
+      <label>File of the bank (CAMT.053 or CSV) <input type="file" name="file" required /></label>
+      <button>Find payments</button>
+    </form>
+    <h2>Cash</h2>
+    <form>
+      <label>Day <input type="date" name="day" value="${day}" /></label> <button>Show</button>
+    </form>
+    ${table(
+      ["Clerk", "Cash", "Paid out of accounts", "Card terminal"],
+      clerks.map(({ clerkPrincipalId, assetId, cashAmount, paidOutAmount, terminalAmount }) => [
+        people.get(clerkPrincipalId),
+        money(assetId, cashAmount),
+        money(assetId, paidOutAmount),
+        money(assetId, terminalAmount),
+      ]),
+    )}
+    <h2>Latest receipts of the day</h2>
+    ${table(
+      ["Receipt", "Time", "Show", "Amount", "Way"],
+      receipts.map(({ payeeAccountId, receiptNumber, issuedAtUs, showId, assetId, amount, way }) => [
+        html`<a href="/staff/money/receipts/${payeeAccountId}?time=${issuedAtUs}&number=${receiptNumber}"
+          >${receiptNumber}</a
+        >`,
+        clock.text(issuedAtUs).slice(11),
+        titleOf(showId),
+        money(assetId, amount),
+        WAYS[way],
+      ]),
+    )}
+    <h2>Books</h2>
+    ${booksForm(payees, day)}
+    <h2>Delete a guest's data</h2>
+    <form method="post" action="/staff/money/forget">
+      <label>Mail address, or the name that the window noted <input name="guest" required /></label>
+      ${NO_DEFAULT_BUTTON}
+      ${confirmed("Delete name and address", "This cannot be undone.", html`<button>Delete them for good</button>`)}
+    </form>`;
+}
+
+/** Form for the books of a month. @param accountIds the accounts that take money for tickets */
+export function booksForm(accountIds: readonly number[], day: string): Html {
+  if (accountIds.length === 0) return html`<p>The books have no receipt yet.</p>`;
+  return html`<form action="/staff/money/month">
+    <label>
+      Account that takes the money
+      <select name="account">
+        ${accountIds.map((accountId) => html`<option>${accountId}</option>`)}
+      </select>
+    </label>
+    <label>Month <input type="month" name="month" value="${day.slice(0, 7)}" required /></label>
+    <button>Download</button>
+  </form>`;
+}
+
+function transferList(transfers: readonly MatchedTransfer[]): Html {
+  return html`<h2>Transfers in the bank's file</h2>
+    ${table(
+      ["Day", "From", "Amount", "Purpose", "Result"],
+      transfers.map(({ bookedOn, payer, amount, currency = "", text, result }) => [
+        bookedOn,
+        payer,
+        `${amount} ${currency}`,
+        text,
+        RESULTS[result],
+      ]),
+    )}`;
+}
+
+type Cell = Html | string | number | false | undefined;
+
+function table(head: readonly string[], rows: readonly (readonly Cell[])[]): Html {
+  if (rows.length === 0) return html`<p>None.</p>`;
+  return html`<table>
+    <tr>
+      ${head.map((cell) => html`<th>${cell}</th>`)}
+    </tr>
+    ${rows.map(
+      (row) =>
+        html`<tr>
+          ${row.map((cell) => html`<td>${cell}</td>`)}
+        </tr>`,
+    )}
+  </table>`;
+}

@@ -1,0 +1,114 @@
+import type { ticketingHistory } from "../client/index.ts";
+import { csvTable } from "@lockstep/gateway/http/csv";
+import { allPages } from "../books/all-pages.ts";
+import { showNames } from "../books/show-names.ts";
+import type { Office } from "../site/office.ts";
+import type { HouseClock } from "./house-clock.ts";
+
+/** Names of the ways of money in lists for people. */
+export const WAYS: Readonly<Record<ticketingHistory.PaymentWay, string>> = {
+  account: "customer's account",
+  cash: "cash",
+  card: "card, online",
+  terminal: "card, window",
+  transfer: "bank transfer",
+};
+
+const COLUMNS =
+  "kind number date show showDate way currency amount taxRate tax kept taken givenBack clerk recipient".split(
+    " ",
+  );
+
+/**
+ * Writes the books of a month as a table: a row for each receipt, the totals by tax rate and way, and the invoices.
+ *
+ * @param office requests of an owner of the account, or of an operator
+ * @param accountId the account that takes the money for tickets
+ * @param month such as `2027-03`
+ */
+export async function monthFile(
+  office: Office,
+  accountId: number,
+  month: string,
+  clock: HouseClock,
+): Promise<string> {
+  const period = { accountId, ...clock.month(month) };
+  const { assets } = await office.query("accounts.assets", {});
+  const receiptPages = await allPages((paging) =>
+    office.query("ticketing.receipts", { ...period, ...paging }),
+  );
+  const invoicePages = await allPages((paging) =>
+    office.query("ticketing.written-invoices", { ...period, ...paging }),
+  );
+  const receipts = receiptPages.flatMap((page) => page.receipts);
+  const lines = invoicePages.flatMap((page) => page.lines);
+  const { sums } = await office.query("ticketing.receipt-sums", period);
+  const shows = await showNames(
+    office,
+    [...receipts, ...lines].map(({ showId }) => showId),
+  );
+
+  const money = (assetId: number, taxPpm: number, amounts: Readonly<Record<string, number>>): object => {
+    const { code, decimals } = assets.find((asset) => asset.assetId === assetId)!;
+    const written = Object.entries(amounts).map(([column, amount]) => [column, decimal(amount, decimals)]);
+    return { currency: code, taxRate: rateText(taxPpm), ...Object.fromEntries(written) };
+  };
+  const about = ({
+    showId,
+    issuedAtUs,
+  }: {
+    readonly showId: number;
+    readonly issuedAtUs: number;
+  }): object => {
+    const { name, startsAt } = shows.get(showId)!;
+    return { date: clock.text(issuedAtUs), show: name, showDate: startsAt && clock.text(startsAt) };
+  };
+  return csvTable(COLUMNS, [
+    ...receipts.map((row) => ({
+      kind: row.isFee ? "fee receipt" : "receipt",
+      number: row.receiptNumber,
+      ...about(row),
+      way: WAYS[row.way],
+      ...money(row.assetId, row.taxPpm, { amount: row.amount, tax: row.taxAmount, kept: row.keptAmount }),
+      clerk: row.clerkPrincipalId,
+    })),
+    ...sums.map(
+      ({
+        assetId,
+        taxPpm,
+        way,
+        takenAmount: taken,
+        returnedAmount: givenBack,
+        taxAmount: tax,
+        keptAmount: kept,
+      }) => ({
+        kind: "total",
+        way: WAYS[way],
+        ...money(assetId, taxPpm, { amount: taken - givenBack, tax, kept, taken, givenBack }),
+      }),
+    ),
+    ...lines.flatMap((line) => {
+      const { invoiceNumber: number, isCancelled, assetId, amount, feeAmount, taxPpm, taxAmount } = line;
+      const sign = isCancelled ? -1 : 1;
+      const recipient = line.recipient.replaceAll("\n", ", ");
+      const invoice = {
+        kind: isCancelled ? "cancelled invoice" : "invoice",
+        number,
+        ...about(line),
+        recipient,
+      };
+      const price = money(assetId, taxPpm, { amount: sign * (amount - feeAmount), tax: sign * taxAmount });
+      const fee = money(assetId, 0, { amount: sign * feeAmount, tax: 0 });
+      return (feeAmount === 0 ? [price] : [price, fee]).map((amounts) => ({ ...invoice, ...amounts }));
+    }),
+  ]);
+}
+
+const rateText = (ppm: number): string => `${ppm / 10_000} %`;
+
+/** Writes minor units with their decimals: `-45.00`. */
+export function decimal(amount: number, decimals: number): string {
+  const digits = String(Math.abs(amount)).padStart(decimals + 1, "0");
+  const sign = amount < 0 ? "-" : "";
+  return decimals === 0 ? sign + digits : `${sign}${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`;
+}

@@ -1,0 +1,36 @@
+import { type Asset, Assets, type LockstepApi, type Requester } from "@lockstep/gateway/client";
+import { findNamed } from "@lockstep/gateway/client/units/names";
+import { Market } from "./market.ts";
+
+/** All markets and assets of an exchange, by symbol, code or id. */
+export class Markets {
+  private constructor(
+    readonly all: readonly Market[],
+    readonly assets: readonly Asset[],
+  ) {}
+
+  static async load(client: Pick<Requester<LockstepApi>, "query">): Promise<Markets> {
+    const [{ markets }, { assets }] = await Promise.all([
+      client.query("exchange.markets", {}),
+      client.query("accounts.assets", {}),
+    ]);
+    const assetOf = (id: number): Asset => assets.find(({ assetId }) => assetId === id)!;
+    const all = markets.map((terms) => {
+      return new Market(terms, assetOf(terms.baseAssetId), assetOf(terms.quoteAssetId));
+    });
+    return new Markets(all, assets);
+  }
+
+  /**
+   * @param name symbol, as `BTC-USD`, `btc-usd` or `BTC/USD`, or id
+   * @throws LockstepError UNKNOWN_MARKET with the known symbols
+   */
+  market(name: string | number): Market {
+    return findNamed("market", name, this.all, ({ marketId, symbol }) => [marketId, symbol]);
+  }
+
+  /** @throws LockstepError UNKNOWN_ASSET with the known codes */
+  asset(name: string | number): Asset {
+    return new Assets(this.assets).asset(name);
+  }
+}

@@ -1,0 +1,35 @@
+import type { accounts, LockstepApi } from "../lockstep-api.ts";
+import type { Requester } from "../requests/requester.ts";
+import { writeDecimal } from "./decimals.ts";
+import { Grid } from "./grid.ts";
+import { findNamed } from "./names.ts";
+
+/** An asset that accounts can hold; its amounts are counted in minor units. */
+export type Asset = accounts.AssetList["assets"][number];
+
+/** All assets of a cluster, by code or id. */
+export class Assets {
+  constructor(readonly all: readonly Asset[]) {}
+
+  static async load(client: Pick<Requester<LockstepApi>, "query">): Promise<Assets> {
+    return new Assets((await client.query("accounts.assets", {})).assets);
+  }
+
+  /** @throws LockstepError UNKNOWN_ASSET with the known codes */
+  asset(name: string | number): Asset {
+    return findNamed("asset", name, this.all, ({ assetId, code }) => [assetId, code]);
+  }
+}
+
+/** Writes an amount in minor units as a decimal, such as `250.00`. */
+export function writeAmount(asset: Pick<Asset, "decimals">, minorUnits: number): string {
+  return writeDecimal(minorUnits, asset.decimals);
+}
+
+/** @throws UnitError */
+export function readAmount(
+  asset: Pick<Asset, "code" | "decimals"> & Partial<Asset>,
+  text: string | number,
+): number {
+  return new Grid("amount", 1n, 1n, asset.decimals, asset.code).read(text);
+}

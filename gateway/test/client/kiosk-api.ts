@@ -1,0 +1,5 @@
+import type { ApiOf } from "@lockstep/domain/contract/json/api-types";
+import type { kioskContract } from "../fixtures/kiosk-contract.ts";
+
+/** Messages of the service in the gateway's tests. */
+export interface KioskApi extends ApiOf<typeof kioskContract> {}
