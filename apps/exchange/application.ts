@@ -9,8 +9,10 @@ import type { Service } from "@lockstep/domain/contract/context";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
-import { positions } from "@lockstep/domain/history/positions";
-import { statement } from "@lockstep/domain/history/statement";
+import { positions } from "@lockstep/domain/exchange/positions/positions";
+import { statementOf } from "@lockstep/domain/accounts/statement/statement";
+import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statement-lines";
+import { ticketingStatementLines } from "@lockstep/domain/ticketing/payments/statement-lines";
 import { exchangeCodecs } from "@lockstep/domain/exchange/exchange-messages";
 import type { CoreBuild } from "@lockstep/domain/exchange/core/core-build";
 import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
@@ -72,7 +74,12 @@ export const application: Application = {
     withKnownZones(protocol(ticketingContract, ticketingCodecs)),
     protocol(accessContract, accessCodecs),
   ],
-  projections: [exchangeHistory, statement, positions, ticketingHistory],
+  projections: [
+    exchangeHistory,
+    statementOf([exchangeStatementLines, ticketingStatementLines]),
+    positions,
+    ticketingHistory,
+  ],
   plugins: [payments, pagePlugin("exchange"), routes],
   site: (directory) => [
     payments,

@@ -7,7 +7,9 @@ import { Exchange } from "@lockstep/domain/exchange/exchange-service";
 import { partitionAccounts } from "@lockstep/domain/partitions/partition-accounts";
 import { partitionsContract } from "@lockstep/domain/partitions/partitions-contract";
 import { partitionsCodecs } from "@lockstep/domain/partitions/partitions-messages";
-import { Partitions } from "@lockstep/domain/partitions/partitions-service";
+import { partitionedExchange } from "@lockstep/domain/exchange/exchange-partition";
+import { partitionedTicketing } from "@lockstep/domain/ticketing/ticketing-partition";
+import { Partitions } from "@lockstep/domain/partitions/partitions";
 import { withPeers } from "@lockstep/domain/partitions/peer-partitions";
 import { ticketingService } from "@lockstep/domain/ticketing/ticketing-messages";
 import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
@@ -26,7 +28,7 @@ export const application: Application = {
     const ledger = new Ledger();
     const trading = new Exchange(ledger);
     const office = new Ticketing(ledger);
-    const partitions = new Partitions(ledger, trading, office);
+    const partitions = new Partitions(ledger, [partitionedExchange(trading), partitionedTicketing(office)]);
     return [
       partitionAccounts(ledger, partitions),
       exchangeService(trading),

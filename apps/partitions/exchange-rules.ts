@@ -1,11 +1,16 @@
-import { partitionOf } from "@lockstep/domain/partitions/partition-numbers";
+import { partitionOfMarket as market } from "@lockstep/domain/exchange/exchange-partition";
+import { partitionOfId as id } from "@lockstep/domain/partitions/partition-numbers";
+import {
+  partitionOfShow as show,
+  partitionOfShowSection as showSection,
+  partitionOfTicket as ticket,
+} from "@lockstep/domain/ticketing/ticketing-partition";
 import { anyOfAll, pageOfAll, rowsOfAll, sums, sumsBy } from "@lockstep/gateway/partitions/joins";
 import { newestOfAll } from "@lockstep/gateway/partitions/newest-of-all";
 import type { Fields, PartitionRules, Way } from "@lockstep/gateway/partitions/partition-rules";
 import { inAll, inAllAsLastKnown, inNone, waitFor, whereKnown } from "@lockstep/gateway/partitions/ways";
 import type { Register } from "./register.ts";
 
-const { market, show, showSection, ticket, id } = partitionOf;
 const itself = (partition: number): number => partition;
 
 /** Finds an order by the client's id, which does not contain the partition as the exchange's id does. */

@@ -11,7 +11,7 @@ import {
 } from "../contract/state/stored-entity.ts";
 import { type Decoder, encoders, type Message, RejectionCode } from "./access-messages.ts";
 import { KEY_LIMITS } from "./access-versions.ts";
-import { hexText } from "./hex.ts";
+import { hexText } from "../contract/values/hex.ts";
 import { isNetwork } from "./networks.ts";
 
 /** Principal as far as its keys need it. */

@@ -12,7 +12,7 @@ import {
 import { Holdings, isWithinShare } from "../contract/values/shares.ts";
 import { type Decoder, encoders, IdentityKind, RejectionCode } from "./access-messages.ts";
 import { SHARES, SIGN_INS } from "./access-versions.ts";
-import { hexText } from "./hex.ts";
+import { hexText } from "../contract/values/hex.ts";
 
 /** Principal as far as a sign-in needs it. */
 interface Owner {

@@ -1,4 +1,4 @@
-import { invariant } from "../accounts/invariant.ts";
+import { invariant } from "../contract/values/invariant.ts";
 import type { ArrayCopier, StateReader, StateWriter } from "../contract/context.ts";
 import {
   flag,

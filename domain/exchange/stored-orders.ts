@@ -1,5 +1,5 @@
 // Orders in snapshots: open and remembered ones by sequence, then the free ids.
-import { invariant } from "../accounts/invariant.ts";
+import { invariant } from "../contract/values/invariant.ts";
 import type { StateReader, StateWriter } from "../contract/context.ts";
 import { OrderStatus } from "./exchange-messages.ts";
 import { EXACT_COVER, WIDER_STATE } from "./exchange-versions.ts";

@@ -2,7 +2,7 @@ import { accountsService, type Decoder, RejectionCode } from "../accounts/accoun
 import { AccountsOffice } from "../accounts/accounts-service.ts";
 import type { Ledger } from "../accounts/ledger.ts";
 import type { Context, Service } from "../contract/context.ts";
-import type { Partitions } from "./partitions-service.ts";
+import type { Partitions } from "./partitions.ts";
 
 /** Creates the accounts service of a partition. */
 export function partitionAccounts(ledger: Ledger, partitions: Partitions): Service {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { History, Table } from "../contract/projection.ts";
-import { BalanceRows } from "../history/balance-rows.ts";
+import { BalanceRows } from "../accounts/statement/balance-rows.ts";
 
 /** Rows that were set, by account id, as the history stores them. */
 type Stored = Map<number, object>;

@@ -1,16 +1,14 @@
 import { expect, test } from "vitest";
 import { Ledger } from "../accounts/ledger.ts";
 import { Role } from "../contract/context.ts";
-import { Exchange } from "../exchange/exchange-service.ts";
 import { partitionsContract } from "../partitions/partitions-contract.ts";
 import { partitionsCodecs, partitionsService } from "../partitions/partitions-messages.ts";
-import { Partitions } from "../partitions/partitions-service.ts";
-import { Ticketing } from "../ticketing/ticketing-service.ts";
+import { Partitions } from "../partitions/partitions.ts";
 import { Scenario } from "./scenario.ts";
 
 function opened(): Scenario {
   const ledger = new Ledger();
-  const service = partitionsService(new Partitions(ledger, new Exchange(ledger), new Ticketing(ledger)));
+  const service = partitionsService(new Partitions(ledger, []));
   return new Scenario({ service, contract: partitionsContract, codecs: partitionsCodecs }).as(
     1,
     Role.Gateway,

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { History, Table } from "../contract/projection.ts";
-import { addTrade, noPosition, type Position } from "../history/position.ts";
-import { PositionRows } from "../history/position-rows.ts";
+import { addTrade, noPosition, type Position } from "../exchange/positions/position.ts";
+import { PositionRows } from "../exchange/positions/position-rows.ts";
 
 /** Rows that were set, by account id, as the history stores them. */
 type Stored = Map<number, object>;

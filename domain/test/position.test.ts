@@ -6,7 +6,7 @@ import {
   type Position,
   type PositionTrade,
   proportionOf,
-} from "../history/position.ts";
+} from "../exchange/positions/position.ts";
 
 function after(...trades: readonly [quantity: number, quoteAmount: number][]): Position {
   const position = { ...noPosition };

@@ -4,7 +4,9 @@ import type { Context } from "../contract/context.ts";
 import { skippedIds } from "../contract/values/restored-ids.ts";
 import { Exchange } from "../exchange/exchange-service.ts";
 import { GENERATION_MAX, OrderPool } from "../exchange/orders/order-pool.ts";
-import { numberAs, partitionOf } from "../partitions/partition-numbers.ts";
+import { partitionedExchange } from "../exchange/exchange-partition.ts";
+import { partitionedTicketing, partitionOfTicket } from "../ticketing/ticketing-partition.ts";
+import { partitionOfId } from "../partitions/partition-numbers.ts";
 import { Ticketing } from "../ticketing/ticketing-service.ts";
 
 const at = (date: string): Context => ({ now: Date.parse(date) * 1_000 + 123_456 }) as Context;
@@ -14,7 +16,8 @@ test.each([1, 2, 10])(
   (partition) => {
     const ledger = new Ledger();
     const [exchange, ticketing] = [new Exchange(ledger), new Ticketing(ledger)];
-    numberAs(partition, exchange, ticketing);
+    partitionedExchange(exchange).numberAs(partition);
+    partitionedTicketing(ticketing).numberAs(partition);
     const { holds, tickets, payments } = ticketing.office;
     const { pool } = exchange.trading.orders;
     const ticketIds = [tickets.issue()];
@@ -22,7 +25,7 @@ test.each([1, 2, 10])(
       for (const service of [exchange, ticketing]) service.onRestored(at(`${year}-01-01`));
       ticketIds.push(tickets.issue());
       const ids = [holds.lastId, payments.lastPaymentId, payments.lastRefundId, pool.idOf(pool.take())];
-      expect(new Set([...ids.map(partitionOf.id), ...ticketIds.map(partitionOf.ticket)])).toEqual(
+      expect(new Set([...ids.map(partitionOfId), ...ticketIds.map(partitionOfTicket)])).toEqual(
         new Set([partition]),
       );
     }

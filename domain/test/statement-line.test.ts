@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { MessageBuffer } from "../contract/message-buffer.ts";
-import { StatementLineWriter } from "../history/statement-line.ts";
-import { encoders, StatementReason } from "../history/statement-messages.ts";
+import { StatementLineWriter } from "../accounts/statement/statement-line.ts";
+import { encoders, StatementReason } from "../accounts/statement/statement-messages.ts";
 
 const line = fc.record({
   assetId: fc.integer({ min: 0, max: 2 ** 32 - 1 }),

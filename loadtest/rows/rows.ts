@@ -7,8 +7,9 @@ import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import { keptEvents } from "@lockstep/domain/contract/projection";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
-import { positions } from "@lockstep/domain/history/positions";
-import { statement } from "@lockstep/domain/history/statement";
+import { positions } from "@lockstep/domain/exchange/positions/positions";
+import { statementOf } from "@lockstep/domain/accounts/statement/statement";
+import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statement-lines";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { machineLine } from "../bench/machine.ts";
 import { median } from "../bench/median.ts";
@@ -41,7 +42,7 @@ interface Writer {
 const WARMUP_SHARE = 0.25;
 
 const definition = {
-  projections: [exchangeHistory, statement, positions],
+  projections: [exchangeHistory, statementOf([exchangeStatementLines]), positions],
   kept: keptEvents([accountsContract, exchangeContract]),
   clockOf: () => undefined,
 };

@@ -13,9 +13,9 @@ import {
   Side,
   TimeInForce,
 } from "@lockstep/domain/exchange/exchange-messages";
-import { positionsContract } from "@lockstep/domain/history/positions-contract";
-import { positionsCodecs, WorthInterval } from "@lockstep/domain/history/positions-messages";
-import { statementContract } from "@lockstep/domain/history/statement-contract";
+import { positionsContract } from "@lockstep/domain/exchange/positions/positions-contract";
+import { positionsCodecs, WorthInterval } from "@lockstep/domain/exchange/positions/positions-messages";
+import { statementContract } from "@lockstep/domain/accounts/statement/statement-contract";
 import { type ScenarioOf, testKit } from "@lockstep/test-kit/test-kit";
 import { describe, expect, test } from "vitest";
 import { application } from "../application.ts";

@@ -1,5 +1,5 @@
 import { Side } from "@lockstep/domain/exchange/exchange-messages";
-import type { Position } from "@lockstep/domain/history/position";
+import type { Position } from "@lockstep/domain/exchange/positions/position";
 import { lotSize } from "./share-market.ts";
 
 export interface StandingFill {

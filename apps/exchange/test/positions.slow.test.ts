@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import { Role } from "@lockstep/domain/contract/context";
 import { ExchangeClient, Side } from "@lockstep/domain/exchange/exchange-messages";
-import type { Position } from "@lockstep/domain/history/position";
+import type { Position } from "@lockstep/domain/exchange/positions/position";
 import { accepted, ClusterChannel } from "@lockstep/host/cluster-channel";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";

@@ -1,5 +1,5 @@
 import { Side } from "@lockstep/domain/exchange/exchange-messages";
-import { addTrade, noPosition } from "@lockstep/domain/history/position";
+import { addTrade, noPosition } from "@lockstep/domain/exchange/positions/position";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { expect, test } from "vitest";
 import { resultOf, type StandingFill } from "./plain-position.ts";

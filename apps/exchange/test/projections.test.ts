@@ -28,13 +28,13 @@ import {
   TimeInForce,
   Trigger,
 } from "@lockstep/domain/exchange/exchange-messages";
-import { statementContract } from "@lockstep/domain/history/statement-contract";
+import { statementContract } from "@lockstep/domain/accounts/statement/statement-contract";
 import {
   decoders,
   encoders,
   statementCodecs,
   StatementReason,
-} from "@lockstep/domain/history/statement-messages";
+} from "@lockstep/domain/accounts/statement/statement-messages";
 import { historyOf } from "@lockstep/host/application";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { type ScenarioOf, testKit } from "@lockstep/test-kit/test-kit";

@@ -12,10 +12,10 @@ import {
 } from "@lockstep/domain/exchange/exchange-messages";
 import { exchangeHistoryContract } from "@lockstep/domain/exchange/exchange-history-contract";
 import { exchangeHistoryCodecs } from "@lockstep/domain/exchange/exchange-history-messages";
-import { positionsContract } from "@lockstep/domain/history/positions-contract";
-import { positionsCodecs } from "@lockstep/domain/history/positions-messages";
-import { statementContract } from "@lockstep/domain/history/statement-contract";
-import { statementCodecs } from "@lockstep/domain/history/statement-messages";
+import { positionsContract } from "@lockstep/domain/exchange/positions/positions-contract";
+import { positionsCodecs } from "@lockstep/domain/exchange/positions/positions-messages";
+import { statementContract } from "@lockstep/domain/accounts/statement/statement-contract";
+import { statementCodecs } from "@lockstep/domain/accounts/statement/statement-messages";
 import { type ScenarioOf, testKit } from "@lockstep/test-kit/test-kit";
 import { application } from "../application.ts";
 

@@ -1,5 +1,5 @@
 import { Side } from "@lockstep/domain/exchange/exchange-messages";
-import { WorthInterval } from "@lockstep/domain/history/positions-messages";
+import { WorthInterval } from "@lockstep/domain/exchange/positions/positions-messages";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { expect, test } from "vitest";
 import {

@@ -9,6 +9,11 @@ const INTERNAL = gone("rewritten or no longer exported; the manual never offered
 
 const CATALOG = "<<gateway/catalog#Catalog>>";
 const DOCUMENTATION = "gateway/documentation/documentation-server";
+const PARTITIONS = "<<domain/partitions/partitions#Partitions>>";
+const BOTH_BUSINESSES =
+  "exchange: <<domain/exchange/exchange-service#Exchange>>, ticketing: <<domain/ticketing/ticketing-service#Ticketing>>";
+const BOTH_PARTITIONED =
+  "[<<domain/exchange/exchange-partition#partitionedExchange>>(exchange), <<domain/ticketing/ticketing-partition#partitionedTicketing>>(ticketing)]";
 const keysOf = (fields: string): Moves[string] =>
   value(`Object.keys(<<${fields}>>)`, `readonly (keyof typeof <<${fields}>>)[]`);
 
@@ -256,6 +261,34 @@ export const movedModules: Moves = {
   "host/options#Wish": "#ParsedOptions",
   "host/shell-word#shellWord": "host/options/command-lines",
   "host/time-machine/past-change#pastChange": "host/time-machine/past-states",
+
+  // The statement, the partitions and the values of the domain, which know no business.
+  "domain/history/{account-records, balance-rows, closing-balances, statement, statement-contract}":
+    "domain/accounts/statement/*",
+  "domain/history/{statement-line, statement-messages}": "domain/accounts/statement/*",
+  "domain/history/*": "domain/exchange/positions/*",
+  "domain/access/hex": "domain/contract/values/hex",
+  "domain/accounts/invariant": "domain/contract/values/invariant",
+  "domain/history/statement#statement": value(
+    "<<domain/accounts/statement/statement#statementOf>>([<<domain/exchange/history/statement-lines#exchangeStatementLines>>, <<domain/ticketing/payments/statement-lines#ticketingStatementLines>>])",
+    "<<domain/contract/projection#Projection>>",
+  ),
+  "domain/partitions/partition-numbers#partitionOf": value(
+    "{ market: <<domain/exchange/exchange-partition#partitionOfMarket>>, show: <<domain/ticketing/ticketing-partition#partitionOfShow>>, showSection: <<domain/ticketing/ticketing-partition#partitionOfShowSection>>, ticket: <<domain/ticketing/ticketing-partition#partitionOfTicket>>, id: <<domain/partitions/partition-numbers#partitionOfId>> }",
+    'Readonly<Record<"market" | "show" | "showSection" | "ticket" | "id", (id: number) => number>>',
+  ),
+  "domain/partitions/partition-numbers#numberAs": value(
+    `(partition, exchange, ticketing) => ${BOTH_PARTITIONED}.forEach((service) => service.numberAs(partition))`,
+    `(partition: number, ${BOTH_BUSINESSES}) => void`,
+  ),
+  "domain/partitions/partitions-service": "domain/partitions/partitions",
+  "domain/partitions/partitions-service#Partitions": () => ({
+    value: [
+      `class extends ${PARTITIONS} { constructor(ledger, exchange, ticketing) { super(ledger, ${BOTH_PARTITIONED}); } }`,
+      `new (ledger: <<domain/accounts/ledger#Ledger>>, ${BOTH_BUSINESSES}) => ${PARTITIONS}`,
+    ],
+    type: PARTITIONS,
+  }),
 
   // Exports that follow from present ones.
   "domain/access/access-messages#*": ofMessages,

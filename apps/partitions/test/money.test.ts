@@ -7,7 +7,9 @@ import { exchangeService } from "@lockstep/domain/exchange/exchange-messages";
 import { Exchange } from "@lockstep/domain/exchange/exchange-service";
 import { partitionAccounts } from "@lockstep/domain/partitions/partition-accounts";
 import { PartitionsClient, TransferStatus } from "@lockstep/domain/partitions/partitions-messages";
-import { Partitions } from "@lockstep/domain/partitions/partitions-service";
+import { partitionedExchange } from "@lockstep/domain/exchange/exchange-partition";
+import { partitionedTicketing } from "@lockstep/domain/ticketing/ticketing-partition";
+import { Partitions } from "@lockstep/domain/partitions/partitions";
 import { linkSchemaId, withPeers } from "@lockstep/domain/partitions/peer-partitions";
 import { partitionsContract } from "@lockstep/domain/partitions/partitions-contract";
 import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
@@ -114,7 +116,7 @@ function services(): Service[] {
   const ledger = new Ledger();
   const exchange = new Exchange(ledger, exchangeLimits);
   const ticketing = new Ticketing(ledger, { ...ticketingLimits, holdsMax: 64 });
-  const partitions = new Partitions(ledger, exchange, ticketing);
+  const partitions = new Partitions(ledger, [partitionedExchange(exchange), partitionedTicketing(ticketing)]);
   return [
     partitionAccounts(ledger, partitions),
     exchangeService(exchange),

@@ -9,7 +9,9 @@ import { protocol } from "@lockstep/domain/contract/protocol";
 import { Exchange } from "@lockstep/domain/exchange/exchange-service";
 import { partitionsContract } from "@lockstep/domain/partitions/partitions-contract";
 import { partitionsCodecs, partitionsService } from "@lockstep/domain/partitions/partitions-messages";
-import { Partitions } from "@lockstep/domain/partitions/partitions-service";
+import { partitionedExchange } from "@lockstep/domain/exchange/exchange-partition";
+import { partitionedTicketing } from "@lockstep/domain/ticketing/ticketing-partition";
+import { Partitions } from "@lockstep/domain/partitions/partitions";
 import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import { application as lobby } from "@lockstep/lobby/lobby";
 import { Random } from "../drawing/random.ts";
@@ -24,7 +26,14 @@ import { MeasuredMachine } from "./measured-machine.ts";
 const partitions: Tested = {
   services() {
     const ledger = new Ledger();
-    return [partitionsService(new Partitions(ledger, new Exchange(ledger), new Ticketing(ledger)))];
+    return [
+      partitionsService(
+        new Partitions(ledger, [
+          partitionedExchange(new Exchange(ledger)),
+          partitionedTicketing(new Ticketing(ledger)),
+        ]),
+      ),
+    ];
   },
   protocols: [protocol(partitionsContract, partitionsCodecs)],
 };

@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import { invariant } from "../../accounts/invariant.ts";
+import { invariant } from "../../contract/values/invariant.ts";
 import { type Decoder, OrderStatus, RejectionCode } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import { EXACT_COVER } from "../exchange-versions.ts";

@@ -1,5 +1,5 @@
 import { AMOUNT_MAX, type Accounts } from "../../accounts/accounts.ts";
-import { invariant } from "../../accounts/invariant.ts";
+import { invariant } from "../../contract/values/invariant.ts";
 import type { AccountTerms } from "../orders/account-terms.ts";
 import { chargeFee, worstFee } from "../orders/fees.ts";
 import type { Market } from "../markets/market.ts";

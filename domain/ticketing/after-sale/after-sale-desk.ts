@@ -1,6 +1,6 @@
 import { Desk } from "../desk.ts";
 import { AccountsRejection } from "../../accounts/accounts.ts";
-import { invariant } from "../../accounts/invariant.ts";
+import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import { cashIn } from "../office/office-change.ts";
 import { noPlaces, type Payment } from "../payments/payment-book.ts";

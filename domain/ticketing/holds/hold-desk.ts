@@ -1,5 +1,5 @@
 import { Desk } from "../desk.ts";
-import { invariant } from "../../accounts/invariant.ts";
+import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import { BestAvailable, type SeatWish } from "./best-available.ts";
 import { seatsOfAllocation } from "../fairness/voucher-seats.ts";

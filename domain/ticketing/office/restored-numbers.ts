@@ -2,11 +2,9 @@ import type { Context } from "../../contract/context.ts";
 import { number, StoredEntity } from "../../contract/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
 import { clockId } from "../../contract/values/restored-ids.ts";
+import { PARTITION_IDS } from "../../partitions/partition-numbers.ts";
 import type { BoxOffice } from "./box-office.ts";
 import type { TicketingState } from "./ticketing-state.ts";
-
-/** Size of each partition's range of ids. */
-export const PARTITION_IDS: number = 2 ** 49;
 
 /** Continues all numbers of the office at the time of the restore; those that people read, in milliseconds. */
 export function numberAfterRestore(office: BoxOffice, context: Context): void {

@@ -1,6 +1,6 @@
 import { Desk } from "../desk.ts";
 import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
-import { invariant } from "../../accounts/invariant.ts";
+import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { RefundWay, RejectionCode } from "../ticketing-messages.ts";

@@ -1,4 +1,4 @@
-import { bytesOfHex, hexOfBytes } from "../../access/hex.ts";
+import { bytesOfHex, hexOfBytes } from "../../contract/values/hex.ts";
 
 const idsPerBlock = 1_024;
 

@@ -1,6 +1,6 @@
 import { Desk } from "../desk.ts";
 import { Role, type Context } from "../../contract/context.ts";
-import { invariant } from "../../accounts/invariant.ts";
+import { invariant } from "../../contract/values/invariant.ts";
 import { shareOf } from "../prices/share.ts";
 import { earnedWith } from "./takings.ts";
 import type { Show } from "../halls/show.ts";

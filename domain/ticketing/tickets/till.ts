@@ -1,6 +1,6 @@
 import { Desk } from "../desk.ts";
 import { AccountsRejection, EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
-import { invariant } from "../../accounts/invariant.ts";
+import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import { noSection } from "../office/office-change.ts";
 import { holdFee, seatFee, seatPrice } from "../prices/seat-price.ts";

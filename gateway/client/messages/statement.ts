@@ -1,5 +1,5 @@
 import type { ApiOf, JsonNamesOf, JsonOf } from "@lockstep/domain/contract/json/api-types";
-import type { statementContract } from "@lockstep/domain/history/statement-contract";
+import type { statementContract } from "@lockstep/domain/accounts/statement/statement-contract";
 
 type Contract = typeof statementContract;
 

@@ -9,7 +9,8 @@ import {
   Side,
   TimeInForce,
 } from "@lockstep/domain/exchange/exchange-messages";
-import { statement } from "@lockstep/domain/history/statement";
+import { statementOf } from "@lockstep/domain/accounts/statement/statement";
+import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statement-lines";
 import type { Random } from "../../drawing/random.ts";
 import { ExchangeHistorian } from "../../models/exchange-historian.ts";
 import type { Historian } from "../history/historian.ts";
@@ -30,7 +31,7 @@ const EXPIRY_US_MAX = 120_000_000;
  */
 export class ExchangeWorkload extends ExchangeClients implements Workload {
   readonly history: HistoryDefinition = {
-    projections: [exchangeHistory, statement],
+    projections: [exchangeHistory, statementOf([exchangeStatementLines])],
     kept: keptEvents([accountsContract, exchangeContract]),
     clockOf: () => undefined,
   };

@@ -1,5 +1,5 @@
 import type { ApiOf, JsonNamesOf, JsonOf } from "@lockstep/domain/contract/json/api-types";
-import type { positionsContract } from "@lockstep/domain/history/positions-contract";
+import type { positionsContract } from "@lockstep/domain/exchange/positions/positions-contract";
 
 type Contract = typeof positionsContract;
 

@@ -1,7 +1,7 @@
-import { MessageBuffer } from "../contract/message-buffer.ts";
-import type { EventTime, History, OwnList } from "../contract/projection.ts";
-import { IdMap } from "../contract/values/id-map.ts";
-import { HOUR_US } from "../contract/values/wall-clock.ts";
+import { MessageBuffer } from "../../contract/message-buffer.ts";
+import type { EventTime, History, OwnList } from "../../contract/projection.ts";
+import { IdMap } from "../../contract/values/id-map.ts";
+import { HOUR_US } from "../../contract/values/wall-clock.ts";
 import type { BalanceRow, BalanceRows } from "./balance-rows.ts";
 import { decoders, encoders } from "./statement-messages.ts";
 

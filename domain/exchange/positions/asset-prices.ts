@@ -1,7 +1,7 @@
-import type { History } from "../contract/projection.ts";
-import { Candles } from "../exchange/history/candles.ts";
-import { MarketHistory, type MarketTermsRow } from "../exchange/history/market-history.ts";
-import { candleUnitsOf } from "../exchange/history/market-units.ts";
+import type { History } from "../../contract/projection.ts";
+import { Candles } from "../history/candles.ts";
+import { MarketHistory, type MarketTermsRow } from "../history/market-history.ts";
+import { candleUnitsOf } from "../history/market-units.ts";
 import { proportionOf } from "./position.ts";
 
 /** Lots whose price stands for that of one lot, if that is no whole amount. */

@@ -1,6 +1,6 @@
-import type { History, RowRange, Table } from "../contract/projection.ts";
-import { GroupedRecords } from "../contract/values/grouped-records.ts";
-import { IdMap } from "../contract/values/id-map.ts";
+import type { History, RowRange, Table } from "../../contract/projection.ts";
+import { GroupedRecords } from "../../contract/values/grouped-records.ts";
+import { IdMap } from "../../contract/values/id-map.ts";
 import { addTrade, noPosition, type Position, type PositionTrade } from "./position.ts";
 
 /** Row with all positions of an account. Busy accounts trade in many markets between two commits. */

@@ -1,7 +1,7 @@
-import type { ChannelEvents } from "../contract/projection.ts";
-import { type Decoder, decoders, Side } from "../exchange/exchange-messages.ts";
-import type { Fill } from "../exchange/history/fill.ts";
-import { type UnitHistory, unitsAt } from "../exchange/history/market-units.ts";
+import type { ChannelEvents } from "../../contract/projection.ts";
+import { type Decoder, decoders, Side } from "../exchange-messages.ts";
+import type { Fill } from "../history/fill.ts";
+import { type UnitHistory, unitsAt } from "../history/market-units.ts";
 import { addTrade, noPosition, type Position, type PositionTrade, proportionOf } from "./position.ts";
 
 export function tradeOf(

@@ -1,4 +1,4 @@
-import { MessageBuffer } from "../contract/message-buffer.ts";
+import { MessageBuffer } from "../../contract/message-buffer.ts";
 import { encoders, type StatementReason } from "./statement-messages.ts";
 
 const TWO_TO_32 = 4_294_967_296;

@@ -1,13 +1,23 @@
-import { accountsRejections } from "../accounts/accounts-rejections.ts";
-import { defineContract } from "../contract/define-contract.ts";
-import { bool, enumOf, enumeration, group, i53, optional, u32, u53, whenAbsent } from "../contract/fields.ts";
+import { accountsRejections } from "../../accounts/accounts-rejections.ts";
+import { defineContract } from "../../contract/define-contract.ts";
+import {
+  bool,
+  enumOf,
+  enumeration,
+  group,
+  i53,
+  optional,
+  u32,
+  u53,
+  whenAbsent,
+} from "../../contract/fields.ts";
 import {
   completeSinceUs,
   cursor,
   PAGE_ROWS_MAX,
   pageFields,
   pageRejections,
-} from "../contract/history-page.ts";
+} from "../../contract/history-page.ts";
 
 const accountId = u32("the account");
 

@@ -1,5 +1,5 @@
-import type { Context } from "../contract/context.ts";
-import { readRows, tellGap } from "../contract/history-page.ts";
+import type { Context } from "../../contract/context.ts";
+import { readRows, tellGap } from "../../contract/history-page.ts";
 import {
   type ChannelEvents,
   type EventTime,
@@ -10,13 +10,13 @@ import {
   type Projection,
   ProjectionHandlers,
   type Table,
-} from "../contract/projection.ts";
-import { protocol } from "../contract/protocol.ts";
-import { exchangeContract } from "../exchange/exchange-contract.ts";
-import { type Decoder as ExchangeDecoder, decoders } from "../exchange/exchange-messages.ts";
-import { type NewFill, onFill } from "../exchange/history/fill.ts";
-import { type UnitHistory, unitsAt, withUnits } from "../exchange/history/market-units.ts";
-import { StandingTrades } from "../exchange/history/standing-trades.ts";
+} from "../../contract/projection.ts";
+import { protocol } from "../../contract/protocol.ts";
+import { exchangeContract } from "../exchange-contract.ts";
+import { type Decoder as ExchangeDecoder, decoders } from "../exchange-messages.ts";
+import { type NewFill, onFill } from "../history/fill.ts";
+import { type UnitHistory, unitsAt, withUnits } from "../history/market-units.ts";
+import { StandingTrades } from "../history/standing-trades.ts";
 import { type Position, proportionOf } from "./position.ts";
 import { tradeOf, withoutTrade } from "./position-correction.ts";
 import { PositionRows } from "./position-rows.ts";

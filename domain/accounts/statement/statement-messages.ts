@@ -1,4 +1,4 @@
-import * as codec from "../contract/runtime.ts";
+import * as codec from "../../contract/runtime.ts";
 import { statementContract } from "./statement-contract.ts";
 
 interface Statement extends codec.ContractOf<typeof statementContract> {}

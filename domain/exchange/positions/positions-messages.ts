@@ -1,4 +1,4 @@
-import * as codec from "../contract/runtime.ts";
+import * as codec from "../../contract/runtime.ts";
 import { positionsContract } from "./positions-contract.ts";
 
 interface Positions extends codec.ContractOf<typeof positionsContract> {}

@@ -1,7 +1,7 @@
-import { assetsMax } from "../accounts/accounts-limits.ts";
-import { accountsRejections } from "../accounts/accounts-rejections.ts";
-import { defineContract } from "../contract/define-contract.ts";
-import { bool, enumOf, enumeration, group, i53, optional, u32, u53 } from "../contract/fields.ts";
+import { assetsMax } from "../accounts-limits.ts";
+import { accountsRejections } from "../accounts-rejections.ts";
+import { defineContract } from "../../contract/define-contract.ts";
+import { bool, enumOf, enumeration, group, i53, optional, u32, u53 } from "../../contract/fields.ts";
 import {
   completeSinceUs,
   cursor,
@@ -9,7 +9,7 @@ import {
   pageFields,
   pageRejections,
   timeUs,
-} from "../contract/history-page.ts";
+} from "../../contract/history-page.ts";
 
 const accountId = u32("the account");
 const assetId = u32("the asset");

@@ -1,4 +1,4 @@
-import { IdMap } from "../contract/values/id-map.ts";
+import { IdMap } from "../../contract/values/id-map.ts";
 
 const INITIAL_RECORDS = 4_096;
 const ACCOUNT_SLOTS_MIN = 4;

@@ -1,10 +1,10 @@
-import type { Context } from "../contract/context.ts";
-import { limitOf, tellGap } from "../contract/history-page.ts";
-import type { History, Table } from "../contract/projection.ts";
-import { beginOf, DAY_US, HOUR_US, type Period, UTC } from "../contract/values/wall-clock.ts";
+import type { Context } from "../../contract/context.ts";
+import { limitOf, tellGap } from "../../contract/history-page.ts";
+import type { History, Table } from "../../contract/projection.ts";
+import { beginOf, DAY_US, HOUR_US, type Period, UTC } from "../../contract/values/wall-clock.ts";
 import { AssetPrices, type Conversion } from "./asset-prices.ts";
-import type { BalanceRow } from "./balance-rows.ts";
-import { ClosingBalances } from "./closing-balances.ts";
+import type { BalanceRow } from "../../accounts/statement/balance-rows.ts";
+import { ClosingBalances } from "../../accounts/statement/closing-balances.ts";
 import { type Decoder, encoders, RejectionCode, WorthInterval } from "./positions-messages.ts";
 
 const PERIODS: Readonly<Record<WorthInterval, Period>> = {

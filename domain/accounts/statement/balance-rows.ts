@@ -1,4 +1,4 @@
-import type { History, Table } from "../contract/projection.ts";
+import type { History, Table } from "../../contract/projection.ts";
 import { AccountRecords, RecordList } from "./account-records.ts";
 
 /** Row with all assets of an account. Busy accounts change many assets between two commits. */

@@ -4,9 +4,8 @@ import { AMOUNT_MAX, EXTERNAL_ACCOUNT } from "../accounts/accounts.ts";
 import type { Ledger } from "../accounts/ledger.ts";
 import { type Context, Role, type StateReader, type StateWriter } from "../contract/context.ts";
 import type { OutcomeUnknown } from "../contract/outcome.ts";
-import type { Exchange } from "../exchange/exchange-service.ts";
-import type { Ticketing } from "../ticketing/ticketing-service.ts";
-import { idBefore, numberAs, PARTITIONS_MAX } from "./partition-numbers.ts";
+import { idBefore, PARTITIONS_MAX } from "./partition-numbers.ts";
+import type { EntityCounts, PartitionedService } from "./partitioned-service.ts";
 import {
   type Decoder,
   encoders,
@@ -34,8 +33,7 @@ export class Partitions implements PartitionsHandlers {
 
   constructor(
     private readonly ledger: Ledger,
-    private readonly exchange: Exchange,
-    private readonly ticketing: Ticketing,
+    private readonly services: readonly PartitionedService[],
   ) {}
 
   onFoundPartition({ partition, partitionCount }: Decoder<"FoundPartition">, context: Context): void {
@@ -43,7 +41,7 @@ export class Partitions implements PartitionsHandlers {
       return context.reject(RejectionCode.UnknownPartition, partition);
     }
     if (this.partition === 0) {
-      const isUsed = this.exchange.trading.markets.nextId > 1 || this.ticketing.catalogue.shows.size > 0;
+      const isUsed = this.services.some((service) => service.isUsed());
       if (isUsed) return context.reject(RejectionCode.PartitionInUse);
       this.begin(partition);
     }
@@ -188,7 +186,7 @@ export class Partitions implements PartitionsHandlers {
     this.transfers.takeSnapshot(writer, version);
   }
 
-  /** Reads the state after that of the exchange and the box office, whose last numbers are then known. */
+  /** Reads the state after that of the partitioned services, whose last numbers are then known. */
   loadSnapshot(reader: StateReader, version: number): void {
     const partition = reader.entity("partition")!;
     if (partition > 0) this.begin(partition);
@@ -199,16 +197,19 @@ export class Partitions implements PartitionsHandlers {
   private begin(partition: number): void {
     this.partition = partition;
     this.ledger.isCopy = partition > 1;
-    numberAs(partition, this.exchange, this.ticketing);
+    for (const service of this.services) service.numberAs(partition);
   }
 
   private answer(context: Context): void {
     const { partition, partitionCount, ledger } = this;
+    const counts = this.services.map((service) => service.count());
+    const total = (name: keyof EntityCounts): number =>
+      counts.reduce((sum, each) => sum + (each[name] ?? 0), 0);
     new encoders.PartitionState().reply(context).set({
       partition,
       partitionCount,
-      marketCount: this.exchange.trading.markets.all().length,
-      showCount: this.ticketing.catalogue.shows.size,
+      marketCount: total("marketCount"),
+      showCount: total("showCount"),
       nextAssetId: ledger.assetsCount,
       nextAccountId: ledger.accountsCount,
     });

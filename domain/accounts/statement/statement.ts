@@ -1,0 +1,143 @@
+import { accountsContract } from "../accounts-contract.ts";
+import {
+  BalanceReason,
+  type Decoder as AccountsDecoder,
+  decoders as accountsDecoders,
+} from "../accounts-messages.ts";
+import type { Context } from "../../contract/context.ts";
+import { readPage, tellGap } from "../../contract/history-page.ts";
+import {
+  type EventHandler,
+  type EventTime,
+  type History,
+  type KeptEvent,
+  on,
+  type OpenProjection,
+  type OwnList,
+  type Projection,
+  ProjectionHandlers,
+} from "../../contract/projection.ts";
+import { protocol } from "../../contract/protocol.ts";
+import { BalanceRows } from "./balance-rows.ts";
+import { ClosingBalances } from "./closing-balances.ts";
+import { statementContract } from "./statement-contract.ts";
+import { StatementLineWriter } from "./statement-line.ts";
+import {
+  type Decoder,
+  decoders,
+  encoders,
+  statementCodecs,
+  type StatementHandlers,
+  StatementReason,
+  statementService,
+} from "./statement-messages.ts";
+
+/** Makes the handlers with which a service enters its own movements of money in the statement. */
+export type StatementLines = (book: StatementBook, history: History) => readonly EventHandler[];
+
+/**
+ * Makes the projection of every change of an account's money. It knows deposits, withdrawals and transfers.
+ *
+ * @param lines one entry for each other service that moves money in the ledger
+ */
+export function statementOf(lines: readonly StatementLines[]): Projection {
+  return {
+    name: "statement",
+    version: 5,
+    layout: 2,
+    protocol: protocol(statementContract, statementCodecs),
+    guards: { Statement: { query: "accounts.Account", field: "accountId" } },
+    open(history: History): OpenProjection {
+      const book = new StatementBook(history);
+      return {
+        service: statementService(new StatementQueries(history, book.lines)),
+        writeRows: () => book.balances.writeRows(),
+        handlers: [
+          on(accountsContract, accountsDecoders.BalanceChanged, (event, at) => book.moved(event, at)),
+          ...lines.flatMap((handlersOf) => handlersOf(book, history)),
+        ],
+      };
+    },
+  };
+}
+
+const { Deposit, Withdrawal, TransferIn, TransferOut } = StatementReason;
+const REASONS: Readonly<Record<BalanceReason, StatementReason>> = {
+  [BalanceReason.Deposit]: Deposit,
+  [BalanceReason.Withdrawal]: Withdrawal,
+  [BalanceReason.TransferIn]: TransferIn,
+  [BalanceReason.TransferOut]: TransferOut,
+};
+
+/** Enters changes, and keeps each account's balance. */
+export class StatementBook {
+  /** Statement lines by account. */
+  readonly lines: OwnList;
+  readonly balances: BalanceRows;
+  private readonly closings: ClosingBalances;
+  private readonly line = new StatementLineWriter();
+
+  constructor(history: History) {
+    this.lines = history.list("statement.lines");
+    this.balances = new BalanceRows(history);
+    this.closings = new ClosingBalances(history);
+  }
+
+  moved(
+    { accountId, assetId, reason, amount, free, held }: AccountsDecoder<"BalanceChanged">,
+    at: EventTime,
+  ): void {
+    const isOut = reason === BalanceReason.Withdrawal || reason === BalanceReason.TransferOut;
+    this.closings.note(accountId, this.balances, at);
+    // The event has the whole balance, which includes unknown earlier changes.
+    this.balances.set(accountId, assetId, free + held);
+    const line = this.line.write(assetId, REASONS[reason], isOut ? -amount : amount, 0, free + held);
+    this.lines.append(accountId, line, at);
+  }
+
+  /**
+   * Appends a line, and adds its change to the balance. Hot path of the history's thread.
+   *
+   * @param change signed amount in minor units, with the fee included
+   */
+  enter(
+    accountId: number,
+    assetId: number,
+    reason: StatementReason,
+    change: number,
+    fee: number,
+    at: EventTime,
+  ): void {
+    this.closings.note(accountId, this.balances, at);
+    const balance = this.balances.add(accountId, assetId, change);
+    this.lines.append(accountId, this.line.write(assetId, reason, change, fee, balance), at);
+  }
+}
+
+class StatementQueries extends ProjectionHandlers implements StatementHandlers {
+  private readonly line = new decoders.StatementLine();
+
+  constructor(
+    private readonly history: History,
+    private readonly lines: OwnList,
+  ) {
+    super();
+  }
+
+  onStatement(query: Decoder<"Statement">, context: Context): void {
+    const { accountId, assetId } = query;
+    const isWanted = ({ view, offset }: KeptEvent): boolean =>
+      this.line.wrap(view, offset).assetId === assetId;
+    const page = readPage(this.history, this.lines, accountId, query, context, isWanted);
+    if (page === undefined) return;
+    const reply = new encoders.StatementPage().reply(context);
+    reply.accountId = accountId;
+    reply.assetId = assetId;
+    if (page.cursor !== undefined) reply.cursor = page.cursor;
+    tellGap(reply, this.history);
+    for (const { view, offset, timeUs } of page.events) {
+      const { assetId: _assetId, ...line } = this.line.wrap(view, offset).toObject();
+      Object.assign(reply.changes.add(), { timeUs }, line);
+    }
+  }
+}
