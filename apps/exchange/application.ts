@@ -14,7 +14,6 @@ import { statementOf } from "@lockstep/domain/accounts/statement/statement";
 import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statement-lines";
 import { ticketingStatementLines } from "@lockstep/domain/ticketing/payments/statement-lines";
 import { exchangeCodecs } from "@lockstep/domain/exchange/exchange-messages";
-import type { CoreBuild } from "@lockstep/domain/exchange/core/core-build";
 import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
 import { createExchange } from "@lockstep/domain/exchange/exchange-service";
 import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
@@ -48,11 +47,11 @@ const theatre =
   };
 
 /** @param isCompiled executes plain orders in the core; see `createExchange` */
-function makeServices(isCompiled = false, build?: CoreBuild): Service[] {
+function makeServices(isCompiled = false): Service[] {
   const ledger = new Ledger();
   return [
     createAccounts(ledger),
-    createExchange(ledger, isCompiled ? CoreMemory.reserve() : undefined, build),
+    createExchange(ledger, isCompiled ? CoreMemory.reserve() : undefined),
     ticketingService(new Ticketing(ledger)),
     accessService(new Access()),
   ];
@@ -64,10 +63,6 @@ export const application: Application = {
   description: "The exchange and ticket office.",
   module: import.meta.url,
   services: makeServices,
-  async javaScriptServices(stopsAt) {
-    const { javaScriptBuild } = await import("./javascript-core/javascript-core.ts");
-    return () => makeServices(true, javaScriptBuild(stopsAt));
-  },
   protocols: [
     protocol(accountsContract, accountsCodecs),
     protocol(exchangeContract, exchangeCodecs),

@@ -42,13 +42,6 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
    *   debugger shows no lines of it.
    */
   services(isCompiled?: boolean): Service[];
-  /**
-   * Loads the JavaScript build of the services' compiled core, whose lines a debugger shows.
-   *
-   * @param stopsAt gets the position of each command that the core begins; true stops a debugger there
-   * @returns a function like `services`
-   */
-  javaScriptServices?(stopsAt?: (position: number) => boolean): Promise<() => Service[]>;
   /** Contracts of the services, with their codecs. */
   readonly protocols: readonly Protocol<Types>[];
   /**
@@ -136,25 +129,15 @@ export function compiled(application: Application): Application {
   return { ...application, services: () => application.services(true) };
 }
 
-/** Builds of a compiled core. With `none`, the TypeScript handlers execute every command. */
+/** Ways to run services that have a compiled core. With `none`, or `javascript`, the TypeScript classes execute every command. */
 export const coreChoices = ["webassembly", "javascript", "none"] as const;
 export type CoreChoice = (typeof coreChoices)[number];
 
-/**
- * Makes the services of an application run one build of their core.
- *
- * @param stopsAt see `javaScriptServices`
- * @throws RangeError if the application has no core in JavaScript
- */
-export async function withCore(
-  application: Application,
-  core: CoreChoice,
-  stopsAt?: (position: number) => boolean,
-): Promise<Application> {
-  if (core !== "javascript") return core === "none" ? application : compiled(application);
-  const services = await application.javaScriptServices?.(stopsAt);
-  if (services === undefined) throw new RangeError(`${application.name} has no core in JavaScript`);
-  return { ...application, services };
+/** Makes the services of an application run with their compiled core, or without it. */
+export async function withCore(application: Application, core: CoreChoice): Promise<Application> {
+  if (core === "javascript")
+    console.error("core javascript: the TypeScript classes execute every command, as with none");
+  return core === "webassembly" ? compiled(application) : application;
 }
 
 /**

@@ -6,7 +6,6 @@ import { AccountAgreements } from "./commands/account-agreements.ts";
 import { Connections } from "./commands/connections.ts";
 import { STANDING_PRICE } from "./exchange-versions.ts";
 import { Core } from "./core/core.ts";
-import type { CoreBuild } from "./core/core-build.ts";
 import type { CoreMemory } from "./core/core-memory.ts";
 import { violations } from "./exchange-invariants.ts";
 import { type ExchangeLimits, exchangeLimits } from "./exchange-limits.ts";
@@ -39,11 +38,10 @@ import { WorkedOrderCommands } from "./worked-orders/worked-order-commands.ts";
  * @param accounts accounts from which traders pay
  * @param memory memory in which compiled code executes plain orders, for the nodes that serve clients. Without it, the
  *   classes of the exchange execute every command
- * @param build build of that code; WebAssembly by default
  */
-export function createExchange(accounts: Accounts, memory?: CoreMemory, build?: CoreBuild): Service {
+export function createExchange(accounts: Accounts, memory?: CoreMemory): Service {
   if (memory !== undefined) accounts.moveTo?.(memory);
-  return exchangeService(new Exchange(accounts, exchangeLimits, build));
+  return exchangeService(new Exchange(accounts));
 }
 
 /** Keeps the state of the exchange, and lists the objects that handle its messages. */
@@ -58,9 +56,9 @@ export class Exchange implements Lifecycle {
   private readonly marketCreated = new encoders.MarketCreated();
   private readonly marketAdded = new encoders.MarketAdded();
 
-  constructor(accounts: Accounts, limits: ExchangeLimits = exchangeLimits, build?: CoreBuild) {
+  constructor(accounts: Accounts, limits: ExchangeLimits = exchangeLimits) {
     this.trading = new Trading(accounts, limits);
-    this.compiled = Core.of(this.trading, build);
+    this.compiled = Core.of(this.trading);
     const entry = new OrderEntry(this.trading);
     const changes = new OrderChanges(this.trading);
     this.handledBy = [

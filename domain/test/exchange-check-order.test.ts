@@ -1,6 +1,5 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { webAssemblyBuild } from "../exchange/core/core.ts";
 import { exchangeContract } from "../exchange/exchange-contract.ts";
 import { OrderType, SelfTradePrevention, Side, TimeInForce } from "../exchange/exchange-messages.ts";
 import { CoverageCount } from "./coverage-count.ts";
@@ -56,7 +55,7 @@ test.each([
   ({ draw, matchesMax }) => {
     const commands = fc.array(fc.nat(), { minLength: 1, maxLength: 400, size: "max" });
     const property = fc.property(commands, (seeds) => {
-      const run = new OracleRun(coverage, 4, seeds.length % 2 === 0 ? webAssemblyBuild : undefined, {
+      const run = new OracleRun(coverage, 4, seeds.length % 2 === 0, {
         matchesMax,
       });
       const held: [told: unknown, real: unknown][] = [];

@@ -1,14 +1,10 @@
-import { readFileSync } from "node:fs";
-import { javaScriptBuild } from "@lockstep/exchange/javascript-core/javascript-core";
 import { AnyRequest } from "@lockstep/test-kit/drawing/any-request";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { expect, test, vi } from "vitest";
 import { Role } from "../contract/context.ts";
 import type { Contract, FieldDefinition, IntegerKind } from "../contract/contract.ts";
 import { integerKinds, integerRange } from "../contract/values/integer-kinds.ts";
-import type { CoreBuild } from "../exchange/core/core-build.ts";
 import { CoreMemory } from "../exchange/core/core-memory.ts";
-import { webAssemblyBuild } from "../exchange/core/core.ts";
 import { exchangeContract } from "../exchange/exchange-contract.ts";
 import { OrderType, SelfTradePrevention, Side, TimeInForce } from "../exchange/exchange-messages.ts";
 import { alice, bob, carol, ExchangeScenario, MARKET, OPERATOR } from "./exchange-scenario.ts";
@@ -97,44 +93,41 @@ function anyPlainOrder(random: Random): object {
   };
 }
 
-/** Builds of the core; undefined stands for an exchange without one. */
-const builds = [undefined, webAssemblyBuild, javaScriptBuild()];
-const openedAll = (funds: number): ExchangeScenario[] => builds.map((build) => opened(funds, build));
+/** Opens an exchange without a core, and one with it. */
+const openedBoth = (funds: number): ExchangeScenario[] => [opened(funds, false), opened(funds, true)];
 
-/** Counts so many former markets that the cores read ahead, which they do before they check a command. */
+/** Counts so many former markets that the core reads ahead, which it does before it checks a command. */
 function readingAhead(hosts: readonly ExchangeScenario[]): readonly ExchangeScenario[] {
   for (const { exchange } of hosts) exchange.trading.markets.reserve(40);
   return hosts;
 }
 
-function opened(funds: number, build: CoreBuild | undefined, memory?: CoreMemory): ExchangeScenario {
+function opened(funds: number, isCompiled: boolean, memory?: CoreMemory): ExchangeScenario {
   const market = { makerFeePpm: 100, takerFeePpm: 250, priceBandPpm: 500_000, referencePriceTicks: 1_024 };
-  const exchange = new ExchangeScenario(market, undefined, build !== undefined, { build, memory });
+  const exchange = new ExchangeScenario(market, undefined, isCompiled, memory);
   exchange.withFunds(funds);
   exchange.scenario.activate(exchangeContract.version);
   return exchange;
 }
 
-test("the exchange answers, publishes and remembers the same with each build of its core and without one", () => {
+test("the exchange answers, publishes and remembers the same with its core and without it", () => {
   const random = new Random(seed);
   let hosts: readonly ExchangeScenario[] = [];
-  /** Kinds of the commands that each build has executed, and the kind of the present one. */
-  const executed: string[][] = [[], []];
+  /** Kinds of the commands that the core has executed, and the kind of the present one. */
+  const executed = new Set<string>();
   let kind = "";
   for (let nth = 0; nth < requestCount; nth++) {
     if (nth % requestsPerExchange === 0) {
       const funds = random.pick([1_000_000, 1_000_000_000, 2 ** 51]);
-      hosts = openedAll(funds);
+      hosts = openedBoth(funds);
       if ((nth / requestsPerExchange) % 2 === 1) readingAhead(hosts);
-      for (const [at, kinds] of executed.entries()) {
-        const core = hosts[at + 1]!.exchange.compiled!;
-        const run = core.run.bind(core);
-        vi.spyOn(core, "run").mockImplementation((...commands) => {
-          const end = run(...commands);
-          if (end > 0) kinds.push(kind);
-          return end;
-        });
-      }
+      const core = hosts[1]!.exchange.compiled!;
+      const run = core.run.bind(core);
+      vi.spyOn(core, "run").mockImplementation((...commands) => {
+        const end = run(...commands);
+        if (end > 0) executed.add(kind);
+        return end;
+      });
     }
     const trader = random.pick([alice, bob, carol]);
     const [name, fields] = anyCommand(hosts[0]!, trader.accountId, random);
@@ -143,15 +136,9 @@ test("the exchange answers, publishes and remembers the same with each build of 
     const pause = random.chance(0.1) ? random.pick([1_000, 60_000_000]) : 0;
     for (const { scenario } of hosts) scenario.at(scenario.now + pause);
     expectSameOutcome(hosts, name, fields, principalId);
-    expect(nth % 100 === 99 ? differencesOf(hosts) : [], `after request ${nth}`).toEqual([]); // A state is large.
+    if (nth % 100 === 99) expectSameState(hosts, `after request ${nth}`); // A state is large.
   }
-  expect(executed[1]).toEqual(executed[0]);
-  expect([...new Set(executed[0])].toSorted()).toEqual([
-    "AmendOrder",
-    "CancelOrder",
-    "PlaceOrder",
-    "market order",
-  ]);
+  expect([...executed].toSorted()).toEqual(["AmendOrder", "CancelOrder", "PlaceOrder", "market order"]);
 });
 
 test("the core changes nothing of what commands do with the least and largest values of each field", () => {
@@ -159,7 +146,7 @@ test("the core changes nothing of what commands do with the least and largest va
   let hosts: readonly ExchangeScenario[] = [];
   for (const [name, { fields: definitions }] of Object.entries(exchangeContract.commands)) {
     const isOfCore = ["PlaceOrder", "CancelOrder", "AmendOrder"].includes(name);
-    if (hosts.length === 0) hosts = readingAhead(openedAll(2 ** 51));
+    if (hosts.length === 0) hosts = readingAhead(openedBoth(2 ** 51));
     const { accountId, principalId } = alice;
     for (const priceTicks of [1_020, 1_030]) {
       const side = priceTicks < 1_025 ? Side.Buy : Side.Sell;
@@ -173,7 +160,7 @@ test("the core changes nothing of what commands do with the least and largest va
         }
       }
     }
-    expect(isOfCore ? differencesOf(hosts) : [], `after ${name}`).toEqual([]);
+    if (isOfCore) expectSameState(hosts, `after ${name}`);
     if (/Account|Delist|Halt|Market|Phase/.test(name)) hosts = []; // It may have ended the trading.
   }
 });
@@ -192,7 +179,7 @@ function usualFieldsOf(name: string, host: ExchangeScenario, random: Random): ob
 }
 
 test("the core places orders whose ids come in any order, and leaves repeated ids to the classes", () => {
-  const hosts = openedAll(1_000_000);
+  const hosts = openedBoth(1_000_000);
   const run = vi.spyOn(hosts[1]!.exchange.compiled!, "run");
   const { accountId, principalId } = alice;
   const isOfCore = (clientOrderId: number, timeInForce: TimeInForce): boolean => {
@@ -209,47 +196,38 @@ test("the core places orders whose ids come in any order, and leaves repeated id
   for (const id of [900, 800]) isOfCore(id, rests); // The classes make the account's index.
   expect([isOfCore(500, rests), isOfCore(400, closes), isOfCore(700, rests)]).toEqual([true, true, true]);
   expect([500, 400, 900, 0].map((id) => isOfCore(id, rests))).toEqual([false, false, false, false]);
-  expect(differencesOf(hosts)).toEqual([]);
+  expectSameState(hosts);
 });
 
 test("the core refuses an operator's order for each account that does not exist", () => {
-  const hosts = openedAll(1_000_000);
+  const hosts = openedBoth(1_000_000);
   const order = anyPlainOrder(new Random(seed));
   for (let accountId = 0; accountId < 1_100; accountId++) {
     expectSameOutcome(hosts, "PlaceOrder", { ...order, accountId }, OPERATOR);
   }
-  expect(differencesOf(hosts)).toEqual([]);
+  expectSameState(hosts);
 });
 
-test("both builds execute orders whose records lie above 2 GiB, where an i32 is negative", () => {
-  const hosts = builds.map((build) => {
-    const memory = new CoreMemory(2 ** 31 + 2 ** 29);
-    memory.ints(2 ** 29);
-    return opened(1_000_000, build, memory);
-  });
+test("the core executes orders whose records lie above 2 GiB, where an i32 is negative", () => {
+  const memory = new CoreMemory(2 ** 31 + 2 ** 29);
+  memory.ints(2 ** 29);
+  const hosts = [opened(1_000_000, false), opened(1_000_000, true, memory)];
   const random = new Random(seed);
   for (let nth = 0; nth < 100; nth++) {
     const { accountId, principalId } = random.pick([alice, bob, carol]);
     expectSameOutcome(hosts, ...anyCommand(hosts[0]!, accountId, random), principalId);
   }
-  expect(hosts.map(({ exchange }) => exchange.compiled?.memory.hasRoom)).toEqual([undefined, true, true]);
-  expect(stateOf(hosts[2]!)).toEqual(stateOf(hosts[1]!));
+  expect(hosts.map(({ exchange }) => exchange.compiled?.memory.hasRoom)).toEqual([undefined, true]);
+  expectSameState(hosts);
 });
 
-test("a broken invariant of the core throws with its file and line in the JavaScript build", () => {
-  const host = opened(1_000_000, javaScriptBuild());
+test("a broken invariant of the core throws", () => {
+  const host = opened(1_000_000, true);
   host.sell(alice, 5, 1_024);
   const { orders } = host.exchange.trading;
   const slot = orders.firstOpenOf(alice.accountId);
   orders.pool.setHeld(slot, 6);
-  const text = readFileSync(new URL("../exchange/core/assembly/settlement.ts", import.meta.url), "utf8");
-  const line = text.split("\n").findIndex((each) => each.includes("< excess) unreachable()")) + 1;
-  const stack = new RegExp(
-    `unreachable\\n +at keep \\(.*/assembly/settlement\\.ts:${line}:.*\\n +at close .*/matching\\.ts:`,
-  );
-  expect(() => host.by(alice, "CancelOrder", { orderId: orders.pool.idOf(slot) })).toThrow(
-    expect.objectContaining({ stack: expect.stringMatching(stack) }),
-  );
+  expect(() => host.by(alice, "CancelOrder", { orderId: orders.pool.idOf(slot) })).toThrow("unreachable");
 });
 
 /** Lists the ends of a field's range, and those of the signed words in which the core keeps it. */
@@ -270,18 +248,12 @@ function expectSameOutcome(
   principalId: number,
 ): void {
   const role = principalId === OPERATOR ? Role.Operator : Role.Trader;
-  const [outcome, ...compiled] = hosts.map(({ scenario }) =>
-    scenario.as(principalId, role).when(name, fields),
-  );
-  expect(compiled, `${name} ${JSON.stringify(fields)} by ${principalId}`).toEqual([outcome, outcome]);
+  const [outcome, compiled] = hosts.map(({ scenario }) => scenario.as(principalId, role).when(name, fields));
+  expect(compiled, `${name} ${JSON.stringify(fields)} by ${principalId}`).toEqual(outcome);
 }
 
-/** Compares the states of the exchanges. @returns the first address at which the memories of the two builds differ, if any */
-function differencesOf([plain, ...compiled]: readonly ExchangeScenario[]): number[] {
-  const state = stateOf(plain!);
-  expect(compiled.map(stateOf)).toEqual([state, state]);
-  const [one, other] = compiled.map(({ ledger }) => Buffer.from((ledger.memory as CoreMemory).memory.buffer));
-  return one!.equals(other!) ? [] : [one!.findIndex((byte, address) => byte !== other![address])];
+function expectSameState([plain, compiled]: readonly ExchangeScenario[], when?: string): void {
+  expect(stateOf(compiled!), when).toEqual(stateOf(plain!));
 }
 
 const stateOf = ({ exchange, ledger }: ExchangeScenario): unknown => [

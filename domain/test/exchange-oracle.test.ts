@@ -1,7 +1,5 @@
-import { javaScriptBuild } from "@lockstep/exchange/javascript-core/javascript-core";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { webAssemblyBuild } from "../exchange/core/core.ts";
 import { exchangeContract } from "../exchange/exchange-contract.ts";
 import { builtInRejections } from "../contract/contract.ts";
 import {
@@ -20,12 +18,11 @@ import { OracleRun } from "./exchange-oracle.ts";
 import { drawBusyCommand, drawCommand } from "./oracle-commands.ts";
 
 const coverage = new CoverageCount();
-const builds = [webAssemblyBuild, undefined, javaScriptBuild()];
 
 /**
  * Compares the whole service with the naive exchange: after each command of a random sequence, replies,
  * trades, balances, books, and the books that follow from the events must be equal, and all invariants must
- * hold. A third of the sequences each run with the core in WebAssembly, in JavaScript, and without it. A failing
+ * hold. Half of the sequences run with the compiled core, and half without it. A failing
  * sequence shrinks by commands.
  */
 test.each([
@@ -39,7 +36,7 @@ test.each([
   ({ draw, numRuns, version }) => {
     fc.assert(
       fc.property(fc.array(fc.nat(), { minLength: 1, maxLength: 450, size: "max" }), (seeds) => {
-        const run = new OracleRun(coverage, version, builds[seeds.length % builds.length]);
+        const run = new OracleRun(coverage, version, seeds.length % 2 === 0);
         for (const seed of seeds) run.step(seed, draw);
         run.finish();
       }),

@@ -6,7 +6,6 @@ import { createAccounts } from "../accounts/accounts-service.ts";
 import { EXTERNAL_ACCOUNT } from "../accounts/accounts.ts";
 import { Ledger } from "../accounts/ledger.ts";
 import { Role } from "../contract/context.ts";
-import type { CoreBuild } from "../exchange/core/core-build.ts";
 import { CoreMemory } from "../exchange/core/core-memory.ts";
 import { findAuctionPrice } from "../exchange/markets/auction-price.ts";
 import { exchangeContract } from "../exchange/exchange-contract.ts";
@@ -75,16 +74,16 @@ export class OracleRun {
   private readonly told = new Map<number, Map<string, [number, number]>>();
   private readonly sequences = new Map<number, number>();
 
-  /** @param build build of the core; undefined for an exchange without one */
+  /** @param isCompiled runs the exchange with its core */
   constructor(
     coverage: CoverageCount,
     version: number,
-    private readonly build: CoreBuild | undefined,
+    isCompiled: boolean,
     otherLimits: Partial<ExchangeLimits> = {},
   ) {
     const limits = (this.limits = { ...smallLimits, ...otherLimits });
-    if (build !== undefined) this.ledger.moveTo(new CoreMemory(2 ** 26));
-    this.exchange = new Exchange(this.ledger, limits, build);
+    if (isCompiled) this.ledger.moveTo(new CoreMemory(2 ** 26));
+    this.exchange = new Exchange(this.ledger, limits);
     this.scenario = new Scenario(
       { service: createAccounts(this.ledger), contract: accountsContract, codecs: accountsCodecs },
       { service: hostedExchange(this.exchange), contract: exchangeContract, codecs: exchangeCodecs },
@@ -160,7 +159,7 @@ export class OracleRun {
   /** Continues with an exchange that was loaded from a snapshot. */
   private restart(): void {
     const state = recordState(this.exchange); // A new exchange in the same memory ends this one.
-    this.exchange = loadState(new Exchange(this.ledger, this.limits, this.build), state);
+    this.exchange = loadState(new Exchange(this.ledger, this.limits), state);
     this.scenario.replace(hostedExchange(this.exchange));
   }
 

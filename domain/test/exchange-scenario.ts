@@ -3,7 +3,6 @@ import { accountsCodecs } from "../accounts/accounts-messages.ts";
 import { createAccounts } from "../accounts/accounts-service.ts";
 import { Ledger } from "../accounts/ledger.ts";
 import { Role } from "../contract/context.ts";
-import type { CoreBuild } from "../exchange/core/core-build.ts";
 import { CoreMemory } from "../exchange/core/core-memory.ts";
 import { exchangeContract } from "../exchange/exchange-contract.ts";
 import {
@@ -58,17 +57,17 @@ export class ExchangeScenario {
   /**
    * @param loaded services with a loaded state
    * @param isCompiled runs the exchange with its core
-   * @param core its build and memory; WebAssembly in 64 MiB by default
+   * @param memory memory of the core; 64 MiB by default
    */
   constructor(
     market: Partial<Message<"CreateMarket">> = {},
     loaded?: { ledger: Ledger; exchange: Exchange },
     isCompiled = false,
-    core: { readonly build?: CoreBuild | undefined; readonly memory?: CoreMemory | undefined } = {},
+    memory?: CoreMemory,
   ) {
     this.ledger = loaded?.ledger ?? new Ledger();
-    if (isCompiled) this.ledger.moveTo(core.memory ?? new CoreMemory(2 ** 26));
-    this.exchange = loaded?.exchange ?? new Exchange(this.ledger, undefined, core.build);
+    if (isCompiled) this.ledger.moveTo(memory ?? new CoreMemory(2 ** 26));
+    this.exchange = loaded?.exchange ?? new Exchange(this.ledger);
     this.scenario = new Scenario(
       { service: createAccounts(this.ledger), contract: accountsContract, codecs: accountsCodecs },
       { service: hostedExchange(this.exchange), contract: exchangeContract, codecs: exchangeCodecs },

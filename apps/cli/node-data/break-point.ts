@@ -8,7 +8,7 @@ import { decodedMessageAt } from "@lockstep/host/decoded-message";
 export interface BreakPoint {
   readonly position: number;
   readonly protocols: readonly Protocol[];
-  /** Stops so far: the command by its name, the core as `core`, other handlers by theirs. */
+  /** Stops so far: the command by its name, other handlers by theirs. */
   readonly stops: string[];
 }
 
@@ -31,14 +31,6 @@ export function stopping(service: Service, point: BreakPoint): Service {
         return Reflect.apply(handler, this, args);
       },
   );
-}
-
-/** Makes the test with which the JavaScript build of a core stops, in its own text, when it begins the command. */
-export function stoppingCore(point: BreakPoint): (position: number) => boolean {
-  return (position) => {
-    if (position === point.position) point.stops.push("core");
-    return position === point.position;
-  };
 }
 
 export const INSPECTOR_ADDRESS = "127.0.0.1:9229";

@@ -52,18 +52,6 @@ export class InspectorClient {
     return (result as { value: unknown }).value;
   }
 
-  /** Lists the getters of an object in the innermost frame, with the values that a debugger shows without a click. */
-  async shownProperties(frames: readonly CallFrame[], expression: string): Promise<Record<string, unknown>> {
-    const { callFrameId } = frames[0]!;
-    const { result: object } = await this.send("Debugger.evaluateOnCallFrame", { callFrameId, expression });
-    const { objectId } = object as { objectId: string };
-    const { result } = await this.send("Runtime.getProperties", { objectId, accessorPropertiesOnly: true });
-    const properties = result as { name: string; value?: { value?: unknown; description?: string } }[];
-    return Object.fromEntries(
-      properties.map(({ name, value }) => [name, value?.value ?? value?.description]),
-    );
-  }
-
   close(): void {
     this.socket.close();
   }

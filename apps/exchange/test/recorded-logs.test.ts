@@ -6,7 +6,7 @@ import { type Application, versionOf } from "@lockstep/host/application";
 import { describe, expect, test } from "vitest";
 import { eventsOf, framesOf, type TestRecord } from "../../../cluster/test/state-machine-batches.ts";
 import { BatchMaker, CLUSTER_ID } from "@lockstep/test-kit/drawing/batch-maker";
-import { compiled, withCore } from "@lockstep/host/application";
+import { compiled } from "@lockstep/host/application";
 import { application } from "../application.ts";
 import { highestVersions, RecordedLoad } from "./recorded/recorded-load.ts";
 import { readRecorded, recordedVersions, writeRecorded } from "./recorded/recorded-log.ts";
@@ -19,8 +19,6 @@ const folder = join(import.meta.dirname, "recorded");
 const RANDOM_SEED = 7;
 const SNAPSHOT_BATCHES = 60;
 const current = versionOf(application);
-
-const withJavaScriptCore = await withCore(application, "javascript");
 
 const WHAT_TO_DO =
   "If that is meant, give the application one version more and branch on context.version (docs/versions.md), so that this " +
@@ -95,7 +93,6 @@ describe.each(recordedVersions(folder))("the log recorded with version %i", (ver
   test.each([
     ["in TypeScript", application],
     ["with the core in WebAssembly", compiled(application)],
-    ["with the core in JavaScript", withJavaScriptCore],
   ])("is answered as it was then, command by command, %s", (_, made) => {
     const machine = newMachine(made);
     batches.forEach((batch, at) => {

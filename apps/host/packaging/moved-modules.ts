@@ -5,8 +5,12 @@ const gone = (reason: string): Gone => ({ reason });
 const SNAPSHOT_CODE = gone("snapshots follow from lists of fields: see StoredState");
 const RAFT_SIMULATOR = gone("the simulator of whole nodes has replaced that of Raft alone");
 const BOOK_MODEL = gone("orderBookModel keeps its book in another form");
+const TRANSLATOR = gone(
+  "the core has no JavaScript build: a debugger steps through the classes of the exchange",
+);
 const INTERNAL = gone("rewritten or no longer exported; the manual never offered it");
 
+const INSTANTIATE_CORE = "<<domain/exchange/core/core#instantiateCore>>";
 const CATALOG = "<<gateway/catalog#Catalog>>";
 const DOCUMENTATION = "gateway/documentation/documentation-server";
 const PARTITIONS = "<<domain/partitions/partitions#Partitions>>";
@@ -289,6 +293,17 @@ export const movedModules: Moves = {
     ],
     type: PARTITIONS,
   }),
+
+  // The JavaScript build of the exchange's core, in whose place the classes run.
+  "domain/exchange/core/core-build": "domain/exchange/core/core",
+  "domain/exchange/core/core-build#CoreBuild": () => ({ type: `typeof ${INSTANTIATE_CORE}` }),
+  "domain/exchange/core/core#webAssemblyBuild": "#instantiateCore",
+  "exchange/javascript-core/javascript-core#javaScriptBuild": value(
+    `() => ${INSTANTIATE_CORE}`,
+    `(stopsAt?: (position: number) => boolean) => typeof ${INSTANTIATE_CORE}`,
+  ),
+  "exchange/javascript-core/{core-scripts, numbers, records, runtime}": TRANSLATOR,
+  "cli/node-data/break-point#stoppingCore": TRANSLATOR,
 
   // Exports that follow from present ones.
   "domain/access/access-messages#*": ofMessages,

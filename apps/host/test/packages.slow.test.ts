@@ -42,10 +42,11 @@ test("npx lockstep start in an empty folder runs the exchange, with its page", a
   await folder.stopNodes();
 });
 
-test("npx lockstep replay runs the core of the exchange as JavaScript, without the translator", async () => {
+test("npx lockstep replay ends in the same state with each choice of --core", async () => {
   const stateHashWith = async (core: string): Promise<string> =>
     /^state hash .*/m.exec(await folder.run("npx", "lockstep", "replay", "--core", core))![0];
-  expect(await stateHashWith("javascript")).toBe(await stateHashWith("none"));
+  const plain = await stateHashWith("none");
+  expect([await stateHashWith("javascript"), await stateHashWith("webassembly")]).toEqual([plain, plain]);
 });
 
 test("npx lockstep start --partitions 2 runs two logs, with markets in each and one gateway in front", async () => {

@@ -4,9 +4,9 @@ import type { Workload } from "../simulator/workloads/workload.ts";
 import { WORKLOADS } from "../simulator/workloads/workloads.ts";
 
 /** Order in which the workload gives its exchanges a core. */
-const turns = ["WebAssembly", "none", "JavaScript"];
+const turns = ["WebAssembly", "none"];
 
-test("simulated nodes execute orders in both builds of the core, and agree with nodes that have none", () => {
+test("simulated nodes execute orders in the core, and agree with nodes that have none", () => {
   const executing = new Set<string>();
   const conditions = {
     clients: 3,
@@ -17,10 +17,10 @@ test("simulated nodes execute orders in both builds of the core, and agree with 
   };
   const result = simulateCluster(1, { workload: observed(executing), seconds: 8, nodes: 3, conditions });
   expect(result.violation?.message).toBeUndefined();
-  expect([...executing].toSorted()).toEqual(["JavaScript", "WebAssembly"]);
+  expect([...executing]).toEqual(["WebAssembly"]);
 });
 
-/** Makes a workload of traders that notes each build whose core executes a command. */
+/** Makes a workload of traders that notes each turn whose core executes a command. */
 function observed(executing: Set<string>): Workload {
   const workload = WORKLOADS["quoting"]!();
   const makeServices = workload.makeServices.bind(workload);

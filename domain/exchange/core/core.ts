@@ -6,10 +6,9 @@ import { CHANGED_TRIGGERS, ORDER_TIMES } from "../exchange-versions.ts";
 import { bookChecksum } from "../markets/book-checksum.ts";
 import type { Market } from "../markets/market.ts";
 import type { Trading } from "../trading/trading.ts";
-import type { CompiledCore, CoreBuild, RareFunctions } from "./core-build.ts";
 import { coreCode } from "./core-code.ts";
 import { CoreMemory } from "./core-memory.ts";
-import { webAssembly } from "./web-assembly.ts";
+import { webAssembly, type WebAssemblyMemory } from "./web-assembly.ts";
 
 // Words of `Turn` in assembly/records.ts, and floats.
 const POSITION_LOW = 0;
@@ -64,12 +63,12 @@ export class Core implements CompiledPart {
   private context!: Context;
 
   /** @returns the core of an exchange whose accounts are in a `CoreMemory`; else undefined */
-  static of(trading: Trading, build: CoreBuild = webAssemblyBuild): Core | undefined {
+  static of(trading: Trading): Core | undefined {
     const { memory } = trading.accounts;
-    return memory instanceof CoreMemory ? new Core(memory, trading, build) : undefined;
+    return memory instanceof CoreMemory ? new Core(memory, trading) : undefined;
   }
 
-  private constructor(memory: CoreMemory, trading: Trading, build: CoreBuild) {
+  private constructor(memory: CoreMemory, trading: Trading) {
     const { limits } = trading;
     this.memory = memory;
     this.trading = trading;
@@ -85,7 +84,7 @@ export class Core implements CompiledPart {
     this.turnFloats[BAND_RESTS_US] = limits.bandRestsUs;
     this.turnFloats[REMEMBERED_US] = limits.rememberedUs;
     this.outputBytes = OUTPUT_BYTES + limits.matchesMax * OUTPUT_BYTES_PER_MATCH;
-    this.compiled = build(memory.memory, this.rareFunctions());
+    this.compiled = instantiateCore(memory.memory, this.rareFunctions());
   }
 
   begin(batch: Uint8Array): void {
@@ -171,12 +170,20 @@ export class Core implements CompiledPart {
 /** Module that all exchanges of the process share. */
 let module: object | undefined;
 
-/** The build that nodes run. */
-export const webAssemblyBuild: CoreBuild = (memory, rareFunctions) => {
+/** Functions that the core calls in rare cases; see assembly/exchange.ts. */
+export type RareFunctions = Readonly<Record<string, (...values: number[]) => number | void>>;
+
+/** Exports of assembly/core.ts. */
+export interface CompiledCore {
+  run(count: number): number;
+}
+
+/** Starts the WebAssembly code on the memory of an exchange. */
+export function instantiateCore(memory: WebAssemblyMemory, rareFunctions: RareFunctions): CompiledCore {
   module ??= new webAssembly.Module(base64Decode(coreCode)!);
   const instance = new webAssembly.Instance(module, { env: { memory }, exchange: rareFunctions });
   return instance.exports as CompiledCore;
-};
+}
 
 /** Address behind the bytes of an output. */
 function endOf({ view }: CompiledOutput): number {

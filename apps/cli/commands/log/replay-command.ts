@@ -24,7 +24,6 @@ import {
   type BreakPoint,
   INSPECTOR_ADDRESS,
   stopping,
-  stoppingCore,
   waitForDebugger,
 } from "../../node-data/break-point.ts";
 import { decodedCommandAt, messageText, senderText } from "../../node-data/decoded-commands.ts";
@@ -70,7 +69,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .addOption(
       new Option(
         "--core <build>",
-        "execute plain orders in this build of the compiled core; a debugger shows the lines of javascript",
+        "webassembly runs the compiled core, as nodes do; none and javascript run the TypeScript classes, whose lines a debugger shows",
       )
         .choices(coreChoices)
         .default("none"),
@@ -90,20 +89,20 @@ async function replayPast(
   const { breakAt, core } = options;
   if (breakAt !== undefined && core === "webassembly") {
     throw new RangeError(
-      "--break-at cannot stop in WebAssembly: use --core javascript, which runs the same text",
+      "--break-at cannot stop in WebAssembly: leave out --core, so that the TypeScript classes run",
     );
   }
   const { protocols } = application;
   const breakPoint: BreakPoint | undefined =
     breakAt === undefined ? undefined : { position: breakAt, protocols, stops: [] };
-  const replayable = replayableOf(
-    await withCore(application, core, breakPoint && stoppingCore(breakPoint)),
-    past,
-  );
+  const replayable = replayableOf(await withCore(application, core), past);
   const replayed = breakPoint === undefined ? replayable : stoppingAt(breakPoint, replayable);
   const target = breakAt === undefined ? undefined : decodedCommandAt(past, breakAt, protocols);
   const machine = machineToBeginWith(past, replayed, options);
-  if (core !== "none" && machine.services.served.every(({ service }) => service.compiled === undefined)) {
+  if (
+    core === "webassembly" &&
+    machine.services.served.every(({ service }) => service.compiled === undefined)
+  ) {
     throw new RangeError(
       `${application.name} has no compiled core, or the system refuses its memory: leave out --core`,
     );

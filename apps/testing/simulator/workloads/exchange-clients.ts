@@ -1,11 +1,9 @@
 import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
 import type { Service } from "@lockstep/domain/contract/context";
-import { webAssemblyBuild } from "@lockstep/domain/exchange/core/core";
 import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
 import { decodeExchangeReply } from "@lockstep/domain/exchange/exchange-messages";
 import { createExchange } from "@lockstep/domain/exchange/exchange-service";
-import { javaScriptBuild } from "@lockstep/exchange/javascript-core/javascript-core";
 import type { Random } from "../../drawing/random.ts";
 import type { Historian } from "../history/historian.ts";
 import { accountOf, accountsSetup, HOUSE_ACCOUNT, byOperator } from "./accounts-setup.ts";
@@ -15,8 +13,6 @@ import type { WorkloadCommand } from "./workload.ts";
 export const EPOCH_US = 1_700_000_000_000_000;
 /** Enough for the orders of a seed. V8 counts reserved memory as used, and collects garbage so much more often. */
 const CORE_BYTES = 2 ** 25;
-/** Builds of the core; undefined stands for an exchange without one. */
-const builds = [webAssemblyBuild, undefined, javaScriptBuild()];
 const EXCHANGE_SCHEMA_ID = 2;
 const REMEMBERED_ORDERS_MAX = 200;
 
@@ -64,12 +60,12 @@ export class ExchangeClients {
     this.setup = [...accountsSetup(["BASE", "QUOTE"]), ...markets];
   }
 
-  /** Makes the exchange with each build of its core and without a core by turns, so that nodes compare the three. */
+  /** Makes the exchange with its core and without it by turns, so that nodes compare the two. */
   makeServices(): Service[] {
-    const build = builds[this.exchangesCount++ % builds.length];
+    const isCompiled = this.exchangesCount++ % 2 === 0;
     const ledger = new Ledger();
-    const memory = build === undefined ? undefined : CoreMemory.reserve(CORE_BYTES);
-    return [createAccounts(ledger), createExchange(ledger, memory, build)];
+    const memory = isCompiled ? CoreMemory.reserve(CORE_BYTES) : undefined;
+    return [createAccounts(ledger), createExchange(ledger, memory)];
   }
 
   newHistorian(): Historian {
