@@ -1,3 +1,6 @@
+import { defineContract } from "@lockstep/domain/contract/define-contract";
+import { ascii, u32 } from "@lockstep/domain/contract/fields";
+import { protocol } from "@lockstep/domain/contract/protocol";
 import { describe, expect, test } from "vitest";
 import { Catalog } from "../catalog.ts";
 import { kioskProtocol } from "./test-gateway.ts";
@@ -45,5 +48,29 @@ test("an event of a template that no contract here has is ignored", () => {
 test("a request that no contract has is refused with the name of one that there is", () => {
   expect(() => catalog.request("query", "kiosk.nothing")).toThrow(
     'There is no query "kiosk.nothing"; one is named like kiosk.shelf. Nothing was applied.',
+  );
+});
+
+test("two services with one schema id, and a private channel without a guard, are refused at start", () => {
+  expect(() => new Catalog([kioskProtocol, kioskProtocol])).toThrow("kiosk and kiosk both have schema id 70");
+  const leaky = defineContract({
+    name: "leaky",
+    schemaId: 71,
+    version: 0,
+    doc: "Publishes what is private by a key that is nobody's.",
+    channels: { safe: { doc: "Private.", key: "boxId", private: true } },
+    events: {
+      Opened: {
+        id: 1,
+        doc: "Opened.",
+        channel: "safe",
+        fields: { boxId: u32("box"), label: ascii(4, "label") },
+      },
+    },
+  });
+  const codec = { encode: () => undefined, decode: () => ({}), validate: () => undefined };
+  const codecs = ["Opened", "Rejected"].map((name) => ({ ...codec, name }));
+  expect(() => new Catalog([protocol(leaky, codecs)])).toThrow(
+    "channel leaky.safe is private: it needs an image",
   );
 });

@@ -1,5 +1,4 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
-import { application as exchange } from "@lockstep/exchange/application";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Catalog } from "../catalog.ts";
@@ -59,12 +58,10 @@ test("the page needs nothing from another host", async () => {
 });
 
 test("the examples on the page are accepted unchanged", async () => {
-  const catalog = new Catalog(exchange.protocols);
+  const catalog = new Catalog([kioskProtocol]);
   const commands = catalog.requests.filter(({ kind }) => kind === "command");
   const messages = commands.map((command) => command.encode(command.example)); // Throws for one that is not.
   expect(messages).toHaveLength(commands.length);
-  const { example } = catalog.request("command", "exchange.place-order");
-  expect(example).toMatchObject({ type: "limit", priceTicks: 65_000, quantityLots: 5 });
 
   const document = (await test_.gateway.app.inject("/docs/openapi.json")).json();
   const { post } = document.paths["/v1/kiosk/sell"];

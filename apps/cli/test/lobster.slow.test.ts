@@ -15,9 +15,9 @@ import {
   readLobsterMessages,
 } from "../lobster/lobster.ts";
 import { NO_BID, NO_OFFER } from "../../../domain/exchange/markets/price-ladder.ts";
-import { ExchangeScenario, MARKET, alice, bob } from "../../../domain/test/exchange-scenario.ts";
-import { type BookTrade, NaiveBook } from "../../../domain/test/naive-book.ts";
-import type { Outcome } from "../../../domain/test/scenario.ts";
+import { ExchangeScenario, MARKET, alice, bob } from "../../../domain/exchange/test/exchange-scenario.ts";
+import { type BookTrade, NaiveBook } from "../../../domain/exchange/test/naive-book.ts";
+import type { Outcome } from "../../../domain/contract/test/scenario.ts";
 
 const folder = join(import.meta.dirname, "../../../../shared/data");
 const messages = join(folder, "aapl-2012-06-21-first-hour-messages.csv.gz");

@@ -6,7 +6,7 @@ import {
   readLobsterBook,
   readLobsterMessages,
 } from "@lockstep/cli/lobster/lobster";
-import { type BookTrade, NaiveBook } from "../../../domain/test/naive-book.ts";
+import { type BookTrade, NaiveBook } from "../../../domain/exchange/test/naive-book.ts";
 
 /** Expected output of `lockstep import` for a file. */
 export interface ExpectedImport {

@@ -5,7 +5,7 @@ import { contractSchema } from "@lockstep/domain/contract/schema/contract-schema
 import { generateXml } from "@lockstep/domain/contract/generator/generate";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { describe, expect, test } from "vitest";
-import { warehouseContract } from "../../../domain/test/fixtures/warehouse-contract.ts";
+import { warehouseContract } from "../../../domain/contract/test/fixtures/warehouse-contract.ts";
 import { generateFromSbe, generateSbeCodecs } from "../sbe/generate-from-sbe.ts";
 import { readSbeSchema } from "../sbe/read-sbe-schema.ts";
 import { readXmlFile } from "../sbe/xml-element.ts";

@@ -1,7 +1,7 @@
 import type { Entity } from "@lockstep/cluster/time-travel/entity";
 import { expect, test } from "vitest";
-import { recordState } from "../../../domain/test/state-record.ts";
-import { buy, drawn, holdSeats } from "../../../domain/test/ticketing-office.ts";
+import { recordState } from "../../../domain/contract/test/state-record.ts";
+import { buy, drawn, holdSeats } from "../../../domain/ticketing/test/ticketing-office.ts";
 import { seatSubject } from "../subjects.ts";
 
 /** Finds the subject's entities, as a tool does in two passes over the state. */

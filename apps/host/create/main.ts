@@ -19,7 +19,7 @@ try {
 
 function create(name: string): void {
   const { folder, schemaId, files } = writeService(repositoryRoot, name);
-  run("npx", "vitest", "run", "domain/test/messages.test.ts", "--update", "-t", "fresh");
+  run("npx", "vitest", "run", "domain/contract/test/messages.test.ts", "--update", "-t", "fresh");
   run("npx", "oxfmt", folder);
   run("npm", "install", "--no-audit", "--no-fund", "--prefer-offline"); // Links the workspace; nothing is fetched.
   const next = [

@@ -12,8 +12,14 @@ import {
   Side,
   TimeInForce,
 } from "@lockstep/domain/exchange/exchange-messages";
-import { ExchangeScenario, MARKET, alice, bob, plainMarket } from "../../../domain/test/exchange-scenario.ts";
-import { BoxOfficeHost, customer, payee } from "../../../domain/test/ticketing-host.ts";
+import {
+  ExchangeScenario,
+  MARKET,
+  alice,
+  bob,
+  plainMarket,
+} from "../../../domain/exchange/test/exchange-scenario.ts";
+import { BoxOfficeHost, customer, payee } from "../../../domain/ticketing/test/ticketing-host.ts";
 import { chartCommands } from "@lockstep/domain/ticketing/halls/hall-plan";
 import { SeatState as SeatStateCode } from "@lockstep/domain/ticketing/ticketing-messages";
 import fc from "fast-check";

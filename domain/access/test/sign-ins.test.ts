@@ -1,0 +1,193 @@
+import { describe, expect, test } from "vitest";
+import { accessContract } from "../access-contract.ts";
+import { accessCodecs, accessService, IdentityKind, Roles } from "../access-messages.ts";
+import { SHARES, SIGN_INS } from "../access-versions.ts";
+import { Access, type AccessLimits, accessLimits } from "../access-service.ts";
+import { Role } from "../../contract/context.ts";
+import { type Outcome, Scenario } from "../../contract/test/scenario.ts";
+import { loadState, recordState } from "../../contract/test/state-record.ts";
+
+const { Mail, Passkey, Provider } = IdentityKind;
+const mail = { kind: Mail, identity: "ann@example.org" };
+const publicKey = Uint8Array.of(1, 2, 255);
+const passkey = { kind: Passkey, identity: "AbC_1", label: "Phone", publicKey };
+const none = new Uint8Array(0);
+
+/** Builds a scenario in which Ann, principal 7, is a clerk with a mail address. Its commands come from a gateway. */
+function given(limits: Partial<AccessLimits> = {}): { scenario: Scenario; access: Access } {
+  const access = new Access({ ...accessLimits, ...limits });
+  const scenario = new Scenario({
+    service: accessService(access),
+    contract: accessContract,
+    codecs: accessCodecs,
+  });
+  scenario.activate(SIGN_INS);
+  scenario.as(1, Role.Operator);
+  scenario.when("CreatePrincipal", { principalId: 7, roles: Roles.Clerk, name: "Ann", subject: "" });
+  scenario.when("CreatePrincipal", { principalId: 8, roles: Roles.Trader, name: "Bo", subject: "" });
+  link(scenario, mail);
+  scenario.as(0, Role.Gateway);
+  return { scenario, access };
+}
+
+function link(scenario: Scenario, identity: object, principalId = 7): Outcome {
+  return scenario.when("LinkIdentity", { principalId, label: "", publicKey: none, ...identity });
+}
+
+function begin(scenario: Scenario, sessionId: string, identity: object = mail): Outcome {
+  return scenario.when("BeginBrowserSession", { sessionId, lifetimeS: 60, ...identity });
+}
+
+function session(scenario: Scenario, sessionId: string): Outcome {
+  return scenario.ask("BrowserSession", { sessionId });
+}
+
+describe("identities", () => {
+  test("belong to one principal, and mail addresses are the same in capital letters", () => {
+    const { scenario } = given();
+    link(scenario, { ...mail, identity: " Ann@Example.org " }, 8).isRejected("IdentityTaken", 7);
+    scenario
+      .ask("Identity", { ...mail, identity: "ANN@example.org" })
+      .replies("IdentityDetails", { principalId: 7, identity: "ann@example.org" });
+  });
+
+  test("without an address, a key or an issuer are rejected", () => {
+    const { scenario } = given();
+    link(scenario, { ...mail, identity: "ann" }).isRejected("IdentityInvalid");
+    link(scenario, { ...passkey, publicKey: none }).isRejected("IdentityInvalid");
+    link(scenario, { kind: Provider, identity: "ann" }).isRejected("IdentityInvalid");
+    link(scenario, { kind: Provider, identity: "https://id.example 17" }).replies("IdentityStored");
+    link(scenario, passkey, 99).isRejected("UnknownPrincipal", 99);
+  });
+
+  test("are listed for their owner and operators, several of a kind too", () => {
+    const { scenario } = given();
+    link(scenario, passkey);
+    link(scenario, { ...passkey, identity: "second", label: "Laptop" });
+    const identities = [
+      { ...mail, label: "" },
+      { kind: Passkey, identity: "AbC_1", label: "Phone" },
+      { kind: Passkey, identity: "second", label: "Laptop" },
+    ];
+    scenario.as(7, Role.Clerk).ask("Identities", { principalId: 7 }).replies("IdentityList", { identities });
+    scenario.ask("Identities", { principalId: 8 }).isRejected("Forbidden");
+    link(scenario, { ...mail, identity: "other@example.org" }).isRejected("Forbidden");
+  });
+
+  test("have a bound in total and for each principal", () => {
+    const { scenario } = given({ identitiesMax: 3, identitiesPerPrincipalMax: 2 });
+    link(scenario, passkey).replies("IdentityStored");
+    link(scenario, { ...passkey, identity: "second" }).isRejected("TooManyIdentities", 2);
+    link(scenario, { ...passkey, label: "New name" }).replies("IdentityStored");
+    link(scenario, { ...passkey, identity: "second" }, 8).replies("IdentityStored");
+    link(scenario, { ...passkey, identity: "third" }, 8).isRejected("TooManyIdentities", 3);
+  });
+});
+
+describe("browser sessions", () => {
+  test("have the present roles of the identity's principal", () => {
+    const { scenario } = given();
+    begin(scenario, "s").replies("BrowserSessionDetails", {
+      principalId: 7,
+      roles: Roles.Clerk,
+      name: "Ann",
+    });
+    const changed = { principalId: 7, isEnabled: true, name: "Ann", subject: "" };
+    scenario.as(1, Role.Operator).when("ChangePrincipal", { ...changed, roles: Roles.Usher });
+    scenario.as(0, Role.Gateway);
+    session(scenario, "s").replies("BrowserSessionDetails", { roles: Roles.Usher });
+    scenario
+      .as(1, Role.Operator)
+      .when("ChangePrincipal", { ...changed, roles: Roles.Usher, isEnabled: false });
+    scenario.as(0, Role.Gateway);
+    session(scenario, "s").replies("BrowserSessionDetails", { roles: 0 });
+  });
+
+  test("lose their principal with the identity that began them", () => {
+    const { scenario } = given();
+    begin(scenario, "s");
+    scenario.as(8, Role.Trader).when("UnlinkIdentity", mail).isRejected("UnknownIdentity");
+    scenario.as(7, Role.Clerk).when("UnlinkIdentity", mail).publishes("IdentityChanged", { principalId: 7 });
+    scenario.as(0, Role.Gateway);
+    session(scenario, "s").replies("BrowserSessionDetails", { principalId: 0, roles: 0, name: "" });
+  });
+
+  test("begin once for each proof, also after the user has signed out", () => {
+    const { scenario } = given();
+    begin(scenario, "s");
+    begin(scenario, "s").isRejected("ProofUsed");
+    scenario
+      .when("EndBrowserSession", { sessionId: "s", isEverywhere: false })
+      .replies("BrowserSessionsEnded", { sessionCount: 1 })
+      .publishes("BrowserSessionEnded", { principalId: 7, sessionId: "s" });
+    session(scenario, "s").isRejected("UnknownBrowserSession");
+    begin(scenario, "s").isRejected("ProofUsed");
+  });
+
+  test("end after their lifetime", () => {
+    const { scenario } = given();
+    begin(scenario, "s");
+    scenario.at(scenario.now + 59_000_000);
+    session(scenario, "s").replies("BrowserSessionDetails");
+    scenario.at(scenario.now + 1_000_000);
+    session(scenario, "s").isRejected("UnknownBrowserSession");
+  });
+
+  test("end for one person at once: by the person, or by an operator", () => {
+    const { scenario } = given();
+    link(scenario, passkey);
+    begin(scenario, "by mail");
+    begin(scenario, "by passkey", { kind: Passkey, identity: "AbC_1" });
+    begin(scenario, "a guest's", { kind: Mail, identity: "guest@example.org" });
+    scenario
+      .when("EndBrowserSession", { sessionId: "by mail", isEverywhere: true })
+      .replies("BrowserSessionsEnded", { sessionCount: 2 });
+    session(scenario, "by passkey").isRejected("UnknownBrowserSession");
+    session(scenario, "a guest's").replies("BrowserSessionDetails", { principalId: 0 });
+    begin(scenario, "again");
+    scenario
+      .as(1, Role.Operator)
+      .when("EndBrowserSessions", { principalId: 7 })
+      .replies("BrowserSessionsEnded", { sessionCount: 1 });
+    scenario.as(0, Role.Gateway);
+    session(scenario, "again").isRejected("UnknownBrowserSession");
+  });
+
+  test("beyond the bound end the oldest one", () => {
+    const { scenario } = given({ browserSessionsMax: 2 });
+    for (const sessionId of ["a", "b", "c"]) begin(scenario, sessionId);
+    session(scenario, "a").isRejected("UnknownBrowserSession");
+    session(scenario, "b").replies("BrowserSessionDetails");
+  });
+
+  test("are begun and read by gateways only", () => {
+    const { scenario } = given();
+    scenario.as(1, Role.Operator);
+    begin(scenario, "s").isRejected("Forbidden");
+    session(scenario, "s").isRejected("Forbidden");
+  });
+});
+
+test("identities and sessions load as they were written", () => {
+  const { scenario, access } = given();
+  link(scenario, passkey);
+  for (const sessionId of ["z", "a"]) begin(scenario, sessionId);
+  scenario.when("EndBrowserSession", { sessionId: "z", isEverywhere: false });
+  const state = recordState(access, SIGN_INS);
+  expect(state.filter(({ kind }) => kind === "browserSession")).toHaveLength(2);
+  expect(recordState(loadState(new Access(), state, SIGN_INS), SIGN_INS)).toEqual(state);
+});
+
+test("a person who signs in again and again ends no session of another, also after a restart", () => {
+  const { scenario, access } = given({ browserSessionsMax: 96 });
+  const bo = { kind: Mail, identity: "bo@example.org" };
+  scenario.activate(SHARES);
+  link(scenario, bo, 8);
+  begin(scenario, "of-bo", bo);
+  for (let nth = 0; nth < 80; nth++) begin(scenario, `of-ann-${nth}`);
+  begin(scenario, "one more").isRejected("TooManyBrowserSessions", 80);
+  scenario.ask("BrowserSession", { sessionId: "of-bo" }).replies("BrowserSessionDetails", { principalId: 8 });
+  begin(scenario, "of-bo-2", bo).replies("BrowserSessionDetails", { principalId: 8 });
+  const state = recordState(access, SHARES);
+  expect(recordState(loadState(new Access(), state, SHARES), SHARES)).toEqual(state);
+});

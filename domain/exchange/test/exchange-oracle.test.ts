@@ -1,0 +1,112 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { exchangeContract } from "../exchange-contract.ts";
+import { builtInRejections } from "../../contract/contract.ts";
+import { CancelReason, OrderType, SelfTradePrevention, TimeInForce, Validity } from "../exchange-messages.ts";
+import { workedOrderCommands, workedOrderRejections } from "../worked-orders/worked-order-messages.ts";
+import { CoverageCount } from "./coverage-count.ts";
+import { OracleRun } from "./exchange-oracle.ts";
+import { drawBusyCommand, drawCommand } from "./oracle-commands.ts";
+
+const coverage = new CoverageCount();
+
+/**
+ * Compares the whole service with the naive exchange: after each command of a random sequence, replies,
+ * trades, balances, books, and the books that follow from the events must be equal, and all invariants must
+ * hold. Half of the sequences run with the compiled core, and half without it. A failing
+ * sequence shrinks by commands.
+ */
+test.each([
+  { version: 4, where: "in many markets", numRuns: 40, draw: drawCommand },
+  { version: 3, where: "in many markets", numRuns: 10, draw: drawCommand },
+  { version: 4, where: "in a busy one", numRuns: 10, draw: drawBusyCommand },
+  { version: 2, where: "in many markets", numRuns: 10, draw: drawCommand },
+])(
+  "version $version of the exchange does what the naive one does $where, command by command",
+  { timeout: 60_000 },
+  ({ draw, numRuns, version }) => {
+    fc.assert(
+      fc.property(fc.array(fc.nat(), { minLength: 1, maxLength: 450, size: "max" }), (seeds) => {
+        const run = new OracleRun(coverage, version, seeds.length % 2 === 0);
+        for (const seed of seeds) run.step(seed, draw);
+        run.finish();
+      }),
+      { numRuns, seed: 20_120_621 },
+    );
+  },
+);
+
+test("the random commands cover all features", () => {
+  console.log(coverage.toString());
+
+  const ofOperators = [
+    "CancelMarketOrders",
+    "ChangeMarket",
+    "ClearTradingHours",
+    "HaltAccount",
+    "HaltMarket",
+    "ResumeMarket",
+    "SetMarketPhase",
+    "BustTrade",
+    "DelistMarket",
+    "SetAccountTerms",
+    "CancelTradingHours",
+    "ScheduleTradingHours",
+  ];
+  // The naive exchange does not have them: they consist of timers, and only scenarios test them.
+  const notDrawn = [
+    "CancelAllAfter",
+    "CancelOnDisconnect",
+    "ConnectionLost",
+    ...Object.keys({ ...workedOrderCommands, ...workedOrderRejections }),
+  ];
+  const reasonsNotDrawn = ["Refused", "NotRenewed", "Disconnected"];
+  const byCluster: string[] = Object.keys(builtInRejections).filter((name) => name !== "Forbidden");
+  const ofHours = Object.keys(exchangeContract.rejections).filter((name) => name.includes("TradingHours"));
+  const ofPhases = ["NotInThisPhase", "BadPhase", "NoSuchPart", "UnknownTrade"];
+  const ofTerms = ["UnitsAreFixed", "PositionTooLarge", "FeesWouldRise", "BadFee", "TooManyUnfilledOrders"];
+  const seldom = [...byCluster, ...ofHours, "MarketHasOrders", "OtherOrderStatus", ...ofPhases, ...ofTerms]; // Trading hours: one market alone has them.
+  const rejections = Object.keys(exchangeContract.rejections).filter(
+    (name) => ![...seldom, ...notDrawn, "BadTimeout", "CannotBust"].includes(name),
+  );
+  const tried = {
+    command: Object.keys(exchangeContract.commands).filter(
+      (name) => !ofOperators.includes(name) && !notDrawn.includes(name),
+    ),
+    rejection: rejections,
+    type: Object.keys(OrderType),
+    "time in force": Object.keys(TimeInForce),
+    "self-trade prevention": Object.keys(SelfTradePrevention),
+    order: [
+      "post-only",
+      "asked again",
+      "amended in place",
+      "amended away",
+      "expired",
+      "triggered",
+      "trigger moved",
+      "trailing",
+      "iceberg",
+      "by amount",
+      "alternative",
+      "behind another",
+    ],
+  };
+  const came = {
+    "cancel reason": Object.keys(CancelReason).filter((reason) => !reasonsNotDrawn.includes(reason)),
+    prevented: Object.keys(SelfTradePrevention).filter((mode) => mode !== "None"),
+  };
+  expect(coverage.fewerThan(25, tried)).toEqual([]);
+  expect(coverage.fewerThan(2, { rejection: seldom.slice(byCluster.length), command: ofOperators })).toEqual(
+    [],
+  );
+  expect(coverage.fewerThan(8, came)).toEqual([]);
+  const ofAuctions = {
+    auction: ["traded"],
+    phase: ["PreOpen", "OpeningAuction", "ClosingAuction", "Auction"],
+    "valid for": Object.keys(Validity),
+  };
+  expect(coverage.fewerThan(4, ofAuctions)).toEqual([]);
+  expect(coverage.of("cancel reason", "Refused")).toBeGreaterThan(1);
+  expect(coverage.of("order", "traded") / coverage.of("order", "accepted")).toBeGreaterThanOrEqual(0.11);
+});

@@ -1,0 +1,403 @@
+import { isDeepStrictEqual } from "node:util";
+import { expect } from "vitest";
+import { accountsContract } from "../../accounts/accounts-contract.ts";
+import { accountsCodecs } from "../../accounts/accounts-messages.ts";
+import { createAccounts } from "../../accounts/accounts-service.ts";
+import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
+import { Ledger } from "../../accounts/ledger.ts";
+import { Role } from "../../contract/context.ts";
+import { CoreMemory } from "../core/core-memory.ts";
+import { findAuctionPrice } from "../markets/auction-price.ts";
+import { exchangeContract } from "../exchange-contract.ts";
+import { heldForOrders, violations } from "../exchange-invariants.ts";
+import type { ExchangeLimits } from "../exchange-limits.ts";
+import {
+  CancelReason,
+  MarketPhase,
+  OrderStatus,
+  OrderType,
+  SelfTradePrevention,
+  Side,
+  TimeInForce,
+  Validity,
+  exchangeCodecs,
+} from "../exchange-messages.ts";
+import { Exchange } from "../exchange-service.ts";
+import { NO_BID, NO_OFFER } from "../markets/price-ladder.ts";
+import { hostedExchange } from "./compiled-exchange.ts";
+import type { CoverageCount } from "./coverage-count.ts";
+import { NaiveExchange } from "./naive-exchange/naive-exchange.ts";
+import type { NaiveReply } from "./naive-exchange/naive-reply.ts";
+import { Draw, OPERATOR, drawCommand, oracleMarkets, ownerOf, TRADERS } from "./oracle-commands.ts";
+import { type Message, type Outcome, Scenario } from "../../contract/test/scenario.ts";
+import { loadState, recordCopy, recordState } from "../../contract/test/state-record.ts";
+
+/** Small bounds, which random commands reach. */
+const smallLimits: ExchangeLimits = {
+  marketsMax: 6,
+  ordersMax: 130,
+  datedOrdersMax: 6,
+  matchesMax: 2,
+  pagesMax: 3,
+  pagesOfAccountMax: 1,
+  closedOrdersMax: 4,
+  rememberedUs: 900,
+  rememberedOfAccountMax: 16,
+  rememberedMax: 40,
+  unfilledUs: 1_500,
+  bandRestsUs: 150,
+  triggeredMax: 2,
+  trailingOrdersMax: 3,
+  indicativeUs: 50,
+  tradesMax: 40,
+  workedOrdersMax: 3,
+  hoursMax: 2,
+};
+
+/** Runs the real exchange and the naive one side by side. */
+export class OracleRun {
+  /** Sends a drawn command to the real exchange. A test may replace it, to ask queries before and after. */
+  send = (scenario: Scenario, name: string, fields: Record<string, unknown>): Outcome =>
+    scenario.when(name, fields);
+  private readonly limits: ExchangeLimits;
+  private readonly ledger = new Ledger();
+  private exchange: Exchange;
+  private readonly naive: NaiveExchange;
+  private readonly scenario: Scenario;
+  private readonly coverage: CoverageCount;
+  /** Maps the serial numbers of the naive exchange to order ids, and back. */
+  private readonly idOf: number[] = [0];
+  private readonly serialOf = new Map<number, number>();
+  /** Trades in the first reply to an order, by serial number. */
+  private readonly firstFills = new Map<number, unknown>();
+  /** Levels of each market according to its events: side and price to [lots, orders]. */
+  private readonly told = new Map<number, Map<string, [number, number]>>();
+  private readonly sequences = new Map<number, number>();
+
+  /** @param isCompiled runs the exchange with its core */
+  constructor(
+    coverage: CoverageCount,
+    version: number,
+    isCompiled: boolean,
+    otherLimits: Partial<ExchangeLimits> = {},
+  ) {
+    const limits = (this.limits = { ...smallLimits, ...otherLimits });
+    if (isCompiled) this.ledger.moveTo(new CoreMemory(2 ** 26));
+    this.exchange = new Exchange(this.ledger, limits);
+    this.scenario = new Scenario(
+      { service: createAccounts(this.ledger), contract: accountsContract, codecs: accountsCodecs },
+      { service: hostedExchange(this.exchange), contract: exchangeContract, codecs: exchangeCodecs },
+    );
+    this.coverage = coverage;
+    this.naive = new NaiveExchange(limits, version);
+    this.scenario.activate(version);
+    for (const code of ["SHARE", "MONEY"]) this.ledger.createAsset({ code, decimals: 0 });
+    for (const { accountId, shares, money } of TRADERS) {
+      this.ledger.openAccount(ownerOf(accountId));
+      this.ledger.transfer(EXTERNAL_ACCOUNT, accountId, 1, shares);
+      this.ledger.transfer(EXTERNAL_ACCOUNT, accountId, 2, money);
+      this.naive.accounts.push({
+        owner: ownerOf(accountId),
+        suspended: false,
+        free: [0, shares, money],
+        held: [0, 0, 0],
+      });
+    }
+    for (const market of oracleMarkets) {
+      this.scenario.as(OPERATOR, Role.Operator).when("CreateMarket", market).replies("MarketCreated");
+      this.naive.apply("CreateMarket", { ...market }, OPERATOR, Role.Operator, 0);
+    }
+  }
+
+  /** Executes one command, which depends on the seed and on the state. */
+  step(seed: number, drawNext: typeof drawCommand = drawCommand): void {
+    const draw = new Draw(seed);
+    const now = this.scenario.now + draw.below(10);
+    const expired = this.scenario.at(now);
+    this.naive.expire(now, this.idOf);
+    this.learnNew(expired.events);
+    this.compareTrades(expired.events);
+    this.coverage.add("order", "expired", expired.all("OrderExpired").length);
+    this.coverage.add("auction", "traded", expired.all("AuctionTraded").length);
+    this.read(expired.events);
+
+    if (draw.below(60) === 0) this.suspend(draw);
+    if (draw.below(150) === 0) this.restart();
+    const { name, fields, principalId, roles } = drawNext(draw, this.naive, now);
+    const real = { ...fields };
+    for (const name of ["orderId", "cancelOrderId", "insteadOfOrderId", "afterOrderId"]) {
+      const serial = real[name];
+      if (typeof serial === "number") real[name] = this.idOf[serial] ?? serial;
+    }
+    const outcome = this.send(this.scenario.as(principalId, roles), name, real);
+    const known = this.naive.serial;
+    const expected = this.naive.apply(name, fields, principalId, roles, now);
+    this.learnNew(outcome.events);
+    this.coverage.add("command", name);
+    this.compareReply(outcome.reply!, expected, fields, known);
+    this.compareTrades(outcome.events);
+    this.compareReasons(outcome.events);
+    this.read(outcome.events);
+    this.count(name, fields, outcome.reply!, outcome.events);
+    this.compareBalances();
+    this.compareBooks();
+    same(violations(this.exchange.trading), []);
+    same(this.ledger.violations(), []);
+  }
+
+  /** Checks at the end that a snapshot has the whole state. */
+  finish(): void {
+    const state = recordState(this.exchange);
+    same(recordCopy(this.exchange, new Exchange(new Ledger(), this.limits)), state);
+    same(recordCopy(this.ledger, new Ledger()), recordState(this.ledger));
+    // This comes last, because a new exchange in the same memory ends the present one.
+    const loaded = loadState(new Exchange(this.ledger, this.limits), state);
+    same(recordState(loaded), state);
+    same(violations(loaded.trading), []);
+  }
+
+  /** Continues with an exchange that was loaded from a snapshot. */
+  private restart(): void {
+    const state = recordState(this.exchange); // A new exchange in the same memory ends this one.
+    this.exchange = loadState(new Exchange(this.ledger, this.limits), state);
+    this.scenario.replace(hostedExchange(this.exchange));
+  }
+
+  private suspend(draw: Draw): void {
+    const { accountId } = draw.of(TRADERS);
+    const suspended = draw.below(5) === 0;
+    this.naive.accounts[accountId]!.suspended = suspended;
+    const operator = this.scenario.as(OPERATOR, Role.Operator);
+    if (!suspended || draw.once(2)) {
+      operator.when("SuspendAccount", { accountId, suspended });
+      return;
+    }
+    const { events } = operator.when("HaltAccount", { accountId });
+    this.coverage.add("command", "HaltAccount");
+    this.naive.apply("CancelAllOrders", { accountId }, OPERATOR, Role.Operator, this.scenario.now);
+    this.compareTrades(events);
+    this.compareReasons(events);
+    this.read(events);
+  }
+
+  /**
+   * Compares two replies after a translation of order ids: a serial number always has the same order id, and
+   * new orders have new ids.
+   */
+  private compareReply(
+    reply: Message,
+    expected: NaiveReply,
+    asked: Record<string, unknown>,
+    known: number,
+  ): void {
+    if (reply.template === "Rejected") {
+      const label = reply["rejection"] as string;
+      this.coverage.add("rejection", label);
+      let value = expected["value"] as number | undefined;
+      const isOrder = [
+        "BadLink",
+        "CannotBeAmended",
+        "FeesWouldRise",
+        "ClientOrderIdTaken",
+        "OrderClosed",
+        "UnknownOrder",
+      ].includes(label);
+      const isOfClient = value === asked["clientOrderId"] || value === asked["cancelClientOrderId"];
+      if (isOrder && !isOfClient) value = this.idOf[value!] ?? value;
+      // Some rejections have a 0 without meaning.
+      same([label, reply["value"] ?? 0], [expected["rejection"], value ?? 0]);
+      return;
+    }
+    const translated = { ...expected };
+    const isNew = (expected["orderId"] as number) > known;
+    for (const name of Object.keys(expected).filter((field) => /^(?!client).*orderId$/i.test(field))) {
+      translated[name] = this.idOf[expected[name] as number];
+    }
+    if (reply.template === "OrderPlaced" && !isNew) this.coverage.add("order", "asked again");
+    const {
+      template: _template,
+      clientOrderId: _clientOrderId,
+      fills,
+      furtherFillCount = 0,
+      ...fields
+    } = reply;
+    same(sorted(fields), sorted(translated));
+    same(furtherFillCount, 0);
+    if (fills === undefined) return;
+    const serial = expected["orderId"] as number;
+    if (reply["status"] === OrderStatus.Waiting) same(fills, []);
+    else if (isNew || reply.template === "AmendConfirmed") this.compareFills(fills, serial);
+    else if ((fills as unknown[]).length > 0) same(fills, this.firstFills.get(serial)!);
+    if (isNew) this.firstFills.set(serial, fills);
+  }
+
+  /** Learns the ids of new orders, which both exchanges number in the same order. */
+  private learnNew(events: readonly Message[]): void {
+    const accepted = events.filter((event) => event.template === "OrderAccepted");
+    for (const event of accepted) {
+      const orderId = event["orderId"] as number;
+      same(this.serialOf.has(orderId), false);
+      this.serialOf.set(orderId, this.idOf.length);
+      this.idOf.push(orderId);
+    }
+    same(this.idOf.length - 1, this.naive.serial);
+  }
+
+  /** Compares the immediate trades that a reply lists. */
+  private compareFills(fills: unknown, serial: unknown): void {
+    const expected = this.naive.trades
+      .filter(({ taker }) => taker === serial)
+      .map(({ marketId, price, quantity, takerFee, tradeId }) => ({
+        tradeId,
+        priceTicks: price,
+        quantityLots: quantity,
+        quoteAmount: price * quantity * this.naive.markets[marketId - 1]!.rules.tickSize,
+        feeAmount: takerFee,
+      }));
+    same(fills, expected);
+  }
+
+  private compareTrades(events: readonly Message[]): void {
+    const fills = events.filter((event) => event.template === "OrderFilled");
+    const trades = events
+      .filter((event) => event.template === "TradeExecuted")
+      .map((trade, n) => {
+        const [maker, taker] = [fills[2 * n]!, fills[2 * n + 1]!];
+        same([maker["timeUs"], taker["timeUs"]], [trade["timeUs"], trade["timeUs"]]);
+        return {
+          marketId: trade["marketId"],
+          tradeId: trade["tradeId"],
+          price: trade["priceTicks"],
+          quantity: trade["quantityLots"],
+          takerSide: trade["takerSide"],
+          maker: this.serialOf.get(maker["orderId"] as number),
+          taker: this.serialOf.get(taker["orderId"] as number),
+          makerFee: maker["feeAmount"],
+          takerFee: taker["feeAmount"],
+        };
+      });
+    const expected = this.naive.trades.map(
+      ({ buyerId: _buyerId, sellerId: _sellerId, isForgotten: _isForgotten, ...trade }) => trade,
+    );
+    same(trades, expected);
+  }
+
+  private compareReasons(events: readonly Message[]): void {
+    const reasons = events
+      .filter((event) => event.template === "OrderCancelled")
+      .map((event) => event["reason"]);
+    // "Cancel all" has one reason for all orders; the naive exchange does not list it.
+    if (this.naive.reasons.length > 0) same(reasons, this.naive.reasons);
+    for (const reason of reasons) {
+      this.coverage.add("cancel reason", nameOf(CancelReason, reason as number));
+    }
+  }
+
+  /** Rebuilds the books from the events. */
+  private read(events: readonly Message[]): void {
+    for (const event of events) {
+      if (event.template !== "BookLevelChanged") continue;
+      const marketId = event["marketId"] as number;
+      const sequence = (this.sequences.get(marketId) ?? 0) + 1;
+      same(event["sequence"], sequence);
+      this.sequences.set(marketId, sequence);
+      const levels = this.told.get(marketId) ?? new Map<string, [number, number]>();
+      this.told.set(marketId, levels);
+      const key = `${event["side"] as number} ${event["priceTicks"] as number}`;
+      const lots = event["quantityLots"] as number;
+      if (lots === 0) levels.delete(key);
+      else levels.set(key, [lots, event["orderCount"] as number]);
+    }
+  }
+
+  private compareBalances(): void {
+    for (const { accountId } of TRADERS) {
+      const { free, held } = this.naive.accounts[accountId]!;
+      for (const assetId of [1, 2]) {
+        const real = [this.ledger.freeOf(accountId, assetId), this.ledger.heldOf(accountId, assetId)];
+        same(real, [free[assetId], held[assetId]]);
+        same(heldForOrders(this.exchange.trading, accountId).get(assetId) ?? 0, held[assetId]);
+      }
+    }
+  }
+
+  private compareBooks(): void {
+    for (const market of this.exchange.trading.markets.all()) {
+      const { book } = market;
+      const real: [number, number, number, number][] = [];
+      for (let price = book.bestBid; price !== NO_BID; price = book.behind(Side.Buy, price)) {
+        real.push([Side.Buy, price, book.quantityAt(Side.Buy, price), book.countAt(Side.Buy, price)]);
+      }
+      for (let price = book.bestOffer; price !== NO_OFFER; price = book.behind(Side.Sell, price)) {
+        real.push([Side.Sell, price, book.quantityAt(Side.Sell, price), book.countAt(Side.Sell, price)]);
+      }
+      const naive = [Side.Buy, Side.Sell].flatMap((side) =>
+        this.naive.levels(market.id, side).map((level) => [side, ...level]),
+      );
+      same(real, naive);
+      const told = this.told.get(market.id) ?? new Map<string, [number, number]>();
+      same(told.size, naive.length);
+      const model = this.naive.markets[market.id - 1]!;
+      same([market.phase, book.isCalled, market.bandMiddle], [model.phase, model.called, model.middle]);
+      if (book.isCalled) {
+        same(findAuctionPrice(market, this.exchange.trading.orders.pool), this.naive.auctionPrice(model));
+        this.coverage.add("phase", nameOf(MarketPhase, market.phase));
+      }
+      for (const [side, price, lots, count] of naive) same(told.get(`${side} ${price}`), [lots, count]);
+    }
+  }
+
+  private count(
+    name: string,
+    fields: Record<string, unknown>,
+    reply: Message,
+    events: readonly Message[],
+  ): void {
+    const { coverage } = this;
+    if (name === "PlaceOrder" && events.some((event) => event.template === "OrderAccepted")) {
+      coverage.add("order", "accepted");
+      coverage.add("type", nameOf(OrderType, fields["type"] as number));
+      coverage.add("time in force", nameOf(TimeInForce, fields["timeInForce"] as number));
+      coverage.add(
+        "self-trade prevention",
+        nameOf(SelfTradePrevention, fields["selfTradePrevention"] as number),
+      );
+      if (fields["postOnly"] === true) coverage.add("order", "post-only");
+      if (fields["validFor"] !== undefined) {
+        coverage.add("valid for", nameOf(Validity, fields["validFor"] as number));
+      }
+      if (fields["visibleLots"] !== undefined) coverage.add("order", "iceberg");
+      if (fields["insteadOfOrderId"] !== undefined) coverage.add("order", "alternative");
+      if (fields["afterOrderId"] !== undefined) coverage.add("order", "behind another");
+      if (fields["quoteAmount"] !== undefined) coverage.add("order", "by amount");
+      if (fields["trailingTicks"] !== undefined) coverage.add("order", "trailing");
+      if (events.some((event) => event.template === "OrderFilled")) coverage.add("order", "traded");
+      if (events.some((event) => event.template === "SelfTradePrevented")) {
+        coverage.add("prevented", nameOf(SelfTradePrevention, fields["selfTradePrevention"] as number));
+      }
+      coverage.add("status", nameOf(OrderStatus, reply["status"] as number));
+    }
+    coverage.add("order", "triggered", events.filter((event) => event.template === "OrderTriggered").length);
+    if (reply.template === "AmendConfirmed") {
+      coverage.add("order", reply["keptPriority"] === true ? "amended in place" : "amended away");
+      const moved = fields["triggerPriceTicks"] ?? fields["trailingTicks"];
+      if (moved !== undefined) coverage.add("order", "trigger moved");
+    }
+  }
+}
+
+/**
+ * Compares like `expect(real).toEqual(expected)`, which is too slow for a hundred comparisons for each
+ * command.
+ */
+function same(real: unknown, expected: unknown): void {
+  if (!isDeepStrictEqual(real, expected)) expect(real).toEqual(expected); // This comparison is much faster.
+}
+
+function sorted(fields: object): [string, unknown][] {
+  return Object.entries(fields).toSorted(([a], [b]) => (a < b ? -1 : 1));
+}
+
+function nameOf(values: Record<string, number>, value: number): string {
+  return Object.keys(values).find((name) => values[name] === value)!;
+}

@@ -1,0 +1,172 @@
+import {
+  CancelReason,
+  IfCancelFails,
+  OrderStatus,
+  OrderType,
+  RejectionCode,
+  SelfTradePrevention,
+  Side,
+  TimeInForce,
+  Trigger,
+} from "../../exchange-messages.ts";
+import { NaiveOrderCommands } from "./naive-order-commands.ts";
+import type { Fields, NaiveReply } from "./naive-reply.ts";
+import { Refusal } from "./refusal.ts";
+
+/** Commands that combine several ones, with no other command in between. */
+export class NaiveJointCommands extends NaiveOrderCommands {
+  protected replace(fields: Fields, principal: number, roles: number, now: number): NaiveReply {
+    const { cancelOrderId: orderId, cancelClientOrderId: clientOrderId, ifCancelFails, ...order } = fields;
+    const named = {
+      accountId: order["accountId"],
+      ...(orderId === undefined ? {} : { orderId }),
+      ...(clientOrderId === undefined ? {} : { clientOrderId }),
+    };
+    if (this.isKnownByClient(order)) {
+      return { cancelledLots: 0, placedRejection: 0, ...this.place(order, principal, roles, now) };
+    }
+    const cancelled = attempt(() => this.cancel(named, principal, roles));
+    if (cancelled instanceof Refusal) {
+      const isGone = ["OrderClosed", "UnknownOrder"].includes(cancelled.label);
+      if (!isGone || ifCancelFails === IfCancelFails.Stop) throw cancelled;
+    }
+    const placed = attempt(() => this.place(order, principal, roles, now));
+    if (cancelled instanceof Refusal && placed instanceof Refusal) throw placed;
+    const cancelledLots = cancelled instanceof Refusal ? 0 : cancelled["cancelledLots"];
+    if (!(placed instanceof Refusal)) return { cancelledLots, placedRejection: 0, ...placed };
+    const nothing = { quoteAmount: 0, feeAmount: 0, executedLots: 0, remainingLots: 0 };
+    return { cancelledLots, placedRejection: codeOf(placed), ...nothing };
+  }
+
+  /** True if the client repeats a command that was already executed. */
+  private isKnownByClient({ accountId, clientOrderId }: Fields): boolean {
+    if (clientOrderId === undefined || clientOrderId === 0) return false;
+    return this.orders.some(
+      (one) => one.accountId === accountId && one.clientOrderId === clientOrderId && this.isKnown(one),
+    );
+  }
+
+  protected quote(fields: Fields, principal: number, roles: number, now: number): NaiveReply {
+    const accountId = fields["accountId"] as number;
+    this.authorized(accountId, principal, roles);
+    const market = this.marketOf(fields["marketId"] as number);
+    const [bidPrice, offerPrice] = [fields["bidPriceTicks"] as number, fields["offerPriceTicks"] as number];
+    const isWhole = fields["bidQuantityLots"] !== 0 && fields["offerQuantityLots"] !== 0;
+    if (this.version >= 3 && isWhole && bidPrice >= offerPrice) throw new Refusal("BadPrice", bidPrice);
+    const last = this.orders
+      .filter((one) => one.open && one.isQuote && one.accountId === accountId && one.marketId === market.id)
+      .sort((a, b) => a.priority - b.priority);
+    for (const order of last) {
+      this.reasons.push(CancelReason.Replaced);
+      this.close(order);
+    }
+    const placeSide = (
+      side: Side,
+      priceTicks: unknown,
+      quantityLots: unknown,
+    ): [number | undefined, number] => {
+      if (quantityLots === 0) return [undefined, 0];
+      const order = {
+        accountId,
+        marketId: market.id,
+        side,
+        type: OrderType.Limit,
+        timeInForce: TimeInForce.GoodTillCancelled,
+        selfTradePrevention: SelfTradePrevention.CancelNewest,
+        postOnly: true,
+        priceTicks,
+        quantityLots,
+      };
+      const placed = attempt(() => this.place(order, principal, roles, now));
+      if (placed instanceof Refusal) return [undefined, codeOf(placed)];
+      const serial = placed["orderId"] as number;
+      const found = this.orders.find((one) => one.serial === serial);
+      if (found !== undefined) found.isQuote = true;
+      return [serial, 0];
+    };
+    const [bid, bidRejection] = placeSide(Side.Buy, fields["bidPriceTicks"], fields["bidQuantityLots"]);
+    const [offer, offerRejection] = placeSide(
+      Side.Sell,
+      fields["offerPriceTicks"],
+      fields["offerQuantityLots"],
+    );
+    this.letTriggeredIn(market);
+    return {
+      marketId: market.id,
+      bidRejection,
+      offerRejection,
+      ...(bid === undefined ? {} : { bidOrderId: bid }),
+      ...(offer === undefined ? {} : { offerOrderId: offer }),
+    };
+  }
+
+  protected bracket(fields: Fields, principal: number, roles: number, now: number): NaiveReply {
+    const { takeProfitPriceTicks, stopPriceTicks, ...order } = fields;
+    if (this.version >= 3) {
+      const cover = { profitPrice: takeProfitPriceTicks as number, stopPrice: stopPriceTicks as number };
+      const before = this.serial;
+      const {
+        remainingLots: _remainingLots,
+        reason: _reason,
+        ...placed
+      } = this.place(order, principal, roles, now, cover);
+      const isNothing = placed["status"] === OrderStatus.Cancelled && placed["executedLots"] === 0;
+      const [takeProfitOrderId, stopOrderId] = [before + 2, before + 3];
+      return {
+        ...placed,
+        takeProfitRejection: 0,
+        stopRejection: 0,
+        ...(this.serial === before || isNothing ? {} : { takeProfitOrderId, stopOrderId }),
+      };
+    }
+    const isKnown = this.isKnownByClient(order);
+    const first = this.place(order, principal, roles, now);
+    const { orderId, executedLots, quoteAmount, feeAmount, status } = first;
+    const told = { orderId, executedLots, quoteAmount, feeAmount, status };
+    if (isKnown || status === OrderStatus.Cancelled) {
+      return { ...told, takeProfitRejection: 0, stopRejection: 0 };
+    }
+    const isFilled = status === OrderStatus.Filled;
+    const behind = {
+      accountId: order["accountId"],
+      marketId: order["marketId"],
+      side: order["side"] === Side.Buy ? Side.Sell : Side.Buy,
+      selfTradePrevention: order["selfTradePrevention"],
+      postOnly: false,
+      quantityLots: isFilled ? executedLots : order["quantityLots"],
+      ...(isFilled ? {} : { afterOrderId: orderId }),
+    };
+    const takeProfit = attempt(() => {
+      const timeInForce = TimeInForce.GoodTillCancelled;
+      const limit = { type: OrderType.Limit, timeInForce, priceTicks: takeProfitPriceTicks };
+      return this.place({ ...behind, ...limit }, principal, roles, now);
+    });
+    const other = takeProfit instanceof Refusal ? undefined : takeProfit["orderId"];
+    const stop = attempt(() => {
+      const market = { type: OrderType.Market, timeInForce: TimeInForce.ImmediateOrCancel };
+      const trigger = { trigger: Trigger.Stop, triggerPriceTicks: stopPriceTicks };
+      const instead = other === undefined ? {} : { insteadOfOrderId: other };
+      return this.place({ ...behind, ...market, ...trigger, ...instead }, principal, roles, now);
+    });
+    return {
+      ...told,
+      takeProfitRejection: takeProfit instanceof Refusal ? codeOf(takeProfit) : 0,
+      stopRejection: stop instanceof Refusal ? codeOf(stop) : 0,
+      ...(other === undefined ? {} : { takeProfitOrderId: other }),
+      ...(stop instanceof Refusal ? {} : { stopOrderId: stop["orderId"] }),
+    };
+  }
+}
+
+function attempt(command: () => NaiveReply): NaiveReply | Refusal {
+  try {
+    return command();
+  } catch (error) {
+    if (error instanceof Refusal) return error;
+    throw error;
+  }
+}
+
+function codeOf({ label }: Refusal): number {
+  return RejectionCode[label as keyof typeof RejectionCode];
+}

@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { evolve, isClosed, type LivingOrder, type OrderEvent } from "../order-life.ts";
+
+const orderId = "7";
+const accepted = { event: "order-accepted", body: { orderId, priceTicks: 100, quantityLots: 5 } };
+
+function lifeOf(...events: OrderEvent[]): LivingOrder | undefined {
+  return events.reduce<LivingOrder | undefined>(evolve, undefined);
+}
+
+test("an order is followed from its acceptance to its last fill", () => {
+  const amended = {
+    event: "order-amended",
+    body: { orderId, priceTicks: 101, quantityLots: 4, remainingLots: 4 },
+  };
+  const part = { event: "order-filled", body: { orderId, quantityLots: 1, remainingLots: 3 } };
+  const rest = { event: "order-filled", body: { orderId, quantityLots: 3, remainingLots: 0 } };
+  const open = { orderId, priceTicks: 101, quantityLots: 4, executedLots: 1, remainingLots: 3 };
+  expect(lifeOf(accepted, amended, part)).toEqual({ ...open, status: "partlyFilled" });
+  const filled = lifeOf(accepted, amended, part, rest)!;
+  expect(filled).toEqual({ ...open, status: "filled", executedLots: 4, remainingLots: 0 });
+  expect(isClosed(filled)).toBe(true);
+});
+
+test("a cancelled order keeps the quantity that was open, and has the reason", () => {
+  const cancelled = { event: "order-cancelled", body: { orderId, reason: "requested" } };
+  expect(lifeOf(accepted, cancelled)).toMatchObject({
+    status: "cancelled",
+    reason: "requested",
+    remainingLots: 5,
+  });
+});
+
+test("a waiting order opens when it is triggered", () => {
+  const waits = { event: "order-waits", body: { orderId, trigger: "stop" } };
+  expect(lifeOf(accepted, waits)).toMatchObject({ status: "waiting", trigger: "stop" });
+  expect(lifeOf(accepted, waits, { event: "order-triggered", body: { orderId } })).toMatchObject({
+    status: "open",
+  });
+});
+
+test("an event without an effect on the order leaves it as it is, and none begins an order but its acceptance", () => {
+  const order = lifeOf(accepted);
+  expect(evolve(order, { event: "order-of-a-newer-version", body: { orderId } })).toBe(order);
+  expect(lifeOf({ event: "order-expired", body: { orderId } })).toBeUndefined();
+});
