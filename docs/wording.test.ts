@@ -22,6 +22,8 @@ const describedPaths = [
   "apps/host/",
   "apps/partitions/",
   "apps/testing/",
+  "apps/theatre/page/",
+  "apps/trading/page/",
   "apps/web/",
   "cluster/client-protocol/",
   "cluster/client/",

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, normalize } from "node:path";
 import { Marked, Renderer, type RendererObject } from "marked";
 import { escapeHtml, type Manual, type ManualPage, type Section } from "./manual-page.ts";
@@ -9,6 +9,7 @@ const root = join(packageFolder, "../..");
 /** The README, which lists all others, and the pages themselves, from the repository's root. */
 const pages: ReadonlyMap<string, string> = new Map(
   ["README.md", "CONTRIBUTING.md", "gateway/README.md", "loadtest/README.md"]
+    .filter((path) => existsSync(join(root, path))) // A fork may have deleted some.
     .concat(inDocs().filter((path) => path.endsWith(".md")))
     .map((path) => [path, nameOf(path)]),
 );
@@ -27,11 +28,13 @@ export function buildManual(folder: string): void {
 }
 
 function inDocs(): string[] {
-  return ["docs", "docs/deploy"].flatMap((folder) =>
-    readdirSync(join(root, folder), { withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map(({ name }) => `${folder}/${name}`),
-  );
+  return ["docs", "docs/deploy"]
+    .filter((folder) => existsSync(join(root, folder)))
+    .flatMap((folder) =>
+      readdirSync(join(root, folder), { withFileTypes: true })
+        .filter((entry) => entry.isFile())
+        .map(({ name }) => `${folder}/${name}`),
+    );
 }
 
 /** True for an image or an example of settings; pages and tests of the manual are none. */

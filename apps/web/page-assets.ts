@@ -2,17 +2,65 @@ import { readFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
+/** Addresses of the files that one entry of the bundle loads at once. */
+export interface EntryFiles {
+  readonly script: string;
+  /** Modules that the script imports, directly or not. */
+  readonly imports: readonly string[];
+  readonly styles: readonly string[];
+}
+
+/** Content of `entries.json` in the built page. */
+export interface BuiltEntries {
+  /** Screens, by the name of the feature's folder. */
+  readonly screens: Readonly<Record<string, EntryFiles>>;
+  /** Scripts, by the `NAME` of `page/NAME.entry.ts`. */
+  readonly scripts: Readonly<Record<string, EntryFiles>>;
+}
+
 /**
- * Returns the elements that load the scripts and styles of a built page, for a page that a node writes itself. It reads
- * the file each time, because `npm start` may build the page while the node runs.
+ * Reads the entries each time, because `npm start` may build the page while the node runs.
+ *
+ * @returns undefined until the page is built
+ */
+export async function readEntries(): Promise<BuiltEntries | undefined> {
+  const text = await readFile(join(builtPage, "entries.json"), "utf8").catch(() => undefined);
+  return text === undefined ? undefined : (JSON.parse(text) as BuiltEntries);
+}
+
+/**
+ * Returns the elements that load `page/NAME.entry.ts` and its styles, for a page that a node writes itself.
  *
  * @returns nothing until the page is built
  */
-export async function assetTags(name: "site"): Promise<string> {
-  const page = await readFile(join(builtPage, `${name}.html`), "utf8").catch(() => "");
-  const tags = page.match(/<(?:script|link)\s[^<>]*>(?:<\/script>)?/g) ?? [];
-  return tags.filter((tag) => tag.includes('"/assets/')).join("\n");
+export async function assetTags(name: string): Promise<string> {
+  const entry = (await readEntries())?.scripts[name];
+  if (entry === undefined) return "";
+  return [scriptTag(entry.script), ...entry.imports.map(preloadTag), ...entry.styles.map(styleTag)].join(
+    "\n",
+  );
 }
+
+/**
+ * Adds features to the shell's HTML. Their scripts run before the shell's, which then finds them all; their styles come
+ * after the shell's, and override them.
+ */
+export function withScreens(shell: string, features: readonly EntryFiles[]): string {
+  const missing = (paths: readonly string[]): string[] =>
+    [...new Set(paths)].filter((path) => !shell.includes(`"${path}"`));
+  const scripts = features.map(({ script }) => scriptTag(script));
+  const links = [
+    ...missing(features.flatMap(({ imports }) => imports)).map(preloadTag),
+    ...missing(features.flatMap(({ styles }) => styles)).map(styleTag),
+  ];
+  return shell
+    .replace("<script ", (own) => [...scripts, own].join("\n    "))
+    .replace("</head>", (end) => [...links, end].join("\n  "));
+}
+
+const scriptTag = (path: string): string => `<script type="module" crossorigin src="${path}"></script>`;
+const preloadTag = (path: string): string => `<link rel="modulepreload" crossorigin href="${path}">`;
+const styleTag = (path: string): string => `<link rel="stylesheet" crossorigin href="${path}">`;
 
 const here: string = dirname(fileURLToPath(import.meta.url));
 

@@ -14,27 +14,13 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
+import type { Manifest } from "vite";
 import { buildManual, manualSources } from "./manual-build.ts";
-import { builtPage, packageFolder } from "./page-assets.ts";
+import { type BuiltEntries, builtPage, type EntryFiles, packageFolder } from "./page-assets.ts";
+import { pageFolders, screenEntries, scriptEntries } from "./page-sources.ts";
 
-/** Sources of the built page and the manual; the client package is bundled from its sources. */
-const SOURCES = [
-  join(packageFolder, "package.json"),
-  join(packageFolder, "vite.config.ts"),
-  join(packageFolder, "page"),
-  ...["../../gateway", "../trading", "../theatre"].map((folder) => join(packageFolder, folder, "client")),
-  join(packageFolder, "manual-build.ts"),
-  ...manualSources,
-];
 const isNoSource = /^(dist|node_modules|test|examples)$/;
 const STAMP = "sources";
-/** Notice that the library's licence requires and its package lacks. */
-const CHART_NOTICE = `
-## Notice
-
-TradingView Lightweight Charts™
-Copyright (c) 2025 TradingView, Inc. https://www.tradingview.com/
-`;
 
 /**
  * Builds the page if it is missing or its sources have changed; takes a second or two.
@@ -48,7 +34,8 @@ export async function buildPage(): Promise<void> {
   const fresh = `${builtPage}-${process.pid}`;
   try {
     await runBundler(fresh);
-    appendFileSync(join(fresh, "licenses.txt"), CHART_NOTICE);
+    writeEntries(fresh);
+    appendNotices(join(fresh, "licenses.txt"));
     await compressAssets(join(fresh, "assets"));
     buildManual(fresh);
     writeFileSync(join(fresh, STAMP), stamp);
@@ -58,9 +45,19 @@ export async function buildPage(): Promise<void> {
   }
 }
 
+/** Sources of the built page and the manual; the clients are bundled from their sources. */
+function sources(): string[] {
+  return [
+    ...pageFolders().flatMap((page) => [page, join(page, "../package.json"), join(page, "../client")]),
+    ...["vite.config.ts", "page-build.ts", "manual-build.ts"].map((name) => join(packageFolder, name)),
+    join(packageFolder, "../../gateway/client"),
+    ...manualSources,
+  ].filter((path) => existsSync(path));
+}
+
 function hashOfSources(): string {
   const hash = createHash("sha256");
-  for (const path of SOURCES.flatMap(filesIn)) hash.update(path).update(readFileSync(path));
+  for (const path of sources().flatMap(filesIn)) hash.update(path).update(readFileSync(path));
   return hash.digest("hex");
 }
 
@@ -93,6 +90,33 @@ function runBundler(outputFolder: string): Promise<void> {
     child.once("error", reject);
     child.once("close", (code) => (code === 0 ? resolve() : reject(new PageBuildError(output))));
   });
+}
+
+/** Replaces the bundler's manifest by the small part of it that nodes read for each page. */
+function writeEntries(folder: string): void {
+  const path = join(folder, "manifest.json");
+  const manifest = JSON.parse(readFileSync(path, "utf8")) as Manifest;
+  const filesOf = (sources: object): Record<string, EntryFiles> =>
+    Object.fromEntries(Object.keys(sources).map((name) => [name, entryFiles(manifest, name)]));
+  const entries: BuiltEntries = { screens: filesOf(screenEntries()), scripts: filesOf(scriptEntries()) };
+  writeFileSync(join(folder, "entries.json"), JSON.stringify(entries));
+  rmSync(path);
+}
+
+function entryFiles(manifest: Manifest, name: string): EntryFiles {
+  const entry = Object.values(manifest).find((chunk) => chunk.isEntry === true && chunk.name === name)!;
+  const chunks = new Set([entry]);
+  for (const { imports = [] } of chunks) for (const key of imports) chunks.add(manifest[key]!);
+  const [script, ...imports] = [...chunks].map(({ file }) => `/${file}`);
+  const styles = [...chunks].toReversed().flatMap(({ css = [] }) => css.map((file) => `/${file}`));
+  return { script: script!, imports, styles };
+}
+
+/** Adds each `page/NOTICE.md`: a notice that a library's licence requires and its package lacks. */
+function appendNotices(licenses: string): void {
+  for (const path of pageFolders().map((folder) => join(folder, "NOTICE.md"))) {
+    if (existsSync(path)) appendFileSync(licenses, `\n${readFileSync(path, "utf8")}`);
+  }
 }
 
 async function compressAssets(folder: string): Promise<void> {

@@ -1,8 +1,8 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { FastifyReply } from "fastify";
-import { builtPage } from "./page-assets.ts";
+import { builtPage, readEntries, withScreens } from "./page-assets.ts";
 import { UNLISTED_ROUTE } from "./unlisted-route.ts";
 
 declare module "fastify" {
@@ -12,30 +12,38 @@ declare module "fastify" {
   }
 }
 
-/** Let the service worker of a theatre's site answer for all its pages, and ask this node for them. */
+/** Let a service worker, a file named `offline-worker.ts`, answer for all pages and ask this node for them. */
 const WORKER_HEADERS = {
   "service-worker-allowed": "/",
   "content-security-policy": "default-src 'none'; connect-src 'self'",
 } as const;
+
+export type PageContent = readonly string[] | "contract" | "exchange";
 
 export interface PageOptions {
   /** Name of the application. */
   readonly title?: string;
   /** Path of the page, such as `/staff`; `/` by default. */
   readonly path?: string;
-  /** Name of the screen that comes first, such as `box-office`; that of the page by default. */
+  /** Feature at whose first screen the page opens. Its staff then see no other feature. */
+  readonly firstFeature?: string;
+  /** Like `firstFeature`, by the name of a screen. */
   readonly firstScreen?: string;
 }
 
 /**
  * Serves a built page and, below `/assets/`, the files of all built pages.
  *
- * @param name `exchange`, or `contract` for the page that is generated from the cluster's contracts
+ * @param content the features whose screens the page has, by the names of their folders in `apps`; `"contract"` for
+ *   the page that is generated from the cluster's contracts; `"exchange"` for the screens of all features in the build
  */
 export function pagePlugin(
-  name: "exchange" | "contract",
-  { title = "Lockstep", path = "", firstScreen }: PageOptions = {},
+  content: PageContent,
+  { title = "Lockstep", path = "", firstFeature, firstScreen }: PageOptions = {},
 ): GatewayPlugin {
+  const attributes = Object.entries({ "first-feature": firstFeature, "first-screen": firstScreen })
+    .map(([name, value]) => (value === undefined ? "" : `data-${name}="${value}" `))
+    .join("");
   return async (app) => {
     // Threads that import this module without serving do not load the plugin.
     const { default: fastifyStatic } = await import("@fastify/static");
@@ -44,14 +52,12 @@ export function pagePlugin(
       at.get("/", UNLISTED_ROUTE, async (request, reply) => {
         const nodeUrls = (await app.isInternal(request)) ? app.nodeUrls?.() : undefined;
         reply.header("content-security-policy", contentSecurityPolicy(nodeUrls ?? []));
-        const file = join(builtPage, `${name}.html`);
         reply.type("text/html; charset=utf-8").header("cache-control", "no-cache");
-        if (!existsSync(file)) return reply.send(NOT_BUILT);
+        const html = await pageHtml(content);
+        if (html === undefined) return reply.send(NOT_BUILT);
         variesWithEncoding(reply); // A proxy may compress the page.
-        const html = readFileSync(file, "utf8");
         const titled = html.replace("<title>Lockstep</title>", `<title>${title}</title>`);
-        if (firstScreen === undefined) return reply.send(titled);
-        return reply.send(titled.replace("<html ", `<html data-first-screen="${firstScreen}" `));
+        return reply.send(titled.replace("<html ", `<html ${attributes}`));
       });
     };
     await app.register(page, { prefix: path }); // With and without a slash at the end.
@@ -65,6 +71,21 @@ export function pagePlugin(
       return reply.sendFile(`assets/${file}`, { maxAge: "365d", immutable: true });
     });
   };
+}
+
+/** @returns undefined until the page is built, with the screens of all these features */
+async function pageHtml(content: PageContent): Promise<string | undefined> {
+  const file = content === "contract" ? "contract.html" : "index.html";
+  const html = await readFile(join(builtPage, file), "utf8").catch(() => undefined);
+  if (html === undefined || content === "contract") return html;
+  const { screens } = (await readEntries()) ?? {};
+  if (screens === undefined) return undefined;
+  const names = content === "exchange" ? Object.keys(screens) : content;
+  if (!names.every((name) => Object.hasOwn(screens, name))) return undefined;
+  return withScreens(
+    html,
+    names.map((name) => screens[name]!),
+  );
 }
 
 /**

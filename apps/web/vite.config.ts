@@ -1,7 +1,28 @@
 import { fileURLToPath } from "node:url";
-import { defaultClientConditions, defineConfig, type UserConfig } from "vite";
+import { defaultClientConditions, defineConfig, type Plugin, type UserConfig } from "vite";
+import { screenEntries, scriptEntries } from "./page-sources.ts";
 
 const page = fileURLToPath(new URL("page", import.meta.url));
+
+const client = fileURLToPath(new URL("../../gateway/client", import.meta.url));
+
+/** True for modules of the framework, except those that start a page or that only the contracts' page has. */
+const isOfShell = (id: string): boolean =>
+  id.startsWith(client) || (id.startsWith(page) && !/^.(index|contract)\b/.test(id.slice(page.length)));
+
+/** Adds the screens of all features to the page in development, as a node does for those of its application. */
+const allScreens: Plugin = {
+  name: "all-screens",
+  apply: "serve",
+  transformIndexHtml: (_html, { path }) =>
+    path !== "/index.html"
+      ? []
+      : Object.values(screenEntries()).map((file) => ({
+          tag: "script",
+          attrs: { type: "module", src: `/@fs${file}` },
+          injectTo: "head-prepend",
+        })),
+};
 
 /**
  * `npx vite apps/web` serves the page for development, in front of a running cluster, and updates it when its sources
@@ -9,6 +30,7 @@ const page = fileURLToPath(new URL("page", import.meta.url));
  */
 const config: UserConfig = defineConfig({
   root: page,
+  plugins: [allScreens],
   resolve: { conditions: ["source", ...defaultClientConditions] },
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   build: {
@@ -16,20 +38,28 @@ const config: UserConfig = defineConfig({
     assetsInlineLimit: 0, // The page's policy does not allow scripts and fonts in data URLs.
     modulePreload: { polyfill: false },
     license: { fileName: "licenses.txt" }, // Licences of the bundled libraries, which they require.
+    manifest: "manifest.json",
     rolldownOptions: {
       input: {
-        exchange: `${page}/exchange.html`,
+        index: `${page}/index.html`,
         contract: `${page}/contract.html`,
-        site: `${page}/site.html`,
+        ...screenEntries(),
+        ...scriptEntries(),
       },
       // The first load names about fifty files, and their hashes do not compress.
       output: {
-        chunkFileNames: "assets/[name]-[hash:6].js",
-        assetFileNames: "assets/[name]-[hash:6][extname]",
-        // Later parts of the page share these small modules, so each would be a file and a request of the first load.
+        chunkFileNames: "assets/[name]-[hash:7].js",
+        assetFileNames: "assets/[name]-[hash:7][extname]",
+        // Later parts share many small modules with the first load, in which each would be a file and a request. So
+        // the first load has one file for the framework and one for each feature, each with all that it imports.
         codeSplitting: {
-          includeDependenciesRecursively: false,
-          groups: [{ name: "shared", test: /\/(answered|frame|keep-trying|order-draft)\.ts$/ }],
+          groups: [
+            { name: "shell", tags: ["$initial"], test: isOfShell },
+            ...Object.entries(screenEntries()).map(([name, path]) => ({
+              name,
+              test: (id: string) => id === path,
+            })),
+          ],
         },
       },
     },

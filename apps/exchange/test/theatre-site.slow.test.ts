@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { violations } from "../../web/test/accessibility.ts";
 import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
-import { addCamera } from "../../web/test/camera.ts";
+import { addCamera } from "../../theatre/test/page/camera.ts";
 import { Language } from "@lockstep/theatre/site/language";
 import { de } from "@lockstep/theatre/site/languages/de";
 import { en } from "@lockstep/theatre/site/languages/en";

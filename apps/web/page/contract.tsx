@@ -2,24 +2,19 @@ import { render } from "preact";
 import "./look/base.css";
 import "./look/controls.css";
 import { followActivity } from "./cluster/activity.ts";
+import { clusterScreen } from "./cluster/screen.ts";
 import { loadContract } from "./contract/contract.ts";
 import { ContractScreen } from "./contract/contract-screen.tsx";
 import { followEvents } from "./contract/event-log.tsx";
 import { begin } from "./session/session.ts";
-import { openScreens, type Screen, Shell } from "./shell/shell.tsx";
-
-const screens: readonly Screen[] = [
-  { name: "contract", title: "Commands and events", component: ContractScreen },
-  {
-    name: "cluster",
-    title: "Cluster",
-    load: async () => (await import("./cluster/cluster-screen.tsx")).ClusterScreen,
-  },
-];
+import { openScreens, Shell } from "./shell/shell.tsx";
 
 followActivity();
 followEvents();
-openScreens(screens);
+openScreens([
+  { name: "contract", title: "Commands and events", order: 10, component: ContractScreen },
+  clusterScreen,
+]);
 render(<Shell />, document.body);
 void begin();
 void loadContract();

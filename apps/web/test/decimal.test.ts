@@ -1,15 +1,7 @@
-import { type Asset, type MarketTerms, plainDecimal } from "@lockstep/trading/client";
+import { plainDecimal } from "@lockstep/gateway/client";
 import { expect, test } from "vitest";
+import { readCount } from "../page/controls/typed-number.ts";
 import { amountText } from "../page/units/decimal.ts";
-import { MarketUnits, readCount } from "../page/units/market-units.ts";
-
-const usd: Asset = { assetId: 1, code: "USD", decimals: 2 };
-/** A lot is a hundredth of a bitcoin, and a tick is a cent per lot: a dollar per bitcoin. */
-const bitcoin = new MarketUnits(
-  { lotSize: 1_000_000, tickSize: 1 } as MarketTerms,
-  { assetId: 2, code: "BTC", decimals: 8 },
-  usd,
-);
 
 test.each([
   [0, 0, "0"],
@@ -57,20 +49,4 @@ test("thousands with a point are asked back where there are no such decimals", (
   expect(() => readCount("1.000")).toThrow("has to be 1000 or 1: 1.000 can be either");
   expect(() => readCount("2,5")).toThrow("has to be a whole number, such as 2 or 3");
   expect([readCount("1000"), readCount("1 000")]).toEqual([1_000, 1_000]);
-  expect(() => bitcoin.minorUnitsOf("1.200")).toThrow("1200 or 1.2: 1.200 can be either");
-});
-
-test("prices and quantities are exact both ways", () => {
-  expect([bitcoin.priceText(65_210), bitcoin.quantityText(25)]).toEqual(["65,210.00", "0.25"]);
-  expect([bitcoin.ticksOf("65.210,00"), bitcoin.lotsOf("0,25")]).toEqual([65_210, 25]);
-  expect(bitcoin.amountText(bitcoin.notional(65_210, 25))).toBe("16,302.50");
-});
-
-test("what lies between two steps is refused with the nearest", () => {
-  expect(() => bitcoin.ticksOf("65210.40")).toThrow(
-    "has to be a multiple of 1.00, such as 65210.00 or 65211.00",
-  );
-  expect(() => bitcoin.lotsOf("0.005")).toThrow("has to be a multiple of 0.01");
-  expect(() => bitcoin.lotsOf("0")).toThrow("is zero");
-  expect(() => bitcoin.lotsOf("99999999")).toThrow("is too large");
 });

@@ -46,7 +46,7 @@ test("every link in the manual leads to a page, a heading or a file of the node"
 });
 
 test("a page needs no scripts and nothing from other places", async () => {
-  const html = await page("/manual/exchange");
+  const html = await page("/manual/keys");
   expect(html).not.toMatch(/<script|<link|src="http/);
   expect(html).toContain('<meta name="viewport"');
   expect(Buffer.byteLength(html)).toBeLessThan(60_000);

@@ -20,7 +20,7 @@ export interface ContractRequest {
 }
 
 export interface ContractChannel {
-  /** `exchange.book`, for example. */
+  /** `accounts.balances`, for example. */
   readonly path: string;
   readonly doc: string;
   /** Field with the key of its streams; undefined for a channel with a single stream. */

@@ -1,4 +1,4 @@
-import { readCount } from "../units/market-units.ts";
+import { readCount } from "../controls/typed-number.ts";
 import { readDateTime } from "../units/time.ts";
 import type { Schema } from "./contract.ts";
 

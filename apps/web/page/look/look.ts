@@ -2,8 +2,8 @@ import { effect, type Signal, signal } from "@preact/signals";
 
 export interface Look {
   readonly theme: "dark" | "light";
-  /** Colour of buying and of rising prices. */
-  readonly rising: "green" | "red";
+  /** Settings of features. Like the theme, each is a `data-` attribute of the root element, for style sheets. */
+  readonly [setting: string]: string | undefined;
 }
 
 const STORED = "lockstep.look";
@@ -12,7 +12,7 @@ export const look: Signal<Look> = signal(storedLook());
 
 function storedLook(): Look {
   const theme = matchMedia("(prefers-color-scheme: light)").matches ? "light" : "dark";
-  const usual: Look = { theme, rising: "green" };
+  const usual: Look = { theme };
   try {
     return { ...usual, ...(JSON.parse(localStorage.getItem(STORED) ?? "{}") as Partial<Look>) };
   } catch {

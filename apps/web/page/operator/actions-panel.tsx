@@ -4,9 +4,10 @@ import { useEffect } from "preact/hooks";
 import { LinkButton } from "../controls/buttons.tsx";
 import { PanelHead } from "../controls/panel-head.tsx";
 import { client, isOnline } from "../session/session.ts";
+import { hasScreen } from "../shell/shell.tsx";
 import { askPast } from "../time-machine/ask-past.ts";
 import { dateText } from "../units/time.ts";
-import { answer } from "./managed-market.ts";
+import { answer } from "./operate.ts";
 
 interface Action {
   readonly position: number;
@@ -46,7 +47,11 @@ export function ActionsPanel(): JSX.Element {
       <ul class="actions">
         {actions.value.map(({ command, isRefused, position, principalId, timeUs }) => (
           <li key={position}>
-            <a href={`#time-machine/${position}`}>{dateText(timeUs)}</a>{" "}
+            {hasScreen("time-machine") ? (
+              <a href={`#time-machine/${position}`}>{dateText(timeUs)}</a>
+            ) : (
+              dateText(timeUs)
+            )}{" "}
             <b>{names.value.get(principalId) ?? principalId}</b> {command.name}{" "}
             <span class="dim">{shortened(command.fields)}</span>
             {isRefused && <span class="warning"> refused: the key has no right to it</span>}

@@ -1,4 +1,4 @@
-import type { access } from "@lockstep/trading/client";
+import type { access } from "@lockstep/gateway/client";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
@@ -12,13 +12,14 @@ import { Tick } from "../controls/tick.tsx";
 import type { Reply } from "../session/reply.ts";
 import { client, http, isOnline } from "../session/session.ts";
 import { dateText } from "../units/time.ts";
-import { act } from "./managed-market.ts";
+import { operate } from "./operate.ts";
 
 type Key = Reply<"access.api-keys">["keys"][number];
+type Labels = Readonly<Partial<Record<access.KeyRights, string>>>;
 
 const RIGHTS: readonly (readonly [access.KeyRights, string, Signal<boolean>])[] = [
   ["read", "Read", signal(true)],
-  ["trade", "Trade", signal(true)],
+  ["trade", "Buy and sell", signal(true)],
   ["moveMoney", "Move money", signal(false)],
   ["operate", "Operate", signal(false)],
 ];
@@ -41,15 +42,20 @@ async function load(principalId: number): Promise<void> {
   keys.value = (await from.query("access.api-keys", { principalId: owner.peek() })).keys;
 }
 
+interface KeysPanelProps {
+  /** The application's own names of rights. */
+  readonly labels?: Labels;
+}
+
 /** API keys of a person or program: lists, makes, limits and revokes them. */
-export function KeysPanel(): JSX.Element {
+export function KeysPanel({ labels = {} }: KeysPanelProps): JSX.Element {
   const principalId = owner.value;
   useEffect(() => void load(principalId).catch(() => undefined), [principalId, isOnline.value]);
   const rights = RIGHTS.flatMap(([right, , isGiven]) => (isGiven.value ? [right] : []));
   const limits = { rights, accounts: accounts.value, addresses: addresses.value };
   const make = (): void => {
     if (rights.length === 0) return;
-    void act("The key is made. Its secret is shown only now.", async () => {
+    void operate("The key is made. Its secret is shown only now.", async () => {
       const body = { principalId, ...limits };
       made.value = (await http.peek()!.command("keys", body)) as unknown as NonNullable<typeof made.value>;
       await load(principalId);
@@ -69,7 +75,7 @@ export function KeysPanel(): JSX.Element {
         <TextField label="From addresses" placeholder="all" {...typedInto(addresses)} />
         <div>
           {RIGHTS.map(([right, label, isGiven]) => (
-            <Tick key={right} label={label} value={isGiven} />
+            <Tick key={right} label={labels[right] ?? label} value={isGiven} />
           ))}
         </div>
         <SmallButton type="submit" disabled={rights.length === 0 || principalId === 0}>
@@ -81,11 +87,11 @@ export function KeysPanel(): JSX.Element {
           Key {made.value.keyId}, secret <code>{made.value.secret}</code>
         </p>
       )}
-      <ul class="hours">
+      <ul class="managed-list">
         {keys.value
           .filter(({ isRevoked }) => !isRevoked)
           .map((key) => (
-            <KeyRow key={key.keyId} of={key} limits={limits} />
+            <KeyRow key={key.keyId} of={key} limits={limits} labels={labels} />
           ))}
       </ul>
     </section>
@@ -96,12 +102,13 @@ interface KeyRowProps {
   readonly of: Key;
   /** Limits in the form, which the key can get. */
   readonly limits: Omit<access.LimitApiKey, "keyId">;
+  readonly labels: Labels;
 }
 
-function KeyRow({ of: key, limits }: KeyRowProps): JSX.Element {
+function KeyRow({ of: key, limits, labels }: KeyRowProps): JSX.Element {
   const { keyId } = key;
   const change = (done: string, command: "access.limit-api-key" | "access.revoke-api-key"): void =>
-    void act(done, async (from) => {
+    void operate(done, async (from) => {
       if (command === "access.limit-api-key") await from.command(command, { keyId, ...limits });
       else await from.command(command, { keyId });
       await load(owner.peek());
@@ -109,7 +116,7 @@ function KeyRow({ of: key, limits }: KeyRowProps): JSX.Element {
   return (
     <li>
       <span>
-        {keyId} <span class="dim">{limitsText(key)}</span>
+        {keyId} <span class="dim">{limitsText(key, labels)}</span>
       </span>
       <ConfirmButton
         text="Limit"
@@ -125,8 +132,13 @@ function KeyRow({ of: key, limits }: KeyRowProps): JSX.Element {
   );
 }
 
-function limitsText({ rights, accounts: ofAccounts, addresses: from, expiresAtUs }: Key): string {
-  const names = RIGHTS.flatMap(([right, label]) => (rights.includes(right) ? [label.toLowerCase()] : []));
+function limitsText(
+  { rights, accounts: ofAccounts, addresses: from, expiresAtUs }: Key,
+  labels: Labels,
+): string {
+  const names = RIGHTS.flatMap(([right, label]) =>
+    rights.includes(right) ? [(labels[right] ?? label).toLowerCase()] : [],
+  );
   const parts = [
     names.join(", ") || "all rights",
     ofAccounts && `accounts ${ofAccounts}`,

@@ -1,8 +1,8 @@
 import type { NodeView } from "./nodes.ts";
 
 /**
- * Detects that the nodes were restarted with empty directories. The orders, trades and positions on this page then
- * belong to a lost log, and the page would wait for events behind a position that the new log has not reached.
+ * Detects that the nodes were restarted with empty directories. The data on this page then
+ * belongs to a lost log, and the page would wait for events behind a position that the new log has not reached.
  */
 export class LogWatch {
   /** The highest applied position of each node. */

@@ -1,26 +1,24 @@
-import type { Asset, LockstepClient, MarketTerms } from "@lockstep/trading/client";
+import type { Asset, LockstepClient, LockstepError } from "@lockstep/gateway/client";
 import { type Signal, signal } from "@preact/signals";
+import { features } from "../shell/features.ts";
 import { person } from "./person.ts";
-import { MarketUnits } from "../units/market-units.ts";
-
-export interface Market extends MarketTerms {
-  readonly units: MarketUnits;
-}
+import { isUnanswered } from "./unanswered.ts";
 
 export const assets: Signal<ReadonlyMap<number, Asset>> = signal(new Map());
-export const markets: Signal<readonly Market[]> = signal([]);
 /** Accounts of the signed-in principal. */
 export const accountIds: Signal<readonly number[]> = signal([]);
-/** Account that trades and buys; 0 while unknown. */
+/** Account for which the user acts; 0 while unknown. */
 export const accountId: Signal<number> = signal(0);
 
 /** Roles of the signed-in principal; undefined while unknown. */
 export const roles: Signal<readonly string[] | undefined> = signal();
+/** Undefined until the reference data is loaded; known also where `roles` is not. */
+export const isOperator: Signal<boolean | undefined> = signal();
 
 /** Settled after the last load; at once in applications without accounts. */
 let loading: Promise<void> = Promise.resolve();
 
-/** Loads data that rarely change: at the sign-in, and again when a market is added. */
+/** Loads data that rarely change: at the sign-in, and again after a change. */
 export function loadReferenceData(client: LockstepClient): Promise<void> {
   loading = load(client);
   return loading;
@@ -30,21 +28,27 @@ export function loadReferenceData(client: LockstepClient): Promise<void> {
 export const accountsKnown = (): Promise<void> => loading;
 
 async function load(client: LockstepClient): Promise<void> {
-  const [assetList, marketList, accountList] = await Promise.all([
+  const [assetList, accountList, ...publishers] = await Promise.all([
     client.query("accounts.assets", {}),
-    client.query("exchange.markets", {}),
     client.query("accounts.my-accounts", {}),
+    ...features.flatMap((feature) => feature.loadReferenceData?.(client) ?? []),
   ]);
-  const byId = new Map(assetList.assets.map((asset) => [asset.assetId, asset]));
-  assets.value = byId;
-  markets.value = marketList.markets.map((market) => {
-    const [base, quote] = [byId.get(market.baseAssetId)!, byId.get(market.quoteAssetId)!];
-    return { ...market, units: new MarketUnits(market, base, quote) };
-  });
+  assets.value = new Map(assetList.assets.map((asset) => [asset.assetId, asset]));
+  for (const publish of publishers) publish();
   accountIds.value = accountList.accounts.map((account) => account.accountId);
   if (!accountIds.value.includes(accountId.peek())) accountId.value = accountIds.value[0] ?? 0;
   const account = accountId.peek();
   roles.value = person.peek()?.roles ?? (account === 0 ? undefined : await loadRoles(client, account));
+  // A key without an account does not tell its principal, but only operators may list principals.
+  isOperator.value =
+    roles.peek()?.includes("operator") ??
+    (await client.query("access.principals", {}).then(
+      () => true,
+      (error: LockstepError) => {
+        if (isUnanswered(error)) throw error;
+        return false;
+      },
+    ));
 }
 
 /** Clears the accounts after a sign-out. */
@@ -52,6 +56,7 @@ export function forgetAccounts(): void {
   accountIds.value = [];
   accountId.value = 0;
   roles.value = undefined;
+  isOperator.value = undefined;
 }
 
 /** Returns the roles of the account's owner. */

@@ -7,6 +7,7 @@ import { accountId, accountIds } from "../session/reference-data.ts";
 import { client, signOut } from "../session/session.ts";
 import { person } from "../session/person.ts";
 import { isUtc } from "../units/time.ts";
+import { visibleFeatures } from "./visible-features.ts";
 
 const SignedIn = later(import("./signed-in.tsx").then((part) => part.SignedIn));
 
@@ -18,7 +19,7 @@ function leave(isEverywhere: boolean): void {
 
 /** Menu with the account in use and the appearance of the page. */
 export function SettingsMenu(): JSX.Element {
-  const { theme, rising } = look.value;
+  const { theme } = look.value;
   return (
     <>
       <button type="button" class="settings-button" popovertarget="settings">
@@ -43,15 +44,7 @@ export function SettingsMenu(): JSX.Element {
           value={theme}
           onChange={(value) => changeLook({ theme: value })}
         />
-        <Segments
-          label="Colour of rising prices"
-          options={[
-            ["green", "Green rises"],
-            ["red", "Red rises"],
-          ]}
-          value={rising}
-          onChange={(value) => changeLook({ rising: value })}
-        />
+        {visibleFeatures.value.map(({ Settings }, at) => Settings && <Settings key={at} />)}
         <Segments
           label="Times"
           options={[

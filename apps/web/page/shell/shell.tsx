@@ -1,24 +1,15 @@
-import { type Signal, signal } from "@preact/signals";
+import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { ComponentType, JSX } from "preact";
 import { later } from "../controls/later.tsx";
-import { roles } from "../session/reference-data.ts";
+import { isOperator, roles } from "../session/reference-data.ts";
 import { ignoreRepeatedPresses } from "../controls/repeated-presses.ts";
 import { clientState } from "../session/session.ts";
 import { ConnectionNotice } from "./connection-notice.tsx";
+import { features, type Screen } from "./features.ts";
 import { SettingsMenu } from "./settings-menu.tsx";
 import { StatusLine } from "./status-line.tsx";
+import { firstScreen, visibleFeatures } from "./visible-features.ts";
 import "./shell.css";
-
-export interface Screen {
-  /** Name after the `#` of the address, for links. */
-  readonly name: string;
-  readonly title: string;
-  /** Roles that can use the screen; one of them is enough. Absent: it is open to all. */
-  readonly roles?: readonly string[];
-  /** Component of a screen in the first bundle; others are loaded when they are opened. */
-  readonly component?: ComponentType;
-  readonly load?: () => Promise<ComponentType>;
-}
 
 const SignIn = later(import("./sign-in.tsx").then((form) => form.SignIn));
 
@@ -28,12 +19,26 @@ const IDLE_MS = 2_000;
 /** Name of the application, as the node has written it into the page. */
 const applicationName = document.title;
 
-const screens: Signal<readonly Screen[]> = signal([]);
-const current: Signal<Screen | undefined> = signal();
+const allScreens: Signal<readonly Screen[]> = signal([]);
+/** Screens of the shell and of the features that the user sees. */
+const screens: ReadonlySignal<readonly Screen[]> = computed(() => {
+  const hidden = features.filter((feature) => !visibleFeatures.value.includes(feature));
+  return allScreens.value.filter((screen) => !hidden.some((feature) => feature.screens.includes(screen)));
+});
+/** Name of the screen in the address. */
+const wantedName: Signal<string> = signal("");
+/** Undefined while it is unknown whether the user may see the screen in the address. */
+const current: ReadonlySignal<Screen | undefined> = computed(() => {
+  const isWanted = ({ name }: Screen): boolean => name === wantedName.value;
+  const isUndecided = isOperator.value === undefined && allScreens.value.some(isWanted);
+  return screens.value.find(isWanted) ?? (isUndecided ? undefined : screens.value[0]);
+});
 const loaded: Signal<ReadonlyMap<string, ComponentType>> = signal(new Map());
 
 /** Part of the address after the screen's name: `64` of `#time-machine/64`. */
 export const place: Signal<string> = signal("");
+
+export const hasScreen = (name: string): boolean => screens.value.some((screen) => screen.name === name);
 
 export const isOpen = (name: string): boolean => current.value?.name === name;
 
@@ -45,22 +50,28 @@ export function writePlace(text: string): void {
 
 /** Opens the screen that the address names, now and after each change; without a name, the first one. */
 export function openScreens(all: readonly Screen[]): void {
-  screens.value = all;
+  const rankOf = ({ name, order }: Screen): number => (name === firstScreen() ? 0 : order);
+  allScreens.value = [...new Set(all)].toSorted((one, other) => rankOf(one) - rankOf(other));
   ignoreRepeatedPresses();
-  addEventListener("hashchange", openFromAddress);
-  openFromAddress();
+  addEventListener("hashchange", readAddress);
+  readAddress();
+  effect(() => {
+    const screen = current.value;
+    if (screen === undefined) return;
+    document.title = `${screen.title} · ${applicationName}`;
+    loadScreen(screen).catch(() => undefined); // No node answers, and the notice says so.
+  });
   clientState.subscribe((state) => {
     if (state === "online") setTimeout(loadOtherScreens, IDLE_MS);
   });
 }
 
-function openFromAddress(): void {
-  const [name, rest = ""] = location.hash.slice(1).split("/", 2);
-  const screen = screens.peek().find((each) => each.name === name) ?? screens.peek()[0]!;
-  current.value = screen;
+function readAddress(): void {
+  const [name = "", rest = ""] = location.hash.slice(1).split("/", 2);
+  wantedName.value = name;
   place.value = rest;
-  document.title = `${screen.title} · ${applicationName}`;
-  loadScreen(screen).catch(() => undefined); // No node answers, and the notice says so.
+  // Opening a screen again retries a load that has failed.
+  if (current.peek() !== undefined) loadScreen(current.peek()!).catch(() => undefined);
 }
 
 async function loadScreen({ name, load }: Screen): Promise<void> {
@@ -83,8 +94,8 @@ function isOpenToUs({ roles: wanted }: Screen): boolean {
 
 /** Frame around all screens. */
 export function Shell(): JSX.Element {
-  const screen = current.value!;
-  const ScreenComponent = screen.component ?? loaded.value.get(screen.name);
+  const screen = current.value;
+  const ScreenComponent = screen && (screen.component ?? loaded.value.get(screen.name));
   return (
     <>
       <header class="top">
@@ -95,7 +106,7 @@ export function Shell(): JSX.Element {
               key={name}
               href={`#${name}`}
               class={staff && "of-staff"}
-              aria-current={name === screen.name ? "page" : undefined}
+              aria-current={name === screen?.name ? "page" : undefined}
             >
               {title}
             </a>

@@ -1,4 +1,5 @@
-import type { LockstepError } from "@lockstep/gateway/client";
+import type { LockstepApi, LockstepError } from "@lockstep/gateway/client";
+import type { Reply } from "../session/reply.ts";
 import { http } from "../session/session.ts";
 
 const TRIES_MAX = 8;
@@ -17,4 +18,13 @@ export async function askPast<Answer>(path: string, fields: object = {}): Promis
       if ((error as LockstepError).code !== "TIMED_OUT" || tries === TRIES_MAX) throw error;
     }
   }
+}
+
+/** Sends any query to the state right after a command. */
+export function queryPast<Path extends keyof LockstepApi["queries"]>(
+  position: number,
+  path: Path,
+  fields: Readonly<Record<string, number>>,
+): Promise<Reply<Path>> {
+  return askPast(`past.${position}/${path.replace(".", "/")}`, fields);
 }

@@ -1,9 +1,10 @@
 import type { JSX } from "preact";
 import { PanelHead } from "../controls/panel-head.tsx";
-import { assets, type Market, markets } from "../session/reference-data.ts";
+import { assets } from "../session/reference-data.ts";
 import { shortAmountText } from "../units/decimal.ts";
 import { momentText } from "../units/time.ts";
 import type { Change, FieldChange, Fields, Moment } from "./moment.ts";
+import { pastViews } from "./past-view.ts";
 
 /** Greatest number of listed changes; the others are counted. */
 const CHANGES_MAX = 20;
@@ -34,7 +35,7 @@ export function MomentPanel({ moment }: { readonly moment: Moment }): JSX.Elemen
           />
           <FactList
             first={[["Reply", nameText(reply.name)]]}
-            fields={{ ...withMarket(command.fields), ...reply.fields }}
+            fields={{ ...subjectFields(command.fields), ...reply.fields }}
           />
         </section>
       )}
@@ -63,8 +64,11 @@ const withoutKey = (change: Change): Change => ({
 
 const isTold = ({ change, fields }: Change): boolean => change !== "changed" || fields.length > 0;
 
-/** Returns the field that determines the units of a reply's numbers. */
-const withMarket = ({ marketId }: Fields): Fields => (marketId === undefined ? {} : { marketId });
+/** Returns the fields that name a subject, which determines the units of other numbers. */
+function subjectFields(fields: Fields): Fields {
+  const isId = (name: string): boolean => pastViews.value.some(({ idField }) => idField === name);
+  return Object.fromEntries(Object.entries(fields).filter(([name]) => isId(name)));
+}
 
 interface FactListProps {
   readonly first: readonly (readonly [string, string])[];
@@ -89,8 +93,9 @@ function FactList({ first, fields }: FactListProps): JSX.Element {
 
 function ChangeItem({ change }: { readonly change: Change }): JSX.Element {
   const { kind, id, label, fields } = change;
-  const known: Fields = kind === "market" ? { marketId: id } : balanceFields(label);
-  const name = kind === "market" ? valueText("marketId", id, known) : id === 0 ? "" : id;
+  const idField = pastViews.value.find((view) => view.kind === kind)?.idField;
+  const known: Fields = idField === undefined ? balanceFields(label) : { [idField]: id };
+  const name = idField !== undefined ? valueText(idField, id, known) : id === 0 ? "" : id;
   const title =
     label === undefined ? `${nameText(kind)} ${name}` : `${nameText(kind)}, ${withAssetCode(label)}`;
   return (
@@ -145,23 +150,13 @@ const wordsOf = (name: string): string =>
     .toLowerCase()
     .trim();
 
-function marketOf(fields: Fields): Market | undefined {
-  return markets.value.find(({ marketId }) => marketId === fields["marketId"]);
-}
-
 /** Formats a field's value with its unit, as far as its name and the other fields tell the unit. */
 function valueText(name: string, value: unknown, fields: Fields): string {
-  const units = marketOf(fields)?.units;
   if (typeof value === "number") {
-    const isPrice = /(Ticks|[pP]rice)$/.test(name);
-    if (units !== undefined && isPrice) return `${units.priceText(value)} ${units.quote}`;
-    if (units !== undefined && name.endsWith("Lots")) return `${units.quantityText(value)} ${units.base}`;
-    if (units !== undefined && /^(quote|fee)Amount$/.test(name)) {
-      return `${units.amountText(value)} ${units.quote}`;
-    }
+    const [ofFeature] = pastViews.value.flatMap((view) => view.valueText?.(name, value, fields) ?? []);
+    if (ofFeature !== undefined) return ofFeature;
     if (/(At|Us|Until|deadline)$/.test(name) && value > 1e15) return momentText(value);
     if (/[rR]ejection$/.test(name) && value === 0) return "none";
-    if (name === "marketId") return marketOf(fields)?.symbol ?? String(value);
     const asset = assets.value.get(Number(fields["assetId"]));
     if (name === "assetId" && asset !== undefined) return asset.code;
     if (/^(amount|free|held)$/.test(name) && asset !== undefined) {
@@ -181,10 +176,10 @@ function valueText(name: string, value: unknown, fields: Fields): string {
   return /^[a-z]+([A-Z][a-z]+)+$/.test(value) ? wordsOf(value) : value;
 }
 
-/** Formats an entry with fields as `trade 409, price 179.63 USD`, in the units of its message. */
+/** Formats an entry with fields as `account 2, amount 179.63 USD`, in the units of its message. */
 function entryText(entry: unknown, fields: Fields): string {
   if (typeof entry !== "object" || entry === null) return String(entry);
-  const known = { marketId: fields["marketId"], assetId: fields["assetId"], ...entry };
+  const known = { ...subjectFields(fields), assetId: fields["assetId"], ...entry };
   return Object.entries(entry)
     .map(
       ([name, value]) =>

@@ -1,9 +1,10 @@
 import { signal } from "@preact/signals";
-import type { JSX } from "preact";
+import type { ComponentType, JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { LinkButton, SmallButton } from "../controls/buttons.tsx";
 import { clusterPosition } from "../session/nodes.ts";
 import { isOnline } from "../session/session.ts";
+import { features } from "../shell/features.ts";
 import { place } from "../shell/shell.tsx";
 import { dayText, timeText } from "../units/time.ts";
 import { MomentPanel } from "./moment-panel.tsx";
@@ -18,14 +19,20 @@ import {
   replayCommand,
 } from "./moment.ts";
 import { PastState } from "./past-state.tsx";
+import { pastViews } from "./past-view.ts";
 import "./time-machine.css";
-import { TradeMarks, TradeSteps } from "./trade-marks.tsx";
 
 const COPY = "copy debugger command";
 const copyLabel = signal(COPY);
 
+/** Loads the views of the features. @returns the screen */
+export async function loadTimeMachine(): Promise<ComponentType> {
+  pastViews.value = await Promise.all(features.flatMap(({ loadPastView }) => loadPastView?.() ?? []));
+  return TimeMachineScreen;
+}
+
 /** Screen with the state at any position of the log, and the command that made it. */
-export function TimeMachineScreen(): JSX.Element {
+function TimeMachineScreen(): JSX.Element {
   const [isReady, wanted] = [isOnline.value, Number(place.value)];
   useEffect(() => void (isReady && openTimeMachine(wanted)), [isReady, wanted]);
   return (
@@ -70,7 +77,7 @@ function Scrubber(): JSX.Element {
         {timeUs !== undefined && `${dayText(timeUs)}, ${timeText(timeUs)} · `}
         {ago === 0 ? "the newest" : `${ago.toLocaleString("en")} commands ago`}
       </span>
-      <TradeSteps />
+      {pastViews.value.map(({ kind, Steps }) => Steps && <Steps key={kind} />)}
       <span class="steps" data-repeats>
         <SmallButton disabled={position.value <= firstPosition} onClick={() => goTo(position.peek() - 1)}>
           ◀ step
@@ -82,7 +89,7 @@ function Scrubber(): JSX.Element {
       <SmallButton title={replayCommand.value} onClick={copy}>
         {copyLabel.value}
       </SmallButton>
-      <TradeMarks />
+      {pastViews.value.map(({ kind, Marks }) => Marks && <Marks key={kind} />)}
       <input
         type="range"
         aria-label="Position in the log"

@@ -7,64 +7,43 @@ export const isUtc: Signal<boolean> = keptSignal("utc", false);
 
 /** Formats a time as `14:02:58`. */
 export function timeText(timeUs: number): string {
-  return format({ hour: "2-digit", minute: "2-digit", second: "2-digit" }, timeUs);
+  return formatTime({ hour: "2-digit", minute: "2-digit", second: "2-digit" }, timeUs);
 }
 
 /** Formats a time as `14:02`. */
 export function minuteText(timeUs: number): string {
-  return format({ hour: "2-digit", minute: "2-digit" }, timeUs);
+  return formatTime({ hour: "2-digit", minute: "2-digit" }, timeUs);
 }
 
 /** Formats a day as `16 Jan`. */
 export function shortDayText(timeUs: number): string {
-  return format({ day: "numeric", month: "short" }, timeUs);
+  return formatTime({ day: "numeric", month: "short" }, timeUs);
 }
 
 /** Formats a time of today as `14:02:58`, and of another day as `16 Jan 14:02`. */
 export function momentText(timeUs: number): string {
   const day = { day: "numeric", month: "short" } as const;
-  if (format(day, timeUs) === format(day, clusterNowUs())) return timeText(timeUs);
-  return format({ ...day, hour: "2-digit", minute: "2-digit" }, timeUs).replace(",", "");
+  if (formatTime(day, timeUs) === formatTime(day, clusterNowUs())) return timeText(timeUs);
+  return formatTime({ ...day, hour: "2-digit", minute: "2-digit" }, timeUs).replace(",", "");
 }
 
 /** Formats a time of any year as `16 Jan 2027, 14:02:58`. */
 export function fullMomentText(timeUs: number): string {
   const day = { day: "numeric", month: "short", year: "numeric" } as const;
-  return format({ ...day, hour: "2-digit", minute: "2-digit", second: "2-digit" }, timeUs);
+  return formatTime({ ...day, hour: "2-digit", minute: "2-digit", second: "2-digit" }, timeUs);
 }
 
 /** Formats a day as `Sat 16 January`. */
 export function dayText(timeUs: number): string {
-  return format({ weekday: "short", day: "numeric", month: "long" }, timeUs);
+  return formatTime({ weekday: "short", day: "numeric", month: "long" }, timeUs);
 }
 
 /** Formats a date as `Sat 16 January at 19:30`. */
 export function dateText(timeUs: number): string {
-  return format(
+  return formatTime(
     { weekday: "short", day: "numeric", month: "long", hour: "2-digit", minute: "2-digit" },
     timeUs,
   );
-}
-
-/**
- * Formats the date of a show by the clock of its hall: `Sat 16 January at 19:30`.
- *
- * @param timeZone of the hall; without one, the text names the zone of its time
- */
-export function hallDateText(timeUs: number, timeZone: string | undefined): string {
-  const parts = {
-    weekday: "short",
-    day: "numeric",
-    month: "long",
-    hour: "2-digit",
-    minute: "2-digit",
-  } as const;
-  if (!timeZone) return format({ ...parts, timeZoneName: "short" }, timeUs);
-  try {
-    return format({ ...parts, timeZone }, timeUs);
-  } catch {
-    return hallDateText(timeUs, undefined); // This browser does not know the zone.
-  }
 }
 
 /** Parses the value of a browser's date field, which has no zone: it is in the zone in which times are shown. */
@@ -82,7 +61,8 @@ export function countdownText(remainingUs: number): string {
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 
-function format(parts: Intl.DateTimeFormatOptions, timeUs: number): string {
+/** Formats the given parts of a time, in the zone in which times are shown unless they name another. */
+export function formatTime(parts: Intl.DateTimeFormatOptions, timeUs: number): string {
   const options: Intl.DateTimeFormatOptions = {
     hourCycle: "h23",
     ...(isUtc.value ? { timeZone: "UTC" } : {}),

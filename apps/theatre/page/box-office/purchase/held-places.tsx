@@ -1,0 +1,86 @@
+import type { ticketing } from "../../../client/index.ts";
+import { type Signal, useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useRef } from "preact/hooks";
+import { client } from "@lockstep/web/page/session/session.ts";
+import { NORMAL_PRICE } from "./price-types.ts";
+import { moneyText } from "./money.ts";
+import type { ShowFeed } from "../show-feed.ts";
+import { PlainChoice } from "@lockstep/web/page/controls/choice.tsx";
+
+export type Guests = NonNullable<ticketing.ChoosePriceTypes["guests"]>;
+
+interface HeldPlacesProps {
+  readonly feed: ShowFeed;
+  readonly hold: ticketing.HoldDetails;
+  /** Undefined when the guests can no longer be changed. */
+  readonly onChoose: ((guests: Guests) => Promise<void>) | undefined;
+}
+
+interface Place {
+  readonly name: string;
+  readonly category: number;
+  /** Undefined in a standing area: a hold has only the total price of its places. */
+  readonly price?: number;
+}
+
+/**
+ * The places of a hold with their prices, and a choice of guests where children and others have prices of their own.
+ */
+export function HeldPlaces({ feed, hold, onChoose }: HeldPlacesProps): JSX.Element {
+  const places = placesOf(feed, hold);
+  // Keeps the choice until the hold includes it, because the next choice may come before that.
+  const chosen: Signal<Guests | undefined> = useSignal(undefined);
+  const underWay = useRef(0);
+  const kindAt = (nth: number): number => (chosen.value ?? hold.guests)[nth]?.priceType ?? NORMAL_PRICE;
+  const choose = async (changed: number, priceType: number): Promise<void> => {
+    chosen.value = places.map((_, nth) => ({ priceType: nth === changed ? priceType : kindAt(nth) }));
+    underWay.current++;
+    await onChoose?.(chosen.value);
+    if (--underWay.current === 0) chosen.value = undefined;
+  };
+  return (
+    <table>
+      <tbody>
+        {places.map(({ name, category, price }, nth) => {
+          const kinds = feed.kindsOf(category);
+          return (
+            <tr key={name}>
+              <td>{name}</td>
+              {kinds.length > 1 && (
+                <td>
+                  <PlainChoice
+                    label={`Guest at ${name}`}
+                    options={kinds.map((kind) => [kind.priceType, kind.name] as const)}
+                    value={kindAt(nth)}
+                    disabled={onChoose === undefined}
+                    onChange={(kind) => void choose(nth, kind)}
+                  />
+                </td>
+              )}
+              <td>{price !== undefined && moneyText(feed, price)}</td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
+function placesOf(
+  feed: ShowFeed,
+  { seats, seatCount, sectionNumber, amount }: HeldPlacesProps["hold"],
+): Place[] {
+  const area = feed.hall.sections.find(({ number }) => number === sectionNumber);
+  if (area === undefined) {
+    return seats.map(({ seat, price }) => {
+      feed.look(client.peek()!, seat);
+      return { name: feed.nameOf(seat), category: feed.seatAt(seat)?.seat?.category ?? 0, price };
+    });
+  }
+  const { name, category } = area;
+  if (feed.kindsOf(category).length < 2) {
+    return [{ name: `${name}, ${seatCount} places`, category, price: amount }];
+  }
+  return Array.from({ length: seatCount }, (_, nth) => ({ name: `${name}, place ${nth + 1}`, category }));
+}

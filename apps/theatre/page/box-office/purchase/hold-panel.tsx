@@ -1,0 +1,121 @@
+import type { JSX } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { ActionButton, LinkButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { PanelHead } from "@lockstep/web/page/controls/panel-head.tsx";
+import { useClusterNow } from "@lockstep/web/page/session/cluster-clock.ts";
+import { isOnline } from "@lockstep/web/page/session/session.ts";
+import { countdownText } from "@lockstep/web/page/units/time.ts";
+import {
+  answer,
+  chooseGuests,
+  extend,
+  giveBack,
+  holdPicked,
+  isBusy,
+  picked,
+  reserve,
+  togglePicked,
+} from "../hall/choice.ts";
+import type { ShowFeed } from "../show-feed.ts";
+import { mustWait } from "../waiting/queue.ts";
+import { type Hold, holds, isUnderWay, paymentOf, timedOut } from "./customer.ts";
+import { HeldPlaces } from "./held-places.tsx";
+import { moneyText } from "./money.ts";
+import { PayButtons } from "./pay-buttons.tsx";
+import { PaymentNotes } from "./payment-notes.tsx";
+
+/** Panel with the picked seats, the holds with their remaining time, and the ways to pay. */
+export function HoldPanel({ feed }: { readonly feed: ShowFeed }): JSX.Element {
+  const held = holds.value.filter(({ showId }) => showId === feed.show.showId);
+  const isEmpty = held.length === 0 && picked.value.size === 0;
+  const panel = useRef<HTMLElement>(null);
+  // On a phone, the button that found the seats is below this panel.
+  useEffect(() => {
+    if (held.length > 0) panel.current?.scrollIntoView({ block: "nearest" });
+  }, [held.length]);
+  return (
+    <section class="hold-panel" aria-label="Your seats" ref={panel}>
+      <PanelHead title="Your seats" />
+      {held.map((hold) => (
+        <HeldSeats key={hold.holdId} feed={feed} hold={hold} />
+      ))}
+      {picked.value.size > 0 && <PickedSeats feed={feed} />}
+      {isEmpty && answer.value === undefined && <p class="none-yet">{emptyText()}</p>}
+      <PaymentNotes feed={feed} />
+      <p role="status" class={`result ${answer.value?.isRefusal === true ? "complaint" : "buy"}`}>
+        {answer.value?.text}
+      </p>
+    </section>
+  );
+}
+
+function emptyText(): string {
+  if (timedOut.value) return "Your time has run out, and the seats are free again.";
+  return mustWait.value ? "None yet." : "None yet. Pick seats on the plan, or find the best ones below.";
+}
+
+function HeldSeats({ feed, hold }: { readonly feed: ShowFeed; readonly hold: Hold }): JSX.Element {
+  const { holdId, deadline, isExtended } = hold;
+  const leftUs = deadline - useClusterNow();
+  const payment = paymentOf(holdId);
+  const { payLaterUs = 0, holdDurationUs, extensionUs } = feed.show;
+  // A hold that lasts longer is reserved already.
+  const isReservable = payLaterUs > 0 && leftUs <= holdDurationUs + extensionUs;
+  const isPaying = payment !== undefined && isUnderWay(payment);
+  return (
+    <div class="held">
+      <HeldPlaces
+        feed={feed}
+        hold={hold}
+        onChoose={isPaying ? undefined : (guests) => chooseGuests(holdId, guests)}
+      />
+      <p class="field">
+        <span>Held for you</span>
+        <b class="warning countdown">{countdownText(leftUs)}</b>
+      </p>
+      <PayButtons feed={feed} hold={hold} isOver={leftUs <= 0} />
+      <p class="hold-more">
+        {!isPaying && <LinkButton onClick={() => void giveBack(holdId)}>Release</LinkButton>}
+        {isReservable && <LinkButton onClick={() => void reserve(holdId)}>Pay later</LinkButton>}
+        {!isExtended && feed.show.extensionUs > 0 && (
+          <LinkButton onClick={() => void extend(holdId)}>
+            Keep {countdownText(feed.show.extensionUs)} longer
+          </LinkButton>
+        )}
+      </p>
+    </div>
+  );
+}
+
+function PickedSeats({ feed }: { readonly feed: ShowFeed }): JSX.Element {
+  const seats = [...picked.value];
+  const count = seats.length === 1 ? "this seat" : `these ${seats.length} seats`;
+  return (
+    <div class="held">
+      <table>
+        <tbody>
+          {seats.map((index) => (
+            <tr key={index}>
+              <td>
+                {feed.nameOf(index)}{" "}
+                <LinkButton
+                  aria-label={`Leave out ${feed.nameOf(index)}`}
+                  onClick={() => togglePicked(index)}
+                >
+                  ×
+                </LinkButton>
+              </td>
+              <td>{moneyText(feed, feed.priceOf(feed.seatAt(index)?.seat?.category ?? 0))}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <ActionButton
+        disabled={isBusy.value || !isOnline.value || mustWait.value}
+        onClick={() => void holdPicked()}
+      >
+        Hold {count}
+      </ActionButton>
+    </div>
+  );
+}

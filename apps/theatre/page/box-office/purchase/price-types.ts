@@ -1,0 +1,26 @@
+import type { ticketing } from "../../../client/index.ts";
+
+type ShowDetails = ticketing.ShowDetails;
+
+/** Price type of guests without another choice. */
+export const NORMAL_PRICE = 1;
+
+export interface KindOfGuest {
+  readonly priceType: number;
+  readonly name: string;
+}
+
+/** Lists the kinds of guests that a category has prices for: adults, children, members. */
+export function kindsIn({ prices }: ShowDetails, category: number): readonly KindOfGuest[] {
+  return prices
+    .filter((price) => price.category === category)
+    .map(({ priceType = NORMAL_PRICE, priceName = "" }) => {
+      const unnamed = priceType === NORMAL_PRICE ? "normal" : `price ${priceType}`;
+      return { priceType, name: priceName === "" ? unnamed : priceName };
+    });
+}
+
+/** Lists one price for each category, by which the plan is coloured. */
+export function normalPrices({ prices }: ShowDetails): ShowDetails["prices"] {
+  return prices.filter(({ priceType = NORMAL_PRICE }) => priceType === NORMAL_PRICE);
+}

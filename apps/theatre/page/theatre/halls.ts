@@ -1,0 +1,28 @@
+import type { LockstepClient, ticketing } from "../../client/index.ts";
+import { type Signal, signal } from "@preact/signals";
+import { hallOf } from "../box-office/hall/hall.ts";
+
+export type HallEntry = ticketing.HallList["halls"][number];
+
+/** Halls for new shows, the newest last. A hall that was changed is there once, as it is now. */
+export const halls: Signal<readonly HallEntry[]> = signal([]);
+
+/** Lists the halls, and loads their time zones. */
+export async function loadHalls(from: LockstepClient): Promise<void> {
+  const list: HallEntry[] = [];
+  for (let isLast = false; !isLast;) {
+    const afterChartId = list.at(-1)?.chartId;
+    const page = await from.query("ticketing.halls", afterChartId === undefined ? {} : { afterChartId });
+    list.push(...page.halls);
+    ({ isLast } = page);
+  }
+  await Promise.all(list.map(({ chartId }) => hallOf(from, chartId)));
+  halls.value = list.filter(({ name }, at) => list.findLastIndex((other) => other.name === name) === at);
+}
+
+/** Lists the price categories of a hall. */
+export function categoriesOf({ categoryBits }: HallEntry): readonly number[] {
+  return Array.from({ length: 32 }, (_, at) => at + 1).filter(
+    (category) => (categoryBits >>> (category - 1)) & 1,
+  );
+}

@@ -1,0 +1,85 @@
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { Choice } from "@lockstep/web/page/controls/choice.tsx";
+import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
+import { optionsOf } from "@lockstep/web/page/controls/segments.tsx";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { act } from "../tickets/office.ts";
+import { loadStaff, type Member, staff, useStaff } from "./staff.ts";
+
+const ROLES = {
+  clerk: "sells and takes back tickets",
+  usher: "checks tickets at the door",
+  organiser: "builds halls and runs shows of its own",
+  operator: "runs the theatre",
+} as const;
+
+/** Principal of the development key. */
+const DEVELOPER = 1;
+
+async function switchAccess(member: Member): Promise<string> {
+  const from = client.peek()!;
+  await from.command("access.change-principal", { ...member, isEnabled: !member.isEnabled });
+  await loadStaff(from);
+  return `${member.name} ${member.isEnabled ? "can no longer sign in" : "can sign in again"}.`;
+}
+
+/** Form that lets a member of the staff sign in with a mail address. */
+export function PeopleForm(): JSX.Element {
+  const [name, mail] = [useSignal(""), useSignal("")];
+  const role = useSignal<keyof typeof ROLES>("clerk");
+  const members = useStaff();
+  const submit = (): void =>
+    void act(async () => {
+      const from = client.peek()!;
+      const principalId = 1 + Math.max(DEVELOPER, ...staff.peek().map((each) => each.principalId));
+      const [person, identity] = [name.peek().trim(), mail.peek().trim()];
+      await from.command("access.create-principal", { principalId, name: person, roles: [role.peek()] });
+      await from.command("access.link-identity", { principalId, kind: "mail", identity });
+      if (role.peek() === "organiser") {
+        // The money of an organiser's shows goes to this account.
+        await from.command("accounts.open-account", { ownerPrincipalId: principalId });
+      }
+      await loadStaff(from);
+      name.value = "";
+      mail.value = "";
+      return `${person} can sign in with ${identity}.`;
+    });
+  return (
+    <>
+      <ul class="plain-list">
+        {members.map((member) => (
+          <li key={member.principalId}>
+            {member.name} <span class="dim">{member.isEnabled ? member.roles.join(", ") : "locked out"}</span>
+            {member.principalId !== DEVELOPER && (
+              <ConfirmButton
+                text={member.isEnabled ? "Lock out" : "Let in again"}
+                question={`${member.name}?`}
+                onConfirm={() => void act(() => switchAccess(member))}
+              />
+            )}
+          </li>
+        ))}
+      </ul>
+      <form class="form-column" aria-label="Member of the staff" onSubmit={submitted(submit)}>
+        <TextField label="Name" {...typedInto(name)} />
+        <TextField label="Mail address" {...typedInto(mail)} />
+        <Choice
+          label="Work"
+          options={optionsOf(ROLES)}
+          value={role.value}
+          onChange={(value) => (role.value = value)}
+        />
+        <ActionButton
+          type="submit"
+          disabled={name.value.trim() === "" || !mail.value.includes("@") || !isOnline.value}
+        >
+          Add to the staff
+        </ActionButton>
+      </form>
+    </>
+  );
+}

@@ -1,0 +1,76 @@
+import { type Signal, useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { comingShows, titleOf } from "../box-office/show-feed.ts";
+import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
+import type { Reply } from "@lockstep/web/page/session/reply.ts";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { act } from "../tickets/office.ts";
+import { readPercent } from "./price-rows.ts";
+
+type SeriesEntry = Reply<"ticketing.series-list">["series"][number];
+
+/** Form for a series of shows, which guests book together as a subscription. */
+export function SeriesForm(): JSX.Element {
+  const [name, discount] = [useSignal(""), useSignal("")];
+  const chosen: Signal<ReadonlySet<number>> = useSignal(new Set());
+  const series: Signal<readonly SeriesEntry[]> = useSignal([]);
+  const load = async (): Promise<void> => {
+    series.value = (await client.peek()!.query("ticketing.series-list", {})).series;
+  };
+  useEffect(() => void load().catch(() => undefined), [isOnline.value]); // Without an answer, the list stays as it is.
+  const toggle = (showId: number): void => {
+    const next = new Set(chosen.peek());
+    if (!next.delete(showId)) next.add(showId);
+    chosen.value = next;
+  };
+  const submit = (): void =>
+    void act(async () => {
+      const discountPpm = readPercent(discount.peek());
+      if (discountPpm === undefined) throw new Error("The discount is a percentage, such as 10.");
+      const seriesId = 1 + Math.max(0, ...series.peek().map((each) => each.seriesId));
+      const shows = [...chosen.peek()].map((showId) => ({ showId }));
+      const title = name.peek().trim();
+      await client.peek()!.command("ticketing.store-series", { seriesId, name: title, discountPpm, shows });
+      await load();
+      name.value = "";
+      chosen.value = new Set();
+      return `Guests can subscribe to “${title}”.`;
+    });
+  return (
+    <>
+      <ul class="plain-list">
+        {series.value.map(({ seriesId, name: title, showCount }) => (
+          <li key={seriesId}>
+            {title} <span class="dim">{showCount} shows</span>
+          </li>
+        ))}
+      </ul>
+      <form class="form-column" aria-label="Series" onSubmit={submitted(submit)}>
+        <TextField label="Name of the series" {...typedInto(name)} />
+        <TextField label="Discount" unit="%" placeholder="0" {...typedInto(discount)} />
+        <fieldset class="plain-list">
+          <legend>Shows in one hall</legend>
+          {comingShows().map((show) => (
+            <label key={show.showId} class="check">
+              <input
+                type="checkbox"
+                checked={chosen.value.has(show.showId)}
+                onChange={() => toggle(show.showId)}
+              />
+              {titleOf(show)}
+            </label>
+          ))}
+        </fieldset>
+        <ActionButton
+          type="submit"
+          disabled={name.value.trim() === "" || chosen.value.size < 2 || !isOnline.value}
+        >
+          Offer the series
+        </ActionButton>
+      </form>
+    </>
+  );
+}

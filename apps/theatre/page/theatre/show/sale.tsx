@@ -1,0 +1,108 @@
+import type { ticketing } from "../../../client/index.ts";
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { type ShowFeed, zoneOf } from "../../box-office/show-feed.ts";
+import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { act, loadTickets } from "../../tickets/office.ts";
+import { hallTimeValue, chosenHallTime } from "../../hall-time.ts";
+import { hallDateText } from "../../hall-date.ts";
+
+const SALE_TEXTS: Readonly<Record<ticketing.SaleSwitch, string>> = {
+  open: "The sale continues.",
+  pause: "The sale is paused. Customers can still pay for held seats.",
+  close: "The sale is closed.",
+};
+
+/** Changes the sale and the times of an announced show, or cancels it. */
+export function Sale({ feed }: { readonly feed: ShowFeed }): JSX.Element {
+  const { showId, name, phase } = feed.show;
+  const change = (sale: ticketing.SaleSwitch): Promise<void> =>
+    act(async () => {
+      await client.peek()!.command("ticketing.change-sale", { showId, sale });
+      return SALE_TEXTS[sale];
+    });
+  const cancel = (): Promise<void> =>
+    act(async () => {
+      await client.peek()!.command("ticketing.cancel-show", { showId });
+      await loadTickets(showId);
+      return `${name} is cancelled. Money goes back the way it was paid, for cash at the window.`;
+    });
+  const isStopped = phase === "paused" || phase === "closed";
+  return (
+    <>
+      <p class="button-row">
+        {isStopped && (
+          <ConfirmButton text="Continue the sale" question="Sell?" onConfirm={() => void change("open")} />
+        )}
+        {!isStopped && (
+          <ConfirmButton text="Pause the sale" question="Pause?" onConfirm={() => void change("pause")} />
+        )}
+        {phase !== "closed" && (
+          <ConfirmButton text="Close the sale" question="Close?" onConfirm={() => void change("close")} />
+        )}
+        <ConfirmButton
+          text="Cancel the show"
+          question="Refund all tickets?"
+          onConfirm={() => void cancel()}
+        />
+      </p>
+      <Times key={feed.show.startsAt} feed={feed} />
+    </>
+  );
+}
+
+/** Form for the times of a show, by the clock of its hall. */
+function Times({ feed }: { readonly feed: ShowFeed }): JSX.Element {
+  const { showId, name, startsAt, onSaleAt, saleEndsAt } = feed.show;
+  const timeZone = zoneOf(feed);
+  const shown = (timeUs: number | undefined): string => (timeUs ? hallTimeValue(timeUs, timeZone) : "");
+  const [begins, onSale, ends] = [
+    useSignal(shown(startsAt)),
+    useSignal(shown(onSaleAt)),
+    useSignal(shown(saleEndsAt)),
+  ];
+  const changed = (
+    [
+      ["startsAt", begins.value, startsAt],
+      ["onSaleAt", onSale.value, onSaleAt],
+      ["saleEndsAt", ends.value, saleEndsAt],
+    ] as const
+  ).filter(([, text, before]) => text !== shown(before));
+  const submit = (): void =>
+    void act(async () => {
+      const changes = Object.fromEntries(
+        changed.map(([field, text]) => [field, chosenHallTime(text, timeZone) ?? 0]),
+      );
+      await client.peek()!.command("ticketing.change-show", { showId, ...changes });
+      const moved = changes["startsAt"];
+      if (moved === undefined) return `The times of ${name} are changed.`;
+      const date = moved === 0 ? "has no date now" : `begins ${hallDateText(moved, timeZone)}`;
+      return `${name} ${date}. All tickets stay valid, and their guests get a mail.`;
+    });
+  return (
+    <form class="form-column" aria-label="Times" onSubmit={submitted(submit)}>
+      <TextField label="Begins" type="datetime-local" {...typedInto(begins)} />
+      <TextField label="On sale from" type="datetime-local" {...typedInto(onSale)} />
+      <TextField label="Sale ends" type="datetime-local" {...typedInto(ends)} />
+      {changed.some(([field]) => field === "startsAt") ? (
+        <ConfirmButton
+          look={ActionButton}
+          type="submit"
+          class="quiet"
+          disabled={!isOnline.value}
+          text="Change the times"
+          question="Move the show, and email all its guests?"
+          onConfirm={submit}
+        />
+      ) : (
+        <ActionButton type="submit" class="quiet" disabled={changed.length === 0 || !isOnline.value}>
+          Change the times
+        </ActionButton>
+      )}
+    </form>
+  );
+}

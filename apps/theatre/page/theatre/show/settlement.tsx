@@ -1,0 +1,40 @@
+import type { JSX } from "preact";
+import { moneyText } from "../../box-office/purchase/money.ts";
+import type { ShowFeed } from "../../box-office/show-feed.ts";
+import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { act } from "../../tickets/office.ts";
+
+/** Pays the earnings of a show to the company that plays it. */
+export function Settlement({ feed }: { readonly feed: ShowFeed }): JSX.Element {
+  const { showId, organiserAccountId, payeeAccountId, commissionPpm = 0 } = feed.show;
+  if (organiserAccountId === undefined || organiserAccountId === payeeAccountId) {
+    return (
+      <p>
+        All money of this show is on the theatre's account. For a company that plays in your house, add it
+        under “People”, and choose it when you announce its show.
+      </p>
+    );
+  }
+  const settle = (): Promise<void> =>
+    act(async () => {
+      const { paidAmount, settledAmount } = await client.peek()!.command("ticketing.settle-show", { showId });
+      return `${moneyText(feed, paidAmount)} was paid to account ${organiserAccountId}, ${moneyText(feed, settledAmount)} in all.`;
+    });
+  return (
+    <>
+      <p>
+        Account {organiserAccountId} gets the earnings, less {commissionPpm / 10_000} % commission.
+      </p>
+      <ConfirmButton
+        look={ActionButton}
+        class="quiet"
+        disabled={!isOnline.value}
+        text="Settle the show"
+        question={`Pay account ${organiserAccountId}?`}
+        onConfirm={() => void settle()}
+      />
+    </>
+  );
+}

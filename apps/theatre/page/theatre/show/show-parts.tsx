@@ -1,0 +1,44 @@
+import type { JSX } from "preact";
+import type { ShowFeed } from "../../box-office/show-feed.ts";
+import { Fold } from "../fold.tsx";
+import { Codes } from "./codes.tsx";
+import { Dates } from "./dates.tsx";
+import { Letter } from "./letter.tsx";
+import { Prices } from "./prices.tsx";
+import { Sale } from "./sale.tsx";
+import { SeatUses } from "./seat-uses.tsx";
+import { Settlement } from "./settlement.tsx";
+import { WaitingRoom } from "./waiting-room.tsx";
+
+/** Lists everything that an organiser changes for one show. */
+export function ShowParts({ feed }: { readonly feed: ShowFeed }): JSX.Element {
+  if (feed.show.phase === "cancelled") return <p>This show is cancelled.</p>;
+  return (
+    <>
+      <Fold title="Date and sale">
+        <Sale feed={feed} />
+      </Fold>
+      <Fold title="More dates">
+        <Dates feed={feed} />
+      </Fold>
+      <Fold title="Prices">
+        <Prices feed={feed} />
+      </Fold>
+      <Fold title="Codes">
+        <Codes feed={feed} />
+      </Fold>
+      <Fold title="Reserved seats">
+        <SeatUses feed={feed} />
+      </Fold>
+      <Fold title="Waiting room">
+        <WaitingRoom feed={feed} />
+      </Fold>
+      <Fold title="Letter to all guests">
+        <Letter feed={feed} />
+      </Fold>
+      <Fold title="Settlement">
+        <Settlement feed={feed} />
+      </Fold>
+    </>
+  );
+}

@@ -1,0 +1,30 @@
+import type { LockstepClient } from "../../client/index.ts";
+import { type Signal, signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import type { Reply } from "@lockstep/web/page/session/reply.ts";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+
+export type Member = Reply<"access.principals">["principals"][number];
+
+/** People and programs of the house. Only operators see them. */
+export const staff: Signal<readonly Member[]> = signal([]);
+
+export async function loadStaff(from: LockstepClient): Promise<void> {
+  const list: Member[] = [];
+  for (let isLast = false; !isLast;) {
+    const afterPrincipalId = list.at(-1)?.principalId;
+    const page = await from.query(
+      "access.principals",
+      afterPrincipalId === undefined ? {} : { afterPrincipalId },
+    );
+    list.push(...page.principals);
+    ({ isLast } = page);
+  }
+  staff.value = list;
+}
+
+/** Loads the staff for a form. For other people than operators, the list stays empty. */
+export function useStaff(): readonly Member[] {
+  useEffect(() => void (client.peek() && loadStaff(client.peek()!).catch(() => undefined)), [isOnline.value]);
+  return staff.value;
+}

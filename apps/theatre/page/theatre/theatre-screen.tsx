@@ -1,0 +1,75 @@
+import { signal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { togglePicked } from "../box-office/hall/choice.ts";
+import { SeatMap } from "../box-office/hall/seat-map.tsx";
+import { ShowChoice, useSelectedShow } from "../box-office/show-choice.tsx";
+import { shows } from "../box-office/show-feed.ts";
+import { chosenInto } from "@lockstep/web/page/controls/bound.ts";
+import { later } from "@lockstep/web/page/controls/later.tsx";
+import { optionsOf, Segments } from "@lockstep/web/page/controls/segments.tsx";
+import { keepTrying } from "@lockstep/web/page/session/keep-trying.ts";
+import { client } from "@lockstep/web/page/session/session.ts";
+import { answer } from "../tickets/office.ts";
+import { HallForm, plan } from "./hall-form.tsx";
+import { halls, loadHalls } from "./halls.ts";
+import { NewShowForm } from "./new-show-form.tsx";
+import { PeopleForm } from "./people-form.tsx";
+import { SeriesForm } from "./series-form.tsx";
+import { ShowParts } from "./show/show-parts.tsx";
+import "../box-office/box-office.css";
+import "../tickets/tickets.css";
+import "./theatre.css";
+
+const PARTS = { show: "Show", newShow: "New show", halls: "Halls", series: "Series", people: "People" };
+
+const VIEWS = { plan: "Plan of the list", grid: "Draw the hall" };
+
+const view = signal<keyof typeof VIEWS>("plan");
+const part = signal<keyof typeof PARTS>("show");
+
+/** The reader of hall texts comes with the codecs of the box office, which no other screen needs. */
+const HallPreview = later(import("./hall-preview.tsx").then((preview) => preview.HallPreview));
+const HallGrid = later(import("./drawing/hall-grid.tsx").then((grid) => grid.HallGrid));
+
+/** Screen of the organiser: halls, shows, series and staff. */
+export function TheatreScreen(): JSX.Element {
+  const feed = useSelectedShow();
+  useEffect(() => {
+    const from = client.value;
+    if (from === undefined) return;
+    void keepTrying(from, async () => {
+      await loadHalls(from);
+      if (halls.peek().length === 0) part.value = "halls"; // A new theatre begins with its hall.
+    });
+  }, [client.value]);
+  const isOfShow = part.value === "show";
+  return (
+    <main class="tickets-screen theatre">
+      <section class="panel form-column scroll" aria-label="Theatre">
+        <h1>Theatre</h1>
+        <Segments label="Part" options={optionsOf(PARTS)} {...chosenInto(part)} />
+        <p role="status" class={`result ${answer.value?.isRefusal === true ? "complaint" : "buy"}`}>
+          {answer.value?.text}
+        </p>
+        {isOfShow && shows.value.length > 0 && <ShowChoice />}
+        {isOfShow && shows.value.length === 0 && <p>Announce the first show under “New show”.</p>}
+        {isOfShow && feed !== undefined && <ShowParts key={feed.show.showId} feed={feed} />}
+        {part.value === "newShow" && <NewShowForm onAnnounced={() => (part.value = "show")} />}
+        {part.value === "halls" && <HallForm />}
+        {part.value === "series" && <SeriesForm />}
+        {part.value === "people" && <PeopleForm />}
+      </section>
+      <section class="panel hall" aria-label="Plan">
+        {part.value === "halls" ? (
+          <>
+            <Segments label="View" options={optionsOf(VIEWS)} {...chosenInto(view)} />
+            {view.value === "plan" ? <HallPreview plan={plan.value} /> : <HallGrid />}
+          </>
+        ) : (
+          feed !== undefined && <SeatMap feed={feed} onPick={togglePicked} />
+        )}
+      </section>
+    </main>
+  );
+}

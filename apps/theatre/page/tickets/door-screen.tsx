@@ -1,0 +1,104 @@
+import { signal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { comingShows, followShows, titleOf } from "../box-office/show-feed.ts";
+import { chosenInto, submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { Choice } from "@lockstep/web/page/controls/choice.tsx";
+import { optionsOf, Segments } from "@lockstep/web/page/controls/segments.tsx";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
+import { canScan, followCamera, loadReader } from "./camera.ts";
+import {
+  answers,
+  ANY_SHOW,
+  chosenShowId,
+  followDoor,
+  knownCount,
+  note,
+  scan,
+  scanPicture,
+  showAtDoor,
+  way,
+} from "./scans.ts";
+import "./tickets.css";
+
+const code = signal("");
+const isFilming = signal(false);
+
+/** Screen that checks tickets in and out: by camera, or by a code that a person or a hand scanner types. */
+export function DoorScreen(): JSX.Element {
+  useEffect(() => void (canScan && loadReader()), []);
+  useEffect(() => {
+    document.addEventListener("keydown", typeIntoField);
+    return () => document.removeEventListener("keydown", typeIntoField);
+  }, []);
+  useEffect(followShows, []);
+  useEffect(followDoor, []);
+  const submit = (): void => {
+    const text = code.peek();
+    code.value = ""; // A hand scanner types the next code at once.
+    void scan(text);
+  };
+  return (
+    <main class="tickets-screen">
+      <section class="panel form-column" aria-label="Door">
+        <h1>Door</h1>
+        <Choice
+          label="Show"
+          options={[[ANY_SHOW, "any"], ...comingShows().map((show) => [show.showId, titleOf(show)] as const)]}
+          value={showAtDoor()}
+          onChange={(showId) => (chosenShowId.value = showId)}
+        />
+        <Segments label="Guests go" options={optionsOf({ in: "In", out: "Out" })} {...chosenInto(way)} />
+        <form class="form-column" onSubmit={submitted(submit)} aria-label="Scan">
+          <TextField label="Code" {...typedInto(code)} />
+          <ActionButton type="submit" disabled={code.value.trim() === ""}>
+            Check ticket
+          </ActionButton>
+        </form>
+        {canScan ? (
+          <ActionButton class="quiet" onClick={() => (isFilming.value = !isFilming.value)}>
+            {isFilming.value ? "Stop the camera" : "Scan with the camera"}
+          </ActionButton>
+        ) : (
+          <p class="dim">
+            A hand scanner types the code here. Phones can scan with their camera: open this page there over
+            https.
+          </p>
+        )}
+        {knownCount.value !== undefined && (
+          <p class="dim">The page knows {knownCount.value} tickets, and checks them without a network too.</p>
+        )}
+        {isFilming.value && <Camera />}
+      </section>
+      <ol class="panel scans" aria-live="polite" aria-label="Scans">
+        {answers.value.map(({ isGood, text }, at) => (
+          <li key={answers.value.length - at} class={isGood ? "buy" : "complaint"}>
+            {text}
+          </li>
+        ))}
+        {answers.value.length === 0 && <li class="no-scan dim">Results appear here.</li>}
+      </ol>
+    </main>
+  );
+}
+
+/**
+ * Moves the focus into the field, because a hand scanner types wherever the focus is, for example after a click on a
+ * button.
+ */
+function typeIntoField({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): void {
+  const isLetter = key.length === 1 && key !== " " && !ctrlKey && !metaKey && !altKey;
+  if (!isLetter || target instanceof HTMLInputElement || target instanceof HTMLSelectElement) return;
+  document.querySelector<HTMLInputElement>(".tickets-screen form input")?.focus();
+}
+
+function Camera(): JSX.Element {
+  const video = useRef<HTMLVideoElement>(null);
+  const onFailure = (text: string): void => {
+    note({ isGood: false, text });
+    isFilming.value = false;
+  };
+  useEffect(() => followCamera(video.current!, scanPicture, onFailure), []);
+  return <video id="door-camera" ref={video} muted playsInline aria-label="Camera" />;
+}

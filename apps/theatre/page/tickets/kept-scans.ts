@@ -1,0 +1,50 @@
+import type { LockstepError } from "../../client/index.ts";
+import { http } from "@lockstep/web/page/session/session.ts";
+import { isUnanswered } from "@lockstep/web/page/session/unanswered.ts";
+
+/** Scan that the ticket office does not know yet. */
+export interface KeptScan {
+  readonly code: string;
+  readonly isLeaving: boolean;
+  readonly showId?: number;
+  /** Cluster time of the scan, in microseconds since 1970. */
+  readonly scannedAt: number;
+}
+
+const STORED = "lockstep.scans";
+
+let isReporting = false;
+
+const keptScans = (): KeptScan[] => JSON.parse(localStorage.getItem(STORED) ?? "[]") as KeptScan[];
+
+/** Keeps a scan on this device, also over a reload, until `reportScans` has reported it. */
+export function keepScan(scan: KeptScan): void {
+  localStorage.setItem(STORED, JSON.stringify([...keptScans(), scan]));
+}
+
+/**
+ * Reports the kept scans, the oldest first. The ticket office may refuse one, for example because another door has
+ * admitted the same ticket.
+ * @returns the number of reported scans, and the refusals
+ */
+export async function reportScans(): Promise<{ count: number; refusals: readonly LockstepError[] }> {
+  const refusals: LockstepError[] = [];
+  let count = 0;
+  if (isReporting) return { count, refusals };
+  isReporting = true;
+  try {
+    for (let [scan] = keptScans(); scan !== undefined; [scan] = keptScans()) {
+      try {
+        await http.peek()!.command("ticketing.scan", scan);
+      } catch (error) {
+        if (isUnanswered(error)) break;
+        refusals.push(error as LockstepError);
+      }
+      localStorage.setItem(STORED, JSON.stringify(keptScans().slice(1)));
+      count++;
+    }
+  } finally {
+    isReporting = false;
+  }
+  return { count, refusals };
+}

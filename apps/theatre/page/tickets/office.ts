@@ -1,0 +1,173 @@
+import type { LockstepClient, LockstepError, ticketing } from "../../client/index.ts";
+import { effect, type Signal, signal } from "@preact/signals";
+import type { Hold } from "../box-office/purchase/customer.ts";
+import type { Section } from "../box-office/hall/hall.ts";
+import type { Guests } from "../box-office/purchase/held-places.tsx";
+import { moneyText } from "../box-office/purchase/money.ts";
+import { refusalText } from "../box-office/refusal-text.ts";
+import type { ShowFeed } from "../box-office/show-feed.ts";
+import { type Answer, answered } from "@lockstep/web/page/session/answered.ts";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+
+export type OfficeTicket = ticketing.ShowTicketList["tickets"][number];
+
+/** Request of a guest at the window. */
+export interface GuestWish {
+  readonly seatCount: number;
+  readonly wheelchairCount: number;
+  /** Undefined for the best places in the whole hall. */
+  readonly section: Section | undefined;
+  /** `F 12, F 13`; empty unless the guest names the seats. */
+  readonly seatNames: string;
+}
+
+/** Tickets of the selected show, newest first; an organizer may not see those of others. */
+export const tickets: Signal<readonly OfficeTicket[] | "loading" | "refused"> = signal("loading");
+/** Places that are held for the guest at the window until payment. */
+export const offer: Signal<Hold | undefined> = signal();
+/** Keeps the hold for the guest at the window over a reload. */
+const KEPT_OFFER = "lockstep.offer";
+
+/** Returns to the guest whose seats were held before a reload. */
+export function restoreOffer(): () => void {
+  return effect(() => {
+    const from = client.value;
+    const holdId = sessionStorage.getItem(KEPT_OFFER);
+    if (from === undefined || !isOnline.value || holdId === null || offer.peek() !== undefined) return;
+    from.query("ticketing.hold", { holdId }).then(
+      (hold) => keepOffer(hold.status === "pending" ? hold : undefined),
+      () => undefined, // The hold ended long ago.
+    );
+  });
+}
+
+function keepOffer(hold: Hold | undefined): void {
+  offer.value = hold;
+  if (hold === undefined) sessionStorage.removeItem(KEPT_OFFER);
+  else sessionStorage.setItem(KEPT_OFFER, hold.holdId);
+}
+
+/** Tickets of the last sale, to be printed for the guest. */
+export const soldTickets: Signal<readonly OfficeTicket[]> = signal([]);
+/** Result of the last sale or refund. */
+export const answer: Signal<Answer | undefined> = signal();
+
+/** Holds places for the account that the show pays, because cash belongs to the house. */
+export async function findPlaces({ show }: ShowFeed, wish: GuestWish): Promise<string> {
+  const from = client.peek()!;
+  const { section, seatNames, seatCount, wheelchairCount } = wish;
+  const own = { showId: show.showId, accountId: show.payeeAccountId };
+  const sectionNumber = section?.number;
+  const { holdId } =
+    seatNames !== ""
+      ? await from.command("ticketing.hold-seats", { ...own, seatNames })
+      : section !== undefined && section.capacity > 0
+        ? await from.command("ticketing.hold-places", { ...own, seatCount, sectionNumber: section.number })
+        : await from.command("ticketing.hold-best-available", {
+            ...own,
+            seatCount,
+            wheelchairCount,
+            attributesAllowed: [],
+            together: "section",
+            ...(sectionNumber === undefined ? {} : { sectionNumber }),
+          });
+  keepOffer(await from.query("ticketing.hold", { holdId }));
+  return "";
+}
+
+export async function chooseGuests({ holdId }: Hold, guests: Guests): Promise<string> {
+  await client.peek()!.command("ticketing.choose-price-types", { holdId, guests });
+  offer.value = await client.peek()!.query("ticketing.hold", { holdId });
+  return "";
+}
+
+/** @returns the message for the guest */
+export async function sell(
+  feed: ShowFeed,
+  hold: Hold,
+  guestName: string,
+  isByCard: boolean,
+): Promise<string> {
+  const { holdId, showId, seats, seatCount, amount } = hold;
+  const { firstTicketId } = await client
+    .peek()!
+    .command("ticketing.sell-hold", { holdId, guestName, isByCard });
+  keepOffer(undefined);
+  await loadTickets(showId);
+  const first = BigInt(firstTicketId);
+  soldTickets.value = ticketsNow().filter(({ ticketId }) => {
+    return BigInt(ticketId) >= first && BigInt(ticketId) < first + BigInt(seatCount);
+  });
+  const places = seats.length === 0 ? [`${seatCount} places`] : seats.map(({ seat }) => feed.nameOf(seat));
+  return `Sold for ${moneyText(feed, amount)}: ${places.join(", ")}.`;
+}
+
+/** Frees the window for the next guest. The seats stay held. */
+export function handOver(): void {
+  keepOffer(undefined);
+}
+
+export async function release({ holdId }: Hold): Promise<string> {
+  keepOffer(undefined);
+  await client.peek()!.command("ticketing.release-hold", { holdId });
+  return "";
+}
+
+const WAYS_BACK = {
+  cash: "in cash, from the drawer",
+  card: "to the card that paid",
+  terminal: "to the card, at the terminal",
+  account: "to the account",
+} as const;
+
+/** @returns instructions for returning the money */
+export async function refund(feed: ShowFeed, ticketId: string): Promise<string> {
+  const {
+    amount,
+    way,
+    cashAmount = 0,
+  } = await client.peek()!.command("ticketing.refund-tickets", { ticketId, ticketCount: 1 });
+  await loadTickets(feed.show.showId);
+  const parts = [
+    [amount - cashAmount, WAYS_BACK[way ?? "account"]],
+    [cashAmount, WAYS_BACK.cash],
+  ] as const;
+  const paid = parts.filter(([part], at) => at === 0 || part > 0);
+  const texts = paid.map(([part, back]) => `${moneyText(feed, part)} ${back}`);
+  return `Ticket ${ticketId} was returned: ${texts.join(", and ")}.`;
+}
+
+function ticketsNow(): readonly OfficeTicket[] {
+  return typeof tickets.peek() === "string" ? [] : (tickets.peek() as readonly OfficeTicket[]);
+}
+
+export async function loadTickets(showId: number): Promise<void> {
+  const from = client.peek();
+  if (from === undefined || !isOnline.peek() || showId === 0) return;
+  tickets.value = await ticketsOf(from, showId).catch(() => "refused");
+}
+
+async function ticketsOf(from: LockstepClient, showId: number): Promise<OfficeTicket[]> {
+  const list: OfficeTicket[] = [];
+  for (let isLast = false; !isLast;) {
+    const after = list.at(-1)?.ticketId;
+    const page = await from.query("ticketing.tickets-of-show", {
+      showId,
+      ...(after === undefined ? {} : { afterTicketId: after }),
+    });
+    list.push(...page.tickets);
+    ({ isLast } = page);
+  }
+  return list.toReversed();
+}
+
+export function act(work: () => Promise<string>): Promise<void> {
+  soldTickets.value = [];
+  return answered(answer, async () => {
+    try {
+      return await work();
+    } catch (error) {
+      throw new Error(refusalText(error as LockstepError), { cause: error });
+    }
+  });
+}

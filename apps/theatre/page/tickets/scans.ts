@@ -1,0 +1,197 @@
+import type { LockstepError, ticketing } from "../../client/index.ts";
+import { effect, type Signal, signal } from "@preact/signals";
+import { type Hall, hallOf } from "../box-office/hall/hall.ts";
+import { beginningOf, shows, type ShowSummary } from "../box-office/show-feed.ts";
+import { clusterNowUs } from "@lockstep/web/page/session/cluster-clock.ts";
+import { client, http, isOnline } from "@lockstep/web/page/session/session.ts";
+import { isUnanswered } from "@lockstep/web/page/session/unanswered.ts";
+import { momentText } from "@lockstep/web/page/units/time.ts";
+import { DoorList, ticketsForDoor } from "./door-list.ts";
+import { keepScan, type KeptScan, reportScans } from "./kept-scans.ts";
+
+type Scanned = ticketing.TicketScanned;
+
+interface Answer {
+  readonly isGood: boolean;
+  readonly text: string;
+}
+
+const KEPT_MAX = 20;
+/** Time for which a code has to be out of the camera's picture before it counts again. */
+const SAME_CODE_MS = 4_000;
+/** Longest distance between now and a show at this door: doors open hours earlier, and guests also arrive late. */
+const AT_HAND_US = 12 * 3_600_000_000;
+
+/** Longest wait for the ticket office at the door. */
+const PATIENCE_MS = 3_000;
+/** Interval at which the list for a time without network is loaded anew. */
+const LIST_MS = 300_000;
+
+/** Accepts tickets of any show. */
+export const ANY_SHOW = 0;
+
+export const way: Signal<"in" | "out"> = signal("in");
+/** Show of this door; undefined until it is chosen. */
+export const chosenShowId: Signal<number | undefined> = signal();
+/** Results, newest first. */
+export const answers: Signal<readonly Answer[]> = signal([]);
+/** Number of tickets that the page can check without a network; undefined until it has loaded them. */
+export const knownCount: Signal<number | undefined> = signal();
+let last = { text: "", atMs: 0 };
+const list = new DoorList();
+
+/** Returns the show at this door: the chosen one, else today's. */
+export function showAtDoor(): number {
+  return chosenShowId.value ?? showsAtHand()[0]?.showId ?? ANY_SHOW;
+}
+
+/** Lists the shows whose guests may come to this door. */
+function showsAtDoor(): readonly number[] {
+  const showId = showAtDoor();
+  return showId === ANY_SHOW ? showsAtHand().map((show) => show.showId) : [showId];
+}
+
+/** Lists the shows that begin or have begun within some hours, the nearest first. */
+function showsAtHand(): readonly ShowSummary[] {
+  const distanceOf = ({ startsAt = Infinity }: ShowSummary): number => Math.abs(startsAt - clusterNowUs());
+  return shows.value
+    .filter((show) => distanceOf(show) < AT_HAND_US)
+    .toSorted((one, other) => distanceOf(one) - distanceOf(other));
+}
+
+export function scanPicture(text: string): void {
+  const atMs = performance.now();
+  const isRepeated = text === last.text && atMs - last.atMs < SAME_CODE_MS;
+  last = { text, atMs };
+  if (!isRepeated) void scan(text);
+}
+
+export async function scan(text: string): Promise<void> {
+  const isLeaving = way.peek() === "out";
+  const showId = showAtDoor();
+  const wish = { code: text.trim(), isLeaving, ...(showId === ANY_SHOW ? {} : { showId }) };
+  try {
+    // A browser without any network can still reach a node on its own machine.
+    const isReachable = navigator.onLine || isOnline.peek();
+    const answer = isReachable ? await inTime(http.peek()!.command("ticketing.scan", wish)) : undefined;
+    if (answer === undefined) await scanAlone(wish);
+    else await welcome(answer as unknown as Scanned, isLeaving);
+  } catch (error) {
+    note({ isGood: false, text: refusalText(error as LockstepError) });
+  }
+}
+
+/** Waits for the ticket office as long as a guest can wait. @returns undefined if no node answers */
+async function inTime<Answer>(asked: Promise<Answer>): Promise<Answer | undefined> {
+  const late = new Promise<undefined>((resolve) => setTimeout(() => resolve(undefined), PATIENCE_MS));
+  const answered = asked.catch((error: unknown) => {
+    if (isUnanswered(error)) return undefined;
+    throw error;
+  });
+  return Promise.race([answered, late]);
+}
+
+/** Checks a code without the ticket office, and keeps the scan for a later report. */
+async function scanAlone(wish: Pick<KeptScan, "code" | "isLeaving" | "showId">): Promise<void> {
+  const coded = await list.read(wish.code);
+  if (coded === undefined) {
+    return note({
+      isGood: false,
+      text: "Refused: this is not a ticket's code, or this page has never been online.",
+    });
+  }
+  const scannedAt = Math.round(clusterNowUs());
+  const passed = list.pass(coded, wish.showId ?? ANY_SHOW, wish.isLeaving, scannedAt);
+  if ("code" in passed) {
+    return note({ isGood: false, text: reasonText(passed.code, passed.value ?? 0, passed.code) });
+  }
+  keepScan({ ...wish, scannedAt });
+  await welcome(passed, wish.isLeaving);
+}
+
+async function welcome(
+  ticket: Pick<Scanned, "showId" | "sectionNumber" | "rowName" | "label" | "priceName" | "ticketId">,
+  isLeaving: boolean,
+): Promise<void> {
+  const kind = ticket.priceName === "" ? "" : ` (${ticket.priceName})`;
+  const place = [`${await placeOf(ticket)}${kind}`, `ticket ${ticket.ticketId}`];
+  const text = place.filter((part) => part !== "").join(", ");
+  note({ isGood: true, text: `${isLeaving ? "Goodbye" : "Welcome"}: ${text}` });
+}
+
+/**
+ * Keeps the list of tickets for the time without network, and reports scans from such a time.
+ */
+export function followDoor(): () => void {
+  return effect(() => {
+    const from = client.value;
+    const showIds = showsAtDoor();
+    if (from === undefined || !isOnline.value) return undefined;
+    knownCount.value = undefined;
+    let isOver = false;
+    const load = async (): Promise<void> => {
+      const reported = await reportScans();
+      const text = `${reported.count} scans without network are reported.`;
+      if (reported.count > 0) note({ isGood: true, text });
+      for (const refusal of reported.refusals) note({ isGood: false, text: refusalText(refusal) });
+      const key = (await http.peek()!.query("ticketing.ticket-key", {})) as unknown as { publicKey: string };
+      await list.trust(key.publicKey);
+      let count = 0;
+      for (const showId of showIds) {
+        const tickets = await ticketsForDoor(from, showId);
+        list.takeAll(showId, tickets);
+        count += tickets.length;
+        await hallAt(showId); // The usher reads the names of places without a network too.
+      }
+      if (!isOver) knownCount.value = count; // Otherwise the usher has chosen another show meanwhile.
+    };
+    // A failure leaves the earlier list; the next round loads the new one.
+    const begin = (): void => void load().catch(() => undefined);
+    begin();
+    const timer = setInterval(begin, LIST_MS);
+    return () => {
+      isOver = true;
+      clearInterval(timer);
+    };
+  });
+}
+
+/** Loads the hall of a show. @returns undefined if the show or the network is away */
+async function hallAt(showId: number): Promise<Hall | undefined> {
+  const chartId = shows.peek().find((show) => show.showId === showId)?.chartId;
+  return chartId === undefined ? undefined : hallOf(client.peek()!, chartId).catch(() => undefined);
+}
+
+/** Names the place to which the usher sends the guest: `Stalls F 12`. */
+async function placeOf({
+  showId,
+  sectionNumber,
+  rowName,
+  label,
+}: Pick<Scanned, "showId" | "sectionNumber" | "rowName" | "label">): Promise<string> {
+  const hall = await hallAt(showId);
+  return `${hall?.sections[sectionNumber - 1]?.name ?? ""} ${rowName} ${label}`.trim();
+}
+
+function refusalText({ code, message, problem }: LockstepError): string {
+  return reasonText(code, Number(problem["value"]), message);
+}
+
+function reasonText(reason: string, value: number, message: string): string {
+  if (reason === "TICKET_INSIDE") return `Refused: this ticket came in at ${momentText(value)}.`;
+  if (reason === "OTHER_SHOW") {
+    const show = shows.peek().find(({ showId }) => showId === value);
+    const { name = `show ${value}`, startsAt } = show ?? {};
+    return `Refused: this ticket is for ${name}${startsAt === undefined ? "" : `, ${beginningOf(show!)}`}.`;
+  }
+  if (reason === "TICKET_REFUNDED") return "Refused: this ticket was returned.";
+  if (reason === "UNKNOWN_TICKET") return "Refused: the box office has no such ticket.";
+  if (reason === "CODE_REPLACED") return "Refused: the ticket has a newer code, and possibly another holder.";
+  if (["OUT_OF_RANGE", "INVALID_PARAMETER"].includes(reason)) return "Refused: this is not a ticket's code.";
+  return `Refused: ${message}`;
+}
+
+/** Shows a result to the usher. */
+export function note(answer: Answer): void {
+  answers.value = [answer, ...answers.peek()].slice(0, KEPT_MAX);
+}

@@ -1,0 +1,76 @@
+import { type Signal, signal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { moneyText, priceColour } from "../box-office/purchase/money.ts";
+import type { ShowFeed } from "../box-office/show-feed.ts";
+import type { Reply } from "@lockstep/web/page/session/reply.ts";
+import { client } from "@lockstep/web/page/session/session.ts";
+import { tickets } from "./office.ts";
+import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
+
+type Report = Reply<"ticketing.show-report">;
+
+const LOOK_MS = 5_000;
+
+const report: Signal<Report | undefined> = signal();
+
+/** Sold tickets and takings of a show by price; only its organizer sees them. */
+export function Takings({ feed }: { readonly feed: ShowFeed }): JSX.Element | null {
+  const { showId, prices } = feed.show;
+  useEffect(() => {
+    const load = (): void => void loadReport(showId);
+    load();
+    const timer = setInterval(() => !document.hidden && load(), LOOK_MS);
+    return () => clearInterval(timer);
+  }, [showId, tickets.value]);
+  const now = report.value;
+  if (now?.showId !== showId) return null;
+  const soldCount = now.sales.reduce((sum, { ticketCount }) => sum + ticketCount, 0);
+  const freeCount = feed.sections.reduce((sum, section) => sum + section.freeCount.value, 0);
+  const count = (value: number): string => value.toLocaleString("en");
+  return (
+    <section class="takings" aria-label="Takings">
+      <table>
+        <ColumnHeads names={["Price", "Sold", "Takings"]} />
+        <tbody>
+          {prices.map(({ category, priceType = 1, priceName = "", price }) => {
+            const sale = now.sales.find((each) => each.category === category && each.priceType === priceType);
+            return (
+              <tr key={`${category} ${priceType}`}>
+                <td>
+                  <i class="price-mark" data-status="free" data-price={priceColour(category)} />
+                  {moneyText(feed, price)} {priceName}
+                </td>
+                <td>{count(sale?.ticketCount ?? 0)}</td>
+                <td>{moneyText(feed, sale?.paidAmount ?? 0)}</td>
+              </tr>
+            );
+          })}
+        </tbody>
+        <tfoot>
+          <tr>
+            <th scope="row">{count(freeCount)} free</th>
+            <td>{count(soldCount)}</td>
+            <td>{moneyText(feed, now.paidAmount)}</td>
+          </tr>
+        </tfoot>
+      </table>
+      <p class="dim">
+        {moneyText(feed, now.cashAmount)} in cash · {moneyText(feed, now.cardAmount)} by card
+        <br />
+        {count(now.enteredCount)} came in · {count(now.refundedCount)} given back
+        {now.owedCount !== undefined && (
+          <>
+            <br />
+            {count(now.owedCount)} to pay back at the window: {moneyText(feed, now.owedAmount ?? 0)}
+          </>
+        )}
+      </p>
+    </section>
+  );
+}
+
+async function loadReport(showId: number): Promise<void> {
+  const from = client.peek();
+  report.value = await from?.query("ticketing.show-report", { showId }).catch(() => undefined);
+}

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { expectQuestions, found, sourceOf } from "../../../web/test/page-commands.ts";
+
+/** Commands of the web UI that cannot be undone, with the question that each asks first. */
+const QUESTIONS: Readonly<Record<string, string>> = {
+  "ticketing.cancel-show": "Refund all tickets?",
+  "ticketing.change-show": "Move the show, and email all its guests?",
+  "ticketing.refund-tickets": "Refund it?",
+  "ticketing.settle-show": "Pay account ",
+  "ticketing.withdraw-voucher": "End it?",
+  "ticketing.write-to-guests": "Send it now?",
+};
+
+/** Commands that another one undoes or replaces, and the sales for which a form was filled in. */
+const WITHOUT_QUESTION = `
+  access: change-principal create-principal link-identity
+  accounts: create-asset open-account
+  ticketing: assign-seats build-chart buy-hold change-capacity change-prices change-sale choose-price-types create-show
+    create-voucher extend-hold hold-best-available hold-places hold-seats join-queue join-waiting-list leave-waiting-list
+    open-queue prove release-hold repeat-show request-payment reserve-hold scan sell-hold set-time-zone store-series
+    use-voucher`;
+
+/** Forms of the pages without scripts that cannot be undone, by the end of their address. */
+const CONFIRMED_FORMS = ["/return", "/refunds/:id", "/accounts/:id", "/invoices/:id", "/forget"];
+/** The other forms. Purchases and exchanges have a page of their own that names the price. */
+const OTHER_FORMS = `/bank /invoices /hold /code /queue /release/:id /extend/:id /guests /pay /give-up /send /sign-out /offer
+  /withdraw /exchange /gift /gifts/:key /buy-offer /series/:seriesId /join-list /leave-list`;
+
+test("every command of the web UI asks a question first, or is known to need none", () => {
+  expectQuestions(new URL("../../page/", import.meta.url), QUESTIONS, WITHOUT_QUESTION);
+});
+
+test("every form of the public site and the staff pages is behind a question, or is known to need none", () => {
+  const source =
+    sourceOf(new URL("../../site/", import.meta.url)) + sourceOf(new URL("../../staff/", import.meta.url));
+  const paths = found(source, /(?:\.post(?:<\w+>)?|\bchange)\(\s*"([^"]+)"/g).map((path) => `/${path}`);
+  const known = [...CONFIRMED_FORMS, ...OTHER_FORMS.split(/\s+/)];
+  expect(paths.filter((path) => !known.some((end) => path.endsWith(end)))).toEqual([]);
+  expect(source.match(/(?<!function )\bconfirmed\(/g)).toHaveLength(CONFIRMED_FORMS.length);
+});

@@ -1,0 +1,37 @@
+import { join } from "node:path";
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { violations } from "../../../web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { setUpSeason } from "./season.ts";
+
+/** `npm run pictures` sets it, and writes the pictures of the manual. */
+const arePicturesWanted = process.env["PICTURES"] !== undefined;
+const docs = join(import.meta.dirname, "../../../../docs");
+
+describe.skipIf(!hasBrowser)("an organiser with an empty folder", () => {
+  let theatre: PageInBrowser;
+  beforeAll(async () => {
+    theatre = await PageInBrowser.start(["--nodes", "1", "--no-demo", "--site", makeDirectory()]);
+  });
+  afterAll(async () => {
+    await theatre.close();
+    await stopProcesses();
+  });
+
+  test("sets up a season on the page, and guests find it", async () => {
+    await setUpSeason(theatre, async (page, picture) => {
+      expect(await violations(page)).toEqual([]);
+      if (!arePicturesWanted || picture === undefined) return;
+      await page.locator("main").screenshot({ path: join(docs, `theatre-${picture}.png`) });
+    });
+    const page = await theatre.open("", { locale: "en-GB", viewport: { width: 1_100, height: 700 } });
+    const evenings = page.getByRole("listitem").filter({ hasText: "Othello" });
+    expect(await evenings.allInnerTexts()).toEqual([
+      expect.stringMatching(/2 June \d+ at 19:30[^]*from €15\.00$/),
+      expect.stringMatching(/3 June \d+ at 19:30[^]*from €15\.00$/),
+      expect.stringMatching(/4 June \d+ at 19:30[^]*from €15\.00$/),
+    ]);
+    if (arePicturesWanted) await page.screenshot({ path: join(docs, "theatre-site.png") });
+  });
+});

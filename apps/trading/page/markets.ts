@@ -1,0 +1,22 @@
+import type { LockstepClient, MarketTerms } from "../client/index.ts";
+import { type Signal, signal } from "@preact/signals";
+import { assets } from "@lockstep/web/page/session/reference-data.ts";
+import { MarketUnits } from "./market-units.ts";
+
+export interface Market extends MarketTerms {
+  readonly units: MarketUnits;
+}
+
+export const markets: Signal<readonly Market[]> = signal([]);
+
+/** Loads the markets with the page's reference data. @returns a function that publishes them once the assets are known */
+export async function loadMarkets(client: LockstepClient): Promise<() => void> {
+  const list = await client.query("exchange.markets", {});
+  return () => {
+    const byId = assets.peek();
+    markets.value = list.markets.map((market) => {
+      const [base, quote] = [byId.get(market.baseAssetId)!, byId.get(market.quoteAssetId)!];
+      return { ...market, units: new MarketUnits(market, base, quote) };
+    });
+  };
+}

@@ -1,0 +1,107 @@
+import { type Asset, readAmount } from "../../client/index.ts";
+import { type Signal, signal } from "@preact/signals";
+import type { JSX } from "preact";
+import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { Choice } from "@lockstep/web/page/controls/choice.tsx";
+import { PanelHead } from "@lockstep/web/page/controls/panel-head.tsx";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
+import { assets, loadReferenceData } from "@lockstep/web/page/session/reference-data.ts";
+import { markets } from "../markets.ts";
+import { act } from "./managed-market.ts";
+
+/** Chosen assets; 0 before a choice. */
+const base: Signal<number> = signal(0);
+const quote: Signal<number> = signal(0);
+const lot = signal("1");
+const step = signal("0.01");
+const feeAccount = signal("1");
+
+const LOTS_MAX = 2 ** 31 - 1;
+const NOTIONAL_MAX = 1e15;
+const OPEN_ORDERS_MAX = 10_000;
+
+/** Form that lists a market. All other rules begin without bounds, and can be changed afterwards. */
+export function ListingPanel(): JSX.Element {
+  const all = [...assets.value.values()];
+  const paidIn = markets.value[0]?.quoteAssetId;
+  const quoteAsset = all.find(({ assetId }) => assetId === (quote.value || paidIn)) ?? all[0];
+  const baseAsset =
+    all.find(({ assetId }) => assetId === base.value) ?? all.find((one) => one !== quoteAsset);
+  const sizes = sizesOf(baseAsset, quoteAsset);
+  const symbol = `${baseAsset?.code}-${quoteAsset?.code}`;
+  const list = (): void => {
+    if (typeof sizes === "string") return;
+    void act(`${symbol} is listed, and open.`, async (from) => {
+      await from.command("exchange.create-market", {
+        symbol,
+        baseAssetId: baseAsset!.assetId,
+        quoteAssetId: quoteAsset!.assetId,
+        feeAccountId: Number(feeAccount.peek()),
+        ...sizes,
+        referencePriceTicks: 0,
+        priceBandPpm: 0,
+        minimumQuantityLots: 1,
+        maximumQuantityLots: LOTS_MAX,
+        minimumNotional: 0,
+        maximumNotional: NOTIONAL_MAX,
+        openOrdersMax: OPEN_ORDERS_MAX,
+        makerFeePpm: 0,
+        takerFeePpm: 0,
+      });
+      await loadReferenceData(from);
+    });
+  };
+  const options = all.map(({ assetId, code }) => [assetId, code] as const);
+  return (
+    <section aria-label="New market">
+      <PanelHead title="New market" />
+      <form class="row-form" onSubmit={submitted(list)}>
+        <Choice
+          label="Trades"
+          options={options}
+          value={baseAsset?.assetId ?? 0}
+          onChange={(id) => (base.value = id)}
+        />
+        <Choice
+          label="For"
+          options={options}
+          value={quoteAsset?.assetId ?? 0}
+          onChange={(id) => (quote.value = id)}
+        />
+        <TextField label="Lot" unit={baseAsset?.code ?? ""} inputMode="decimal" {...typedInto(lot)} />
+        <TextField
+          label="Price step"
+          unit={quoteAsset?.code ?? ""}
+          inputMode="decimal"
+          {...typedInto(step)}
+          complaint={typeof sizes === "string" ? sizes : undefined}
+        />
+        <TextField label="Fees go to account" {...typedInto(feeAccount)} />
+        <SmallButton type="submit" disabled={typeof sizes === "string"}>
+          List {symbol}
+        </SmallButton>
+      </form>
+    </section>
+  );
+}
+
+interface Sizes {
+  readonly lotSize: number;
+  readonly tickSize: number;
+}
+
+/** Converts the lot and the price step to minor units. @returns a complaint if the step is no whole amount for a lot */
+function sizesOf(baseAsset: Asset | undefined, quoteAsset: Asset | undefined): Sizes | string {
+  if (baseAsset === undefined || quoteAsset === undefined || baseAsset === quoteAsset) {
+    return "Choose two assets.";
+  }
+  try {
+    const lotSize = readAmount(baseAsset, lot.value);
+    const tickSize = (readAmount(quoteAsset, step.value) * lotSize) / 10 ** baseAsset.decimals;
+    if (lotSize > 0 && tickSize > 0 && Number.isInteger(tickSize)) return { lotSize, tickSize };
+  } catch {
+    return "Enter two amounts, such as 0.01.";
+  }
+  return `A lot must change by a whole number of the smallest units of ${quoteAsset.code}: take a larger lot or step.`;
+}

@@ -1,0 +1,29 @@
+import type { exchange, LockstepClient } from "../../client/index.ts";
+import { type Signal, signal } from "@preact/signals";
+import { operate } from "@lockstep/web/page/operator/operate.ts";
+import type { Reply } from "@lockstep/web/page/session/reply.ts";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+
+/** Market whose rules are shown; 0 for the one on the trade screen. */
+export const managedId: Signal<number> = signal(0);
+export const managed: Signal<exchange.MarketState | undefined> = signal();
+export const hours: Signal<Reply<"exchange.trading-hours">["hours"]> = signal([]);
+
+export async function loadMarket(marketId: number): Promise<void> {
+  const from = client.peek();
+  if (from === undefined || marketId === 0 || !isOnline.peek()) return;
+  const [market, list] = await Promise.all([
+    from.query("exchange.market", { marketId }),
+    from.query("exchange.trading-hours", { marketId }),
+  ]);
+  managed.value = market;
+  hours.value = list.hours;
+}
+
+/** Sends an operator's command, shows its result, and loads the market again. */
+export function act(done: string, send: (from: LockstepClient) => Promise<unknown>): Promise<void> {
+  return operate(done, async (from) => {
+    await send(from);
+    await loadMarket(managed.peek()?.marketId ?? 0);
+  });
+}

@@ -1,0 +1,149 @@
+import { type exchange, plainDecimal } from "../../client/index.ts";
+import { type Signal, signal } from "@preact/signals";
+import type { JSX } from "preact";
+import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
+import type { Market } from "../markets.ts";
+import type { MarketUnits } from "../market-units.ts";
+import { readCount } from "@lockstep/web/page/controls/typed-number.ts";
+import { act, managed } from "./managed-market.ts";
+import { PanelHead } from "@lockstep/web/page/controls/panel-head.tsx";
+import { submitted } from "@lockstep/web/page/controls/bound.ts";
+
+type RuleName =
+  | "referencePriceTicks"
+  | "priceBandPpm"
+  | "minimumQuantityLots"
+  | "maximumQuantityLots"
+  | "minimumNotional"
+  | "maximumNotional"
+  | "openOrdersMax"
+  | "makerFeePpm"
+  | "takerFeePpm";
+
+/** A market's rule with its input format. */
+interface Rule {
+  readonly name: RuleName;
+  readonly label: string;
+  readonly unit: (units: MarketUnits) => string;
+  readonly write: (value: number, units: MarketUnits) => string;
+  /** @throws RangeError whose text ends a sentence about the rule */
+  readonly read: (text: string, units: MarketUnits) => number;
+}
+
+const price = {
+  unit: ({ quote }: MarketUnits) => quote,
+  write: (value: number, units: MarketUnits) => units.plainPrice(value),
+  read: (text: string, units: MarketUnits) => units.ticksOf(text),
+};
+const quantity = {
+  unit: ({ base }: MarketUnits) => base,
+  write: (value: number, units: MarketUnits) => units.plainQuantity(value),
+  read: (text: string, units: MarketUnits) => units.lotsOf(text),
+};
+const amount = {
+  unit: ({ quote }: MarketUnits) => quote,
+  write: (value: number, units: MarketUnits) =>
+    units.amountText(value).replaceAll(",", "").replace(/\.0+$/, ""),
+  read: (text: string, units: MarketUnits) => (isZero(text) ? 0 : units.minorUnitsOf(text)),
+};
+const percent = {
+  unit: () => "%",
+  write: (ppm: number) => String(ppm / 10_000),
+  read: (text: string) => Math.round(Number(plainDecimal(text)) * 10_000),
+};
+const count = {
+  unit: () => "orders",
+  write: String,
+  read: readCount,
+};
+
+const isZero = (text: string): boolean => Number(plainDecimal(text)) === 0;
+
+const RULES: readonly Rule[] = [
+  { name: "referencePriceTicks", label: "Reference price", ...price },
+  { name: "priceBandPpm", label: "Price band ±", ...percent },
+  { name: "minimumQuantityLots", label: "Smallest order", ...quantity },
+  { name: "maximumQuantityLots", label: "Largest order", ...quantity },
+  { name: "minimumNotional", label: "Smallest value", ...amount },
+  { name: "maximumNotional", label: "Largest value", ...amount },
+  { name: "openOrdersMax", label: "Open in an account", ...count },
+  { name: "makerFeePpm", label: "Maker fee", ...percent },
+  { name: "takerFeePpm", label: "Taker fee", ...percent },
+];
+
+/** Input that differs from the present values. */
+const typed: Signal<{
+  readonly marketId: number;
+  readonly texts: Readonly<Partial<Record<RuleName, string>>>;
+}> = signal({
+  marketId: 0,
+  texts: {},
+});
+
+/** Form with the market's present rules, which can be edited. */
+export function RulesPanel({ market }: { readonly market: Market }): JSX.Element | null {
+  const { marketId, symbol, units } = market;
+  const now = managed.value;
+  if (now?.marketId !== marketId) return null;
+  const texts = typed.value.marketId === marketId ? typed.value.texts : {};
+  const { changes, complaints } = changesOf(now, texts, units);
+  const isChanged = Object.keys(changes).length > 0 && Object.keys(complaints).length === 0;
+  const save = (): void => {
+    if (!isChanged) return;
+    void act(`The rules of ${symbol} are changed.`, async (from) => {
+      await from.command("exchange.change-market", { marketId, ...changes });
+      typed.value = { marketId, texts: {} };
+    });
+  };
+  return (
+    <form aria-label="Rules" onSubmit={submitted(save)}>
+      <PanelHead title="Rules">
+        <SmallButton type="submit" disabled={!isChanged}>
+          Change the rules
+        </SmallButton>
+      </PanelHead>
+      <div class="row-form rules">
+        {RULES.map(({ name, label, unit, write }) => (
+          <TextField
+            key={name}
+            label={label}
+            unit={unit(units)}
+            inputMode="decimal"
+            value={
+              texts[name] ??
+              (now[name] === 0 && name === "referencePriceTicks" ? "" : write(now[name], units))
+            }
+            complaint={complaints[name]}
+            onInput={(text) => (typed.value = { marketId, texts: { ...texts, [name]: text } })}
+          />
+        ))}
+      </div>
+    </form>
+  );
+}
+
+interface Changes {
+  readonly changes: Readonly<Partial<Record<RuleName, number>>>;
+  readonly complaints: Readonly<Partial<Record<RuleName, string>>>;
+}
+
+function changesOf(
+  now: exchange.MarketState,
+  texts: Readonly<Partial<Record<RuleName, string>>>,
+  units: MarketUnits,
+): Changes {
+  const changes: Partial<Record<RuleName, number>> = {};
+  const complaints: Partial<Record<RuleName, string>> = {};
+  for (const { name, read } of RULES) {
+    const text = texts[name];
+    if (text === undefined) continue;
+    try {
+      const value = read(text, units);
+      if (value !== now[name]) changes[name] = value;
+    } catch (error) {
+      complaints[name] = `This ${(error as Error).message}.`;
+    }
+  }
+  return { changes, complaints };
+}

@@ -1,0 +1,104 @@
+import { type Balance, type LockstepClient, type OpenOrder, OwnAccount } from "../client/index.ts";
+import { isClosed } from "@lockstep/domain/exchange/order-life";
+import { effect, type Signal, signal } from "@preact/signals";
+import { features } from "@lockstep/web/page/shell/features.ts";
+import { clusterNowUs } from "@lockstep/web/page/session/cluster-clock.ts";
+import { oncePerFrame } from "@lockstep/web/page/session/frame.ts";
+import { accountId } from "@lockstep/web/page/session/reference-data.ts";
+import type { Reply } from "@lockstep/web/page/session/reply.ts";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+
+/** Closed order, from the history or, if it closes while the page is open, from its events. */
+export type ClosedOrder = Pick<
+  Reply<"exchange.closed-orders">["orders"][number],
+  | "orderId"
+  | "marketId"
+  | "side"
+  | "priceTicks"
+  | "quantityLots"
+  | "executedLots"
+  | "status"
+  | "reason"
+  | "closedAtUs"
+>;
+export type Fill = Reply<"exchange.fills">["fills"][number];
+
+const KEPT_MAX = 200;
+
+export const balances: Signal<readonly Balance[]> = signal([]);
+export const openOrders: Signal<readonly OpenOrder[]> = signal([]);
+/** Closed orders, the newest first. */
+export const closedOrders: Signal<readonly ClosedOrder[]> = signal([]);
+/** Fills, the newest first. */
+export const fills: Signal<readonly Fill[]> = signal([]);
+
+export function freeOf(assetId: number): number {
+  return balances.value.find((balance) => balance.assetId === assetId)?.free ?? 0;
+}
+
+/** Keeps orders and balances of the selected account up to date. */
+export function followOwnAccount(): void {
+  effect(() => {
+    const [from, id] = [client.value, accountId.value];
+    if (from === undefined || id === 0) return undefined;
+    closedOrders.value = [];
+    fills.value = [];
+    const draw = oncePerFrame(() => {
+      openOrders.value = [...own.orders.values()];
+      balances.value = own.balances;
+    });
+    const own = new OwnAccount(from, {
+      paymentChannels: features.flatMap(({ paymentChannels = [] }) => paymentChannels),
+      accountId: id,
+      onChange: draw,
+      onOrderEvent: ({ event, body, place }, order) => {
+        if (event === "order-filled") {
+          fills.value = [{ ...body, position: parseInt(place) }, ...fills.peek()].slice(0, KEPT_MAX);
+        }
+        if (order === undefined || !isClosed(order)) return;
+        const closed = { ...order, closedAtUs: clusterNowUs() };
+        closedOrders.value = [closed, ...closedOrders.peek()].slice(0, KEPT_MAX);
+      },
+    });
+    own.synced.catch(() => undefined); // The connection's state has the reason.
+    return () => own.close();
+  });
+  // Loaded with every connection, because after a long interruption some events are missing.
+  effect(() => {
+    const [from, id] = [client.value, accountId.value];
+    if (isOnline.value && from !== undefined && id !== 0) void loadHistory(from, id);
+  });
+}
+
+/** Loads the orders and fills from before the page was opened; none if the cluster keeps no history. */
+async function loadHistory(from: LockstepClient, account: number): Promise<void> {
+  const fields = { accountId: account };
+  const [filled, closed] = await Promise.all([
+    from.query("exchange.fills", fields).catch(() => undefined),
+    from.query("exchange.closed-orders", fields).catch(() => undefined),
+  ]);
+  if (accountId.peek() !== account) return;
+  fills.value = joined(
+    [...fills.peek(), ...(filled?.fills ?? [])],
+    ({ orderId, tradeId }) => `${orderId} ${tradeId}`,
+    ({ timeUs }) => timeUs,
+  );
+  closedOrders.value = joined(
+    [...closedOrders.peek(), ...(closed?.orders ?? [])],
+    ({ orderId }) => orderId,
+    ({ closedAtUs }) => closedAtUs,
+  );
+}
+
+/** Joins rows without duplicates, the newest first. */
+function joined<Row>(
+  rows: readonly Row[],
+  nameOf: (row: Row) => string,
+  timeOf: (row: Row) => number,
+): Row[] {
+  const names = new Set<string>();
+  return rows
+    .filter((row) => names.size < names.add(nameOf(row)).size)
+    .toSorted((one, other) => timeOf(other) - timeOf(one))
+    .slice(0, KEPT_MAX);
+}

@@ -1,0 +1,92 @@
+import { type Signal, signal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { LinkButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
+import { openOrders } from "../../own-account.ts";
+import { accountId } from "@lockstep/web/page/session/reference-data.ts";
+import { type Market, markets } from "../../markets.ts";
+import type { Reply } from "@lockstep/web/page/session/reply.ts";
+import { client } from "@lockstep/web/page/session/session.ts";
+import { momentText } from "@lockstep/web/page/units/time.ts";
+import { cancelWorkedOrder } from "../ticket/order-commands.ts";
+import { SpreadForm } from "./algo-order-form.tsx";
+import "./algo-orders.css";
+
+type WorkedOrder = Reply<"exchange.worked-orders">["orders"][number];
+
+const orders: Signal<readonly WorkedOrder[]> = signal([]);
+
+/** Orders that the exchange divides into parts, and the form for a new one. */
+export function WorkedOrders(): JSX.Element {
+  const [from, account] = [client.value, accountId.value];
+  useEffect(() => {
+    const subscription = from?.subscribe(
+      { channel: "exchange.worked-orders", key: account },
+      { onImage: (image) => (orders.value = image.orders), onEvent: () => subscription?.refresh() },
+    );
+    // The trades of a ladder are events of its orders.
+    const stop = openOrders.subscribe(() => subscription?.refresh());
+    return () => {
+      stop();
+      subscription?.close();
+      orders.value = [];
+    };
+  }, [from, account]);
+  return (
+    <>
+      <SpreadForm />
+      {orders.value.length > 0 && (
+        <table>
+          <ColumnHeads
+            names={["Time", "Market", "Side", "Parts", "Quantity", "State"]}
+            spoken={["Actions"]}
+          />
+          <tbody>
+            {orders.value.map((order) => (
+              <WorkedOrderRow key={order.workedOrderId} order={order} />
+            ))}
+          </tbody>
+        </table>
+      )}
+    </>
+  );
+}
+
+function WorkedOrderRow({ order }: { readonly order: WorkedOrder }): JSX.Element {
+  const { beganAtUs, isOver, marketId, quantityLots, side, workedOrderId } = order;
+  const market = markets.value.find((each) => each.marketId === marketId);
+  if (market === undefined) return <tr />;
+  const { symbol, units } = market;
+  return (
+    <tr>
+      <td class="dim">{momentText(beganAtUs)}</td>
+      <td>{symbol}</td>
+      <td class={side}>{side === "buy" ? "Buy" : "Sell"}</td>
+      <td>{partsText(order, market)}</td>
+      <td>{units.quantityText(quantityLots)}</td>
+      <td>{stateText(order, market)}</td>
+      <td>
+        {!isOver && <LinkButton onClick={() => void cancelWorkedOrder(workedOrderId)}>Cancel</LinkButton>}
+      </td>
+    </tr>
+  );
+}
+
+/** Describes the parts: `3 of 10 in 60 min`, `5 from 90.00 to 80.00`. */
+function partsText(order: WorkedOrder, { units }: Market): string {
+  const { durationUs, partCount, placedCount, priceTicks = 0, toPriceTicks = 0 } = order;
+  if (durationUs === undefined) {
+    return `${partCount} from ${units.priceText(priceTicks)} to ${units.priceText(toPriceTicks)}`;
+  }
+  return `${placedCount} of ${partCount} in ${Math.round(durationUs / 60_000_000)} min`;
+}
+
+function stateText(
+  { isCancelled, isOver, rejection, remainingLots }: WorkedOrder,
+  { units }: Market,
+): string {
+  if (isCancelled) return "cancelled";
+  if (isOver) return "done";
+  return rejection === 0 ? `${units.quantityText(remainingLots)} left` : "last part refused";
+}

@@ -1,0 +1,94 @@
+import type { exchange } from "../../../client/index.ts";
+import type { JSX } from "preact";
+import { momentText } from "@lockstep/web/page/units/time.ts";
+import type { ClosedOrder, Fill } from "../../own-account.ts";
+import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
+import { fillTexts, usePastMarkets } from "./past-markets.ts";
+
+/** Table of closed orders. */
+export function ClosedOrderRows({ orders }: { readonly orders: readonly ClosedOrder[] }): JSX.Element {
+  const marketOf = usePastMarkets(orders);
+  if (orders.length === 0) return <p class="empty">No order has ended yet.</p>;
+  return (
+    <table>
+      <ColumnHeads names={["Time", "Market", "Side", "Price", "Filled", "Ended"]} />
+      <tbody>
+        {orders.map((order) => {
+          const { orderId, marketId, side, priceTicks, quantityLots, executedLots, closedAtUs } = order;
+          const { units, symbol } = marketOf(marketId) ?? {};
+          return (
+            <tr key={orderId}>
+              <td class="dim">{momentText(closedAtUs)}</td>
+              <td>{symbol}</td>
+              <td class={side}>{side === "buy" ? "Buy" : "Sell"}</td>
+              <td>{priceTicks === undefined ? "market" : units?.priceText(priceTicks)}</td>
+              <td>
+                {units?.quantityText(executedLots)}
+                {quantityLots !== undefined && units && ` of ${units.quantityText(quantityLots)}`}
+              </td>
+              <td class="dim">{endText(order)}</td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
+function endText({ status, reason }: ClosedOrder): string {
+  return reason === undefined ? status : CANCEL_TEXTS[reason];
+}
+
+const CANCEL_TEXTS: Readonly<Record<exchange.CancelReason, string>> = {
+  requested: "cancelled",
+  operator: "cancelled by the exchange",
+  immediateOrCancel: "rest cancelled: not available at once",
+  fillOrKill: "cancelled: full quantity not available at once",
+  noLiquidity: "rest cancelled: nothing more on offer",
+  selfTrade: "cancelled: met your own order",
+  amended: "ended by a change",
+  matchLimit: "rest cancelled: met too many orders",
+  refused: "cancelled: not allowed when it was triggered",
+  notRenewed: "cancelled: your time limit was reached",
+  disconnected: "cancelled: the connection was lost, as you requested",
+  replaced: "replaced by another order",
+  linked: "cancelled with another order",
+};
+
+/** Table of executions, with their fees. */
+export function FillRows({ fills }: { readonly fills: readonly Fill[] }): JSX.Element {
+  const marketOf = usePastMarkets(fills);
+  if (fills.length === 0) return <p class="empty">Nothing was executed yet.</p>;
+  return (
+    <table>
+      <ColumnHeads names={["Time", "Market", "Side", "Price", "Quantity", "Amount", "Fee"]} />
+      <tbody>
+        {fills.map((fill) => {
+          const { orderId, tradeId, marketId, side, timeUs, quoteAmount, feeAmount, position } = fill;
+          const market = marketOf(marketId);
+          const { units, symbol } = market ?? {};
+          const texts = market && fillTexts(fill, market);
+          return (
+            <tr key={`${orderId} ${tradeId}`}>
+              <td class="dim">
+                {position === undefined ? (
+                  momentText(timeUs)
+                ) : (
+                  <a href={`#time-machine/${position}`} title="the market at this moment">
+                    {momentText(timeUs)}
+                  </a>
+                )}
+              </td>
+              <td>{symbol}</td>
+              <td class={side}>{side === "buy" ? "Buy" : "Sell"}</td>
+              <td>{texts?.price}</td>
+              <td>{texts?.quantity}</td>
+              <td>{units?.amountText(quoteAmount)}</td>
+              <td class="dim">{units?.amountText(feeAmount)}</td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,16 @@
+import { followMarketAddress } from "../market/market-address.ts";
+import { followFills } from "./fill-notices.ts";
+import { followKeys } from "./keys.ts";
+import { showNotices } from "./notices.tsx";
+import { followAlerts } from "./price-alerts.ts";
+
+export { RisingColour } from "./rising-colour.tsx";
+
+/** Starts what serves the trader on every screen. The page loads it after the rest. */
+export function startBackgroundTasks(): void {
+  showNotices();
+  followAlerts();
+  followFills();
+  followKeys();
+  followMarketAddress();
+}

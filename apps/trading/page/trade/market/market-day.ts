@@ -1,0 +1,64 @@
+import type { exchange, LockstepClient } from "../../../client/index.ts";
+import { effect, type Signal, signal } from "@preact/signals";
+import { client } from "@lockstep/web/page/session/session.ts";
+import { selectedMarketId } from "./market-feed.ts";
+import { phases } from "./market-list.tsx";
+
+type Auction = exchange.AuctionState;
+
+/** Present result of the selected market's auction; undefined without an auction. */
+export const auction: Signal<Auction | undefined> = signal();
+/** True if the selected market has trading hours: orders can then last for a day or for its auctions. */
+export const hasHours: Signal<boolean> = signal(false);
+
+/** Texts of the phases. */
+export const PHASE_TEXTS: Readonly<Record<exchange.MarketPhase, string>> = {
+  open: "open",
+  closed: "closed",
+  halted: "halted",
+  preOpen: "pre-open",
+  openingAuction: "opening auction",
+  closingAuction: "closing auction",
+  auction: "auction",
+  postOnly: "only resting orders",
+  limitOnly: "no market orders",
+};
+
+const GATHERING: readonly exchange.MarketPhase[] = ["preOpen", "openingAuction", "closingAuction", "auction"];
+
+/** True while orders are collected and none trades. */
+export const isGathering = (phase: exchange.MarketPhase): boolean => GATHERING.includes(phase);
+
+/** Follows the selected market's hours, and its auction if there is one. */
+export function followMarketDay(): void {
+  effect(() => {
+    const [from, marketId] = [client.value, selectedMarketId.value];
+    const phase = phases.value.get(marketId) ?? "open";
+    if (from === undefined || marketId === 0) return undefined;
+    void loadHours(from, marketId);
+    return isGathering(phase) ? followAuction(from, marketId) : undefined;
+  });
+}
+
+async function loadHours(from: LockstepClient, marketId: number): Promise<void> {
+  const list = await from.query("exchange.trading-hours", { marketId }).catch(() => undefined);
+  if (selectedMarketId.peek() === marketId) hasHours.value = (list?.hours.length ?? 0) > 0;
+}
+
+function followAuction(from: LockstepClient, marketId: number): () => void {
+  const subscription = from.subscribe(
+    { channel: "exchange.auctions", key: marketId },
+    {
+      onImage: (image) => (auction.value = image),
+      onEvent: ({ event, body }) => {
+        const known = auction.peek();
+        if (event !== "indicative-price-changed" || known === undefined) return;
+        auction.value = { ...known, ...body };
+      },
+    },
+  );
+  return () => {
+    subscription.close();
+    auction.value = undefined;
+  };
+}

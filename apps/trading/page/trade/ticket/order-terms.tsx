@@ -1,0 +1,135 @@
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { Choice } from "@lockstep/web/page/controls/choice.tsx";
+import { Tick } from "@lockstep/web/page/controls/tick.tsx";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
+import { openOrders } from "../../own-account.ts";
+import type { Market } from "../../markets.ts";
+import { isUtc } from "@lockstep/web/page/units/time.ts";
+import { KeyList } from "../background/key-list.tsx";
+import { hasHours } from "../market/market-day.ts";
+import type { CheckedOrder } from "./order-check.ts";
+import { Costs } from "./order-costs.tsx";
+import { draft } from "./order-draft.ts";
+import { PhaseNote } from "./phase-note.tsx";
+import { chosenInto, typedInto } from "@lockstep/web/page/controls/bound.ts";
+
+const TIMES = [
+  ["goodTillCancelled", "until cancelled"],
+  ["immediateOrCancel", "now, cancel the rest"],
+  ["fillOrKill", "all now, or nothing"],
+  ["goodTillDate", "until a date"],
+] as const;
+
+/** Options in a market with hours. */
+const PARTS = [
+  ["day", "today"],
+  ["opening", "the opening auction"],
+  ["closing", "the closing auction"],
+] as const;
+
+const WAITINGS = [
+  ["stop", "stop"],
+  ["takeProfit", "take profit"],
+  ["trailing", "trailing stop"],
+] as const;
+
+/** Prices that trigger an order. */
+const TRIGGER_SIDES = [
+  ["", "last price"],
+  ["buy", "best bid"],
+  ["sell", "best offer"],
+] as const;
+
+/** Choice of the trigger. */
+export function WaitingChoice(): JSX.Element {
+  return (
+    <>
+      <Choice label="Kind" options={WAITINGS} {...chosenInto(draft.waiting)} />
+      <Choice label="Goes by" options={TRIGGER_SIDES} {...chosenInto(draft.triggerSide)} />
+    </>
+  );
+}
+
+interface OrderTermsProps {
+  readonly market: Market;
+  readonly checked: CheckedOrder;
+}
+
+/** Options for an order's lifetime, its visible part and the orders linked to it, and the order's costs. */
+export function OrderTerms({ market, checked }: OrderTermsProps): JSX.Element {
+  const { type, isBracket } = draft.values;
+  const hasPrice = type === "limit" || checked.values.price !== undefined;
+  const others = pairable(market);
+  const canPair = !isBracket && type !== "market" && others.length > 0;
+  const isOtherGone = !others.some(([orderId]) => orderId === draft.insteadOf.value);
+  useEffect(() => {
+    // Cleared, because the exchange would refuse the order, and the choice is hidden.
+    if (isOtherGone) draft.insteadOf.value = "";
+  }, [isOtherGone]);
+  return (
+    <>
+      <PhaseNote marketId={market.marketId} />
+      {hasPrice && type !== "market" && <Times />}
+      {canPair && draft.insteadOf.value !== "" && <InsteadOf options={others} />}
+      <div class="ticks">
+        {type === "limit" && <Tick label="Post only" value={draft.postOnly} />}
+        {type === "market" && !isBracket && <Tick label="By amount" value={draft.isByAmount} />}
+        {type === "limit" && !isBracket && <Tick label="Iceberg" value={draft.isIceberg} />}
+        {type !== "stop" && <Tick label="Bracket" value={draft.isBracket} />}
+        {canPair && <PairTick first={others[0]![0]} />}
+        <KeyList />
+      </div>
+      <Costs market={market} checked={checked} />
+    </>
+  );
+}
+
+function Times(): JSX.Element {
+  return (
+    <>
+      <Choice
+        label="Good for"
+        options={hasHours.value ? [...TIMES, ...PARTS] : TIMES}
+        {...chosenInto(draft.lasting)}
+      />
+      {draft.lasting.value === "goodTillDate" && (
+        <TextField
+          label={isUtc.value ? "Until, UTC" : "Until"}
+          type="datetime-local"
+          {...typedInto(draft.expiresAt)}
+        />
+      )}
+    </>
+  );
+}
+
+type Option = readonly [orderId: string, text: string];
+
+/** Lists the account's other orders in the market. */
+function pairable({ marketId, units }: Market): Option[] {
+  const others = openOrders.value.filter((order) => order.marketId === marketId);
+  return others.map(({ orderId, side, quantityLots, priceTicks, triggerPriceTicks }) => {
+    const price = priceTicks ?? triggerPriceTicks;
+    const at = price === undefined ? "" : ` at ${units.priceText(price)}`;
+    return [orderId, `${side} ${units.quantityText(quantityLots)}${at}`];
+  });
+}
+
+/** Check box that links the order to another one: the oldest open order, until the user selects another. */
+function PairTick({ first }: { readonly first: string }): JSX.Element {
+  return (
+    <label class="check" title="One cancels the other">
+      <input
+        type="checkbox"
+        checked={draft.insteadOf.value !== ""}
+        onChange={({ currentTarget }) => (draft.insteadOf.value = currentTarget.checked ? first : "")}
+      />
+      OCO
+    </label>
+  );
+}
+
+function InsteadOf({ options }: { readonly options: readonly Option[] }): JSX.Element {
+  return <Choice label="Or" options={options} {...chosenInto(draft.insteadOf)} />;
+}

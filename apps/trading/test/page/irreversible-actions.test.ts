@@ -1,0 +1,21 @@
+import { test } from "vitest";
+import { expectQuestions } from "../../../web/test/page-commands.ts";
+
+/** Commands of the web UI that cannot be undone, with the question that each asks first. */
+const QUESTIONS: Readonly<Record<string, string>> = {
+  "exchange.bust-trade": "Bust trade ",
+  "exchange.cancel-market-orders": "Cancel those of all accounts?",
+  "exchange.clear-trading-hours": "Delete all its trading hours?",
+  "exchange.delist-market": "Cancel all orders and delist ",
+};
+
+/** Commands that another one undoes or replaces, and the orders for which a form was filled in. */
+const WITHOUT_QUESTION = `
+  accounts: create-asset deposit
+  exchange: amend-order cancel-all-after cancel-all-orders cancel-order cancel-trading-hours cancel-worked-order
+    change-market create-market halt-market place-bracket place-ladder place-order place-twap resume-market
+    schedule-trading-hours set-market-phase`;
+
+test("every command of the web UI asks a question first, or is known to need none", () => {
+  expectQuestions(new URL("../../page/", import.meta.url), QUESTIONS, WITHOUT_QUESTION);
+});

@@ -1,0 +1,8 @@
+import type { Screen } from "../shell/features.ts";
+
+export const clusterScreen: Screen = {
+  name: "cluster",
+  title: "Cluster",
+  order: 30,
+  load: async () => (await import("./cluster-screen.tsx")).ClusterScreen,
+};

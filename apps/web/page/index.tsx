@@ -1,0 +1,35 @@
+import { effect } from "@preact/signals";
+import { render } from "preact";
+import "./look/base.css";
+import "./look/controls.css";
+import { followActivity } from "./cluster/activity.ts";
+import { clusterScreen } from "./cluster/screen.ts";
+import { keepTrying } from "./session/keep-trying.ts";
+import { loadReferenceData } from "./session/reference-data.ts";
+import { begin, client, isOnline } from "./session/session.ts";
+import { features, type Screen } from "./shell/features.ts";
+import { openScreens, Shell } from "./shell/shell.tsx";
+
+// The node puts the scripts of the application's features before this one, so they have all been added by now.
+
+const keysScreen: Screen = {
+  name: "keys",
+  title: "Keys",
+  order: 90,
+  roles: ["operator"],
+  load: async () => (await import("./operator/keys-screen.tsx")).KeysScreen,
+};
+
+effect(() => {
+  const from = client.value;
+  if (isOnline.value && from !== undefined) void keepTrying(from, () => loadReferenceData(from));
+});
+followActivity();
+for (const { start } of features) start?.();
+openScreens([
+  ...features.flatMap(({ screens }) => screens),
+  clusterScreen,
+  ...(features.some(({ hasOperatorPanels }) => hasOperatorPanels) ? [] : [keysScreen]),
+]);
+render(<Shell />, document.body);
+void begin();

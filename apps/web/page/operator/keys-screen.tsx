@@ -1,0 +1,23 @@
+import type { JSX } from "preact";
+import { ActionsPanel } from "./actions-panel.tsx";
+import { KeysPanel } from "./keys-panel.tsx";
+import { answer } from "./operate.ts";
+import "./operator.css";
+
+/** Screen on which an operator manages API keys and reads the list of actions. */
+export function KeysScreen(): JSX.Element {
+  return (
+    <main class="keys-screen">
+      <h1 class="spoken">Keys</h1>
+      <div class="panel scroll managed" tabIndex={0}>
+        <KeysPanel />
+        <p role="status" class={`empty ${answer.value?.isRefusal === true ? "complaint" : ""}`}>
+          {answer.value?.text ?? "A key lets a program act for a person, within the key's limits."}
+        </p>
+      </div>
+      <div class="panel scroll managed" tabIndex={0}>
+        <ActionsPanel />
+      </div>
+    </main>
+  );
+}

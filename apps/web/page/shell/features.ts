@@ -1,0 +1,56 @@
+import type { LockstepClient } from "@lockstep/gateway/client";
+import type { ComponentType } from "preact";
+import type { PastView } from "../time-machine/past-view.ts";
+
+export interface Screen {
+  /** Name after the `#` of the address, for links. */
+  readonly name: string;
+  readonly title: string;
+  /** Position in the navigation, ascending. The cluster has 30; screens with `roles` begin at 50. */
+  readonly order: number;
+  /** Roles that can use the screen; one of them is enough. Absent: it is open to all. */
+  readonly roles?: readonly string[];
+  /** Component of a screen in the first bundle; others are loaded when they are opened. */
+  readonly component?: ComponentType;
+  readonly load?: () => Promise<ComponentType>;
+}
+
+/** A feature's part of the web UI. Its `page/screens.ts` passes this to `addFeature`. */
+export interface PageFeature {
+  /** Name of its folder in `apps`. */
+  readonly name: string;
+  readonly screens: readonly Screen[];
+  /** Starts what runs on every screen, such as subscriptions. Called once, after all features were added. */
+  readonly start?: () => void;
+  /**
+   * Loads data that rarely change, together with assets and accounts.
+   *
+   * @returns a function that publishes the data; it is called when the assets are known
+   */
+  readonly loadReferenceData?: (client: LockstepClient) => Promise<() => void>;
+  /** Controls for the settings menu. */
+  readonly Settings?: ComponentType;
+  /** Loads the feature's view for the time machine, which the page has if any feature lists `timeMachineScreen`. */
+  readonly loadPastView?: () => Promise<PastView>;
+  /** True if one of the screens shows the panels for API keys and actions; otherwise they get a screen of their own. */
+  readonly hasOperatorPanels?: boolean;
+  /**
+   * Roles of the feature's staff. On a page that the node opens at one of the feature's screens, they see no other
+   * feature, unless they are operators.
+   */
+  readonly staffRoles?: readonly string[];
+  /** Channels, keyed by account, whose events move the account's money. */
+  readonly paymentChannels?: readonly string[];
+  /** Plural noun for the things that the feature holds money for. */
+  readonly holdsMoneyFor?: string;
+}
+
+const added: PageFeature[] = [];
+
+/** Features of the application, in the order of their first screens. The list is complete before the shell starts. */
+export const features: readonly PageFeature[] = added;
+
+export function addFeature(feature: PageFeature): void {
+  added.push(feature);
+  added.sort((one, other) => (one.screens[0]?.order ?? 0) - (other.screens[0]?.order ?? 0));
+}

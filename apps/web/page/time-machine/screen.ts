@@ -1,0 +1,9 @@
+import type { Screen } from "../shell/features.ts";
+
+/** The time machine, for a feature that wants it among its screens. */
+export const timeMachineScreen: Screen = {
+  name: "time-machine",
+  title: "Time machine",
+  order: 40,
+  load: async () => (await import("./time-machine-screen.tsx")).loadTimeMachine(),
+};
