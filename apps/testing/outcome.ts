@@ -1,5 +1,5 @@
 import type { MessageTypes } from "@lockstep/domain/contract/protocol";
-import { differences, inWords } from "./drawing/message-words.ts";
+import { differences, inWords } from "./drawing/message-text.ts";
 import { ScenarioError } from "./scenario-error.ts";
 import type { Message, Vocabulary } from "./drawing/vocabulary.ts";
 

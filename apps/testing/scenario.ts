@@ -7,7 +7,7 @@ import { largestRequest } from "./costs/largest-request.ts";
 import { costEachTime, isFarAbove } from "./costs/repeated-cost.ts";
 import { durationUs } from "./duration.ts";
 import { MachineRun } from "./machine/machine-run.ts";
-import { inWords } from "./drawing/message-words.ts";
+import { inWords } from "./drawing/message-text.ts";
 import { type FieldsOf, type NameIn, Outcome, type ReplyOf, type Tagged } from "./outcome.ts";
 import { Random } from "./drawing/random.ts";
 import { ScenarioError } from "./scenario-error.ts";

@@ -12,7 +12,7 @@ import { accountsCodecs } from "@lockstep/domain/accounts/accounts-messages";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeCodecs } from "@lockstep/domain/exchange/exchange-messages";
-import { drawBook } from "@lockstep/test-kit/drawing/book-drawing";
+import { drawBook } from "@lockstep/trading/testing/book-drawing";
 import { type ScenarioOf, testKit } from "@lockstep/test-kit/test-kit";
 import { expect, test } from "vitest";
 import { application } from "../application.ts";

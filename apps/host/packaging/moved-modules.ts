@@ -59,6 +59,28 @@ export const movedModules: Moves = {
   "exchange/mails/*": "theatre/emails/*",
   "exchange/hall-zones": "theatre/hall-zones",
 
+  // The test kit, without the parts of the businesses.
+  "test-kit/models/{exchange-historian, order-book-model, trading-hours-model}": "trading/testing/models/*",
+  "test-kit/models/{seat-map-model, ticketing-historian}": "theatre/testing/models/*",
+  "test-kit/simulator/workloads/{exchange-clients, exchange-workload, quoting-workload, trading-workload}":
+    "trading/testing/workloads/*",
+  "test-kit/simulator/workloads/{office-commands, ticketing-workload}": "theatre/testing/workloads/*",
+  "test-kit/simulator/workloads/accounts-setup#{by, byOperator}": "exchange/testing/requests",
+  "test-kit/drawing/encode-request": "exchange/testing/requests",
+  "test-kit/drawing/book-drawing": "trading/testing/book-drawing",
+  "test-kit/drawing/message-words": "test-kit/drawing/message-text",
+  "test-kit/costs/full-states#{MARKET, ORDERS, playDeepBook}": "trading/testing/costs",
+  "test-kit/costs/full-states#playStadium": "theatre/testing/costs",
+  "test-kit/costs/full-crowds": [
+    "theatre/testing/costs",
+    "trading/testing/costs",
+    "test-kit/costs/full-states",
+  ],
+  "test-kit/simulator/faults/service-mutants#ServiceMutant": "test-kit/simulator/faults/service-mutant",
+  "test-kit/simulator/faults/founding-trouble": "test-kit/simulator/faults/bootstrap-trouble",
+  "test-kit/simulator/faults/founding-trouble#FoundingTrouble":
+    "test-kit/simulator/faults/bootstrap-trouble#BootstrapTrouble",
+
   // Modules that kept their names in other folders.
   "binance/{account, account-events, history-rows}": "binance/account/*",
   "binance/{exchange-info, kline-intervals, klines, market-data, symbols, tickers, trades}":

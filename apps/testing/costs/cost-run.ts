@@ -1,47 +1,13 @@
-import { application as account } from "@lockstep/account/application";
-import { application as atm } from "@lockstep/atm/application";
-import { application as auction } from "@lockstep/auction/application";
-import { application as betting } from "@lockstep/betting/application";
-import { application as cache } from "@lockstep/cache/application";
-import { application as exchange } from "@lockstep/exchange/application";
-import { Ledger } from "@lockstep/domain/accounts/ledger";
-import { protocol } from "@lockstep/domain/contract/protocol";
-import { Exchange } from "@lockstep/domain/exchange/exchange-service";
-import { partitionsContract } from "@lockstep/domain/partitions/partitions-contract";
-import { partitionsCodecs, partitionsService } from "@lockstep/domain/partitions/partitions-messages";
-import { partitionedExchange } from "@lockstep/domain/exchange/exchange-partition";
-import { partitionedTicketing } from "@lockstep/domain/ticketing/ticketing-partition";
-import { Partitions } from "@lockstep/domain/partitions/partitions";
-import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
-import { application as lobby } from "@lockstep/lobby/lobby";
 import { Random } from "../drawing/random.ts";
 import type { Tested } from "../machine/tested.ts";
+import { fromProducts, hasService, productApplications } from "../products.ts";
 import { COST_MAX, type Cost } from "./cost-meter.ts";
-import { playAuction, playCrowd, playPrincipals } from "./full-crowds.ts";
-import { playDeepBook, playStadium } from "./full-states.ts";
+import { type Costs, playPrincipals } from "./full-states.ts";
 import { largestRequest } from "./largest-request.ts";
 import { MeasuredMachine } from "./measured-machine.ts";
 
-/** A partition's own service, without the exchange around it. */
-const partitions: Tested = {
-  services() {
-    const ledger = new Ledger();
-    return [
-      partitionsService(
-        new Partitions(ledger, [
-          partitionedExchange(new Exchange(ledger)),
-          partitionedTicketing(new Ticketing(ledger)),
-        ]),
-      ),
-    ];
-  },
-  protocols: [protocol(partitionsContract, partitionsCodecs)],
-};
-
-const APPLICATIONS: readonly Tested[] = [account, atm, auction, betting, cache, exchange, lobby, partitions];
-
-/** Workloads that fill the exchange and the ticket office. */
-const PLAYS = [playStadium, playDeepBook, playAuction, playCrowd, playPrincipals];
+const applications = await productApplications();
+const ofProducts = await fromProducts<Costs>("testing/costs", "costs");
 
 /** Sends the largest values of every command and query, several of each. @returns their costs */
 export function costsOfLargest(application: Tested, each: number, seed: number): Cost[] {
@@ -74,13 +40,18 @@ function isAnswered(machine: MeasuredMachine, name: string, fields: object): boo
 
 /** Measures every command, query and timer, with the largest values and on full states. */
 export function costsOfAll(each: number, seed: number): Cost[] {
-  const played = PLAYS.flatMap((play) => {
-    play(new MeasuredMachine(exchange)); // The first run mainly compiles the code, so it is not measured.
-    const machine = new MeasuredMachine(exchange);
-    play(machine);
-    return machine.meter.list;
-  });
-  return [...APPLICATIONS.flatMap((application) => costsOfLargest(application, each, seed)), ...played];
+  const all: readonly Costs[] = [...ofProducts, { service: "access", fullStates: [playPrincipals] }];
+  const played = all.flatMap(({ service, fullStates }) =>
+    fullStates.flatMap((play) => {
+      const application = applications.find((each) => hasService(each, service))!;
+      play(new MeasuredMachine(application)); // The first run mainly compiles the code, so it is not measured.
+      const machine = new MeasuredMachine(application);
+      play(machine);
+      return machine.meter.list;
+    }),
+  );
+  const tested = [...applications, ...all.flatMap(({ others = [] }) => others)];
+  return [...tested.flatMap((application) => costsOfLargest(application, each, seed)), ...played];
 }
 
 /** Lists the highest time and memory of each service, one per line, then all costs above the limits. */

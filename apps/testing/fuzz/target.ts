@@ -1,3 +1,6 @@
+import type { Ledger } from "@lockstep/domain/accounts/ledger";
+import type { Service } from "@lockstep/domain/contract/context";
+
 /** A decoder that receives bytes from outside. */
 export interface Target {
   readonly name: string;
@@ -19,3 +22,15 @@ export interface Target {
 }
 
 export const ACCEPTED = "accepted";
+
+export type Targets = Readonly<Record<string, () => Target | Promise<Target>>>;
+
+/** A product's part of the fuzzer; its `testing/fuzz/index.ts` exports it as `fuzzing`. */
+export interface Fuzzing {
+  /** Decoders of its own, by name. */
+  readonly targets?: Targets;
+  /** Creates its service with limits small enough to load a snapshot for each input. */
+  readonly smallService: (ledger: Ledger) => Service;
+  /** Channel to which valid WebSocket messages subscribe. */
+  readonly channel?: string;
+}

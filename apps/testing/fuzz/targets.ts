@@ -1,6 +1,7 @@
-import type { Target } from "./target.ts";
+import { fuzzings } from "./fuzzed-products.ts";
+import type { Targets } from "./target.ts";
 import { clientFrames } from "./targets/client-frames.ts";
-import { lobsterLines, sbeSchemas } from "./targets/files-of-people.ts";
+import { sbeSchemas } from "./targets/sbe-schemas.ts";
 import { httpRequests, webSocketBinary, webSocketJson } from "./targets/gateway-messages.ts";
 import { configurationEntries, logRecords, segmentHeaders, stateSlots } from "./targets/log-records.ts";
 import { nodeFrames } from "./targets/node-frames.ts";
@@ -10,7 +11,7 @@ import { sbeMessages } from "./targets/sbe-messages.ts";
 import { segments } from "./targets/segments.ts";
 
 /** Every decoder that receives bytes from outside, by name. */
-export const TARGETS: Readonly<Record<string, () => Target | Promise<Target>>> = {
+export const TARGETS: Targets = {
   "client-hello": () => clientFrames(false),
   "client-frames": () => clientFrames(true),
   "node-frames": nodeFrames,
@@ -28,5 +29,5 @@ export const TARGETS: Readonly<Record<string, () => Target | Promise<Target>>> =
   "state-bytes": stateBytes,
   snapshots,
   "sbe-schemas": sbeSchemas,
-  lobster: lobsterLines,
+  ...Object.fromEntries(fuzzings.flatMap(({ targets = {} }) => Object.entries(targets))),
 };

@@ -1,23 +1,24 @@
+import { basename } from "node:path";
 import { loadApplication } from "@lockstep/host/application-folder";
+import { hasModule, importFrom, productFolders } from "../products.ts";
 import { PlayRun } from "./play-run.ts";
 import type { Play } from "./stage.ts";
 
-const plays: Readonly<Record<string, () => Promise<{ readonly play: Play }>>> = {
-  atm: () => import("./atm.ts"),
-  auction: () => import("./auction.ts"),
-  betting: () => import("./betting.ts"),
-  cache: () => import("./cache.ts"),
-  lobby: () => import("./lobby.ts"),
-};
+/** Folders of the examples that have a play, by name. */
+const plays = new Map(
+  productFolders
+    .filter((folder) => hasModule(folder, "testing/play"))
+    .map((folder) => [basename(folder), folder]),
+);
 
 /** `npm run example -- NAME`. @returns true if all checks passed */
 async function run(name: string | undefined, args: readonly string[]): Promise<boolean> {
-  const load = plays[name ?? ""];
-  if (name === undefined || load === undefined) {
+  const folder = plays.get(name ?? "");
+  if (name === undefined || folder === undefined) {
     const problem = name === undefined ? "name an example" : `there is no example ${name}`;
-    throw new RangeError(`${problem}: npm run example -- ${Object.keys(plays).join(" | ")}`);
+    throw new RangeError(`${problem}: npm run example -- ${[...plays.keys()].join(" | ")}`);
   }
-  const { play } = await load();
+  const play = await importFrom<Play>(folder, "testing/play", "play");
   const example = new PlayRun(name, args);
   process.once("SIGINT", () => void example.stop().finally(() => process.exit(130)));
   try {

@@ -1,5 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import type {
   AdminReply,
   AdminRequest,
@@ -11,7 +12,7 @@ import { nodeWorld } from "@lockstep/cluster/client/node-world";
 import { openClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import { TcpDialer } from "@lockstep/cluster/transport/tcp";
 import { Role } from "@lockstep/domain/contract/context";
-import { DEMO_SHOW_IDS } from "@lockstep/domain/ticketing/halls/demo-shows";
+import { type Application, servicesModuleOf } from "@lockstep/host/application";
 import { until } from "../until.ts";
 import { LoopbackPorts, type NodeNetwork } from "./node-network.ts";
 import { command, type NodeAnswer, query } from "./node-request.ts";
@@ -34,10 +35,15 @@ export interface NodeProgram {
 /** The exchange with its gateway, as `npm start` runs it. */
 export const exchangeNode: NodeProgram = {
   script: "apps/exchange/dist/main.js",
-  // Token for founding a cluster; it only takes effect if all disks are empty.
+  // Token for bootstrapping a cluster; it only takes effect if all disks are empty.
   args: ["--init", "1", "--log-level", "error", "--no-demo"],
   ready: /Ctrl-C/,
 };
+
+/** Returns the compiled `main.js` that runs an application. */
+export function mainOf(application: Application): string {
+  return fileURLToPath(new URL("main.js", servicesModuleOf(application).url));
+}
 
 export interface ClusterOptions {
   /** Data directory of all nodes; by default a new one, which `stopProcesses` removes. */
@@ -78,8 +84,10 @@ export class ClusterProcesses {
     await cluster.startNodes(...cluster.members);
     const leaderId = await cluster.leader();
     if (options.demo === true) {
-      const lastShow = `ticketing/show?showId=${DEMO_SHOW_IDS.at(-1)}`;
-      await until(async () => (await cluster.query(leaderId, lastShow)).status === 200, "the demo");
+      await until(
+        async () => (await cluster.query(leaderId, "ticketing/show?showId=1")).status === 200,
+        "the demo",
+      );
     }
     return cluster;
   }

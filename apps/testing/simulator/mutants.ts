@@ -21,9 +21,15 @@ type Trial = (seed: number, isBroken: boolean) => InvariantViolation | undefined
  */
 export async function runMutants(service: string, say: (line: string) => void): Promise<number> {
   const trials = new Map<string, Trial>();
+  const withHistory = Object.values(WORKLOADS).find((create) => create().history !== undefined);
   for (const mutant of [...CORE_MUTANTS, ...NODE_MUTANTS]) {
+    const create = mutant.needsHistory === true ? withHistory : WORKLOADS[service]!;
+    if (create === undefined) {
+      say(`not run, because no workload keeps a history: a node that ${mutant.name}`);
+      continue;
+    }
     trials.set(`a node that ${mutant.name}`, (seed, isBroken) => {
-      const workload = WORKLOADS[mutant.service ?? service]!();
+      const workload = create();
       const { conditions = {}, snapshots = {} } = mutant;
       const options = { workload, seconds: SECONDS, conditions, snapshots };
       return simulateCluster(seed, isBroken ? { ...options, mutant } : options).violation;

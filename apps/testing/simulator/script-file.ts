@@ -1,5 +1,7 @@
-import { readdirSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { existsSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { repositoryRoot } from "@lockstep/host/application-folder";
+import { productFolders } from "../products.ts";
 import { SCRIPT_FORMAT, type TroubleScript } from "./faults/trouble-action.ts";
 import { parseJson } from "@lockstep/domain/contract/json/parse-json";
 import { readTextFile } from "@lockstep/host/files/text-file";
@@ -40,15 +42,15 @@ export function writeScript(path: string, { actions, ...head }: TroubleScript): 
   writeFileSync(path, `${top},\n  "actions": [\n${lines.join(",\n")}\n  ]\n}\n`);
 }
 
-/** Lists the scripts that once found a defect; they lie beside the sources. */
+/** Lists the scripts that once found a defect, those of the products last; they lie beside the sources. */
 export function regressionPaths(): readonly string[] {
-  const here = new URL(
-    import.meta.url.endsWith(".ts") ? "regressions/" : "../../simulator/regressions/",
-    import.meta.url,
-  );
-  const folder = fileURLToPath(here);
-  return readdirSync(folder)
-    .filter((name) => name.endsWith(".json"))
-    .sort()
-    .map((name) => folder + name);
+  const own = join(repositoryRoot, "apps/testing/simulator/regressions");
+  return [own, ...productFolders.map((folder) => join(folder, "testing/regressions"))]
+    .filter((folder) => existsSync(folder))
+    .flatMap((folder) =>
+      readdirSync(folder)
+        .toSorted()
+        .map((name) => join(folder, name)),
+    )
+    .filter((path) => path.endsWith(".json"));
 }

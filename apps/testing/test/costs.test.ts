@@ -1,11 +1,10 @@
-import { application as account } from "@lockstep/account/application";
-import { application as betting } from "@lockstep/betting/application";
-import { application as exchange } from "@lockstep/exchange/application";
 import { expect, test } from "vitest";
 import { COST_MAX } from "../costs/cost-meter.ts";
 import { costsOfLargest } from "../costs/cost-run.ts";
 import type { Tested } from "../machine/tested.ts";
+import { hasService, productApplications } from "../products.ts";
 import { testKit } from "../test-kit.ts";
+import { withAccounts } from "./accounts.ts";
 
 /**
  * Factor on the limits: a busy machine takes several times as long, while a command that would end a node takes
@@ -13,7 +12,9 @@ import { testKit } from "../test-kit.ts";
  */
 const TOLERANCE = 10;
 
-test.each([betting, exchange])("no largest command or query of the $name holds a node up", (application) => {
+const withLedger = (await productApplications()).filter((application) => hasService(application, "accounts"));
+
+test.each(withLedger)("no largest command or query of the $name holds a node up", (application) => {
   const costs = costsOfLargest(application, 1, 1);
   expect(costs.length).toBeGreaterThan(5);
   const far = costs.filter(
@@ -26,16 +27,13 @@ test.each([betting, exchange])("no largest command or query of the $name holds a
 /** Creates the accounts service with some commands that take more memory than allowed. */
 function wasteful(isWasting: () => boolean): Tested {
   const kept: Uint8Array[] = [];
-  const services: Tested["services"] = () =>
-    account.services().map((service) => {
-      const onCommand = service.onCommand.bind(service);
-      service.onCommand = (...command) => {
-        if (isWasting()) kept.push(new Uint8Array((COST_MAX.mebibytes + 10) * 2 ** 20));
-        onCommand(...command);
-      };
-      return service;
-    });
-  return { ...account, services };
+  return withAccounts((service) => {
+    const onCommand = service.onCommand.bind(service);
+    service.onCommand = (...command) => {
+      if (isWasting()) kept.push(new Uint8Array((COST_MAX.mebibytes + 10) * 2 ** 20));
+      onCommand(...command);
+    };
+  });
 }
 
 test("sendAnything fails for a command that takes too much each time, and names it", () => {

@@ -1,11 +1,12 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readdirSync } from "node:fs";
+import { basename } from "node:path";
 import { expect, test } from "vitest";
-import { applicationNames } from "@lockstep/host/application-folder";
+import { hasModule, productFolders } from "../products.ts";
 
-const plays = readdirSync("apps/testing/plays");
-const examples = applicationNames().filter((name) => plays.includes(`${name}.ts`));
+const examples = productFolders
+  .filter((folder) => hasModule(folder, "testing/play"))
+  .map((folder) => basename(folder));
 
 // The plays run one after the other, because their players act against a clock.
 test.each(examples)(

@@ -1,43 +1,65 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { application } from "@lockstep/template/application";
 import { afterAll, expect, test } from "vitest";
 import { testKit } from "../test-kit.ts";
+import { operator, withAccounts } from "./accounts.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "recorded-log-"));
 afterAll(() => rmSync(folder, { recursive: true }));
-const { past } = testKit(application);
+const { past } = testKit(withAccounts());
+
+const message = (name: string, fields: object): object => ({ service: "accounts", name, fields });
+const line = (command: string, fields: object, reply: object, ...events: object[]): object => ({
+  at: "2026-01-01T09:00:00Z",
+  principalId: operator.principalId,
+  roles: operator.roles,
+  command,
+  fields,
+  reply,
+  events,
+});
+const setup = [
+  line("CreateAsset", { code: "USD", decimals: 2 }, message("AssetCreated", { assetId: 1 })),
+  line("OpenAccount", { ownerPrincipalId: 11 }, message("AccountOpened", { accountId: 1 })),
+];
+const balance = { accountId: 1, assetId: 1 };
+const moved = (free: number, more: object = {}): object =>
+  message("BalanceMoved", { ...balance, free, held: 0, ...more });
+const deposit = (amount: number, free: number): object =>
+  line("Deposit", { ...balance, amount }, moved(free), message("BalanceChanged", { amount, free }));
+const [first, second] = [deposit(2, 2), deposit(3, 5)];
+const refused = line(
+  "Withdraw",
+  { ...balance, amount: 9 },
+  message("Rejected", { code: "INSUFFICIENT_FUNDS" }),
+);
 
 function play(...lines: readonly object[]): void {
   const file = join(folder, "past.jsonl");
-  writeFileSync(file, lines.map((line) => JSON.stringify(line)).join("\n"));
+  writeFileSync(file, [...setup, ...lines].map((line) => JSON.stringify(line)).join("\n"));
   past(pathToFileURL(file));
 }
 
-const recorded = readFileSync("apps/examples/template/test/past.jsonl", "utf8").trim().split("\n");
-const [first, second, refused] = recorded.map((line) => JSON.parse(line) as Record<string, object>);
-
 test("a recorded log whose commands are answered as they were passes", () => {
-  expect(() => play(first!, second!, refused!)).not.toThrow();
+  expect(() => play(first, second, refused)).not.toThrow();
 });
 
 test("commands with other answers are listed, with both", () => {
-  const reply = { service: "template", name: "Added", fields: { total: 6 } };
-  expect(() => play(first!, { ...second!, reply }, { ...refused!, reply })).toThrow(
-    /line 2, Add {"amount":3}, was accepted with {"total":6}, and would now be accepted with {"total":5}\n.*line 3, Add {"amount":0}, was accepted with {"total":6}, and would now be refused \(NOTHING_TO_ADD\)/,
+  const reply = moved(6);
+  expect(() => play(first, { ...second, reply }, { ...refused, reply })).toThrow(
+    /line 4, Deposit {.*"amount":3}, was accepted with {.*"free":6.*}, and would now be accepted with {.*"free":5.*}\n.*line 5, Withdraw {.*"amount":9}, was accepted with {.*"free":6.*}, and would now be refused \(INSUFFICIENT_FUNDS, 5\)/,
   );
-  expect(() => play({ ...first!, events: [] })).toThrow(
-    /published nothing, and would now publish TotalChanged/,
+  expect(() => play({ ...first, events: [] })).toThrow(
+    /published nothing, and would now publish BalanceChanged/,
   );
 });
 
 test("fields that only one of the builds knows are no difference", () => {
-  const reply = { service: "template", name: "Added", fields: { total: 2, note: "gone" } };
-  expect(() => play({ ...first!, reply })).not.toThrow();
+  expect(() => play({ ...first, reply: moved(2, { note: "gone" }) })).not.toThrow();
 });
 
 test("a command without an answer asks for a recording", () => {
-  expect(() => play({ ...first!, reply: undefined })).toThrow("RECORD=1");
+  expect(() => play({ ...first, reply: undefined })).toThrow("RECORD=1");
 });

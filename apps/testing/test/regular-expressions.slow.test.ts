@@ -12,7 +12,7 @@ const sources = execFileSync("git", ["ls-files", "*.ts", "*.tsx"], { encoding: "
   .trim()
   .split("\n")
   .filter((path) => existsSync(path) && /^(apps|cluster|domain|gateway)\//.test(path))
-  .filter((path) => !/\/test\/|^apps\/testing\/|\/assembly\//.test(path));
+  .filter((path) => !/\/test(ing)?\/|\/assembly\//.test(path));
 
 interface Pattern {
   readonly place: string;

@@ -17,10 +17,8 @@ function run(seed: number, service: string, options: object = {}) {
 }
 
 test.each([
-  [1, "exchange", 3],
-  [2, "ticketing", 3],
   [3, "register", 5],
-  [4, "exchange", 1],
+  [4, "register", 1],
 ])("all invariants hold, whatever happens to real nodes (seed %i, %s, %i nodes)", (seed, service, nodes) => {
   const result = run(seed, service, { nodes });
   expect(result.violation?.message).toBeUndefined();
@@ -29,7 +27,7 @@ test.each([
 });
 
 test.each([5, 41])(
-  "a member cut off while the cluster is founded is taken in later and founds no other (seed %i)",
+  "a member cut off while the cluster bootstraps is taken in later and bootstraps no other (seed %i)",
   (seed) => {
     const conditions = {
       partitionEveryMeanMs: 300,
@@ -45,7 +43,7 @@ test.each([5, 41])(
 );
 
 test("the same seed is the same run, and another seed another one", () => {
-  const hashes = [7, 7, 8].map((seed) => run(seed, "exchange", { seconds: 0.5 }).traceHash);
+  const hashes = [7, 7, 8].map((seed) => run(seed, "register", { seconds: 0.5 }).traceHash);
   expect(hashes[1]).toBe(hashes[0]);
   expect(hashes[2]).not.toBe(hashes[0]);
 });
@@ -84,7 +82,7 @@ test.each(SERVICE_MUTANTS.slice(0, 1))(
 const HEADER = {
   format: "lockstep history 1",
   isLogKnown: false,
-  objects: { key: { model: "register" }, "market 1": { model: "order book", tickSize: 1 } },
+  objects: { key: { model: "register" }, "account 1": { model: "account" } },
 };
 const WRITE = { object: "key", client: 1, id: "1-1", kind: "command", input: { kind: "write", value: 5 } };
 const READ = { object: "key", client: 2, id: "2-1", kind: "query", input: { kind: "read" } };
@@ -105,12 +103,6 @@ test.each([
 test.each([
   [{ model: "register" }, WRITE, ":2: calledAt is a number"],
   [{ model: "queue" }, { ...WRITE, calledAt: 1 }, "key: there is no model queue"],
-  [{ model: "order book" }, { ...WRITE, calledAt: 1 }, "key: an order book has a tickSize"],
-  [
-    { model: "seat map", seatCount: 4 },
-    { ...WRITE, calledAt: 1 },
-    "key: a seat map's holdsTimeOut is true or false",
-  ],
 ])("a file that is no history is refused (%#)", (choice, operation, says) => {
   const { result, text } = checkLines({ ...HEADER, objects: { key: choice } }, operation);
   expect(result).toBe(Verdict.BadFile);

@@ -1,9 +1,10 @@
 import { join } from "node:path";
 import type { ClusterClient, ClusterClientOptions } from "@lockstep/cluster/client/cluster-client";
-import { ClusterProcesses, exchangeNode } from "../processes/cluster-processes.ts";
+import { ClusterProcesses, exchangeNode, mainOf } from "../processes/cluster-processes.ts";
 import type { Program } from "../processes/program.ts";
 import { until } from "../until.ts";
 import type { Network } from "./network/network.ts";
+import { application } from "./tortured-products.ts";
 
 const RATE_LIMIT = 1_000_000;
 
@@ -29,7 +30,7 @@ export class Cluster extends ClusterProcesses {
     const args = ["--init", "1", "--no-demo", "--rate-limit", `${RATE_LIMIT}`, ...nodeArguments];
     super(network, members, {
       data: directory,
-      program: { ...exchangeNode, args },
+      program: { ...exchangeNode, script: mainOf(application), args },
       processOptions: (nodeId) => ({
         environment: environmentOf(nodeId),
         logPath: join(directory, `node-${nodeId}.log`),

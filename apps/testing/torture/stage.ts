@@ -1,5 +1,5 @@
 import type { Random } from "../drawing/random.ts";
-import { encodeRequest } from "../drawing/encode-request.ts";
+import { encodeAccountsRequest } from "../drawing/request-encoder.ts";
 import { Outcome } from "@lockstep/domain/contract/cluster-port";
 import type { Cluster } from "./cluster.ts";
 import type { Load } from "./load/load.ts";
@@ -54,7 +54,7 @@ export class Stage {
   async command(seconds: number): Promise<{ readonly outcome: Outcome; readonly reason: string }> {
     const client = this.cluster.connect(this.random.pick(this.cluster.members));
     const deposit = { accountId: ACCOUNT.house, assetId: ASSET.quote, amount: 1 };
-    const message = encodeRequest("Deposit", deposit);
+    const message = encodeAccountsRequest("Deposit", deposit);
     try {
       return await new Promise((resolve) => {
         const onAnswer = (_tag: number, outcome: Outcome, bytes: Uint8Array): void =>

@@ -1,4 +1,4 @@
-import { inWords } from "../drawing/message-words.ts";
+import { inWords } from "../drawing/message-text.ts";
 import type { Played } from "../scenario.ts";
 import { ScenarioError } from "../scenario-error.ts";
 import { stepInWords, type StepOutputs } from "../step.ts";

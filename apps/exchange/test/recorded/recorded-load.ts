@@ -15,9 +15,9 @@ import { accessCodecs } from "@lockstep/domain/access/access-messages";
 import { Role } from "@lockstep/domain/contract/context";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { protocol } from "@lockstep/domain/contract/protocol";
-import { ExchangeWorkload } from "@lockstep/test-kit/simulator/workloads/exchange-workload";
-import { TicketingWorkload } from "@lockstep/test-kit/simulator/workloads/ticketing-workload";
-import { TradingWorkload } from "@lockstep/test-kit/simulator/workloads/trading-workload";
+import { ExchangeWorkload } from "@lockstep/trading/testing/workloads/exchange-workload";
+import { TicketingWorkload } from "@lockstep/theatre/testing/workloads/ticketing-workload";
+import { TradingWorkload } from "@lockstep/trading/testing/workloads/trading-workload";
 import { framesOf } from "../../../../cluster/test/state-machine-batches.ts";
 
 const SEED = 0x10c5;

@@ -14,7 +14,7 @@ import { ServiceTable } from "@lockstep/cluster/state-machine/services/service-t
 import { encodeRun } from "../../drawing/batch-maker.ts";
 import { Random } from "../../drawing/random.ts";
 import { encodeOpenSession } from "@lockstep/cluster/state-machine/system-messages";
-import { application } from "@lockstep/exchange/application";
+import { application } from "../fuzzed-products.ts";
 import { sampleBytes } from "../sample-message.ts";
 import { FakeConnection } from "../fake-connection.ts";
 import { joined } from "../joined.ts";

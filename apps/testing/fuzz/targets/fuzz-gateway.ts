@@ -1,5 +1,5 @@
 import { encodeRejected } from "@lockstep/cluster/state-machine/system-messages";
-import { application } from "@lockstep/exchange/application";
+import { application } from "../fuzzed-products.ts";
 import { type ClusterPort, type ClusterStatus, Outcome } from "@lockstep/gateway/cluster-port";
 import { createGateway, type Gateway, type GatewayOptions } from "@lockstep/gateway/gateway";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";

@@ -2,7 +2,7 @@ import { IncomingMessage } from "node:http";
 import { Socket } from "node:net";
 import { Random } from "../../drawing/random.ts";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
-import { application } from "@lockstep/exchange/application";
+import { application, fuzzings } from "../fuzzed-products.ts";
 import { defaultLimits } from "@lockstep/gateway/limits";
 import { Problem } from "@lockstep/gateway/problem";
 import { ANSWER_HEADER_BYTES, AnswerKind, RequestKind } from "@lockstep/gateway/websocket/binary-frame";
@@ -15,6 +15,7 @@ import { ACCEPTED, type Target } from "../target.ts";
 import { type FuzzGateway, fuzzGateway, KEY } from "./fuzz-gateway.ts";
 
 const PRINCIPAL = { principalId: 5, roles: 15, keyId: KEY };
+const CHANNEL = fuzzings.find(({ channel }) => channel !== undefined)?.channel ?? "accounts.balances";
 
 /** Pieces of JSON and of what the gateway reads in it. */
 export const JSON_WORDS: readonly string[] = [
@@ -34,8 +35,8 @@ export async function webSocketJson(): Promise<Target> {
   const others = [
     { id: "a", ping: true },
     { id: 1, login: { key: KEY } },
-    { id: 2, subscribe: { channel: "exchange.book", key: "1", from: "12.3", intervalMs: 100 } },
-    { id: 3, subscribe: { channel: "exchange.book", key: 2 } },
+    { id: 2, subscribe: { channel: CHANNEL, key: "1", from: "12.3", intervalMs: 100 } },
+    { id: 3, subscribe: { channel: CHANNEL, key: 2 } },
     { ...requests[0], idempotencyKey: "a-key", forward: true },
     { ...requests.find((request) => "query" in request), consistency: "local", minPosition: 3 },
   ];
@@ -198,7 +199,7 @@ function samples() {
   );
 }
 
-/** `exchange.place-order` */
+/** `accounts.open-account` */
 function pathOf({ contract }: Protocol, name: string): string {
   return `${contract.name}.${name.replaceAll(/(?<!^)([A-Z])/g, "-$1").toLowerCase()}`;
 }

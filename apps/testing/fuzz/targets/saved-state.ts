@@ -12,12 +12,8 @@ import { Access } from "@lockstep/domain/access/access-service";
 import { accessService } from "@lockstep/domain/access/access-messages";
 import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
-import { exchangeLimits } from "@lockstep/domain/exchange/exchange-limits";
-import { exchangeService } from "@lockstep/domain/exchange/exchange-messages";
-import { Exchange } from "@lockstep/domain/exchange/exchange-service";
-import { ticketingService } from "@lockstep/domain/ticketing/ticketing-messages";
-import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import type { Service } from "@lockstep/domain/contract/context";
+import { fuzzings } from "../fuzzed-products.ts";
 import { ACCEPTED, type Target } from "../target.ts";
 
 const SECTIONS_OFFSET = 128;
@@ -92,15 +88,14 @@ export function snapshots(): Target {
   };
 }
 
-/** Creates the services of the exchange node, with limits that a test can reach. */
+/** Creates the services of all products, with limits that a test can reach. */
 function smallServices(): Service[] {
   const ledger = new Ledger();
   return [
     createAccounts(ledger),
-    exchangeService(new Exchange(ledger, { ...exchangeLimits, ordersMax: 2 ** 12 - 1 })),
-    ticketingService(new Ticketing(ledger)),
+    ...fuzzings.map(({ smallService }) => smallService(ledger)),
     accessService(new Access()),
-  ];
+  ].toSorted((one, other) => one.schemaId - other.schemaId);
 }
 
 function mendSnapshot(input: Uint8Array): void {

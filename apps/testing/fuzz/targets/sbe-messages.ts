@@ -1,5 +1,5 @@
 import { Random } from "../../drawing/random.ts";
-import { application } from "@lockstep/exchange/application";
+import { application } from "../fuzzed-products.ts";
 import { sampleBytes } from "../sample-message.ts";
 import { ACCEPTED, type Target } from "../target.ts";
 

@@ -49,7 +49,7 @@ const CHOICES = {
   restoreEveryMeanMs: [0, 0, 5_000],
   /** Mean time between corruptions of a stored batch. */
   rotEveryMeanMs: [0, 4_000],
-  /** Mean delay of founders during the foundation; 0 starts all at once. */
+  /** Mean delay of founders during the bootstrap; 0 starts all at once. Recorded scripts have this name. */
   foundingHoldUpMeanMs: [0, 20, 200, 1_000],
   /** Mean time between orderly stops of nodes, while a client keeps a connection open. */
   stopEveryMeanMs: [0, 0, 3_000],

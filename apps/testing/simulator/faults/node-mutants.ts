@@ -24,8 +24,8 @@ export interface NodeMutant {
   readonly stopsForClients?: boolean;
   /** The history takes a stretch of events wherever that begins. */
   readonly overlooksGaps?: boolean;
-  /** Service that reveals the bug; any service does if undefined. */
-  readonly service?: string;
+  /** Only a workload that keeps a history reveals the bug. */
+  readonly needsHistory?: boolean;
   /** Conditions that reveal the bug soon; undefined if none are needed. */
   readonly conditions?: Partial<ClusterFaults>;
   readonly snapshots?: Partial<SnapshotConditions>;
@@ -82,13 +82,13 @@ export const NODE_MUTANTS: readonly NodeMutant[] = [
   {
     name: "takes the last events again for its rows when it begins anew",
     patchHistory: stepBack,
-    service: "exchange",
+    needsHistory: true,
     conditions: { nodes: 3, crashEveryMeanMs: 700, downMeanMs: 50, thinkMeanMs: 20 },
   },
   {
     name: "gives its rebuilt rows the events that were on their way to the old ones",
     overlooksGaps: true,
-    service: "exchange",
+    needsHistory: true,
     conditions: { nodes: 3, crashEveryMeanMs: 0, thinkMeanMs: 20 },
   },
   ...SNAPSHOT_MUTANTS,

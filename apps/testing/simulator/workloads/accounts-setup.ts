@@ -1,9 +1,15 @@
 import { Role } from "@lockstep/domain/contract/context";
-import { encodeRequest, type Requests } from "../../drawing/encode-request.ts";
+import type { MessageTypes } from "@lockstep/domain/contract/protocol";
+import {
+  encodeAccountsRequest,
+  type FieldsOf,
+  type RequestEncoder,
+  type RequestsOf,
+} from "../../drawing/request-encoder.ts";
 import type { WorkloadCommand } from "./workload.ts";
 
 export const OPERATOR: WorkloadCommand["caller"] = { principalId: 9_999, roles: Role.Operator };
-/** Account that receives the fees and the money for tickets. */
+/** Account that receives fees and proceeds. */
 export const HOUSE_ACCOUNT = 1;
 export const FIRST_ACCOUNT = 2;
 export const LAST_ACCOUNT = 9;
@@ -23,24 +29,33 @@ export function accountOf({ caller }: WorkloadCommand): number {
 }
 
 /** Encodes a request of the operator. */
-export function byOperator<Name extends keyof Requests>(
+export type OperatorCommands<Messages extends MessageTypes> = <Name extends keyof RequestsOf<Messages>>(
   name: Name,
-  fields: Requests[Name]["fields"],
-): WorkloadCommand {
-  return { caller: OPERATOR, message: encodeRequest(name, fields) };
-}
+  fields: FieldsOf<Messages, Name>,
+) => WorkloadCommand;
 
 /** Encodes a request of an account's owner. */
-export function by<Name extends keyof Requests>(
+export type OwnerCommands<Messages extends MessageTypes> = <Name extends keyof RequestsOf<Messages>>(
   accountId: number,
   name: Name,
-  fields: Requests[Name]["fields"],
-): WorkloadCommand {
-  return { caller: ownerOf(accountId), message: encodeRequest(name, fields) };
+  fields: FieldsOf<Messages, Name>,
+) => WorkloadCommand;
+
+export function operatorCommands<Messages extends MessageTypes>(
+  encode: RequestEncoder<Messages>,
+): OperatorCommands<Messages> {
+  return (name, fields) => ({ caller: OPERATOR, message: encode(name, fields) });
+}
+
+export function ownerCommands<Messages extends MessageTypes>(
+  encode: RequestEncoder<Messages>,
+): OwnerCommands<Messages> {
+  return (accountId, name, fields) => ({ caller: ownerOf(accountId), message: encode(name, fields) });
 }
 
 /** Creates assets from 1, the house's account, and accounts with some of every asset. */
 export function accountsSetup(assetCodes: readonly string[]): WorkloadCommand[] {
+  const byOperator = operatorCommands(encodeAccountsRequest);
   const commands = assetCodes.map((code) => byOperator("CreateAsset", { code, decimals: 2 }));
   for (let accountId = HOUSE_ACCOUNT; accountId <= LAST_ACCOUNT; accountId++) {
     commands.push(byOperator("OpenAccount", { ownerPrincipalId: FIRST_OWNER + accountId }));

@@ -22,7 +22,7 @@ import type { ClusterSimulationOptions } from "../cluster-simulation.ts";
 import { ClusterTrouble, type TroubledCluster } from "../faults/cluster-trouble.ts";
 import { CommandHistory } from "../history/command-history.ts";
 import { guardHandlers } from "../../machine/determinism-guard.ts";
-import { FoundingTrouble } from "../faults/founding-trouble.ts";
+import { BootstrapTrouble } from "../faults/bootstrap-trouble.ts";
 import { EventHistory } from "../history/event-history.ts";
 import { EventQueue } from "./event-queue.ts";
 import { HistoryRecorder } from "../history/history-recorder.ts";
@@ -61,7 +61,7 @@ export class SimulatedCluster implements TroubledCluster {
   private readonly rows = new Map<number, SimulatedRows>();
   readonly clients: SimulatedClient[] = [];
   readonly trouble: ClusterTrouble;
-  private readonly founding: FoundingTrouble;
+  private readonly bootstrap: BootstrapTrouble;
   readonly history: ClusterHistory;
   readonly recorder: HistoryRecorder = new HistoryRecorder(this.events);
   readonly commands: CommandHistory = new CommandHistory(this.recorder);
@@ -110,7 +110,7 @@ export class SimulatedCluster implements TroubledCluster {
     this.history = new ClusterHistory(reference, commands, published, disks, founders, snapshots);
     this.reads = new ReadHistory(reference, commands, this.recorder);
     this.trouble = new ClusterTrouble(this, options.script);
-    this.founding = new FoundingTrouble(this, this.stream(6), this.faults.foundingHoldUpMeanMs);
+    this.bootstrap = new BootstrapTrouble(this, this.stream(6), this.faults.foundingHoldUpMeanMs);
   }
 
   private makeDisks(): void {
@@ -174,7 +174,7 @@ export class SimulatedCluster implements TroubledCluster {
 
   /** Starts all nodes with empty disks. */
   found(): void {
-    this.founding.start(this.disks.keys());
+    this.bootstrap.start(this.disks.keys());
   }
 
   start(nodeId: number): void {
@@ -483,7 +483,7 @@ export class SimulatedCluster implements TroubledCluster {
     const { voters } = this.configuration;
     this.history.look(node);
     this.rows.get(nodeId)?.look();
-    this.founding.look(node);
+    this.bootstrap.look(node);
     this.checkVersion([...voters, ...this.configuration.voters].map(memberOf));
     if (node.node.standing.quarantine !== undefined) this.replaceSoon(node);
     if (this.history.elections === elections) return;

@@ -3,21 +3,19 @@ import { HistoryWriter } from "../../checkers/history-file.ts";
 import type { Random } from "../../drawing/random.ts";
 import { checkHistoryFile, describeReport } from "../../simulator/check-file.ts";
 import type { Cluster } from "../cluster.ts";
+import { productLoads } from "../tortured-products.ts";
 import { Customer } from "./customer.ts";
 import { DepositEvents, DepositLedger } from "../../processes/deposit-ledger.ts";
 import { ACCOUNT, ASSET } from "./people.ts";
 import { SavingsScript } from "./savings.ts";
 import type { Script } from "./script.ts";
-import { SeatsScript } from "./seats.ts";
 import { setUp } from "./setup.ts";
 import { Tally } from "./tally.ts";
-import { TradingScript } from "./trading.ts";
 
-const CUSTOMERS_OF_MARKET = 3;
-const CUSTOMERS_OF_SECTION = 3;
+const CUSTOMERS_OF_PRODUCT = 3;
 const CUSTOMERS_OF_ACCOUNT = 2;
 
-/** All clients of a run: a ledger of deposits, and customers of three services whose history is recorded. */
+/** All clients of a run: a ledger of deposits, and customers of each service whose history is recorded. */
 export class Load {
   readonly tally: Tally = new Tally();
   private readonly ledger: DepositLedger;
@@ -40,24 +38,22 @@ export class Load {
       { timeoutMs: 3_000, sendEveryMs: 10, tally: this.tally },
     );
     this.witness = new DepositEvents(cluster.connect(2), ACCOUNT.counted);
-    const market = new TradingScript();
-    const section = new SeatsScript();
+    const ofProducts = productLoads.map(({ newScript }) => newScript());
     const savings = ACCOUNT.savers.map((accountId) => new SavingsScript(accountId));
-    const scripts = [market, section, ...savings];
+    const scripts = [...ofProducts, ...savings];
     this.historyPath = join(cluster.data, "history.jsonl");
     this.history = new HistoryWriter(this.historyPath, {
       isLogKnown: false,
       objects: Object.fromEntries(scripts.map(({ object, model }) => [object, model])),
     });
-    this.addCustomers(CUSTOMERS_OF_MARKET, market);
-    this.addCustomers(CUSTOMERS_OF_SECTION, section);
+    for (const script of ofProducts) this.addCustomers(CUSTOMERS_OF_PRODUCT, script);
     for (const script of savings) this.addCustomers(CUSTOMERS_OF_ACCOUNT, script);
   }
 
   /** Creates the data that the customers need. */
   static async open(cluster: Cluster, random: Random): Promise<Load> {
     const client = cluster.connect(1);
-    await setUp(client);
+    await setUp(client, productLoads);
     cluster.disconnect(client);
     return new Load(cluster, random);
   }

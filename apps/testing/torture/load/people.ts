@@ -7,13 +7,13 @@ export const OPERATOR: Caller = { principalId: 1, roles: Role.Operator };
 export const ASSET = { base: 1, quote: 2 };
 export const ACCOUNT: {
   readonly house: number;
-  readonly traders: readonly number[];
-  readonly guests: readonly number[];
+  /** Accounts with plenty of both assets, for the customers of products. */
+  readonly funded: readonly number[];
   /** Accounts with deposits and withdrawals that a model follows. */
   readonly savers: readonly number[];
   /** Account with the deposits that the ledger counts. */
   readonly counted: number;
-} = { house: 1, traders: [2, 3], guests: [4, 5], savers: [6, 7, 8], counted: 9 };
+} = { house: 1, funded: [2, 3, 4, 5], savers: [6, 7, 8], counted: 9 };
 export const ACCOUNTS = 9;
 
 /** Returns the principal that owns an account. */

@@ -1,5 +1,5 @@
 import type { ModelChoice } from "../../checkers/history-file.ts";
-import { encodeRequest } from "../../drawing/encode-request.ts";
+import { encodeAccountsRequest } from "../../drawing/request-encoder.ts";
 import type { Random } from "../../drawing/random.ts";
 import { decodeAccountsReply } from "@lockstep/domain/accounts/accounts-messages";
 import type { AccountInput, AccountOutput } from "../../models/account-model.ts";
@@ -29,8 +29,8 @@ export class SavingsScript implements Script<AccountInput, AccountOutput> {
     const { accountId } = this;
     const isQuery = input.kind === "balance";
     const message = isQuery
-      ? encodeRequest("Balances", { accountId })
-      : encodeRequest(input.kind === "deposit" ? "Deposit" : "Withdraw", {
+      ? encodeAccountsRequest("Balances", { accountId })
+      : encodeAccountsRequest(input.kind === "deposit" ? "Deposit" : "Withdraw", {
           accountId,
           assetId,
           amount: input.amount,

@@ -1,6 +1,17 @@
 import type { Caller } from "@lockstep/domain/contract/cluster-port";
+import type { Contract } from "@lockstep/domain/contract/contract";
 import type { ModelChoice } from "../../checkers/history-file.ts";
 import type { Random } from "../../drawing/random.ts";
+
+/** A product's part of the load of the torture test; its `testing/torture/index.ts` exports it as `load`. */
+export interface ProductLoad {
+  /** Contract of the service that the customers use. */
+  readonly contract: Contract;
+  /** Commands of the operator, sent when the assets and accounts of `people.ts` exist. */
+  readonly setup: readonly Uint8Array[];
+  /** Creates the script of the customers for one run. */
+  readonly newScript: () => Script<unknown, unknown>;
+}
 
 /** A command or a linearizable query with its caller. */
 export interface Request {
@@ -9,7 +20,7 @@ export interface Request {
   readonly isQuery: boolean;
 }
 
-/** Requests of the customers of one object, such as a market, in the terms of its model; one script for all of them. */
+/** Requests of the customers of one object, in the terms of its model; one script for all of them. */
 export interface Script<Input, Output> {
   /** Name of the object in the history. */
   readonly object: string;
