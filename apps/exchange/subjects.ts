@@ -2,7 +2,7 @@ import { type Entity, valuesOf } from "@lockstep/cluster/time-travel/entity";
 import { entitiesWithId, idFrom, type Subject } from "@lockstep/cluster/time-travel/subject";
 import { ASSETS_MAX } from "@lockstep/domain/accounts/ledger";
 import { partsOfChart } from "@lockstep/domain/ticketing/halls/catalogue-state";
-import { seatKey, spellingsOf } from "@lockstep/domain/ticketing/seating/seat-reader";
+import { seatKey, spellingsOf } from "@lockstep/domain/ticketing/seating/seat-keys";
 
 /** A seat: `1:A12` as on the ticket, or `1:17` by its index in the chart. */
 export const seatSubject: Subject = {

@@ -6,7 +6,7 @@ import type { SettingsCheck } from "../consistency/shared-settings.ts";
 import type { DiskSpace } from "../log/disk/disk-space.ts";
 import { memberOf } from "../members/member-id.ts";
 import type { NodeMembership } from "../members/node-membership.ts";
-import { Role } from "../raft/core.ts";
+import { Role } from "../raft/role.ts";
 
 interface NodeStandingParts extends NodeCore {
   readonly members: NodeMembership;

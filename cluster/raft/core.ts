@@ -10,15 +10,9 @@ import {
   type Membership,
   restoreMembership,
 } from "./configuration.ts";
-import {
-  answerVote,
-  drawElectionTimeout,
-  type ElectionCause,
-  leaderRemoved,
-  stepCandidate,
-  stepTerm,
-  tickElection,
-} from "./election.ts";
+import { answerVote, drawElectionTimeout, type ElectionCause, stepTerm, tickElection } from "./election.ts";
+import { stepCandidate } from "./candidate.ts";
+import { leaderRemoved } from "./leadership-transfer.ts";
 import { stepFollower } from "./follower.ts";
 import { LOCAL_APPEND, LOCAL_APPLY, type Message, MessageType } from "./message.ts";
 import { type Observer, type RaftOptions, type RaftSettings, settle } from "./options.ts";
@@ -26,19 +20,10 @@ import { Inflights, Progress } from "./progress.ts";
 import { type Acknowledged, jointCommittedIndex, Votes } from "./quorum.ts";
 import { RaftLog } from "./raft-log.ts";
 import { ReadIndex, type ReadState } from "./read-index.ts";
-import {
-  appendEmptyEntry,
-  broadcastAppend,
-  proposeLeaveJoint,
-  sendNewEntries,
-  stepLeader,
-  tickLeader,
-} from "./replication.ts";
+import { appendEmptyEntry, proposeLeaveJoint, stepLeader, tickLeader } from "./replication.ts";
+import { broadcastAppend, sendNewEntries } from "./broadcast.ts";
 import { entriesSizeBytes, type Entry, payloadSizeBytes, type Snapshot } from "./storage.ts";
-
-/** Role of a member in its term. (Raft, section 5.1; pre-candidate: dissertation, 9.6.) */
-export const Role = { Follower: 0, PreCandidate: 1, Candidate: 2, Leader: 3 } as const;
-export type Role = (typeof Role)[keyof typeof Role];
+import { Role } from "./role.ts";
 
 /**
  * Result of a step. ok: the core took the message, or rightly ignored it. dropped: the proposal is not in the log and
@@ -49,7 +34,7 @@ export type StepResult = "ok" | "dropped";
 /**
  * The state of one member, and its changes of role. (Raft, figure 2 and section 5.1.)
  *
- * `step` hands each message to the file of the section that has its rules: election.ts (5.2), replication.ts and follower.ts
+ * `step` hands each message to the file of the section that has its rules: election.ts and candidate.ts (5.2), replication.ts and follower.ts
  * (5.3), read-index.ts (8). A node drives the core through raft.ts.
  */
 export class RaftCore implements Acknowledged {

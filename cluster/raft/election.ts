@@ -1,13 +1,12 @@
 import { allVoters } from "./configuration.ts";
-import { type RaftCore, Role, type StepResult } from "./core.ts";
-import { handleAppend, handleHeartbeat, handleSnapshot } from "./follower.ts";
+import type { RaftCore } from "./core.ts";
+import { Role } from "./role.ts";
 import { CONTEXT_TRANSFER, createMessage, type Message, MessageType } from "./message.ts";
-import type { Progress } from "./progress.ts";
 import { VoteResult } from "./quorum.ts";
-import { broadcastAppend, broadcastHeartbeat, sendAppend } from "./replication.ts";
+import { broadcastAppend } from "./broadcast.ts";
 import { EntryKind } from "./storage.ts";
 
-// Leader election and the comparison of terms (Raft, 5.1, 5.2, 5.4.1), then leadership transfer (dissertation, 3.10).
+// Leader election and the comparison of terms (Raft, 5.1, 5.2, 5.4.1).
 
 /** Reason for a campaign. */
 export type ElectionCause =
@@ -128,32 +127,8 @@ export function answerVote(core: RaftCore, message: Message): void {
   }
 }
 
-/** A candidate or pre-candidate receives a message of its term. (Raft, section 5.2.) */
-export function stepCandidate(core: RaftCore, message: Message): StepResult {
-  const ownReply = core.role === Role.PreCandidate ? MessageType.PreVoteReply : MessageType.VoteReply;
-  switch (message.type) {
-    case MessageType.Propose:
-      return "dropped";
-    case MessageType.Append:
-      core.becomeFollower(message.term, message.from); // Another candidate was elected in this term.
-      handleAppend(core, message);
-      break;
-    case MessageType.Heartbeat:
-      core.becomeFollower(message.term, message.from);
-      handleHeartbeat(core, message);
-      break;
-    case MessageType.Snapshot:
-      core.becomeFollower(message.term, message.from);
-      handleSnapshot(core, message);
-      break;
-    case ownReply:
-      countVote(core, message);
-      break;
-  }
-  return "ok";
-}
-
-function countVote(core: RaftCore, message: Message): void {
+/** Counts the reply to a vote or pre-vote, and acts on the result once a quorum has decided. */
+export function countVote(core: RaftCore, message: Message): void {
   if (learnCommitOfVoter(core, message)) return; // The configuration of this campaign is no longer in force.
   core.votes.record(message.from, !message.reject);
   const result = core.votes.result(core.configuration);
@@ -247,58 +222,4 @@ function giveUpIfChanged(core: RaftCore): boolean {
   if (core.role === Role.Follower || !hasUnappliedChange(core)) return false;
   core.becomeFollower(core.term, 0);
   return true;
-}
-
-/**
- * Transfers leadership to a voter: the leader brings its log up to date, then asks it to campaign at once. Until then, or
- * for one election time-out, the leader takes no proposals. (Dissertation, 3.10.)
- */
-export function transferLeadership(core: RaftCore, peer: number, member: Progress): void {
-  if (member.isLearner || core.transferee === peer) return;
-  core.transferee = 0;
-  if (peer === core.id) return; // Asked for itself, the leader only ends the transfer to another.
-  core.observe?.(core, { kind: "transfer-started", peer });
-  core.electionElapsedTicks = 0; // The successor has one election time-out.
-  core.transferee = peer;
-  if (member.match === core.log.lastIndex) {
-    sendTimeoutNow(core, peer);
-  } else {
-    sendAppend(core, peer, true);
-  }
-}
-
-/** Asks a follower to campaign without waiting for its election time-out. */
-export function sendTimeoutNow(core: RaftCore, peer: number): void {
-  core.send(createMessage(MessageType.TimeoutNow, peer));
-}
-
-/**
- * Begins to hand over: the leader has applied the change that removes it, or that makes it a learner. (Raft, section 6.) The
- * others then wait for no time-out.
- */
-export function leaderRemoved(core: RaftCore): void {
-  if (core.removedElapsedTicks >= 0) return;
-  core.removedElapsedTicks = 0;
-  core.transferee = 0;
-  broadcastHeartbeat(core); // The others must know that the change is committed, or they cannot campaign.
-}
-
-/** A removed leader asks the voter with the longest log to campaign, at each heartbeat for one election time-out. */
-export function offerLeadership(core: RaftCore): void {
-  if (core.removedElapsedTicks < 0) return;
-  core.removedElapsedTicks += core.settings.heartbeatTicks;
-  if (core.removedElapsedTicks > core.settings.electionTimeoutTicks) {
-    core.becomeFollower(core.term, 0);
-    return;
-  }
-  const successor = longestLog(core);
-  if (successor !== 0) sendTimeoutNow(core, successor);
-}
-
-function longestLog(core: RaftCore): number {
-  let best = 0;
-  for (const id of core.configuration.voters) {
-    if (id !== core.id && (best === 0 || core.indexOf(id) > core.indexOf(best))) best = id;
-  }
-  return best;
 }

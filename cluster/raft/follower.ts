@@ -1,5 +1,6 @@
 import { assert } from "../assert.ts";
-import { type RaftCore, Role, type StepResult } from "./core.ts";
+import type { RaftCore, StepResult } from "./core.ts";
+import { Role } from "./role.ts";
 import { campaign, drawElectionTimeout } from "./election.ts";
 import { createMessage, type Message, MessageType } from "./message.ts";
 

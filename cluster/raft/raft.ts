@@ -1,7 +1,8 @@
 import { assert } from "../assert.ts";
 import { allVoters } from "./configuration.ts";
 import type { Configuration, ConfigurationChange } from "./configuration.ts";
-import { RaftCore, Role } from "./core.ts";
+import { RaftCore } from "./core.ts";
+import { Role } from "./role.ts";
 import type { StepResult } from "./core.ts";
 import { campaign, comesLast, hastenElection } from "./election.ts";
 import { createMessage, isLocal, isReply, LOCAL_APPEND, LOCAL_APPLY, MessageType } from "./message.ts";
@@ -10,13 +11,8 @@ import type { ChangeRefusal, RaftOptions } from "./options.ts";
 import { ProgressState } from "./progress.ts";
 import type { Progress } from "./progress.ts";
 import type { ReadState } from "./read-index.ts";
-import {
-  broadcastHeartbeat,
-  changeRefusal,
-  peerUnreachable,
-  proposalRefusal,
-  snapshotSent,
-} from "./replication.ts";
+import { changeRefusal, peerUnreachable, proposalRefusal, snapshotSent } from "./replication.ts";
+import { broadcastHeartbeat } from "./broadcast.ts";
 import type { ProposalRefusal } from "./replication.ts";
 import { entriesSizeBytes, EntryKind } from "./storage.ts";
 import type { Entry, HardState, Snapshot } from "./storage.ts";

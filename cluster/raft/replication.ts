@@ -1,13 +1,14 @@
 import { assert } from "../assert.ts";
 import { type ConfigurationChange, isJoint, LEAVE_JOINT } from "./configuration.ts";
 import type { RaftCore, StepResult } from "./core.ts";
-import { offerLeadership, sendTimeoutNow, transferLeadership } from "./election.ts";
-import { createMessage, type Message, MessageType, NO_ENTRIES } from "./message.ts";
+import { offerLeadership, sendTimeoutNow, transferLeadership } from "./leadership-transfer.ts";
+import { createMessage, type Message, MessageType } from "./message.ts";
 import type { ChangeRefusal } from "./options.ts";
 import { type Progress, ProgressState } from "./progress.ts";
 import { jointVoteResult, VoteResult } from "./quorum.ts";
 import { releaseEarlyReads, stepRead, stepReadAcknowledgement } from "./read-index.ts";
-import { type Entry, EntryKind, NO_TERM, payloadSizeBytes } from "./storage.ts";
+import { type Entry, EntryKind, payloadSizeBytes } from "./storage.ts";
+import { broadcastAppend, sendAppend, broadcastHeartbeat } from "./broadcast.ts";
 
 // Log replication by the leader (Raft, section 5.3), from a proposal to its commit. The other side is in follower.ts.
 
@@ -224,74 +225,4 @@ function appendEntries(core: RaftCore, entries: readonly Entry[]): void {
   const own = createMessage(MessageType.AppendReply, core.id);
   own.index = lastIndex;
   core.send(own);
-}
-
-/** Sends all members the entries that they lack, or else the commit index alone. */
-export function broadcastAppend(core: RaftCore): void {
-  for (const id of core.progress.keys()) {
-    if (id !== core.id) sendAppend(core, id, true);
-  }
-}
-
-/** Sends entries to the members that lack some, and nothing to the others. */
-export function sendNewEntries(core: RaftCore): void {
-  for (const id of core.progress.keys()) {
-    if (id !== core.id) sendAppend(core, id, false);
-  }
-}
-
-/**
- * Sends a member its next entries, or a snapshot if they are trimmed. (Raft, sections 5.3 and 7.)
- *
- * @param evenIfEmpty an append without entries still carries the commit index, and probes whether the logs match
- * @returns whether a message was sent
- */
-export function sendAppend(core: RaftCore, to: number, evenIfEmpty: boolean): boolean {
-  const member = core.progress.get(to)!;
-  if (member.isPaused) return false;
-  const { log, settings } = core;
-  const previousIndex = member.next - 1;
-  const previousTerm = log.term(previousIndex);
-  if (previousTerm === NO_TERM) return sendSnapshot(core, to, member);
-
-  // An empty append passes a full window: if everything in the window was lost, only a rejection shows it.
-  const isWindowFull = member.state === ProgressState.Replicate && member.inflights.isFull;
-  const entries = isWindowFull ? NO_ENTRIES : log.entriesFrom(member.next, settings.appendBytesMax);
-  if (entries === null) return sendSnapshot(core, to, member);
-  if (entries.length === 0 && !evenIfEmpty) return false;
-
-  const message = createMessage(MessageType.Append, to);
-  message.index = previousIndex;
-  message.logTerm = previousTerm;
-  message.entries = entries;
-  message.commit = log.commitIndex;
-  core.send(message);
-  member.sentEntries(entries.length, payloadSizeBytes(entries));
-  member.sentCommit(log.commitIndex);
-  return true;
-}
-
-function sendSnapshot(core: RaftCore, to: number, member: Progress): boolean {
-  if (!member.isRecentlyActive) return false; // The member would not receive it.
-  const snapshot = core.log.tail.snapshot ?? core.log.storage.snapshot();
-  if (snapshot === null) return false;
-  member.becomeSnapshot(snapshot.index);
-  const message = createMessage(MessageType.Snapshot, to);
-  message.snapshot = snapshot;
-  core.send(message);
-  return true;
-}
-
-/** Sends heartbeats to all members. They carry the token of the reads that wait (read-index.ts). */
-export function broadcastHeartbeat(core: RaftCore): void {
-  const token = core.reads.closeToken();
-  for (const [id, member] of core.progress) {
-    if (id === core.id) continue;
-    const message = createMessage(MessageType.Heartbeat, id);
-    // Not beyond what is known to match: the follower's log may hold other entries there.
-    message.commit = Math.min(member.match, core.log.commitIndex);
-    message.context = token;
-    core.send(message);
-    member.sentCommit(message.commit);
-  }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { MemoryStorage } from "../raft/memory-storage.ts";
 import { MessageType } from "../raft/message.ts";
-import { Role } from "../raft/core.ts";
+import { Role } from "../raft/role.ts";
 import { entry, Group, logOf, Member, message } from "./raft-group.ts";
 
 const VOTERS = { voters: [1, 2, 3] };

@@ -3,7 +3,7 @@ import { ChangeType, Transition } from "../raft/configuration.ts";
 import { EntryKind } from "../raft/storage.ts";
 import { MemoryStorage } from "../raft/memory-storage.ts";
 import { MessageType } from "../raft/message.ts";
-import { Role } from "../raft/core.ts";
+import { Role } from "../raft/role.ts";
 import { Group, logOf, Member, message } from "./raft-group.ts";
 
 describe("Raft, section 8", () => {

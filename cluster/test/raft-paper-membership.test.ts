@@ -3,7 +3,7 @@ import { ChangeType, EMPTY_CONFIGURATION, LEAVE_JOINT, Transition } from "../raf
 import type { ConfigurationChange, MemberChange } from "../raft/configuration.ts";
 import { MemoryStorage } from "../raft/memory-storage.ts";
 import { MessageType } from "../raft/message.ts";
-import { Role } from "../raft/core.ts";
+import { Role } from "../raft/role.ts";
 import { encodeChange, Group } from "./raft-group.ts";
 
 const add = (id: number): MemberChange => ({ type: ChangeType.AddVoter, id });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { LEAVE_JOINT } from "../raft/configuration.ts";
 import { MemoryStorage } from "../raft/memory-storage.ts";
 import { type AppendTask, Raft } from "../raft/raft.ts";
-import { Role } from "../raft/core.ts";
+import { Role } from "../raft/role.ts";
 
 const codec = {
   empty: () => new Uint8Array(0),

@@ -50,7 +50,7 @@ function claimHolds(office: BoxOffice, claims: Map<number, Claims>, found: strin
     const holdId = holds.id[slot];
     pendingCount++;
     if (holds.find(holdId) !== slot) found.push(`hold ${holdId} is in slot ${slot}, where none looks`);
-    const show = office.showOf(slot);
+    const show = office.holds.showAt(slot);
     const claim = claims.get(holds.showId[slot])!;
     const count = holds.count[slot];
     const area = holds.area[slot];

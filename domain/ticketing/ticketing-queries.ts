@@ -1,7 +1,6 @@
-import { Desk } from "./desk.ts";
 import { type Context, Role } from "../contract/context.ts";
 import type { Chart } from "./halls/chart.ts";
-import { noSlot } from "./holds/hold-table.ts";
+import { noSlot, type HoldTable } from "./holds/hold-table.ts";
 import { noSection } from "./office/office-change.ts";
 import { nameSeat, seatNameOf } from "./seating/seat-names.ts";
 import { seatPrice } from "./prices/seat-price.ts";
@@ -20,38 +19,54 @@ import {
 } from "./ticketing-messages.ts";
 import { door } from "./ticketing-roles.ts";
 import { DOOR_READS_TICKETS } from "./ticketing-versions.ts";
+import type { TicketTable } from "./tickets/ticket-table.ts";
+import type { PaymentBook } from "./payments/payment-book.ts";
+import type { Permissions } from "./office/permissions.ts";
+import type { Catalogue } from "./halls/catalogue.ts";
 
 const ticketReaders: number = door | Role.Viewer;
 
 /** Most entries of one list. A query for the next page names the last entry. */
 const listMax = 100;
 
+interface Parts {
+  readonly catalogue: Catalogue;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+  readonly payments: PaymentBook;
+  readonly permissions: Permissions;
+}
+
 /** Answers the queries of the box office. Cold path. */
-export class TicketingQueries extends Desk {
+export class TicketingQueries {
+  constructor(private readonly parts: Parts) {}
+
   onShows(query: Decoder<"Shows">, context: Context): void {
+    const { catalogue } = this.parts;
     const after = query.hasAfterShowId ? query.afterShowId : 0;
-    const ids = [...this.office.catalogue.shows.keys()].filter((id) => id > after).sort((a, b) => a - b);
+    const ids = [...catalogue.shows.keys()].filter((id) => id > after).sort((a, b) => a - b);
     new encoders.ShowList().reply(context).set({
       isLast: ids.length <= listMax,
-      shows: ids.slice(0, listMax).map((showId) => listed(this.office.catalogue.shows.get(showId)!)),
+      shows: ids.slice(0, listMax).map((showId) => listed(catalogue.shows.get(showId)!)),
     });
   }
 
   onShow(query: Decoder<"Show">, context: Context): void {
-    const show = this.office.catalogue.shows.get(query.showId);
+    const show = this.parts.catalogue.shows.get(query.showId);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, query.showId);
     new encoders.ShowDetails().reply(context).set(detailsOf(show, context.now));
   }
 
   onFreePlaces({ showId }: Decoder<"FreePlaces">, context: Context): void {
-    const show = this.office.catalogue.shows.get(showId);
+    const show = this.parts.catalogue.shows.get(showId);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
     const sections = Array.from(show.sectionFree, (free) => ({ freeCount: Math.max(0, free) }));
     new encoders.FreePlaceList().reply(context).set({ showId, sections });
   }
 
   onHalls({ hasAfterChartId, afterChartId }: Decoder<"Halls">, context: Context): void {
-    const { charts, plans } = this.office.catalogue;
+    const { charts, plans } = this.parts.catalogue;
     const after = hasAfterChartId ? afterChartId : 0;
     const ids = [...plans.keys()].filter((id) => id > after).sort((a, b) => a - b);
     const halls = ids.slice(0, listMax).map((id) => charts.get(id)!);
@@ -67,7 +82,7 @@ export class TicketingQueries extends Desk {
 
   onNextPrices(query: Decoder<"NextPrices">, context: Context): void {
     const { showId, afterUs = context.now } = query.toObject();
-    const show = this.office.catalogue.shows.get(showId);
+    const show = this.parts.catalogue.shows.get(showId);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
     const { lists } = show.tariff;
     const times = lists
@@ -79,12 +94,12 @@ export class TicketingQueries extends Desk {
   }
 
   onNextShowId(_query: Decoder<"NextShowId">, context: Context): void {
-    const { shows, pastShowIds } = this.office.catalogue;
+    const { shows, pastShowIds } = this.parts.catalogue;
     new encoders.FreeShowId().reply(context).showId = 1 + Math.max(pastShowIds.highest(), ...shows.keys());
   }
 
   onChart(query: Decoder<"Chart">, context: Context): void {
-    const chart = this.office.catalogue.charts.get(query.chartId);
+    const chart = this.parts.catalogue.charts.get(query.chartId);
     if (chart === undefined) return context.reject(RejectionCode.UnknownChart, query.chartId);
     new encoders.ChartDetails().reply(context).set({
       chartId: chart.id,
@@ -104,7 +119,7 @@ export class TicketingQueries extends Desk {
   }
 
   onSectionSeats(query: Decoder<"SectionSeats">, context: Context): void {
-    const chart = this.office.catalogue.charts.get(query.chartId);
+    const chart = this.parts.catalogue.charts.get(query.chartId);
     if (chart === undefined) return context.reject(RejectionCode.UnknownChart, query.chartId);
     const section = query.sectionNumber - 1;
     if (chart.sections[section]?.kind !== SectionKind.Seated) {
@@ -127,7 +142,7 @@ export class TicketingQueries extends Desk {
 
   onSeatMap(query: Decoder<"SeatMap">, context: Context): void {
     const { showSectionId } = query;
-    const show = this.office.catalogue.shows.get(Math.floor(showSectionId / 1_000));
+    const show = this.parts.catalogue.shows.get(Math.floor(showSectionId / 1_000));
     if (show === undefined) {
       return context.reject(RejectionCode.UnknownShow, Math.floor(showSectionId / 1_000));
     }
@@ -154,7 +169,7 @@ export class TicketingQueries extends Desk {
   }
 
   onHold(query: Decoder<"Hold">, context: Context): void {
-    const { holds } = this.office;
+    const { holds, payments } = this.parts;
     const slot = holds.find(query.holdId);
     // Holds of other customers look like unknown ones. Ids are consecutive, so any other reply would disclose
     // the holders.
@@ -171,11 +186,11 @@ export class TicketingQueries extends Desk {
     if (holds.area[slot] !== noSection) details.sectionNumber = holds.area[slot] + 1;
     details.status = holds.status[slot] as HoldStatus;
     details.isExtended = holds.extended[slot] !== 0;
-    const paymentId = this.office.payments.underWayFor(query.holdId);
+    const paymentId = payments.underWayFor(query.holdId);
     if (paymentId !== undefined) details.paymentId = paymentId;
     if (holds.firstTicketId[slot] !== 0) details.firstTicketId = holds.firstTicketId[slot];
     if (holds.status[slot] !== HoldStatus.Pending) return;
-    const show = this.office.showOf(slot);
+    const show = holds.showAt(slot);
     const { seats } = details;
     let nth = 0;
     for (let seat = holds.firstSeat[slot]; seat !== noSeat; seat = show.seatAfter(seat)) {
@@ -193,7 +208,7 @@ export class TicketingQueries extends Desk {
 
   onHolds(query: Decoder<"Holds">, context: Context): void {
     const { accountId } = query;
-    const { holds } = this.office;
+    const { holds } = this.parts;
     if (!this.mayRead(accountId, context)) return;
     const after = query.hasAfterHoldId ? query.afterHoldId : 0;
     const slots = holds
@@ -215,7 +230,7 @@ export class TicketingQueries extends Desk {
 
   onTicket(query: Decoder<"Ticket">, context: Context): void {
     const { ticketId } = query;
-    const { tickets } = this.office;
+    const { tickets } = this.parts;
     const isThere = tickets.has(ticketId);
     if (isThere && this.isOwn(tickets.accountOf(ticketId), context)) {
       new encoders.TicketDetails()
@@ -231,7 +246,7 @@ export class TicketingQueries extends Desk {
 
   onTickets(query: Decoder<"Tickets">, context: Context): void {
     const { accountId } = query;
-    const { tickets } = this.office;
+    const { tickets } = this.parts;
     if (!this.mayRead(accountId, context)) return;
     const found: number[] = [];
     const next = (ticketId: number): number => tickets.nextOf("accountId", accountId, ticketId);
@@ -246,7 +261,7 @@ export class TicketingQueries extends Desk {
 
   /** Finds the index range of a section's seats, without a search in large sealed charts. */
   private seatsOfSection(chart: Chart, section: number): { firstSeat: number; endSeat: number } {
-    const plan = this.office.catalogue.plans.get(chart.id);
+    const plan = this.parts.catalogue.plans.get(chart.id);
     if (plan !== undefined) {
       const { sectionFirstRow, rowFirstSeat } = plan;
       const firstSeat = rowFirstSeat[sectionFirstRow[section]];
@@ -259,12 +274,12 @@ export class TicketingQueries extends Desk {
   }
 
   private isOwn(accountId: number, context: Context): boolean {
-    return this.office.mayRead(accountId, context) === 0;
+    return this.parts.permissions.mayRead(accountId, context) === 0;
   }
 
   /** Rejects unless the caller may act for the account. */
   private mayRead(accountId: number, context: Context): boolean {
-    const code = this.office.mayRead(accountId, context);
+    const code = this.parts.permissions.mayRead(accountId, context);
     if (code !== 0) context.reject(code, accountId);
     return code === 0;
   }
@@ -272,7 +287,7 @@ export class TicketingQueries extends Desk {
   private priceParts(
     ticketId: number,
   ): Pick<Message<"TicketDetails">, "priceType" | "feeAmount" | "taxAmount"> {
-    const { tickets, shows } = this.office;
+    const { tickets, shows } = this.parts;
     const { showId, price, fee, priceType } = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const taxAmount = taxIn(price[at] - fee[at], shows.get(showId[at])!.terms.taxPpm);
@@ -280,7 +295,7 @@ export class TicketingQueries extends Desk {
   }
 
   private ticketOf(ticketId: number): Message<"TicketDetails"> {
-    const { tickets, shows } = this.office;
+    const { tickets, shows } = this.parts;
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const { chart } = shows.get(page.showId[at])!.plan;

@@ -3,37 +3,37 @@ import type { ArrayCopier, Bound, Context, StateReader, StateWriter } from "../c
 import type { Lifecycle } from "../contract/service.ts";
 import { StoredState } from "../contract/state/stored-state.ts";
 import type { InvoiceDesk } from "./books/invoice-desk.ts";
-import { OwedMoneyDesk } from "./books/owed-money-desk.ts";
+import type { OwedMoneyDesk } from "./books/owed-money-desk.ts";
 import { BoxOffice } from "./office/box-office.ts";
 import { Catalogue } from "./halls/catalogue.ts";
-import { ChartDesk } from "./halls/chart-desk.ts";
-import { HoldCounter } from "./holds/hold-counter.ts";
+import type { ChartDesk } from "./halls/chart-desk.ts";
+import type { HoldCounter } from "./holds/hold-counter.ts";
 import type { AfterSaleDesk } from "./after-sale/after-sale-desk.ts";
-import type { TicketExchange } from "./after-sale/ticket-exchange.ts";
 import type { QueueDesk } from "./fairness/queue-desk.ts";
-import { VoucherDesk } from "./fairness/voucher-desk.ts";
+import type { VoucherDesk } from "./fairness/voucher-desk.ts";
 import type { WaitingListDesk } from "./fairness/waiting-list-desk.ts";
 import type { ShowArchive } from "./shows/show-archive.ts";
-import { DoorDesk } from "./door/door-desk.ts";
+import type { DoorDesk } from "./door/door-desk.ts";
 import { mailParts } from "./mails/mail-book.ts";
 import type { MailDesk } from "./mails/mail-desk.ts";
 import { numberAfterRestore } from "./office/restored-numbers.ts";
 import type { TicketingState } from "./office/ticketing-state.ts";
 import type { PaymentDesk } from "./payments/payment-desk.ts";
-import { ContactDesk } from "./customers/contact-desk.ts";
-import { ShowDesk } from "./shows/show-desk.ts";
-import { ShowReport } from "./shows/show-report.ts";
-import { TakingsReport } from "./shows/takings-report.ts";
+import type { ContactDesk } from "./customers/contact-desk.ts";
+import type { ShowDesk } from "./shows/show-desk.ts";
+import type { ShowReport } from "./shows/show-report.ts";
+import type { TakingsReport } from "./shows/takings-report.ts";
 import { confirmCustomer } from "./fairness/proofs.ts";
-import { SeriesDesk } from "./series/series-desk.ts";
-import { SubscriptionDesk } from "./series/subscription-desk.ts";
+import type { SeriesDesk } from "./series/series-desk.ts";
+import type { SubscriptionDesk } from "./series/subscription-desk.ts";
 import { answerFigures } from "./shows/office-figures.ts";
 import type { Settlement } from "./shows/settlement.ts";
 import { violations } from "./ticketing-invariants.ts";
 import { type TicketingLimits, ticketingLimits } from "./ticketing-limits.ts";
 import type { Decoder } from "./ticketing-messages.ts";
-import { TicketingQueries } from "./ticketing-queries.ts";
+import type { TicketingQueries } from "./ticketing-queries.ts";
 import { ticketingState } from "./ticketing-snapshot.ts";
+import { createHandlers, type OfficeHandlers } from "./office/office-handlers.ts";
 
 const wholeState = new StoredState<TicketingState>([ticketingState, ...mailParts]);
 
@@ -41,76 +41,77 @@ const wholeState = new StoredState<TicketingState>([ticketingState, ...mailParts
 export class Ticketing implements Lifecycle {
   readonly catalogue: Catalogue;
   readonly office: BoxOffice;
+  readonly handlers: OfficeHandlers;
   // prettier-ignore
   readonly handledBy: readonly [
     ChartDesk, ShowDesk, ShowArchive, HoldCounter, DoorDesk, AfterSaleDesk, QueueDesk, VoucherDesk,
     WaitingListDesk, SeriesDesk, SubscriptionDesk, Settlement, PaymentDesk, ShowReport, TakingsReport,
     ContactDesk, MailDesk, InvoiceDesk, OwedMoneyDesk, TicketingQueries,
   ];
-  private readonly showDesk: ShowDesk;
-  private readonly afterSaleDesk: AfterSaleDesk;
-  private readonly ticketExchange: TicketExchange;
 
   /** @param accounts accounts that pay for the tickets */
   constructor(accounts: Accounts, limits: TicketingLimits = ticketingLimits) {
     this.catalogue = new Catalogue(accounts, limits);
     this.office = new BoxOffice(this.catalogue, accounts);
-    const { office } = this;
-    this.showDesk = new ShowDesk(office);
-    this.afterSaleDesk = office.afterSaleDesk;
-    this.ticketExchange = office.ticketExchange;
+    const handlers = (this.handlers = createHandlers(this.office));
     this.handledBy = [
-      new ChartDesk(office),
-      this.showDesk,
-      office.showArchive,
-      new HoldCounter(office),
-      new DoorDesk(office),
-      this.afterSaleDesk,
-      office.queueDesk,
-      new VoucherDesk(office),
-      office.waitingListDesk,
-      new SeriesDesk(office),
-      new SubscriptionDesk(office),
-      office.settlement,
-      office.paymentDesk,
-      new ShowReport(office),
-      new TakingsReport(office),
-      new ContactDesk(office),
-      office.mailDesk,
-      office.invoiceDesk,
-      new OwedMoneyDesk(office),
-      new TicketingQueries(office),
+      handlers.chartDesk,
+      handlers.showDesk,
+      handlers.showArchive,
+      handlers.holdCounter,
+      handlers.doorDesk,
+      handlers.afterSaleDesk,
+      handlers.queueDesk,
+      handlers.voucherDesk,
+      handlers.waitingListDesk,
+      handlers.seriesDesk,
+      handlers.subscriptionDesk,
+      handlers.settlement,
+      handlers.paymentDesk,
+      handlers.showReport,
+      handlers.takingsReport,
+      handlers.contactDesk,
+      handlers.mailDesk,
+      handlers.invoiceDesk,
+      handlers.owedMoneyDesk,
+      handlers.queries,
     ];
   }
 
   // These commands may free seats. The waiting list gets them first.
 
   onChangeSale(command: Decoder<"ChangeSale">, context: Context): void {
-    this.office.waitingListDesk.offerFreed(this.showDesk.changeSale(command, context), context);
+    this.handlers.waitingListDesk.offerFreed(this.handlers.showDesk.changeSale(command, context), context);
   }
 
   onChangeShow(command: Decoder<"ChangeShow">, context: Context): void {
     const { startsAt } = this.office.shows.get(command.showId)?.terms ?? {};
-    const show = this.showDesk.change(command, context);
-    this.office.waitingListDesk.offerFreed(show, context);
+    const show = this.handlers.showDesk.change(command, context);
+    this.handlers.waitingListDesk.offerFreed(show, context);
     const hasMoved = show !== undefined && show.terms.startsAt !== startsAt;
-    if (hasMoved) this.office.mailDesk.writeToAll("show-moved", show, context);
+    if (hasMoved) this.handlers.mailDesk.writeToAll("show-moved", show, context);
   }
 
   onChangeCapacity(command: Decoder<"ChangeCapacity">, context: Context): void {
-    this.office.waitingListDesk.offerFreed(this.showDesk.changeCapacity(command, context), context);
+    this.handlers.waitingListDesk.offerFreed(
+      this.handlers.showDesk.changeCapacity(command, context),
+      context,
+    );
   }
 
   onAssignSeats(command: Decoder<"AssignSeats">, context: Context): void {
-    this.office.waitingListDesk.offerFreed(this.showDesk.assignSeats(command, context), context);
+    this.handlers.waitingListDesk.offerFreed(this.handlers.showDesk.assignSeats(command, context), context);
   }
 
   onReturnTickets(command: Decoder<"ReturnTickets">, context: Context): void {
-    this.office.waitingListDesk.offerFreed(this.afterSaleDesk.return(command, context), context);
+    this.handlers.waitingListDesk.offerFreed(this.handlers.afterSaleDesk.return(command, context), context);
   }
 
   onExchangeTickets(command: Decoder<"ExchangeTickets">, context: Context): void {
-    this.office.waitingListDesk.offerFreed(this.ticketExchange.exchange(command, context), context);
+    this.handlers.waitingListDesk.offerFreed(
+      this.handlers.ticketExchange.exchange(command, context),
+      context,
+    );
   }
 
   onConfirmCustomer(command: Decoder<"ConfirmCustomer">, context: Context): void {

@@ -327,6 +327,23 @@ export const movedModules: Moves = {
   "exchange/javascript-core/{core-scripts, numbers, records, runtime}": TRANSLATOR,
   "cli/node-data/break-point#stoppingCore": TRANSLATOR,
 
+  // Modules that were split, so that no two import each other.
+  "cluster/raft/core#Role": "cluster/raft/role",
+  "cluster/raft/election#stepCandidate": "cluster/raft/candidate",
+  "cluster/raft/election#{leaderRemoved, offerLeadership, sendTimeoutNow, transferLeadership}":
+    "cluster/raft/leadership-transfer",
+  "cluster/raft/replication#{broadcastAppend, broadcastHeartbeat, sendAppend, sendNewEntries}":
+    "cluster/raft/broadcast",
+  "domain/contract/codec/growth#{findGrowth, firstVersion, unicodeSince}": "domain/contract/codec/shape",
+  "domain/ticketing/seating/seat-reader#{seatKey, spellingsOf}": "domain/ticketing/seating/seat-keys",
+  "domain/ticketing/desk#Desk": () => ({
+    value: [
+      "class { constructor(office) { this.office = office; } }",
+      "abstract new (office: <<domain/ticketing/office/box-office#BoxOffice>>) => Desk",
+    ],
+    type: "{ readonly office: <<domain/ticketing/office/box-office#BoxOffice>> }",
+  }),
+
   // Exports that follow from present ones.
   "domain/access/access-messages#*": ofMessages,
   "domain/accounts/accounts-messages#*": ofMessages,

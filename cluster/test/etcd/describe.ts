@@ -3,7 +3,7 @@ import { type Entry, EntryKind, type HardState, type Snapshot } from "../../raft
 import { LOCAL_APPEND, LOCAL_APPLY, type Message, MessageType } from "../../raft/message.ts";
 import { type Progress, ProgressState } from "../../raft/progress.ts";
 import type { AppendTask, ApplyTask, Ready } from "../../raft/raft.ts";
-import { Role } from "../../raft/core.ts";
+import { Role } from "../../raft/role.ts";
 import { decodeChange, isFirstVersion } from "./change-codec.ts";
 
 /** Names that etcd prints for the core's messages, so that its expectations can be compared. */

@@ -1,5 +1,6 @@
 import type { Field } from "../schema/schema.ts";
-import { blockLengthAt, firstVersion, growthOf, isWritten } from "./growth.ts";
+import { blockLengthAt, growthOf, isWritten } from "./growth.ts";
+import { firstVersion } from "./shape.ts";
 import { scalarOf } from "./scalar.ts";
 import type { Part, Shape } from "./shape.ts";
 import { elementSize, isArray, memberAccess, partsAfter, storedFields } from "./shape.ts";

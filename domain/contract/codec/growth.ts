@@ -1,5 +1,4 @@
-import type { Field } from "../schema/schema.ts";
-import { endOfField, rootOf, type Shape, storedFields } from "./shape.ts";
+import { endOfField, rootOf, type Shape, storedFields, firstVersion } from "./shape.ts";
 
 /**
  * Growth of a contract's messages over the versions. Encoders leave out parts that are newer than the version
@@ -7,23 +6,9 @@ import { endOfField, rootOf, type Shape, storedFields } from "./shape.ts";
  * never grew has the same bytes in every version. Foreign schemas have all parts in every message.
  */
 
-/** Returns the version that introduced the message. */
-export function firstVersion(shape: Shape): number {
-  const { schema, message } = rootOf(shape);
-  if (schema.isActivated !== true) return schema.version;
-  return Math.max(schema.firstVersion ?? Math.min(1, schema.version), message?.since ?? 0);
-}
-
 /** Returns the later versions that added parts to the message, ascending. */
 export function growthOf(shape: Shape): readonly number[] {
   return rootOf(shape).growth;
-}
-
-/** Finds the versions that added parts, once for each message. */
-export function findGrowth(root: Shape): readonly number[] {
-  if (root.schema.isActivated !== true) return [];
-  const first = firstVersion(root);
-  return [...new Set(sincesOf(root))].filter((since) => since > first).sort((a, b) => a - b);
 }
 
 /** Returns the version that introduced the shape: a message or a group's entry. */
@@ -50,16 +35,4 @@ export function blockLengthAt(shape: Shape, version: number): number {
 export function leastBlockLength(shape: Shape, version: number): number {
   const ends = storedFields(shape).flatMap((field) => (field.since <= version ? [endOfField(field)] : []));
   return Math.max(0, ...ends);
-}
-
-/** Returns the version whose messages may have more than ASCII in a text at a fixed offset; 0 if all may, or for another field. */
-export function unicodeSince({ type }: Field): number {
-  return type.kind === "encoding" && type.primitive === "char" ? type.since : 0;
-}
-
-function sincesOf(shape: Shape): number[] {
-  return [
-    ...storedFields(shape).flatMap((field) => [field.since, unicodeSince(field)]),
-    ...shape.parts.flatMap((part) => [part.since, ...(part.kind === "group" ? sincesOf(part.entry) : [])]),
-  ];
 }

@@ -1,6 +1,7 @@
 import { fallbackOf } from "./decoder.ts";
 import { isAsciiText } from "../values/text.ts";
-import { beginningOf, firstVersion, growthOf, unicodeSince } from "./growth.ts";
+import { beginningOf, growthOf } from "./growth.ts";
+import { firstVersion, unicodeSince } from "./shape.ts";
 import { scalarOf } from "./scalar.ts";
 import { mayLack, plainName, type Shape, storedFields } from "./shape.ts";
 

@@ -2,7 +2,6 @@ import { primitiveSize, sizeOf } from "../schema/primitives.ts";
 import type { Block, Composite, Data, Encoding, Field, Group, Message, Schema } from "../schema/schema.ts";
 import { reservedNames } from "../schema/reserved-names.ts";
 import { camel, pascal } from "../schema/names.ts";
-import { findGrowth } from "./growth.ts";
 import { type NumberAccess, numberAccess } from "./scalar.ts";
 
 /**
@@ -238,4 +237,30 @@ export function entriesBelow(shape: Shape): readonly Shape[] {
   return shape.parts.flatMap((part) =>
     part.kind === "group" ? [...entriesBelow(part.entry), part.entry] : [],
   );
+}
+
+/** Returns the version that introduced the message. */
+export function firstVersion(shape: Shape): number {
+  const { schema, message } = rootOf(shape);
+  if (schema.isActivated !== true) return schema.version;
+  return Math.max(schema.firstVersion ?? Math.min(1, schema.version), message?.since ?? 0);
+}
+
+/** Finds the versions that added parts, once for each message. */
+export function findGrowth(root: Shape): readonly number[] {
+  if (root.schema.isActivated !== true) return [];
+  const first = firstVersion(root);
+  return [...new Set(sincesOf(root))].filter((since) => since > first).sort((a, b) => a - b);
+}
+
+/** Returns the version whose messages may have more than ASCII in a text at a fixed offset; 0 if all may, or for another field. */
+export function unicodeSince({ type }: Field): number {
+  return type.kind === "encoding" && type.primitive === "char" ? type.since : 0;
+}
+
+function sincesOf(shape: Shape): number[] {
+  return [
+    ...storedFields(shape).flatMap((field) => [field.since, unicodeSince(field)]),
+    ...shape.parts.flatMap((part) => [part.since, ...(part.kind === "group" ? sincesOf(part.entry) : [])]),
+  ];
 }

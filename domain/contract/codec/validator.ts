@@ -1,6 +1,7 @@
 import type { Composite, Field, Primitive, Schema } from "../schema/schema.ts";
 import { isAscii, isUtf8, isZero } from "../values/text.ts";
-import { leastBlockLength, unicodeSince } from "./growth.ts";
+import { leastBlockLength } from "./growth.ts";
+import { unicodeSince } from "./shape.ts";
 import { isRange, rangeCheck } from "./range-checks.ts";
 import type { Scalar } from "./scalar.ts";
 import { scalarOf } from "./scalar.ts";

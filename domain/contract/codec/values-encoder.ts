@@ -2,7 +2,7 @@ import type { Output } from "../context.ts";
 import { fallbackOf } from "./decoder.ts";
 import { copyEmpty, emptyMessage } from "./empty-message.ts";
 import { byVersion } from "./encoder.ts";
-import { firstVersion, unicodeSince } from "./growth.ts";
+import { firstVersion, unicodeSince } from "./shape.ts";
 import { needsUnicode } from "./oldest-version.ts";
 import { type Scalar, scalarOf } from "./scalar.ts";
 import { isArray, mayLack, type Shape } from "./shape.ts";

@@ -1,29 +1,58 @@
-import { Desk } from "../desk.ts";
-import { AccountsRejection } from "../../accounts/accounts.ts";
+import { AccountsRejection, type Accounts } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
-import { cashIn } from "../office/office-change.ts";
-import { noPlaces, type Payment } from "../payments/payment-book.ts";
-import type { Charge } from "../payments/ticket-charges.ts";
+import { cashIn, type OfficeChange } from "../office/office-change.ts";
+import { noPlaces, type Payment, type PaymentBook } from "../payments/payment-book.ts";
+import type { Charge, TicketCharges } from "../payments/ticket-charges.ts";
 import { type SeatName, seatNameOf } from "../seating/seat-names.ts";
 import { noSeat, type Show } from "../halls/show.ts";
-import { TicketFlag, ticketTime } from "../tickets/ticket-table.ts";
+import { TicketFlag, ticketTime, type TicketTable } from "../tickets/ticket-table.ts";
 import { type Decoder, encoders, RefundWay, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
 import { RESALE_CAPS, WAYS_BACK } from "../ticketing-versions.ts";
 import { quoteExchange } from "./exchange-quote.ts";
 import { selectTickets } from "./ticket-selection.ts";
+import type { MailDesk } from "../mails/mail-desk.ts";
+import type { PaymentRequests } from "../payments/payment-requests.ts";
+import type { TicketCosts } from "./ticket-costs.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { TicketRefunds } from "../tickets/ticket-refunds.ts";
+import type { ReceiptBook } from "../books/receipt-book.ts";
+import type { TicketMoney } from "../payments/ticket-money.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
 
 const listMax = 100;
 
+interface Parts {
+  readonly accounts: Accounts;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly tickets: TicketTable;
+  readonly payments: PaymentBook;
+  readonly offers: Map<number, number>;
+  readonly ticketCosts: TicketCosts;
+  readonly charges: TicketCharges;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly receipts: ReceiptBook;
+  readonly mailDesk: MailDesk;
+  readonly events: OfficeEvents;
+  readonly checks: HoldChecks;
+  readonly money: TicketMoney;
+  readonly refunds: TicketRefunds;
+  readonly paymentRequests: PaymentRequests;
+}
+
 /** Handles returned, given and resold tickets. Cold path. */
-export class AfterSaleDesk extends Desk {
+export class AfterSaleDesk {
+  constructor(private readonly parts: Parts) {}
+
   /** Takes tickets back. @returns the show with the free places; undefined if the command was rejected */
   return(command: Decoder<"ReturnTickets">, context: Context): Show | undefined {
     const { keptAmount = 0, tickets } = command.toObject();
-    const selected = selectTickets(this.office, tickets, false, context);
+    const selected = selectTickets(this.parts, tickets, false, context);
     if (selected === undefined) return undefined;
-    const { refunds, change } = this.office;
+    const { refunds, change, events } = this.parts;
     const code = refunds.return(selected.ticketIds, keptAmount, context);
     if (code !== 0) {
       context.reject(code, change.refusedValue);
@@ -36,15 +65,15 @@ export class AfterSaleDesk extends Desk {
     made.way = change.refundWay;
     const cashAmount = cashIn(change);
     if (cashAmount !== undefined) made.cashAmount = cashAmount;
-    this.events.refund(context);
+    events.refund(context);
     return selected.show;
   }
 
   onTransferTickets(command: Decoder<"TransferTickets">, context: Context): void {
     const { toAccountId, tickets } = command.toObject();
-    const selected = selectTickets(this.office, tickets, true, context);
+    const selected = selectTickets(this.parts, tickets, true, context);
     if (selected === undefined) return;
-    const { accounts } = this.office;
+    const { accounts } = this.parts;
     if (!accounts.hasAccount(toAccountId)) return context.reject(RejectionCode.UnknownAccount, toAccountId);
     const used = selected.ticketIds.find((ticketId) => this.isUsed(ticketId));
     if (used !== undefined) return context.reject(RejectionCode.TicketUsed, used);
@@ -60,24 +89,24 @@ export class AfterSaleDesk extends Desk {
   }
 
   onOfferTicket({ ticketId, price }: Decoder<"OfferTicket">, context: Context): void {
-    const selected = selectTickets(this.office, [{ ticketId }], true, context);
+    const selected = selectTickets(this.parts, [{ ticketId }], true, context);
     if (selected === undefined) return;
-    const { tickets } = this.office;
+    const { tickets, offers } = this.parts;
     const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
     const paid = Math.max(0, page.price[at] - page.resaleDiscount[at]);
     if (this.isUsed(ticketId)) return context.reject(RejectionCode.TicketUsed, ticketId);
     if (price > paid) return context.reject(RejectionCode.PriceAboveCap, paid);
-    if (price === 0) this.office.offers.delete(ticketId);
-    else this.office.offers.set(ticketId, price);
+    if (price === 0) offers.delete(ticketId);
+    else offers.set(ticketId, price);
     new encoders.TicketOffered().reply(context).set({ ticketId, price });
   }
 
   /** Sells an offered ticket. The buyer pays the holder; the payee of the show keeps its money. */
   onBuyOffer(command: Decoder<"BuyOffer">, context: Context): void {
     const { ticketId, accountId, price, cardToken = "", isByCard = false } = command.toObject();
-    const { accounts, checks, change, shows, tickets } = this.office;
-    if (this.isRefused(checks.owner(accountId, context), context)) return;
-    const offered = this.office.offers.get(ticketId) ?? 0;
+    const { accounts, checks, change, shows, tickets, offers, events } = this.parts;
+    if (change.isRefused(checks.owner(accountId, context), context)) return;
+    const offered = offers.get(ticketId) ?? 0;
     if (offered === 0 || offered !== price) return context.reject(RejectionCode.NotOffered, offered);
     if (this.isUsed(ticketId)) return context.reject(RejectionCode.TicketUsed, ticketId);
     const show = shows.get(tickets.showOf(ticketId))!;
@@ -104,7 +133,7 @@ export class AfterSaleDesk extends Desk {
     }
     if (paid !== 0) return context.reject(paid);
     new encoders.TicketsMoved().reply(context).set({ accountId, ticketCount: 1, amount: price });
-    this.events.paidBetween(accountId, tickets.accountOf(ticketId), price, show, context);
+    events.paidBetween(accountId, tickets.accountOf(ticketId), price, show, context);
     tickets.notePaidByAccount(ticketId);
     this.hand(ticketId, accountId, price, context);
   }
@@ -116,15 +145,15 @@ export class AfterSaleDesk extends Desk {
     asked: Pick<Payment, "accountId" | "amount" | "cardToken">,
     context: Context,
   ): void {
-    const { payments, paymentDesk } = this.office;
+    const { payments, paymentRequests } = this.parts;
     const { accountId, amount } = asked;
     const underWay = payments.underWayForTicket(ticketId, accountId);
     if (underWay !== undefined) return context.reject(RejectionCode.PaymentUnderWay, underWay);
     const places = [{ ...noPlaces, showId: terms.id, amount }];
-    const payment = paymentDesk.add({ ...asked, assetId: terms.assetId, places, offeredId: ticketId });
+    const payment = paymentRequests.add({ ...asked, assetId: terms.assetId, places, offeredId: ticketId });
     const { paymentId } = payment;
     new encoders.TicketsMoved().reply(context).set({ accountId, ticketCount: 0, amount: 0, paymentId });
-    paymentDesk.announce(payment, context);
+    paymentRequests.announce(payment, context);
   }
 
   /**
@@ -132,7 +161,7 @@ export class AfterSaleDesk extends Desk {
    * the way of its own card payment, or on its account. @returns false if the ticket is no longer for sale
    */
   resell(ticketId: number, charge: Charge, context: Context): boolean {
-    const { offers, tickets, shows, charges, money } = this.office;
+    const { offers, tickets, shows, charges, money, events, receipts, mailDesk } = this.parts;
     const show = shows.get(tickets.showOf(ticketId));
     const isOffered = offers.get(ticketId) === charge.amount && !this.isUsed(ticketId);
     if (show === undefined || !isOffered || show.phase === SalePhase.Cancelled) return false;
@@ -146,38 +175,38 @@ export class AfterSaleDesk extends Desk {
     invariant(money.payBack(show, proceeds, 0, context) === 0); // The payee has just received the money.
     charges.add(ticketId, charge);
     tickets.noteWay(ticketId, charge.way, charge.paymentId);
-    this.events.charged(charge, show, context);
-    this.events.paidBack(show, context);
-    this.events.receipts.changed(show, [proceeds], true, context);
-    this.events.receipts.changed(show, [[charge]], false, context);
+    events.charged(charge, show, context);
+    events.paidBack(show, context);
+    receipts.changed(show, [proceeds], true, context);
+    receipts.changed(show, [[charge]], false, context);
     this.hand(ticketId, charge.accountId, charge.amount, context);
-    this.office.mailDesk.newCodes([ticketId], context);
+    mailDesk.newCodes([ticketId], context);
     return true;
   }
 
   onOffers({ showId }: Decoder<"Offers">, context: Context): void {
-    const { shows, tickets } = this.office;
+    const { shows, tickets } = this.parts;
     if (!shows.has(showId)) return context.reject(RejectionCode.UnknownShow, showId);
-    const ids = [...this.office.offers.keys()]
+    const ids = [...this.parts.offers.keys()]
       .filter((id) => tickets.showOf(id) === showId)
       .sort((a, b) => a - b);
     new encoders.OfferList().reply(context).set({
       showId,
       offers: ids.slice(0, listMax).map((ticketId) => ({
         ticketId,
-        price: this.office.offers.get(ticketId)!,
+        price: this.parts.offers.get(ticketId)!,
         ...this.placeOf(ticketId),
       })),
     });
   }
 
   onExchangePrice(query: Decoder<"ExchangePrice">, context: Context): void {
-    quoteExchange(this.office, query, context);
+    quoteExchange(this.parts, query, context);
   }
 
   /** Gives a ticket to another account. Its old codes are void. @param price 0 for a gift */
   private hand(ticketId: number, toAccountId: number, price: number, context: Context): void {
-    const { shows, tickets, ticketCosts } = this.office;
+    const { shows, tickets, ticketCosts, charges, offers } = this.parts;
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const show = shows.get(page.showId[at])!;
@@ -186,25 +215,25 @@ export class AfterSaleDesk extends Desk {
       show.countSeats(fromAccountId, -1);
       show.countSeats(toAccountId, 1);
     }
-    if (context.version >= WAYS_BACK) this.office.charges.keep(ticketId);
+    if (context.version >= WAYS_BACK) charges.keep(ticketId);
     else ticketCosts.handOver(ticketId, fromAccountId, price, page.price[at]);
     page.accountId[at] = toAccountId;
     tickets.replaceCode(ticketId, ticketTime(context));
     show.vouchers.keep(show.customerOf(fromAccountId));
     if (price > 0 && context.version >= RESALE_CAPS) page.resaleDiscount[at] = page.price[at] - price;
-    this.office.offers.delete(ticketId);
+    offers.delete(ticketId);
     const event = { ticketId, showId: show.terms.id, ...this.placeOf(ticketId) };
     new encoders.TicketHanded().publish(context).set({ ...event, accountId: fromAccountId, isGone: true });
     new encoders.TicketHanded().publish(context).set({ ...event, accountId: toAccountId, isGone: false });
   }
 
   private isUsed(ticketId: number): boolean {
-    const { tickets } = this.office;
+    const { tickets } = this.parts;
     return tickets.pageOf(ticketId).enteredAt[tickets.rowOf(ticketId)] !== 0;
   }
 
   private placeOf(ticketId: number): { sectionNumber: number; seat?: number } & Partial<SeatName> {
-    const { tickets, shows } = this.office;
+    const { tickets, shows } = this.parts;
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const sectionNumber = page.section[at] + 1;

@@ -1,12 +1,11 @@
 import type { Context } from "../../contract/context.ts";
-import type { BoxOffice } from "../office/box-office.ts";
 import { noSection, type OfficeChange } from "../office/office-change.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { partOf } from "../prices/share.ts";
 import type { PriceList } from "../prices/tariff.ts";
 import { readSeatNames } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import type { TicketPage } from "../tickets/ticket-table.ts";
+import type { TicketPage, TicketTable } from "../tickets/ticket-table.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS } from "../ticketing-versions.ts";
 import type { SelectedTickets } from "./ticket-selection.ts";
@@ -39,13 +38,18 @@ export function readPlaces(
   return { show, area, seats: Int32Array.from(picked).sort() };
 }
 
+interface PriceParts {
+  readonly tickets: TicketTable;
+  readonly change: OfficeChange;
+}
+
 /**
  * Calculates what each ticket costs more at another place, below 0 if it costs less. Fees stay.
  *
  * @returns undefined if a ticket's price type has no price there: `office.change` has the reason
  */
 export function exchangedDifferences(
-  { change, tickets }: BoxOffice,
+  { change, tickets }: PriceParts,
   { ticketIds, show: from }: SelectedTickets,
   wanted: WantedPlaces,
   context: Context,

@@ -1,12 +1,11 @@
-import { Desk } from "../desk.ts";
-import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
+import { EXTERNAL_ACCOUNT, type Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSlot } from "../holds/hold-table.ts";
-import { noSection } from "../office/office-change.ts";
+import { noSlot, type HoldTable } from "../holds/hold-table.ts";
+import { noSection, type OfficeChange } from "../office/office-change.ts";
 import { wheelchairsAmong } from "../seating/kept-seats.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import { TicketFlag } from "../tickets/ticket-table.ts";
+import { TicketFlag, type TicketTable } from "../tickets/ticket-table.ts";
 import { exchangedDifferences, exchangedPrice, readPlaces, type WantedPlaces } from "./exchanged-price.ts";
 import {
   type Decoder,
@@ -16,16 +15,49 @@ import {
   RejectionCode,
   TicketStatus,
 } from "../ticketing-messages.ts";
-import { noPlaces, type Payment } from "../payments/payment-book.ts";
-import { type Charge, divide, rebook } from "../payments/ticket-charges.ts";
+import { noPlaces, type Payment, type PaymentBook } from "../payments/payment-book.ts";
+import { type Charge, divide, rebook, type TicketCharges } from "../payments/ticket-charges.ts";
 import { WAYS_BACK } from "../ticketing-versions.ts";
 import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
+import type { MailDesk } from "../mails/mail-desk.ts";
+import type { PaymentRequests } from "../payments/payment-requests.ts";
+import type { TicketCosts } from "./ticket-costs.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { HoldDesk } from "../holds/hold-desk.ts";
+import type { ReceiptBook } from "../books/receipt-book.ts";
+import type { TicketMoney } from "../payments/ticket-money.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { WaitingListDesk } from "../fairness/waiting-list-desk.ts";
+
+interface Parts {
+  readonly accounts: Accounts;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+  readonly payments: PaymentBook;
+  readonly offers: Map<number, number>;
+  readonly ticketCosts: TicketCosts;
+  readonly charges: TicketCharges;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly receipts: ReceiptBook;
+  readonly mailDesk: MailDesk;
+  readonly events: OfficeEvents;
+  readonly checks: HoldChecks;
+  readonly holdDesk: HoldDesk;
+  readonly waitingListDesk: WaitingListDesk;
+  readonly money: TicketMoney;
+  readonly paymentRequests: PaymentRequests;
+}
 
 /**
  * Exchanges tickets for other places in one step. The old places are given up only if the new ones are
  * available.
  */
-export class TicketExchange extends Desk {
+export class TicketExchange {
+  constructor(private readonly parts: Parts) {}
+
   /** Charges of the exchanged tickets, and the way of the last additional payment. */
   private booked: readonly (readonly Charge[])[] = [];
   private source: Charge | undefined = undefined;
@@ -38,8 +70,8 @@ export class TicketExchange extends Desk {
       context.reject(code, value);
     };
     const { showId, sectionNumber, tickets: given, seats, seatNames, ...payment } = command.toObject();
-    const { shows, checks, change, tickets } = this.office;
-    const selected = selectTickets(this.office, given, true, context);
+    const { shows, checks, change, tickets } = this.parts;
+    const selected = selectTickets(this.parts, given, true, context);
     if (selected === undefined) return undefined;
     const { ticketIds, accountId } = selected;
     const show = shows.get(showId);
@@ -88,7 +120,7 @@ export class TicketExchange extends Desk {
     cardToken: string,
     context: Context,
   ): void {
-    const { change, checks, holdDesk, holds, payments, paymentDesk } = this.office;
+    const { change, checks, holdDesk, holds, payments, paymentRequests, events } = this.parts;
     const amount = change.paidAmount;
     const underWay = payments.underWayForTicket(ticketIds[0], accountId);
     if (underWay !== undefined) return context.reject(RejectionCode.PaymentUnderWay, underWay);
@@ -110,30 +142,30 @@ export class TicketExchange extends Desk {
       seats: [...seats],
     };
     const asked = { accountId, assetId, amount, cardToken, places: [place], exchangedIds: ticketIds };
-    const payment = paymentDesk.add(asked);
+    const payment = paymentRequests.add(asked);
     const { paymentId } = payment;
     const nothing = { ticketCount: 0, paidAmount: 0, refundedAmount: 0 };
     new encoders.TicketsExchanged().reply(context).set({ showId, accountId, ...nothing, paymentId });
     if (isHeld) {
-      this.events.seats(context);
-      this.events.hold(slot, context);
+      events.seats(context);
+      events.hold(slot, context);
     }
-    paymentDesk.announce(payment, context);
+    paymentRequests.announce(payment, context);
   }
 
   /** Ends the hold of an exchange whose payment has an outcome. */
   giveUp({ exchangedIds, places }: Payment, context: Context): void {
-    const { holds, holdDesk, change } = this.office;
+    const { holds, holdDesk, change, events } = this.parts;
     const slot = exchangedIds.length === 0 ? noSlot : holds.find(places[0].holdId);
     if (slot === noSlot || holds.status[slot] !== HoldStatus.Pending) return;
     holdDesk.voidHold(slot, context);
-    this.events.seats(context);
-    this.events.hold(change.slot, context);
+    events.seats(context);
+    events.hold(change.slot, context);
   }
 
   /** Exchanges the tickets of a payment. @returns false if they or the new places are not available any more */
   carryOut({ exchangedIds, accountId, places }: Payment, charge: Charge, context: Context): boolean {
-    const { shows, tickets, checks, change, waitingListDesk } = this.office;
+    const { shows, tickets, checks, change, waitingListDesk } = this.parts;
     const [{ showId, area, seats, priceList }] = places;
     const show = shows.get(showId);
     const from = shows.get(tickets.showOf(exchangedIds[0]));
@@ -161,7 +193,7 @@ export class TicketExchange extends Desk {
 
   /** Frees the old seats during the checks, because the customer may choose one of them again. */
   private release({ show, ticketIds, accountId }: SelectedTickets): void {
-    const { tickets } = this.office;
+    const { tickets } = this.parts;
     for (const ticketId of ticketIds) {
       const page = tickets.pageOf(ticketId);
       const at = tickets.rowOf(ticketId);
@@ -176,7 +208,7 @@ export class TicketExchange extends Desk {
 
   /** Puts the tickets on the places in their columns. */
   private occupy({ ticketIds, accountId }: SelectedTickets): void {
-    const { tickets, shows } = this.office;
+    const { tickets, shows } = this.parts;
     for (const ticketId of ticketIds) {
       const page = tickets.pageOf(ticketId);
       const at = tickets.rowOf(ticketId);
@@ -195,7 +227,7 @@ export class TicketExchange extends Desk {
     wanted: WantedPlaces,
     context: Context,
   ): number {
-    const { checks, change, tickets } = this.office;
+    const { checks, change, tickets } = this.parts;
     const { show, area, seats } = wanted;
     const count = ticketIds.length;
     const isSamePayee = show.terms.payeeAccountId === from.terms.payeeAccountId;
@@ -219,7 +251,7 @@ export class TicketExchange extends Desk {
 
   /** Finds the way by which a customer pays a higher price: from the account, or in cash or by card at the window. */
   private sourceOf({ ticketIds, accountId, show }: SelectedTickets, isByCard?: boolean): Charge {
-    const { accounts, checks, tickets } = this.office;
+    const { accounts, checks, tickets } = this.parts;
     const ways = ticketIds.map((id) => tickets.refundWayOf(id));
     const isTerminal = isByCard ?? ways.every((way) => way === RefundWay.Terminal);
     const hasAccount = ways.includes(RefundWay.Account) && accounts.freeOf(accountId, show.terms.assetId) > 0;
@@ -241,9 +273,9 @@ export class TicketExchange extends Desk {
     context: Context,
     expected?: number,
   ): number {
-    const { change, charges, money, tickets } = this.office;
+    const { change, charges, money, tickets } = this.parts;
     const { ticketIds, show: from } = selected;
-    const differences = exchangedDifferences(this.office, selected, wanted, context);
+    const differences = exchangedDifferences(this.parts, selected, wanted, context);
     if (differences === undefined) return change.refusedCode;
     const difference = differences.reduce((sum, one) => sum + one, 0);
     if ((expected ?? difference) !== difference) return change.refuse(RejectionCode.PriceChanged);
@@ -275,9 +307,9 @@ export class TicketExchange extends Desk {
    */
   private settle(selected: SelectedTickets, wanted: WantedPlaces, context: Context): number {
     const { ticketIds, accountId, show: from } = selected;
-    const { accounts, change, checks, tickets } = this.office;
+    const { accounts, change, checks, tickets } = this.parts;
     const { payeeAccountId, assetId } = from.terms;
-    const differences = exchangedDifferences(this.office, selected, wanted, context);
+    const differences = exchangedDifferences(this.parts, selected, wanted, context);
     if (differences === undefined) return change.refusedCode;
     const difference = differences.reduce((sum, one) => sum + one, 0);
     change.paidAmount = difference;
@@ -300,22 +332,22 @@ export class TicketExchange extends Desk {
   }
 
   private publishPayment(accountId: number, from: Show, show: Show, context: Context): void {
-    const { change } = this.office;
+    const { change, events, receipts } = this.parts;
     const difference = change.paidAmount;
     if (context.version >= WAYS_BACK) {
-      if (difference > 0) this.events.charged({ ...this.source!, amount: difference }, show, context);
-      if (change.paidBack.length > 0) this.events.paidBack(show, context);
+      if (difference > 0) events.charged({ ...this.source!, amount: difference }, show, context);
+      if (change.paidBack.length > 0) events.paidBack(show, context);
       const [before, after] = this.forReceipts;
-      this.events.receipts.changed(from, before, true, context);
-      this.events.receipts.changed(show, after, false, context);
+      receipts.changed(from, before, true, context);
+      receipts.changed(show, after, false, context);
       return;
     }
     change.paidAmount = Math.abs(difference);
-    this.events.payment(accountId, difference < 0, context);
+    events.payment(accountId, difference < 0, context);
   }
 
   private publishFreed({ show, ticketIds }: SelectedTickets, context: Context): void {
-    const { change, tickets } = this.office;
+    const { change, tickets, events } = this.parts;
     change.show = show;
     change.count = 0;
     change.area = noSection;
@@ -326,11 +358,11 @@ export class TicketExchange extends Desk {
       else change.seats[change.count++] = page.seat[at];
     }
     change.seats.subarray(0, change.count).sort();
-    this.events.seats(context);
+    events.seats(context);
   }
 
   private move(selected: SelectedTickets, wanted: WantedPlaces, context: Context): void {
-    const { change, tickets, offers, ticketCosts, charges } = this.office;
+    const { change, tickets, offers, ticketCosts, charges, events, mailDesk } = this.parts;
     const { show, area, seats } = wanted;
     for (const [nth, ticketId] of selected.ticketIds.entries()) {
       const page = tickets.pageOf(ticketId);
@@ -355,7 +387,7 @@ export class TicketExchange extends Desk {
     change.area = area;
     change.count = area === noSection ? seats.length : 0;
     change.seats.set(seats);
-    this.events.seats(context);
+    events.seats(context);
     const { accountId } = selected;
     this.publishPayment(accountId, selected.show, show, context);
     for (const [nth, ticketId] of selected.ticketIds.entries()) {
@@ -370,8 +402,8 @@ export class TicketExchange extends Desk {
       const place =
         area === noSection ? { seat: seats[nth], ...seatNameOf(show.plan.chart, seats[nth]) } : {};
       new encoders.TicketHanded().publish(context).set({ ...handed, ...place });
-      this.events.places(ticketId, 1, context);
+      events.places(ticketId, 1, context);
     }
-    this.office.mailDesk.newCodes(selected.ticketIds, context);
+    mailDesk.newCodes(selected.ticketIds, context);
   }
 }

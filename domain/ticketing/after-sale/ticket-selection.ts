@@ -1,14 +1,21 @@
 import type { Context } from "../../contract/context.ts";
-import type { BoxOffice } from "../office/box-office.ts";
 import type { Show } from "../halls/show.ts";
 import { RejectionCode, TicketStatus } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { Permissions } from "../office/permissions.ts";
 
 /** Valid tickets of one account and show. */
 export interface SelectedTickets {
   readonly ticketIds: readonly number[];
   readonly accountId: number;
   readonly show: Show;
+}
+
+interface SelectionParts {
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly tickets: TicketTable;
+  readonly permissions: Permissions;
 }
 
 /**
@@ -18,12 +25,11 @@ export interface SelectedTickets {
  * their show
  */
 export function selectTickets(
-  office: BoxOffice,
+  { tickets, shows, permissions }: SelectionParts,
   given: readonly { readonly ticketId: number }[],
   areOwn: boolean,
   context: Context,
 ): SelectedTickets | undefined {
-  const { tickets, shows } = office;
   const ticketIds = given.map(({ ticketId }) => ticketId).sort((a, b) => a - b);
   const refuse = (code: number, value?: number): undefined => {
     context.reject(code, value);
@@ -32,8 +38,8 @@ export function selectTickets(
   if (first === undefined) return refuse(RejectionCode.CountOutOfRange, 0);
   const show = shows.get(tickets.showOf(first));
   const isForCaller = areOwn
-    ? isOffice(context) || (show !== undefined && office.isOwn(tickets.accountOf(first), context))
-    : office.maySell(show, context);
+    ? isOffice(context) || (show !== undefined && permissions.isOwn(tickets.accountOf(first), context))
+    : permissions.maySell(show, context);
   // Tickets of other customers are rejected like unknown ones.
   if (!isForCaller) {
     return areOwn ? refuse(RejectionCode.UnknownTicket, first) : refuse(RejectionCode.Forbidden);

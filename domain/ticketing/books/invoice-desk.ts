@@ -1,33 +1,47 @@
 import type { Context } from "../../contract/context.ts";
-import { Desk } from "../desk.ts";
-import { noSlot } from "../holds/hold-table.ts";
-import type { PaidPlaces, Payment } from "../payments/payment-book.ts";
+import { noSlot, type HoldTable } from "../holds/hold-table.ts";
+import type { PaidPlaces, Payment, PaymentBook } from "../payments/payment-book.ts";
 import { holdFee, holdTax } from "../prices/seat-price.ts";
 import { type Decoder, encoders, HoldStatus, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
+import type { HoldDesk } from "../holds/hold-desk.ts";
+import type { PaymentRequests } from "../payments/payment-requests.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { OfficeChange } from "../office/office-change.ts";
 
 const listMax = 500;
 
+interface Parts {
+  readonly holds: HoldTable;
+  readonly payments: PaymentBook;
+  readonly change: OfficeChange;
+  readonly events: OfficeEvents;
+  readonly holdDesk: HoldDesk;
+  readonly paymentRequests: PaymentRequests;
+}
+
 /** Writes invoices for schools and groups. An invoice is a payment whose money comes by bank transfer. Cold path. */
-export class InvoiceDesk extends Desk {
+export class InvoiceDesk {
   private readonly details = new encoders.InvoiceDetails();
   private readonly list = new encoders.InvoiceList();
 
+  constructor(private readonly parts: Parts) {}
+
   onWriteInvoice(command: Decoder<"WriteInvoice">, context: Context): void {
     const { holdId, others, payBy, recipient } = command.toObject();
-    const { change, holds, holdDesk, paymentDesk, payments } = this.office;
+    const { change, holds, holdDesk, paymentRequests, payments, events } = this.parts;
     if (recipient.trim() === "") return context.reject(RejectionCode.NameEmpty);
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
-    const asked = paymentDesk.ask(holdIds, context);
+    const asked = paymentRequests.ask(holdIds, context);
     if (asked === undefined) return;
-    const payees = holdIds.map((id) => this.office.showOf(holds.find(id)).terms.payeeAccountId);
+    const payees = holdIds.map((id) => holds.showAt(holds.find(id)).terms.payeeAccountId);
     const other = payees.findIndex((payee) => payee !== payees[0]);
     if (other > 0) return context.reject(RejectionCode.NotPaidTogether, holdIds[other]);
     for (const id of holdIds) {
-      if (this.isRefused(holdDesk.reserveHold(id, payBy, context), context)) return;
-      this.events.hold(change.slot, context);
+      if (change.isRefused(holdDesk.reserveHold(id, payBy, context), context)) return;
+      events.hold(change.slot, context);
     }
     const invoiceNumber = payments.invoiceNumbers.next(payees[0]);
-    const invoice = paymentDesk.add({
+    const invoice = paymentRequests.add({
       ...asked,
       places: asked.places.map((places) => this.withTax(places)),
       cardToken: "",
@@ -41,7 +55,7 @@ export class InvoiceDesk extends Desk {
   }
 
   onCancelInvoice({ paymentId }: Decoder<"CancelInvoice">, context: Context): void {
-    const { payments } = this.office;
+    const { payments } = this.parts;
     const invoice = payments.open.get(paymentId);
     if (invoice === undefined || invoice.invoiceNumber === 0) {
       return context.reject(RejectionCode.UnknownPayment, paymentId);
@@ -53,7 +67,7 @@ export class InvoiceDesk extends Desk {
 
   /** Cancels the unpaid invoices with seats of a cancelled show, because no transfer can buy these. */
   cancelOfShow(showId: number, context: Context): void {
-    const { payments } = this.office;
+    const { payments } = this.parts;
     const invoices = [...payments.open.values()].filter(({ invoiceNumber, places }) => {
       return invoiceNumber > 0 && places.some((place) => place.showId === showId);
     });
@@ -63,7 +77,7 @@ export class InvoiceDesk extends Desk {
   }
 
   onInvoice({ paymentId }: Decoder<"Invoice">, context: Context): void {
-    const invoice = this.office.payments.get(paymentId);
+    const invoice = this.parts.payments.get(paymentId);
     if (invoice === undefined || invoice.invoiceNumber === 0) {
       return context.reject(RejectionCode.UnknownPayment, paymentId);
     }
@@ -71,20 +85,20 @@ export class InvoiceDesk extends Desk {
   }
 
   onOpenInvoices(_query: Decoder<"OpenInvoices">, context: Context): void {
-    const invoices = [...this.office.payments.open.values()].filter(({ invoiceNumber }) => invoiceNumber > 0);
+    const invoices = [...this.parts.payments.open.values()].filter(({ invoiceNumber }) => invoiceNumber > 0);
     this.list.reply(context).set({ invoices: invoices.slice(0, listMax).map((each) => this.describe(each)) });
   }
 
   private withTax(places: PaidPlaces): PaidPlaces {
-    const { holds } = this.office;
+    const { holds } = this.parts;
     const slot = holds.find(places.holdId);
-    const show = this.office.showOf(slot);
+    const show = holds.showAt(slot);
     const [feeAmount, taxAmount] = [holdFee(show, holds, slot), holdTax(show, holds, slot)];
     return { ...places, feeAmount, taxPpm: show.terms.taxPpm, taxAmount };
   }
 
   private publish(invoice: Payment, context: Context): void {
-    this.office.paymentDesk.publish(invoice, context);
+    this.parts.paymentRequests.publish(invoice, context);
     const isCancelled = invoice.status === PaymentStatus.Failed;
     new encoders.InvoiceChanged().publish(context).set({ ...this.describe(invoice), isCancelled });
   }
@@ -97,7 +111,7 @@ export class InvoiceDesk extends Desk {
 
   /** @returns 0 if the hold has ended */
   private deadlineOf(holdId: number): number {
-    const { holds } = this.office;
+    const { holds } = this.parts;
     const slot = holds.find(holdId);
     return slot !== noSlot && holds.status[slot] === HoldStatus.Pending ? holds.deadline[slot] : 0;
   }

@@ -1,15 +1,32 @@
 import type { Context } from "../../contract/context.ts";
-import { Desk } from "../desk.ts";
-import type { DueRefund } from "../payments/payment-book.ts";
+import type { DueRefund, PaymentBook } from "../payments/payment-book.ts";
 import { Takings } from "../shows/takings.ts";
 import { type Decoder, encoders, PaymentWay, RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import type { Accounts } from "../../accounts/accounts.ts";
+import type { Contacts } from "../customers/contacts.ts";
+import type { PaymentDesk } from "../payments/payment-desk.ts";
+import type { Show } from "../halls/show.ts";
+import type { ReceiptBook } from "./receipt-book.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
 
 const listMax = 500;
 
+interface Parts {
+  readonly accounts: Accounts;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly tickets: TicketTable;
+  readonly payments: PaymentBook;
+  readonly contacts: Contacts;
+  readonly receipts: ReceiptBook;
+  readonly paymentDesk: PaymentDesk;
+}
+
 /** Lists the money that guests have not got back yet, and notes what the office has paid itself. Cold path. */
-export class OwedMoneyDesk extends Desk {
+export class OwedMoneyDesk {
   private readonly list = new encoders.OwedMoneyList();
   private readonly noted = new encoders.RefundNoted();
+
+  constructor(private readonly parts: Parts) {}
 
   onOwedMoney(_query: Decoder<"OwedMoney">, context: Context): void {
     this.list.reply(context).set({
@@ -20,7 +37,7 @@ export class OwedMoneyDesk extends Desk {
   }
 
   onPayRefund({ refundId, isByTransfer }: Decoder<"PayRefund">, context: Context): void {
-    const { payments, paymentDesk, shows } = this.office;
+    const { payments, paymentDesk, shows, receipts } = this.parts;
     const due = payments.refunds.get(refundId);
     // The payment service still pays the others, and the guest would get the money twice.
     const isPayable = due !== undefined && (due.isForOffice || due.isRefused);
@@ -31,13 +48,13 @@ export class OwedMoneyDesk extends Desk {
     const { accountId = 0, places = [] } = payments.get(due.paymentId) ?? {};
     const show = shows.get(places[0]?.showId ?? 0);
     if (show && way !== planned) {
-      this.events.receipts.wayChanged(show, accountId, due.amount, planned, way, context);
+      receipts.wayChanged(show, accountId, due.amount, planned, way, context);
     }
     paymentDesk.endRefund(due, way === PaymentWay.Cash ? "cash-back" : "money-back", context);
   }
 
   onReopenRefund({ refundId, paymentId, amount }: Decoder<"ReopenRefund">, context: Context): void {
-    const { payments, paymentDesk } = this.office;
+    const { payments, paymentDesk } = this.parts;
     const payment = payments.get(paymentId);
     if (payment === undefined) return context.reject(RejectionCode.UnknownPayment, paymentId);
     if (refundId > payments.lastRefundId) return context.reject(RejectionCode.UnknownPayment, refundId);
@@ -49,7 +66,7 @@ export class OwedMoneyDesk extends Desk {
 
   /** Lists the money that accounts got back for tickets, less what customers have used since. */
   private accounts() {
-    const { accounts } = this.office;
+    const { accounts } = this.parts;
     return accounts.owed
       .all()
       .map(({ accountId, assetId, amount }) => {
@@ -61,7 +78,7 @@ export class OwedMoneyDesk extends Desk {
   }
 
   private refunds() {
-    const { payments } = this.office;
+    const { payments } = this.parts;
     return [...payments.refunds.values()].slice(0, listMax).map((due) => {
       const { accountId = 0, assetId = 0, places = [] } = payments.get(due.paymentId) ?? {};
       const showId = places[0]?.showId ?? 0;
@@ -71,14 +88,14 @@ export class OwedMoneyDesk extends Desk {
 
   /** Returns the way by which the customer paid, and by which a refund first goes back. */
   private wayOf({ paymentId }: DueRefund): PaymentWay {
-    return this.office.payments.isInvoice(paymentId) ? PaymentWay.Transfer : PaymentWay.Card;
+    return this.parts.payments.isInvoice(paymentId) ? PaymentWay.Transfer : PaymentWay.Card;
   }
 
   private shows() {
-    const cancelled = [...this.office.shows.values()].filter(({ phase }) => phase === SalePhase.Cancelled);
+    const cancelled = [...this.parts.shows.values()].filter(({ phase }) => phase === SalePhase.Cancelled);
     return cancelled
       .map((show) => {
-        const { tickets } = this.office;
+        const { tickets } = this.parts;
         const takings = new Takings();
         for (const id of tickets.ofShow(show.terms.id)) {
           takings.addTicket(show, tickets.pageOf(id), tickets.rowOf(id));
@@ -91,6 +108,6 @@ export class OwedMoneyDesk extends Desk {
   }
 
   private nameOf(accountId: number): string {
-    return this.office.contacts.byAccount.get(accountId)?.name ?? "";
+    return this.parts.contacts.byAccount.get(accountId)?.name ?? "";
   }
 }

@@ -1,5 +1,4 @@
 import type { Context } from "../../contract/context.ts";
-import { Desk } from "../desk.ts";
 import type { Show } from "../halls/show.ts";
 import { type Charge, sumOf } from "../payments/ticket-charges.ts";
 import { divideAmong, taxIn } from "../prices/share.ts";
@@ -7,15 +6,28 @@ import { earnedWith } from "../shows/takings.ts";
 import { type Encoder, encoders, PaymentWay, RefundWay } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
 import { BOOKS } from "../ticketing-versions.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import type { PaymentBook } from "../payments/payment-book.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+
+interface Parts {
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+  readonly payments: PaymentBook;
+  readonly change: OfficeChange;
+}
 
 /** Issues a numbered receipt for each amount that an account takes or gives back for tickets. Hot path. */
-export class ReceiptBook extends Desk {
+export class ReceiptBook {
   private readonly issued = new encoders.ReceiptIssued();
+
+  constructor(private readonly parts: Parts) {}
 
   /** Issues the receipts of the purchase in `office.change`. */
   purchase(context: Context): void {
     if (context.version < BOOKS) return;
-    const { change, holds, tickets } = this.office;
+    const { change, holds, tickets } = this.parts;
     const { slot, show, paidAmount, paidFee } = change;
     const first = holds.firstTicketId[slot];
     const paymentId = tickets.pageOf(first).paymentId[tickets.rowOf(first)];
@@ -29,7 +41,7 @@ export class ReceiptBook extends Desk {
   /** Issues the receipts of the returned tickets in `office.change`, also if the house keeps the whole price. */
   returned(show: Show, context: Context): void {
     if (context.version < BOOKS) return;
-    const { change, tickets } = this.office;
+    const { change, tickets } = this.parts;
     const { taxPpm } = show.terms;
     let [kept, tax, feeLeft] = [0, 0, change.paidFee];
     for (const { ticketId } of change.refunded) {
@@ -97,7 +109,7 @@ export class ReceiptBook extends Desk {
   /** Sums the tax of new tickets. Most of a purchase have one price. */
   private taxOfTickets(first: number, count: number, { terms: { taxPpm } }: Show): number {
     if (taxPpm === 0) return 0;
-    const { tickets } = this.office;
+    const { tickets } = this.parts;
     let [sum, price, tax] = [0, 0, 0];
     for (let ticketId = first; ticketId < first + count; ticketId++) {
       const page = tickets.pageOf(ticketId);
@@ -112,7 +124,7 @@ export class ReceiptBook extends Desk {
   }
 
   private wayOf(way: RefundWay, paymentId: number): PaymentWay {
-    const isByTransfer = way === RefundWay.Card && this.office.payments.isInvoice(paymentId);
+    const isByTransfer = way === RefundWay.Card && this.parts.payments.isInvoice(paymentId);
     return isByTransfer ? PaymentWay.Transfer : (way as number as PaymentWay);
   }
 
@@ -157,7 +169,7 @@ export class ReceiptBook extends Desk {
   ): Encoder<"ReceiptIssued"> {
     const receipt = this.issued.publish(context);
     receipt.payeeAccountId = payeeAccountId;
-    receipt.receiptNumber = this.office.payments.receiptNumbers.next(payeeAccountId);
+    receipt.receiptNumber = this.parts.payments.receiptNumbers.next(payeeAccountId);
     receipt.accountId = accountId;
     receipt.showId = id;
     receipt.assetId = assetId;

@@ -1,58 +1,80 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
-import type { BoxOffice } from "../office/box-office.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { MailBook } from "../mails/mail-book.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { Contacts } from "./contacts.ts";
+
+interface Parts {
+  readonly tickets: TicketTable;
+  readonly guests: Map<number, string>;
+  readonly contacts: Contacts;
+  readonly mails: MailBook;
+  readonly permissions: Permissions;
+  readonly events: OfficeEvents;
+}
 
 /** Keeps the names and mail addresses that customers give with a purchase. Cold path. */
-export class ContactDesk extends Desk {
+export class ContactDesk {
   private readonly stored = new encoders.ContactStored();
   private readonly forgotten = new encoders.CustomerForgotten();
   private readonly details = new encoders.ContactDetails();
 
+  constructor(private readonly parts: Parts) {}
+
   onStoreContact(command: Decoder<"StoreContact">, context: Context): void {
+    const { permissions, contacts, events } = this.parts;
     const { accountId, ...contact } = command.toObject();
-    const code = this.office.mayRead(accountId, context);
+    const code = permissions.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
-    const forgotten = this.office.contacts.store(accountId, contact, context.now);
+    const forgotten = contacts.store(accountId, contact, context.now);
     this.stored.reply(context).accountId = accountId;
-    this.events.guest(accountId, undefined, contact.name, context);
-    for (const oldest of forgotten) this.events.guest(oldest, undefined, "", context);
+    events.guest(accountId, undefined, contact.name, context);
+    for (const oldest of forgotten) events.guest(oldest, undefined, "", context);
   }
 
   onForgetCustomer({ mail }: Decoder<"ForgetCustomer">, context: Context): void {
-    const { contacts, mails } = this.office;
+    const { contacts, mails, events } = this.parts;
     const accountIds = contacts.accountsOf(mail);
     for (const accountId of accountIds) {
       contacts.byAccount.delete(accountId);
       mails.languages.delete(accountId);
-      this.events.guest(accountId, undefined, "", context);
+      events.guest(accountId, undefined, "", context);
     }
     this.forgotten.reply(context).accountCount = accountIds.length;
   }
 
   onForgetGuest({ name }: Decoder<"ForgetGuest">, context: Context): void {
-    const { guests, tickets } = this.office;
+    const { guests, tickets } = this.parts;
     const wanted = comparable(name);
     const holdIds = new Set(
       [...guests].filter(([, guest]) => comparable(guest) === wanted).map(([holdId]) => holdId),
     );
     new encoders.GuestForgotten().reply(context).saleCount = holdIds.size;
     for (let id = tickets.next(0); id !== 0 && holdIds.size > 0; id = tickets.next(id)) {
-      if (holdIds.delete(tickets.holdOf(id))) forgetGuest(this.office, id, context);
+      if (holdIds.delete(tickets.holdOf(id))) forgetGuest(this.parts, id, context);
     }
   }
 
   onContact({ accountId }: Decoder<"Contact">, context: Context): void {
-    const code = this.office.mayRead(accountId, context);
+    const { permissions, contacts } = this.parts;
+    const code = permissions.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
-    const { name = "", mail = "" } = this.office.contacts.byAccount.get(accountId) ?? {};
+    const { name = "", mail = "" } = contacts.byAccount.get(accountId) ?? {};
     this.details.reply(context).set({ accountId, name, mail });
   }
 }
 
+interface GuestParts {
+  readonly tickets: TicketTable;
+  readonly guests: Map<number, string>;
+  readonly events: OfficeEvents;
+}
+
 /** Deletes the name that the window noted with the sale of a ticket, in the history too. */
 export function forgetGuest(
-  { guests, tickets, events }: BoxOffice,
+  { guests, tickets, events }: GuestParts,
   ticketId: number,
   context: Context,
 ): void {

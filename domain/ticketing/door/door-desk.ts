@@ -1,26 +1,38 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import { normalPriceType } from "../prices/tariff.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import { TicketFlag } from "../tickets/ticket-table.ts";
+import { TicketFlag, type TicketTable } from "../tickets/ticket-table.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase, TicketStatus } from "../ticketing-messages.ts";
 import { mayScan } from "../ticketing-roles.ts";
 import { WAYS_BACK } from "../ticketing-versions.ts";
+import type { Contacts } from "../customers/contacts.ts";
+import type { Permissions } from "../office/permissions.ts";
 
 const listMax = 500;
 
+interface Parts {
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly tickets: TicketTable;
+  readonly guests: Map<number, string>;
+  readonly contacts: Contacts;
+  readonly permissions: Permissions;
+}
+
 /** Checks tickets in and out. A ticket admits one person at a time, whichever device scans it. */
-export class DoorDesk extends Desk {
+export class DoorDesk {
+  constructor(private readonly parts: Parts) {}
+
   /** Checks a ticket in. The earliest scan counts, even if an offline device reports it later. */
   onCheckIn(command: Decoder<"CheckIn">, context: Context): void {
+    const { tickets } = this.parts;
     const { ticketId, showId, issue, scannedAt = context.now } = command.toObject();
     const isEarlier = this.wasBeforeVoid(ticketId, scannedAt, context);
     const show = this.find(ticketId, context, isEarlier);
     if (show === undefined) return;
-    const page = this.office.tickets.pageOf(ticketId);
-    const at = this.office.tickets.rowOf(ticketId);
+    const page = tickets.pageOf(ticketId);
+    const at = tickets.rowOf(ticketId);
     if (showId !== undefined && showId !== show.terms.id) {
       return context.reject(RejectionCode.OtherShow, show.terms.id);
     }
@@ -40,9 +52,10 @@ export class DoorDesk extends Desk {
   }
 
   onCheckOut({ ticketId }: Decoder<"CheckOut">, context: Context): void {
+    const { tickets } = this.parts;
     if (this.find(ticketId, context) === undefined) return;
-    const page = this.office.tickets.pageOf(ticketId);
-    const at = this.office.tickets.rowOf(ticketId);
+    const page = tickets.pageOf(ticketId);
+    const at = tickets.rowOf(ticketId);
     if ((page.flags[at] & TicketFlag.Inside) === 0) {
       return context.reject(RejectionCode.TicketNotInside, ticketId);
     }
@@ -52,13 +65,13 @@ export class DoorDesk extends Desk {
 
   onTicketsOfShow(query: Decoder<"TicketsOfShow">, context: Context): void {
     const { showId, afterTicketId = 0 } = query.toObject();
-    const { shows, tickets, guests, contacts } = this.office;
+    const { shows, tickets, guests, contacts, permissions } = this.parts;
     const show = shows.get(showId);
-    const mayList = mayScan(context) || this.office.mayRun(show, context);
+    const mayList = mayScan(context) || permissions.mayRun(show, context);
     if (!mayList) return context.reject(RejectionCode.Forbidden);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
     // An usher sees whether a ticket is valid, not whose it is.
-    const isSeller = this.office.maySell(show, context);
+    const isSeller = permissions.maySell(show, context);
     const customerOf = (accountId: number): string =>
       (isSeller && contacts.byAccount.get(accountId)?.name) || "";
     const found: number[] = [];
@@ -85,7 +98,7 @@ export class DoorDesk extends Desk {
 
   /** True if a scan happened after the sale of a ticket, and before its refund or its last change of hands. */
   private wasBeforeVoid(ticketId: number, scannedAt: number, { now }: Context): boolean {
-    const { tickets } = this.office;
+    const { tickets } = this.parts;
     if (!tickets.has(ticketId)) return false;
     const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
     return scannedAt >= page.soldAt[at] && scannedAt < Math.min(page.voidedAt[at], now);
@@ -93,9 +106,9 @@ export class DoorDesk extends Desk {
 
   /** Finds a ticket that the caller may scan, or rejects the command. @param wasValid true if it was when it was scanned */
   private find(ticketId: number, context: Context, wasValid = false): Show | undefined {
-    const { shows, tickets } = this.office;
+    const { shows, tickets, permissions } = this.parts;
     const show = shows.get(tickets.showOf(ticketId));
-    if (!mayScan(context) && !this.office.mayRun(show, context)) context.reject(RejectionCode.Forbidden);
+    if (!mayScan(context) && !permissions.mayRun(show, context)) context.reject(RejectionCode.Forbidden);
     else if (show === undefined) context.reject(RejectionCode.UnknownTicket, ticketId);
     else if (wasValid) return show;
     else if (tickets.statusOf(ticketId) === TicketStatus.Refunded) {
@@ -107,7 +120,7 @@ export class DoorDesk extends Desk {
   }
 
   private answer(ticketId: number, context: Context): void {
-    const { tickets, shows } = this.office;
+    const { tickets, shows } = this.parts;
     const showId = tickets.showOf(ticketId);
     const place = this.placeOf(ticketId);
     const { priceList, priceType, seat, section } = tickets.pageOf(ticketId);
@@ -121,7 +134,7 @@ export class DoorDesk extends Desk {
   }
 
   private placeOf(ticketId: number) {
-    const { shows, tickets } = this.office;
+    const { shows, tickets } = this.parts;
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const { chart } = shows.get(page.showId[at])!.plan;

@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
-import type { BoxOffice } from "../office/box-office.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
+import type { Accounts } from "../../accounts/accounts.ts";
 
 /** Longest time for which a show may trust a proof. */
 export const proofUsMax = 86_400_000_000;
@@ -28,8 +28,13 @@ export class Proofs {
   }
 }
 
+interface ProofParts {
+  readonly accounts: Accounts;
+  readonly proofs: Proofs;
+}
+
 export function confirmCustomer(
-  { accounts, proofs }: BoxOffice,
+  { accounts, proofs }: ProofParts,
   { accountId }: Decoder<"ConfirmCustomer">,
   context: Context,
 ): void {

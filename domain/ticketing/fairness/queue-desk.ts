@@ -1,28 +1,39 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { isSlip } from "../shows/typed-time.ts";
 import { holdDurationUsMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { WaitingRoom } from "./waiting-room.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { OfficeChange } from "../office/office-change.ts";
 
 const second = 1_000_000;
 /** Number of admission steps in a second. */
 const stepsPerSecond = 10;
 
+interface Parts {
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly checks: HoldChecks;
+}
+
 /**
  * Manages waiting rooms: a lottery among all customers that joined before the draw, then the order of
  * joining.
  */
-export class QueueDesk extends Desk {
+export class QueueDesk {
   private readonly changed = new encoders.QueueChanged();
   private readonly details = new encoders.QueuePlaceDetails();
   private readonly moved = new encoders.QueueMoved();
   private readonly admits = new encoders.QueueAdmits();
 
+  constructor(private readonly parts: Parts) {}
+
   onOpenQueue(command: Decoder<"OpenQueue">, context: Context): void {
     const { showId, ...terms } = command.toObject();
-    const show = this.findOwn(showId, context);
+    const show = this.parts.permissions.findOwn(showId, context);
     if (show === undefined) return;
     const { drawAt, admissionUs } = terms;
     const isWaiting = drawAt !== 0 && show.queue?.isDrawn !== true; // 0 draws the places at once.
@@ -45,17 +56,17 @@ export class QueueDesk extends Desk {
   }
 
   onJoinQueue({ showId, accountId }: Decoder<"JoinQueue">, context: Context): void {
-    const { checks } = this.office;
-    if (this.isRefused(checks.owner(accountId, context), context)) return;
+    const { checks, change, shows } = this.parts;
+    if (change.isRefused(checks.owner(accountId, context), context)) return;
     const queue = this.find(showId, context);
     if (queue === undefined) return;
-    queue.join(this.office.shows.get(showId)!.customerOf(accountId));
+    queue.join(shows.get(showId)!.customerOf(accountId));
     this.answerPlace(showId, accountId, queue, context);
   }
 
   /** Draws the places at the time of the draw, and then admits customers. */
   onQueueAdmits({ key }: Decoder<"QueueAdmits">, context: Context): void {
-    const queue = this.office.shows.get(key)?.queue;
+    const queue = this.parts.shows.get(key)?.queue;
     if (queue === undefined) return;
     if (!queue.isDrawn) queue.draw(1 + context.random(0xffff_fffe));
     const { admissionsPerSecond } = queue.terms;
@@ -69,22 +80,23 @@ export class QueueDesk extends Desk {
   }
 
   onQueuePlace({ showId, accountId }: Decoder<"QueuePlace">, context: Context): void {
-    const code = this.office.mayRead(accountId, context);
+    const { permissions, shows } = this.parts;
+    const code = permissions.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
     const queue = this.find(showId, context);
     if (queue === undefined) return;
-    const customerId = this.office.shows.get(showId)!.customerOf(accountId);
+    const customerId = shows.get(showId)!.customerOf(accountId);
     if (!queue.has(customerId)) return context.reject(RejectionCode.NotInQueue, accountId);
     this.answerPlace(showId, accountId, queue, context);
   }
 
   onQueue({ showId }: Decoder<"Queue">, context: Context): void {
     const queue = this.find(showId, context);
-    if (queue !== undefined) this.answer(this.office.shows.get(showId)!, queue, context);
+    if (queue !== undefined) this.answer(this.parts.shows.get(showId)!, queue, context);
   }
 
   private find(showId: number, context: Context): WaitingRoom | undefined {
-    const show = this.office.shows.get(showId);
+    const show = this.parts.shows.get(showId);
     if (show === undefined) context.reject(RejectionCode.UnknownShow, showId);
     else if (show.queue === undefined) context.reject(RejectionCode.NoQueue, showId);
     return show?.queue;
@@ -99,7 +111,7 @@ export class QueueDesk extends Desk {
   private answerPlace(showId: number, accountId: number, queue: WaitingRoom, context: Context): void {
     const { admittedCount, count: joinedCount } = queue;
     const { admissionsPerSecond, drawAt } = queue.terms;
-    const customerId = this.office.shows.get(showId)!.customerOf(accountId);
+    const customerId = this.parts.shows.get(showId)!.customerOf(accountId);
     const place = queue.placeOf(customerId);
     const until = queue.admittedUntil(customerId);
     const aheadCount = Math.max(0, (place ?? 0) - admittedCount);

@@ -1,19 +1,30 @@
-import { Desk } from "../desk.ts";
 import { utf8Length } from "../../contract/values/text.ts";
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { LAPSED_VOUCHERS } from "../ticketing-versions.ts";
 import type { Voucher } from "./vouchers.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
 
 const million = 1_000_000;
 const listMax = 500;
 
+interface Parts {
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly checks: HoldChecks;
+}
+
 /** Manages vouchers, which customers enter as codes. */
-export class VoucherDesk extends Desk {
+export class VoucherDesk {
+  constructor(private readonly parts: Parts) {}
+
   onCreateVoucher(command: Decoder<"CreateVoucher">, context: Context): void {
     const { showId, code: typed, discountPpm = 0, allocation = 0, ...terms } = command.toObject();
-    const show = this.findOwn(showId, context);
+    const show = this.parts.permissions.findOwn(showId, context);
     if (show === undefined) return;
     const code = plain(typed);
     if (code === "") return context.reject(RejectionCode.UnknownVoucher);
@@ -39,7 +50,7 @@ export class VoucherDesk extends Desk {
 
   onVouchers(query: Decoder<"Vouchers">, context: Context): void {
     const { showId, afterCode = "" } = query.toObject();
-    const show = this.findOwn(showId, context);
+    const show = this.parts.permissions.findOwn(showId, context);
     if (show === undefined) return;
     const after = plain(afterCode);
     const codes = [...show.vouchers.byCode.keys()].filter((code) => code > after).sort();
@@ -55,7 +66,7 @@ export class VoucherDesk extends Desk {
 
   /** Changes a voucher of a show that the caller runs. */
   private change(showId: number, typed: string, changes: Partial<Voucher>, context: Context): void {
-    const show = this.findOwn(showId, context);
+    const show = this.parts.permissions.findOwn(showId, context);
     if (show === undefined) return;
     const voucher = show.vouchers.byCode.get(plain(typed));
     if (voucher === undefined || voucher.isWithdrawn) return context.reject(RejectionCode.UnknownVoucher);
@@ -65,8 +76,8 @@ export class VoucherDesk extends Desk {
 
   /** Applies a voucher to a customer. It replaces the customer's earlier voucher for the show. */
   onUseVoucher({ showId, accountId, code: typed }: Decoder<"UseVoucher">, context: Context): void {
-    const { checks, shows } = this.office;
-    if (this.isRefused(checks.owner(accountId, context), context)) return;
+    const { checks, shows, change } = this.parts;
+    if (change.isRefused(checks.owner(accountId, context), context)) return;
     const show = shows.get(showId);
     const voucher = show?.vouchers.byCode.get(plain(typed));
     const isThere = voucher !== undefined && !voucher.isWithdrawn;

@@ -1,14 +1,23 @@
-import type { BoxOffice } from "../office/box-office.ts";
 import { SeatState } from "../ticketing-messages.ts";
 import type { Voucher } from "./vouchers.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+
+interface AllocationParts {
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+}
 
 /**
  * Finds the seats of a hold that a voucher for an allocation discounts: those of the allocation, in ascending
  * order, as many as the voucher leaves to the customer.
  */
-export function seatsOfAllocation(office: BoxOffice, slot: number, voucher: Voucher): number[] {
-  const { holds, tickets } = office;
-  const show = office.showOf(slot);
+export function seatsOfAllocation(
+  { holds, tickets }: AllocationParts,
+  slot: number,
+  voucher: Voucher,
+): number[] {
+  const show = holds.showAt(slot);
   const customerId = show.customerOf(holds.accountId[slot]);
   const seats: number[] = [];
   let otherCount = 0;

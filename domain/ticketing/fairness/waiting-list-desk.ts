@@ -1,12 +1,19 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSlot } from "../holds/hold-table.ts";
+import { noSlot, type HoldTable } from "../holds/hold-table.ts";
 import type { Show } from "../halls/show.ts";
 import { countAccessible } from "../seating/accessible-seats.ts";
 import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { UNPAID_SEATS_RETURN } from "../ticketing-versions.ts";
 import type { WaitingParty } from "./waiting-list.ts";
+import type { Accounts } from "../../accounts/accounts.ts";
+import type { MailDesk } from "../mails/mail-desk.ts";
+import type { HoldDesk } from "../holds/hold-desk.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { HoldDeadlines } from "../holds/hold-deadlines.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { OfficeChange } from "../office/office-change.ts";
 
 /** Shortest time for which an offer lasts, whatever the show's hold duration is. */
 const offerUs = 3_600_000_000;
@@ -14,25 +21,40 @@ const offerUs = 3_600_000_000;
 const stepMax = 100;
 const stepUs = 10_000;
 
+interface Parts {
+  readonly accounts: Accounts;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly mailDesk: MailDesk;
+  readonly events: OfficeEvents;
+  readonly checks: HoldChecks;
+  readonly deadlines: HoldDeadlines;
+  readonly holdDesk: HoldDesk;
+}
+
 /**
  * Manages waiting lists of sold-out shows. The box office offers free seats to the first party that fits,
  * before other customers see them; parties stay together. An expired offer goes to the next party.
  */
-export class WaitingListDesk extends Desk {
+export class WaitingListDesk {
+  constructor(private readonly parts: Parts) {}
+
   /**
    * Adds a party to the waiting list. Only customers that may hold seats can join, because the box office may
    * hold seats for them at once.
    */
   onJoinWaitingList(command: Decoder<"JoinWaitingList">, context: Context): void {
     const { showId, accountId, seatCount, category = 0, wheelchairCount = 0 } = command.toObject();
-    const { checks, shows } = this.office;
+    const { checks, shows, change } = this.parts;
     const show = shows.get(showId);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
     const refused =
       checks.owner(accountId, context) ||
       checks.customer(show, accountId, seatCount, context) ||
       checks.admission(show, accountId, context);
-    if (this.isRefused(refused, context)) return;
+    if (change.isRefused(refused, context)) return;
     if (hasBegun(show, context)) return context.reject(RejectionCode.SaleClosed);
     const isSold = category === 0 || show.tariff.lists[0].listed.some((price) => price.category === category);
     if (!isSold) return context.reject(RejectionCode.CategoryOutOfRange, category);
@@ -67,7 +89,7 @@ export class WaitingListDesk extends Desk {
   private offerSeats(show: Show, context: Context): ReadonlyMap<number, number> {
     const holds = new Map<number, number>();
     if (show.phase !== SalePhase.OnSale || hasBegun(show, context)) return holds;
-    const { holdDesk } = this.office;
+    const { holdDesk } = this.parts;
     for (const order of show.waiting.orders) {
       const unmet = new UnmetWishes();
       for (const party of order.values()) {
@@ -86,32 +108,33 @@ export class WaitingListDesk extends Desk {
 
   /** Publishes the offer for a party. @returns the hold */
   private offer(show: Show, { accountId }: WaitingParty, context: Context): number {
-    const { holdDesk, holds, change } = this.office;
+    const { holds, change, events, deadlines, mailDesk } = this.parts;
     const { slot } = change;
     show.waiting.remove(accountId);
-    this.events.seats(context);
-    holdDesk.keepUntil(slot, context.now + offerUs, context);
-    this.events.hold(slot, context);
+    events.seats(context);
+    deadlines.keepUntil(slot, context.now + offerUs, context);
+    events.hold(slot, context);
     const holdId = holds.id[slot];
     const offer = { accountId, showId: show.terms.id, holdId, deadline: holds.deadline[slot] };
     new encoders.SeatsOffered().publish(context).set(offer);
-    this.office.mailDesk.seatsHeld(slot, context);
+    mailDesk.seatsHeld(slot, context);
     return holdId;
   }
 
   onOffersGoOn({ key }: Decoder<"OffersGoOn">, context: Context): void {
-    const show = this.office.shows.get(key);
+    const show = this.parts.shows.get(key);
     if (show !== undefined) this.offerSeats(show, context);
   }
 
   private mayHold(show: Show, { accountId, seatCount }: WaitingParty): boolean {
-    const { accounts, holds } = this.office;
+    const { accounts, holds } = this.parts;
     return seatCount <= show.seatsLeftFor(accountId) && !holds.isFull && !accounts.isSuspended(accountId);
   }
 
   private find(showId: number, accountId: number, context: Context): Show | undefined {
-    const code = this.office.mayRead(accountId, context);
-    const show = this.office.shows.get(showId);
+    const { permissions, shows } = this.parts;
+    const code = permissions.mayRead(accountId, context);
+    const show = shows.get(showId);
     if (code !== 0) context.reject(code, accountId);
     else if (show === undefined) context.reject(RejectionCode.UnknownShow, showId);
     return code === 0 ? show : undefined;

@@ -1,4 +1,3 @@
-import { Desk } from "../desk.ts";
 import { type Context, Role } from "../../contract/context.ts";
 import { mayAdd } from "../../contract/values/shares.ts";
 import { ChartBuilder } from "./chart-builder.ts";
@@ -7,13 +6,22 @@ import type { Refusal } from "../office/refusal.ts";
 import { readHallText } from "../seating/hall-text.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { ORGANISERS_HALLS, SHARES } from "../ticketing-versions.ts";
+import type { Catalogue } from "./catalogue.ts";
 
 /** Form of a zone's name. The rules of the zones change every year, so the log has only the name. */
 const isPlace = /^(UTC|[A-Z][A-Za-z]+(\/[A-Z][\w+-]*)+)$/;
 
+interface Parts {
+  readonly catalogue: Catalogue;
+}
+
 /** Handles the commands that build charts. Cold path. */
-export class ChartDesk extends Desk {
-  private readonly builder = new ChartBuilder(this.office.catalogue);
+export class ChartDesk {
+  private readonly builder: ChartBuilder;
+
+  constructor(private readonly parts: Parts) {
+    this.builder = new ChartBuilder(parts.catalogue);
+  }
 
   onCreateChart(command: Decoder<"CreateChart">, context: Context): void {
     if (!this.allowNew(context)) return;
@@ -54,7 +62,7 @@ export class ChartDesk extends Desk {
   onSetTimeZone(command: Decoder<"SetTimeZone">, context: Context): void {
     const { chartId, timeZone } = command.toObject();
     if (!this.mayChange(chartId, context)) return context.reject(RejectionCode.Forbidden);
-    const chart = this.office.catalogue.charts.get(chartId);
+    const chart = this.parts.catalogue.charts.get(chartId);
     if (chart === undefined) return context.reject(RejectionCode.UnknownChart, chartId);
     if (!isPlace.test(timeZone)) return context.reject(RejectionCode.BadTimeZone);
     chart.timeZone = timeZone;
@@ -63,7 +71,7 @@ export class ChartDesk extends Desk {
 
   /** Rejects the command unless the caller may add a hall: an operator, or an organiser within its share. */
   private allowNew(context: Context): boolean {
-    const { charts, limits } = this.office.catalogue;
+    const { charts, limits } = this.parts.catalogue;
     const countOwn = (): number =>
       [...charts.values()].filter((chart) => chart.organiserId === context.principalId).length;
     const hasRoom =
@@ -75,20 +83,20 @@ export class ChartDesk extends Desk {
 
   /** True if the caller may change the hall: an operator or its organiser. Only operators learn that a hall does not exist. */
   private mayChange(chartId: number, context: Context): boolean {
-    const chart = this.office.catalogue.charts.get(chartId);
+    const chart = this.parts.catalogue.charts.get(chartId);
     return isOperator(context) || (mayBuild(context) && chart?.organiserId === context.principalId);
   }
 
   private answerNew(refusal: Refusal | undefined, chartId: number, context: Context): void {
     if (refusal === undefined && !isOperator(context)) {
-      this.office.catalogue.charts.get(chartId)!.organiserId = context.principalId;
+      this.parts.catalogue.charts.get(chartId)!.organiserId = context.principalId;
     }
     this.answer(refusal, chartId, context);
   }
 
   private answer(refusal: Refusal | undefined, chartId: number, context: Context): void {
     if (refusal !== undefined) return context.reject(refusal.code, refusal.value);
-    const chart = this.office.catalogue.charts.get(chartId) as Chart;
+    const chart = this.parts.catalogue.charts.get(chartId) as Chart;
     const changed = new encoders.ChartChanged().reply(context);
     changed.chartId = chartId;
     changed.seatCount = chart.seats.length;

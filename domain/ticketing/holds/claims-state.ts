@@ -21,7 +21,7 @@ export const holdsPart: StatePart<TicketingState> = {
         writer.number("placedAt", holds.placedAt[slot]);
       }
       if (holds.firstSeat[slot] === noSeat) continue;
-      const show = office.showOf(slot);
+      const show = office.holds.showAt(slot);
       for (let seat = holds.firstSeat[slot]; seat !== noSeat; seat = show.seatAfter(seat)) {
         writer.number("seat", seat);
       }
@@ -44,7 +44,7 @@ export const holdsPart: StatePart<TicketingState> = {
       }
       if (holds.status[slot] !== HoldStatus.Pending) continue;
       holds.pendingCount++;
-      const show = office.showOf(slot);
+      const show = office.holds.showAt(slot);
       const count = holds.count[slot];
       if (holds.byOffice[slot] === 0) show.countSeats(holds.accountId[slot], count);
       if (holds.area[slot] !== noSection) {

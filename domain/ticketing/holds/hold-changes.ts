@@ -1,6 +1,5 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSection } from "../office/office-change.ts";
+import { noSection, type OfficeChange } from "../office/office-change.ts";
 import { reseatGuests } from "../prices/guests.ts";
 import { categoryOf, holdAmount } from "../prices/seat-price.ts";
 import { wheelchairsAmong } from "../seating/kept-seats.ts";
@@ -9,15 +8,27 @@ import { noSeat } from "../halls/show.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { PATIENCE } from "../ticketing-versions.ts";
+import type { HoldTable } from "./hold-table.ts";
+import type { HoldDesk } from "./hold-desk.ts";
+import type { HoldChecks } from "./hold-checks.ts";
+
+interface Parts {
+  readonly holds: HoldTable;
+  readonly change: OfficeChange;
+  readonly checks: HoldChecks;
+  readonly holdDesk: HoldDesk;
+}
 
 /** Changes the seats, places and guests of pending holds. Methods answer as those of `HoldDesk` do. */
-export class HoldChanges extends Desk {
+export class HoldChanges {
   private readonly oldSeats: Int32Array = new Int32Array(seatsPerHoldMax);
+
+  constructor(private readonly parts: Parts) {}
 
   /** Exchanges the seats of a hold for others. The hold keeps its seats if the others are not available. */
   exchangeSeats(holdId: number, seats: Int32Array, count: number, context: Context): number {
     const { oldSeats } = this;
-    const { holdDesk: desk, holds, checks, change } = this.office;
+    const { holdDesk: desk, holds, checks, change } = this.parts;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -60,7 +71,7 @@ export class HoldChanges extends Desk {
 
   /** Reduces a hold to its first seats. */
   keepSeats(holdId: number, count: number, context: Context): number {
-    const { holds, checks, change } = this.office;
+    const { holds, checks, change } = this.parts;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -72,7 +83,7 @@ export class HoldChanges extends Desk {
 
   /** Changes the number of places in the same general-admission area. */
   exchangePlaces(holdId: number, count: number, context: Context): number {
-    const { holds, checks, change } = this.office;
+    const { holds, checks, change, holdDesk } = this.parts;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -85,10 +96,10 @@ export class HoldChanges extends Desk {
     if (more > show.sectionFree[area]) return change.refuse(RejectionCode.SoldOut, show.sectionFree[area]);
     show.sectionFree[area] -= more;
     show.areaHeld[area] += more;
-    this.office.holdDesk.countSeats(show, slot, -holds.count[slot]);
+    holdDesk.countSeats(show, slot, -holds.count[slot]);
     holds.count[slot] = count;
-    this.office.holdDesk.discount(show, slot, context);
-    this.office.holdDesk.countSeats(show, slot, count);
+    holdDesk.discount(show, slot, context);
+    holdDesk.countSeats(show, slot, count);
     holds.amount[slot] = holdAmount(show, holds, slot);
     change.area = area;
     change.count = 0;
@@ -97,7 +108,7 @@ export class HoldChanges extends Desk {
 
   /** Sets the price type of each seat of a hold, in the order of the seats. */
   choosePriceTypes(holdId: number, priceTypes: readonly number[], context: Context): number {
-    const { holds, checks, change } = this.office;
+    const { holds, checks, change } = this.parts;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;

@@ -1,6 +1,5 @@
-import { Desk } from "../desk.ts";
 import { type Context, Role } from "../../contract/context.ts";
-import { noSlot } from "./hold-table.ts";
+import { noSlot, type HoldTable } from "./hold-table.ts";
 import { keptSeat } from "../seating/kept-seats.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { seatLeftAlone } from "./single-seat-rule.ts";
@@ -17,6 +16,19 @@ import {
   SHARES,
   WHEELCHAIR_PLACES,
 } from "../ticketing-versions.ts";
+import type { Accounts } from "../../accounts/accounts.ts";
+import type { PaymentBook } from "../payments/payment-book.ts";
+import type { Proofs } from "../fairness/proofs.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+
+interface Parts {
+  readonly accounts: Accounts;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly payments: PaymentBook;
+  readonly proofs: Proofs;
+  readonly change: OfficeChange;
+}
 
 /**
  * Checks that a caller may hold the requested seats. Methods return 0, or a `RejectionCode` with its value in
@@ -26,26 +38,28 @@ import {
  * rule do not apply to these sales. When clerks and operators buy for their own accounts, the usual rules
  * apply, except that operators may buy at any time. The account that a show pays is the house's. Hot path.
  */
-export class HoldChecks extends Desk {
+export class HoldChecks {
   /** True if the caller of the current command sells for the house; `owner` sets the field. */
   isForHouse = false;
   /** Account of the current command; `owner` sets the field. */
   private accountId = 0;
 
+  constructor(private readonly parts: Parts) {}
+
   /** Checks that the caller may act for the account. */
   owner(accountId: number, context: Context): number {
-    const { accounts } = this.office;
+    const { accounts, change } = this.parts;
     const { principalId } = context;
     this.accountId = accountId;
     const isClerk = isOffice(context);
     this.isForHouse = isClerk && accounts.ownerOf(accountId) !== principalId;
     const roles = isClerk ? context.roles | Role.Operator : context.roles;
     const code = accounts.authorize(accountId, principalId, roles);
-    return code === 0 ? 0 : this.office.change.refuse(code, accountId);
+    return code === 0 ? 0 : change.refuse(code, accountId);
   }
 
   phase(show: Show): number {
-    const { change } = this.office;
+    const { change } = this.parts;
     if (show.phase === SalePhase.OnSale) return 0;
     if (show.phase === SalePhase.Announced) {
       return change.refuse(RejectionCode.NotOnSale, show.terms.onSaleAt);
@@ -61,8 +75,8 @@ export class HoldChecks extends Desk {
   customer(show: Show, accountId: number, count: number, context: Context): number {
     this.notePayee(show, accountId, context);
     const { isForHouse } = this;
-    const { change } = this.office;
-    if (this.office.accounts.isSuspended(accountId)) {
+    const { change, accounts, proofs } = this.parts;
+    if (accounts.isSuspended(accountId)) {
       return change.refuse(RejectionCode.AccountSuspended, accountId);
     }
     if (show.phase === SalePhase.Cancelled) return change.refuse(RejectionCode.ShowCancelled);
@@ -70,7 +84,7 @@ export class HoldChecks extends Desk {
       isForHouse || (context.version >= OFFICE_AT_ANY_TIME && (context.roles & Role.Operator) !== 0);
     const phaseCode = isAtAnyTime || this.isPresale(show, accountId) ? 0 : this.phase(show);
     if (phaseCode !== 0) return phaseCode;
-    if (!isForHouse && !this.office.proofs.isProved(accountId, show.terms.proofUs, context.now)) {
+    if (!isForHouse && !proofs.isProved(accountId, show.terms.proofUs, context.now)) {
       return change.refuse(RejectionCode.ProofNeeded);
     }
     const countMax = context.version >= LARGER_HOUSES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
@@ -85,7 +99,7 @@ export class HoldChecks extends Desk {
     const { queue } = show;
     const isIn =
       queue === undefined || this.isForHouse || queue.admittedUntil(show.customerOf(accountId)) > now;
-    return isIn ? 0 : this.office.change.refuse(RejectionCode.NotAdmitted);
+    return isIn ? 0 : this.parts.change.refuse(RejectionCode.NotAdmitted);
   }
 
   private isPresale(show: Show, accountId: number): boolean {
@@ -95,7 +109,7 @@ export class HoldChecks extends Desk {
 
   /** Checks that the account may have one more pending hold. */
   room(accountId: number, { version }: Context): number {
-    const { holds, change } = this.office;
+    const { holds, change } = this.parts;
     const isFull = version >= SHARES ? !holds.hasRoomFor(accountId) : holds.isFull;
     return isFull ? change.refuse(RejectionCode.LimitReached, holds.pendingMax) : 0;
   }
@@ -105,7 +119,7 @@ export class HoldChecks extends Desk {
    * seats, or `noSlot`
    */
   seats(show: Show, seats: Int32Array, count: number, slot: number, context: Context): number {
-    const { change } = this.office;
+    const { change } = this.parts;
     for (let i = 0; i < count; i++) {
       const seat = seats[i];
       if (seat < 0 || seat >= show.plan.seatCount) {
@@ -131,7 +145,7 @@ export class HoldChecks extends Desk {
       context.now,
       show.terms.holdDurationUs,
     );
-    return until === 0 ? 0 : this.office.change.refuse(RejectionCode.HeldTooLong, until);
+    return until === 0 ? 0 : this.parts.change.refuse(RejectionCode.HeldTooLong, until);
   }
 
   /**
@@ -140,7 +154,7 @@ export class HoldChecks extends Desk {
    * @param wheelchairs number of wheelchairs in the party, or `notSaid`
    */
   neighbours(show: Show, seats: Int32Array, count: number, wheelchairs: number, context: Context): number {
-    const { change } = this.office;
+    const { change } = this.parts;
     if (this.isForHouse) return 0;
     const { isApart, isNoneApart } = show.plan;
     const kept = context.version >= WHEELCHAIR_PLACES ? keptSeat(show, seats, count, wheelchairs) : noSeat;
@@ -156,7 +170,7 @@ export class HoldChecks extends Desk {
 
   /** Finds a pending hold that the caller may change; `change` then has its slot and show. */
   pending(holdId: number, context: Context): number {
-    const { holds, change } = this.office;
+    const { holds, change, shows } = this.parts;
     const slot = holds.find(holdId);
     change.slot = slot;
     if (slot === noSlot) return change.refuse(RejectionCode.UnknownHold, holdId);
@@ -173,7 +187,7 @@ export class HoldChecks extends Desk {
       case HoldStatus.TimedOut:
         return change.refuse(RejectionCode.HoldTimedOut, holds.deadline[slot]);
       default:
-        change.show = this.office.shows.get(holds.showId[slot])!; // A show with pending holds stays in memory.
+        change.show = shows.get(holds.showId[slot])!; // A show with pending holds stays in memory.
         this.notePayee(change.show, holds.accountId[slot], context);
         return change.show.phase === SalePhase.Cancelled ? change.refuse(RejectionCode.ShowCancelled) : 0;
     }
@@ -181,10 +195,11 @@ export class HoldChecks extends Desk {
 
   /** Finds a pending hold that the caller may change and that no payment service takes money for. */
   changeable(holdId: number, context: Context): number {
+    const { payments, change } = this.parts;
     const code = this.pending(holdId, context);
-    const paymentId = this.office.payments.underWayFor(holdId);
+    const paymentId = payments.underWayFor(holdId);
     if (code !== 0 || paymentId === undefined || context.version < PAYMENTS_FIRST) return code;
-    return this.office.change.refuse(RejectionCode.PaymentUnderWay, paymentId);
+    return change.refuse(RejectionCode.PaymentUnderWay, paymentId);
   }
 
   /** The window holds seats with the account that the show pays. In a small theatre its owner sits there. */
@@ -199,7 +214,7 @@ export class HoldChecks extends Desk {
    */
   private mayHaveHouseSeat(show: Show, seat: number, slot: number, context: Context): boolean {
     if ((context.roles & Role.Operator) !== 0 || this.isForHouse) return true;
-    if (slot !== noSlot && this.office.holds.noteOf(slot).houseSeats.includes(seat)) return true;
+    if (slot !== noSlot && this.parts.holds.noteOf(slot).houseSeats.includes(seat)) return true;
     const allocation = show.allocations.get(seat);
     if (allocation === undefined) return false;
     return show.vouchers.of(show.customerOf(this.accountId))?.allocation === allocation;

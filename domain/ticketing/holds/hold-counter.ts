@@ -1,22 +1,43 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
 import type { SeatWish } from "./best-available.ts";
 import type { Chart } from "../halls/chart.ts";
-import { noSlot } from "./hold-table.ts";
-import { cashIn, noSection } from "../office/office-change.ts";
+import { noSlot, type HoldTable } from "./hold-table.ts";
+import { cashIn, noSection, type OfficeChange } from "../office/office-change.ts";
 import { seatPrice } from "../prices/seat-price.ts";
 import { notSaid } from "../seating/kept-seats.ts";
 import { nameSeat, readSeatNames } from "../seating/seat-names.ts";
-import { noSeat } from "../halls/show.ts";
+import { noSeat, type Show } from "../halls/show.ts";
 import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode, SeatAttributes, Together } from "../ticketing-messages.ts";
 import { COUNTED_CHANGES, NAMED_SEATS } from "../ticketing-versions.ts";
+import type { TicketRefunds } from "../tickets/ticket-refunds.ts";
+import type { HoldChanges } from "./hold-changes.ts";
+import type { MailDesk } from "../mails/mail-desk.ts";
+import type { HoldDesk } from "./hold-desk.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { Till } from "../tickets/till.ts";
+import type { OutageWatch } from "./outage-watch.ts";
+import type { WaitingListDesk } from "../fairness/waiting-list-desk.ts";
+
+interface Parts {
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly change: OfficeChange;
+  readonly mailDesk: MailDesk;
+  readonly events: OfficeEvents;
+  readonly outageWatch: OutageWatch;
+  readonly holdDesk: HoldDesk;
+  readonly holdChanges: HoldChanges;
+  readonly waitingListDesk: WaitingListDesk;
+  readonly till: Till;
+  readonly refunds: TicketRefunds;
+}
 
 /**
  * Handles the commands that place, change and buy holds. The desk and the till decide; this class reads the
  * commands and replies. Hot path.
  */
-export class HoldCounter extends Desk {
+export class HoldCounter {
   private readonly picked: Int32Array = new Int32Array(seatsPerHoldMax);
   private readonly wish: SeatWish = {
     count: 0,
@@ -31,9 +52,11 @@ export class HoldCounter extends Desk {
   private readonly holdBought = new encoders.HoldBought();
   private readonly refundMade = new encoders.RefundMade();
 
+  constructor(private readonly parts: Parts) {}
+
   onHoldSeats(command: Decoder<"HoldSeats">, context: Context): void {
     const { picked } = this;
-    const { holdDesk, shows } = this.office;
+    const { holdDesk, shows, events } = this.parts;
     const { showId, accountId } = command;
     const wheelchairs = command.hasWheelchairCount ? command.wheelchairCount : notSaid;
     const chart = shows.get(showId)?.plan.chart;
@@ -42,11 +65,11 @@ export class HoldCounter extends Desk {
     const code = holdDesk.holdSeats(showId, accountId, picked, count, wheelchairs, context);
     this.answerHold(code, context);
     if (code !== 0) return;
-    for (const { slot } of holdDesk.ownSeats.givers) this.events.hold(slot, context);
+    for (const { slot } of holdDesk.ownSeats.givers) events.hold(slot, context);
   }
 
   onHoldBestAvailable(command: Decoder<"HoldBestAvailable">, context: Context): void {
-    const { office, wish } = this;
+    const { wish } = this;
     const { sectionNumber, category, attributesAllowed } = command;
     if (command.hasSectionNumber && sectionNumber === 0) {
       return context.reject(RejectionCode.UnknownSection, sectionNumber);
@@ -64,7 +87,7 @@ export class HoldCounter extends Desk {
     const wheelchairs = command.hasWheelchairCount ? command.wheelchairCount : asked;
     const { showId, accountId } = command;
     this.answerHold(
-      office.holdDesk.holdBestAvailable(showId, accountId, wish, wheelchairs, context),
+      this.parts.holdDesk.holdBestAvailable(showId, accountId, wish, wheelchairs, context),
       context,
     );
   }
@@ -72,15 +95,15 @@ export class HoldCounter extends Desk {
   onHoldPlaces(command: Decoder<"HoldPlaces">, context: Context): void {
     const { showId, accountId, sectionNumber, seatCount } = command;
     const area = sectionNumber - 1;
-    this.answerHold(this.office.holdDesk.holdPlaces(showId, accountId, area, seatCount, context), context);
+    this.answerHold(this.parts.holdDesk.holdPlaces(showId, accountId, area, seatCount, context), context);
   }
 
   onExchangeHold(command: Decoder<"ExchangeHold">, context: Context): void {
     const { picked } = this;
-    const { holdChanges, holds } = this.office;
+    const { holdChanges, holds, shows, waitingListDesk, change } = this.parts;
     const { holdId } = command;
     const slot = holds.find(holdId);
-    const chart = slot === noSlot ? undefined : this.office.shows.get(holds.showId[slot])?.plan.chart;
+    const chart = slot === noSlot ? undefined : shows.get(holds.showId[slot])?.plan.chart;
     const count = this.readSeats(command, chart, context);
     if (count < 0) return;
     const isCounted = context.version >= COUNTED_CHANGES && count === 0 && slot !== noSlot;
@@ -92,89 +115,89 @@ export class HoldCounter extends Desk {
         ? holdChanges.keepSeats(holdId, wanted, context)
         : holdChanges.exchangeSeats(holdId, picked, count, context);
     this.answerHold(code, context);
-    if (code === 0) this.office.waitingListDesk.offerFreed(this.office.change.show, context);
+    if (code === 0) waitingListDesk.offerFreed(change.show, context);
   }
 
   onChoosePriceTypes(command: Decoder<"ChoosePriceTypes">, context: Context): void {
     const { holdId, guests } = command.toObject();
     const priceTypes = guests.map(({ priceType }) => priceType);
-    this.answerHold(this.office.holdChanges.choosePriceTypes(holdId, priceTypes, context), context);
+    this.answerHold(this.parts.holdChanges.choosePriceTypes(holdId, priceTypes, context), context);
   }
 
   onExtendHold(command: Decoder<"ExtendHold">, context: Context): void {
-    const { office } = this;
+    const { change, holdDesk, holds, events } = this.parts;
     const { holdId } = command;
-    if (this.isRefused(office.holdDesk.extendHold(holdId, context), context)) return;
+    if (change.isRefused(holdDesk.extendHold(holdId, context), context)) return;
     const extended = this.holdExtended.reply(context);
     extended.holdId = holdId;
-    extended.deadline = office.holds.deadline[office.change.slot];
-    this.events.hold(this.office.change.slot, context);
+    extended.deadline = holds.deadline[change.slot];
+    events.hold(change.slot, context);
   }
 
   onReserveHold(command: Decoder<"ReserveHold">, context: Context): void {
     const { holdId } = command;
-    const { holdDesk, change, holds } = this.office;
+    const { holdDesk, change, holds, events, mailDesk } = this.parts;
     const code = holdDesk.reserveHold(holdId, command.hasPayBy ? command.payBy : 0, context);
-    if (this.isRefused(code, context)) return;
+    if (change.isRefused(code, context)) return;
     this.holdExtended.reply(context).set({ holdId, deadline: holds.deadline[change.slot] });
-    this.events.hold(change.slot, context);
-    this.office.mailDesk.seatsHeld(change.slot, context);
+    events.hold(change.slot, context);
+    mailDesk.seatsHeld(change.slot, context);
   }
 
   onReleaseHold(command: Decoder<"ReleaseHold">, context: Context): void {
-    const { office } = this;
+    const { change, holdDesk, events, waitingListDesk } = this.parts;
     const { holdId } = command;
-    if (this.isRefused(office.holdDesk.releaseHold(holdId, context), context)) return;
+    if (change.isRefused(holdDesk.releaseHold(holdId, context), context)) return;
     this.holdReleased.reply(context).holdId = holdId;
-    this.events.seats(context);
-    this.events.hold(this.office.change.slot, context);
-    this.office.waitingListDesk.offerFreed(this.office.change.show, context);
+    events.seats(context);
+    events.hold(change.slot, context);
+    waitingListDesk.offerFreed(change.show, context);
   }
 
   onBuyHold(command: Decoder<"BuyHold">, context: Context): void {
-    const { office } = this;
+    const { holds, change, till, events } = this.parts;
     const { holdId } = command;
-    if (this.isRefused(office.till.buyHold(holdId, context), context)) return;
-    const { holds } = office;
-    const { slot } = office.change;
+    if (change.isRefused(till.buyHold(holdId, context), context)) return;
+    const { slot } = change;
     const bought = this.holdBought.reply(context);
     bought.holdId = holdId;
     bought.firstTicketId = holds.firstTicketId[slot];
-    bought.amount = office.change.paidAmount;
+    bought.amount = change.paidAmount;
     bought.ticketCount = holds.count[slot];
-    this.events.purchase(context);
+    events.purchase(context);
   }
 
   onRefundTickets(command: Decoder<"RefundTickets">, context: Context): void {
-    const { office } = this;
+    const { change, refunds, events, waitingListDesk } = this.parts;
     const { ticketId, ticketCount } = command;
-    if (this.isRefused(office.refunds.refundTickets(ticketId, ticketCount, context), context)) return;
+    if (change.isRefused(refunds.refundTickets(ticketId, ticketCount, context), context)) return;
     const made = this.refundMade.reply(context);
     made.ticketId = ticketId;
-    made.amount = office.change.paidAmount;
+    made.amount = change.paidAmount;
     made.ticketCount = ticketCount;
-    made.way = office.change.refundWay;
-    const cashAmount = cashIn(office.change);
+    made.way = change.refundWay;
+    const cashAmount = cashIn(change);
     if (cashAmount !== undefined) made.cashAmount = cashAmount;
-    this.events.refund(context);
-    this.office.waitingListDesk.offerFreed(this.office.change.show, context);
+    events.refund(context);
+    waitingListDesk.offerFreed(change.show, context);
   }
 
   onHoldEnds(timer: Decoder<"HoldEnds">, context: Context): void {
-    const { holdDesk, holds, outageWatch } = this.office;
+    const { holdDesk, holds, outageWatch, events, change, waitingListDesk } = this.parts;
     const slot = holds.find(timer.key);
     if (outageWatch.mayKeep(slot, context)) {
       outageWatch.keep(slot, context);
-      return this.events.hold(slot, context);
+      return events.hold(slot, context);
     }
     holdDesk.timeOutHold(timer.key, context);
-    this.events.seats(context);
-    this.events.hold(this.office.change.slot, context);
-    this.office.waitingListDesk.offerFreed(this.office.change.show, context);
+    events.seats(context);
+    events.hold(change.slot, context);
+    waitingListDesk.offerFreed(change.show, context);
   }
 
   onOutageWatch(_timer: Decoder<"OutageWatch">, context: Context): void {
-    for (const slot of this.office.outageWatch.look(context)) this.events.hold(slot, context);
+    const { outageWatch, events } = this.parts;
+    for (const slot of outageWatch.look(context)) events.hold(slot, context);
   }
 
   /**
@@ -192,7 +215,7 @@ export class HoldCounter extends Desk {
     while (seats.next()) picked[count++] = seats.seat; // An index above 2^31 becomes negative, which is unknown, too.
     if (count > 0 || context.version < NAMED_SEATS || chart === undefined) return count;
     const named: number[] = [];
-    const { change } = this.office;
+    const { change } = this.parts;
     const code = readSeatNames(chart, command.seatNames, named, change, context.version);
     if (code === 0 && named.length <= seatsPerHoldMax) {
       picked.set(named);
@@ -203,10 +226,9 @@ export class HoldCounter extends Desk {
   }
 
   private answerHold(code: number, context: Context): void {
-    const { office } = this;
-    if (this.isRefused(code, context)) return;
-    const { holds } = office;
-    const { slot, show } = office.change;
+    const { holds, change, events } = this.parts;
+    if (change.isRefused(code, context)) return;
+    const { slot, show } = change;
     const placed = this.holdPlaced.reply(context);
     placed.holdId = holds.id[slot];
     placed.showId = holds.showId[slot];
@@ -223,7 +245,7 @@ export class HoldCounter extends Desk {
       seats.price = seatPrice(show, holds, slot, nth++, seat);
       if (context.version >= NAMED_SEATS) nameSeat(show.plan.chart, seat, seats);
     }
-    this.events.seats(context);
-    this.events.hold(this.office.change.slot, context);
+    events.seats(context);
+    events.hold(change.slot, context);
   }
 }

@@ -1,13 +1,12 @@
-import { Desk } from "../desk.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import { BestAvailable, type SeatWish } from "./best-available.ts";
 import { seatsOfAllocation } from "../fairness/voucher-seats.ts";
 import type { WaitingParty } from "../fairness/waiting-list.ts";
-import { noSlot } from "./hold-table.ts";
-import { noSection } from "../office/office-change.ts";
+import { noSlot, type HoldTable } from "./hold-table.ts";
+import { noSection, type OfficeChange } from "../office/office-change.ts";
 import { OwnSeats } from "./own-seats.ts";
-import type { PaidPlaces } from "../payments/payment-book.ts";
+import type { PaidPlaces, PaymentBook } from "../payments/payment-book.ts";
 import { holdAmount } from "../prices/seat-price.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
 import { sortAscending } from "./seat-lists.ts";
@@ -28,8 +27,22 @@ import {
   MOVED_SHOWS,
   PATIENCE,
   PAYMENTS_FIRST,
-  UNPAID_SEATS_RETURN,
 } from "../ticketing-versions.ts";
+import { reserved, type HoldDeadlines } from "./hold-deadlines.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { HoldChecks } from "./hold-checks.ts";
+import type { OutageWatch } from "./outage-watch.ts";
+
+interface Parts {
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+  readonly payments: PaymentBook;
+  readonly change: OfficeChange;
+  readonly checks: HoldChecks;
+  readonly deadlines: HoldDeadlines;
+  readonly outageWatch: OutageWatch;
+}
 
 /**
  * Places holds, which reserve seats until a deadline, and ends them. `HoldChanges` changes pending holds.
@@ -37,12 +50,16 @@ import {
  * Methods return 0 on success. Otherwise they return a `RejectionCode`, explain it in `office.change` and
  * change nothing else. Hot path: no allocation.
  */
-export class HoldDesk extends Desk {
+export class HoldDesk {
   /** Other holds of the account that gave up seats to the latest one. */
-  readonly ownSeats: OwnSeats = new OwnSeats(this.office);
+  readonly ownSeats: OwnSeats;
   private readonly bestAvailable = new BestAvailable();
   private readonly finder = new SeatFinder();
   private readonly holdEnds = new encoders.HoldEnds();
+
+  constructor(private readonly parts: Parts) {
+    this.ownSeats = new OwnSeats(parts);
+  }
 
   /**
    * Holds the seats in `seats[0..count)`, given in any order, and sorts them.
@@ -57,7 +74,7 @@ export class HoldDesk extends Desk {
     context: Context,
   ): number {
     const { ownSeats } = this;
-    const { checks, change, shows } = this.office;
+    const { checks, change, shows } = this.parts;
     const show = shows.get(showId);
     if (show === undefined) return change.refuse(RejectionCode.UnknownShow, showId);
     const code = checks.owner(accountId, context);
@@ -89,7 +106,7 @@ export class HoldDesk extends Desk {
     wheelchairs: number,
     context: Context,
   ): number {
-    const { checks, change, shows } = this.office;
+    const { checks, change, shows } = this.parts;
     const show = shows.get(showId);
     if (show === undefined) return change.refuse(RejectionCode.UnknownShow, showId);
     const { section, count } = wish;
@@ -117,14 +134,14 @@ export class HoldDesk extends Desk {
     wheelchairs: number,
     context: Context,
   ): number {
+    const { change, checks } = this.parts;
     const { finder } = this;
     if (finder.find(show, wish, wheelchairs)) {
-      const code = this.office.checks.patience(show, accountId, finder.seats, wish.count, context);
+      const code = checks.patience(show, accountId, finder.seats, wish.count, context);
       if (code !== 0) return code;
       this.placeSeats(show, accountId, finder.seats, wish.count, context);
       return 0;
     }
-    const { change } = this.office;
     const accessible = wheelchairs > 0 ? finder.countAccessible(show, wish) : 0;
     if (accessible < wheelchairs) return change.refuse(RejectionCode.SoldOut, accessible);
     const suited = finder.countFree(show, wish);
@@ -133,7 +150,7 @@ export class HoldDesk extends Desk {
 
   /** @param area index of a general-admission area */
   holdPlaces(showId: number, accountId: number, area: number, count: number, context: Context): number {
-    const { checks, change, shows } = this.office;
+    const { checks, change, shows } = this.parts;
     const show = shows.get(showId);
     if (show === undefined) return change.refuse(RejectionCode.UnknownShow, showId);
     const code =
@@ -150,7 +167,7 @@ export class HoldDesk extends Desk {
   }
 
   private placeInArea(show: Show, accountId: number, area: number, count: number, context: Context): void {
-    const { change, holds } = this.office;
+    const { change, holds } = this.parts;
     show.sectionFree[area] -= count;
     show.areaHeld[area] += count;
     this.place(show, accountId, holds.begin(), noSeat, area, count, context);
@@ -159,7 +176,7 @@ export class HoldDesk extends Desk {
   }
 
   extendHold(holdId: number, context: Context): number {
-    const { holds, checks, change } = this.office;
+    const { holds, checks, change, deadlines } = this.parts;
     const code = checks.pending(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -172,13 +189,13 @@ export class HoldDesk extends Desk {
     }
     holds.extended[slot] = 1;
     const later = holds.deadline[slot] + show.terms.extensionUs;
-    holds.deadline[slot] = this.lastUntil(slot, later, context);
+    holds.deadline[slot] = deadlines.lastUntil(slot, later, context);
     this.holdEnds.schedule(context, holds.deadline[slot], holdId);
     return 0;
   }
 
   releaseHold(holdId: number, context: Context): number {
-    const { checks, change } = this.office;
+    const { checks, change } = this.parts;
     const code = checks.pending(holdId, context);
     if (code !== 0) return code;
     this.holdEnds.cancel(context, holdId);
@@ -192,7 +209,7 @@ export class HoldDesk extends Desk {
    * @param payBy 0 for the latest date that the show allows
    */
   reserveHold(holdId: number, payBy: number, context: Context): number {
-    const { holds, checks, change } = this.office;
+    const { holds, checks, change } = this.parts;
     const code = checks.pending(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -213,54 +230,11 @@ export class HoldDesk extends Desk {
 
   /** Describes a pending hold in `office.change`, for its events. */
   describe(slot: number): void {
-    const { holds, change } = this.office;
+    const { holds, change } = this.parts;
     change.slot = slot;
-    change.show = this.office.showOf(slot);
+    change.show = holds.showAt(slot);
     change.area = holds.area[slot];
     change.count = change.show.listSeats(holds.firstSeat[slot], change.seats);
-  }
-
-  /** Extends the deadline of a pending hold, unless it is already later. */
-  keepUntil(slot: number, wanted: number, context: Context): void {
-    const deadline = this.lastUntil(slot, wanted, context);
-    if (deadline > this.office.holds.deadline[slot]) this.setDeadline(slot, deadline, context);
-  }
-
-  /**
-   * Limits the deadline of a hold: seats from before the beginning of the show are free then, unless a payment
-   * service has reserved the money for them. The office's short holds at the window stay.
-   */
-  lastUntil(slot: number, wanted: number, { version }: Context): number {
-    if (version < UNPAID_SEATS_RETURN) return wanted;
-    const { holds, payments } = this.office;
-    const { startsAt } = this.office.showOf(slot).terms;
-    const isShort = holds.byOffice[slot] === 1 && holds.extended[slot] !== reserved;
-    if (wanted <= startsAt || holds.placedAt[slot] >= startsAt || isShort) return wanted;
-    return payments.isAuthorised(holds.id[slot]) ? wanted : startsAt;
-  }
-
-  /**
-   * Adapts the holds of a show to its new beginning. Holds that ended with the former one last longer.
-   * @returns the slots of the changed holds
-   */
-  moveDeadlines(show: Show, formerStart: number, context: Context): number[] {
-    const { holds } = this.office;
-    const { id, holdDurationUs, payLaterUs } = show.terms;
-    return holds.pendingOf("showId", id).filter((slot) => {
-      const before = holds.deadline[slot];
-      const lastsUs = holds.extended[slot] === reserved ? payLaterUs : holdDurationUs;
-      const wasCut = before === formerStart;
-      const wanted = wasCut ? Math.max(before, context.now + lastsUs) : before;
-      const deadline = Math.max(context.now, this.lastUntil(slot, wanted, context));
-      if (deadline !== before) this.setDeadline(slot, deadline, context);
-      return deadline !== before;
-    });
-  }
-
-  private setDeadline(slot: number, deadline: number, context: Context): void {
-    const { holds } = this.office;
-    holds.deadline[slot] = deadline;
-    this.holdEnds.schedule(context, deadline, holds.id[slot]);
   }
 
   /**
@@ -268,7 +242,7 @@ export class HoldDesk extends Desk {
    * available
    */
   holdAgain(accountId: number, place: PaidPlaces, context: Context): number {
-    const { shows, holds, checks, change } = this.office;
+    const { shows, holds, checks, change } = this.parts;
     const { area, placeCount: count, priceList, priceTypes } = place;
     const { discountPpm, discountedCount, discountedSeats } = place;
     const show = shows.get(place.showId);
@@ -304,7 +278,7 @@ export class HoldDesk extends Desk {
     { accountId, seatCount: count, category, wheelchairCount }: WaitingParty,
     context: Context,
   ): number {
-    const { checks, change } = this.office;
+    const { checks, change } = this.parts;
     checks.isForHouse = false;
     const wish = { count, section: noSection, category, attributesAllowed: 0, together: Together.Section };
     if (show.freeCount >= count && this.finder.find(show, wish, wheelchairCount)) {
@@ -333,7 +307,7 @@ export class HoldDesk extends Desk {
     count: number,
     context: Context,
   ): number {
-    const { checks, change } = this.office;
+    const { checks, change } = this.parts;
     checks.isForHouse = true;
     if (area === noSection) this.placeSeats(show, accountId, seats, seats.length, context);
     else this.placeInArea(show, accountId, area, count, context);
@@ -342,13 +316,13 @@ export class HoldDesk extends Desk {
 
   /** Ends a pending hold of a cancelled show. */
   voidHold(slot: number, context: Context): void {
-    this.holdEnds.cancel(context, this.office.holds.id[slot]);
+    this.holdEnds.cancel(context, this.parts.holds.id[slot]);
     this.giveBack(slot, HoldStatus.Voided, context);
   }
 
   /** Ends a hold at its deadline and frees its seats. */
   timeOutHold(holdId: number, context: Context): void {
-    const { holds } = this.office;
+    const { holds } = this.parts;
     const slot = holds.find(holdId);
     // The end of a hold cancels its timer, so the hold of a timer that fires is pending.
     invariant(slot !== noSlot && holds.status[slot] === HoldStatus.Pending);
@@ -362,7 +336,7 @@ export class HoldDesk extends Desk {
     count: number,
     context: Context,
   ): void {
-    const { holds, change, checks } = this.office;
+    const { holds, change, checks } = this.parts;
     const slot = holds.begin();
     const houseSeats = checks.isForHouse ? houseSeatsAmong(show, seats, count) : noSeats;
     show.holdSeats(seats, count, holds.id[slot]);
@@ -383,7 +357,7 @@ export class HoldDesk extends Desk {
     count: number,
     context: Context,
   ): void {
-    const { holds, change, checks } = this.office;
+    const { holds, change, checks, deadlines, outageWatch } = this.parts;
     holds.showId[slot] = show.terms.id;
     holds.accountId[slot] = accountId;
     holds.placedAt[slot] = context.version >= PATIENCE ? context.now : 0;
@@ -391,13 +365,13 @@ export class HoldDesk extends Desk {
     holds.firstSeat[slot] = firstSeat;
     holds.area[slot] = area;
     holds.byOffice[slot] = checks.isForHouse ? 1 : 0;
-    holds.deadline[slot] = this.lastUntil(slot, context.now + show.terms.holdDurationUs, context);
+    holds.deadline[slot] = deadlines.lastUntil(slot, context.now + show.terms.holdDurationUs, context);
     holds.priceList[slot] = show.tariff.at(context.now);
     this.discount(show, slot, context);
     holds.amount[slot] = holdAmount(show, holds, slot);
     this.countSeats(show, slot, count);
     this.holdEnds.schedule(context, holds.deadline[slot], holds.id[slot]);
-    this.office.outageWatch.begin(context);
+    outageWatch.begin(context);
     change.slot = slot;
     change.show = show;
   }
@@ -408,7 +382,7 @@ export class HoldDesk extends Desk {
    * @param slot of a hold whose seats do not count for the customer yet
    */
   discount(show: Show, slot: number, { version }: Context): void {
-    const { holds } = this.office;
+    const { holds } = this.parts;
     const { subscriptionId, discountPpm: before } = holds.noteOf(slot);
     if (show.vouchers.codeOf.size === 0 || subscriptionId !== 0) return;
     const accountId = holds.accountId[slot];
@@ -416,7 +390,7 @@ export class HoldDesk extends Desk {
     show.vouchers.onHeld(show.customerOf(accountId), holds.byOffice[slot] === 1);
     const { discountPpm, seatsMax, allocation } = voucher ?? noVoucher;
     const isForAllocation = allocation !== 0 && version >= ALLOCATION_DISCOUNTS;
-    const discountedSeats = isForAllocation ? seatsOfAllocation(this.office, slot, voucher!) : noSeats;
+    const discountedSeats = isForAllocation ? seatsOfAllocation(this.parts, slot, voucher!) : noSeats;
     const discountedCount = isForAllocation
       ? discountedSeats.length
       : Math.max(0, Math.min(holds.count[slot], seatsMax - show.seatCountOf(accountId)));
@@ -429,7 +403,7 @@ export class HoldDesk extends Desk {
 
   /** Counts the seats of a hold against the customer's limit, unless the office has placed the hold. */
   countSeats(show: Show, slot: number, change: number): void {
-    const { holds } = this.office;
+    const { holds } = this.parts;
     if (holds.byOffice[slot] === 0) show.countSeats(holds.accountId[slot], change);
   }
 
@@ -439,7 +413,7 @@ export class HoldDesk extends Desk {
    */
   private settleOwnSeats(show: Show, context: Context): void {
     const { ownSeats } = this;
-    const { holds, change } = this.office;
+    const { holds, change } = this.parts;
     const deadline = ownSeats.settle(show);
     for (const { slot } of ownSeats.givers) {
       holds.placedAt[change.slot] = Math.min(holds.placedAt[change.slot], holds.placedAt[slot]);
@@ -461,7 +435,7 @@ export class HoldDesk extends Desk {
    * @returns true if the hold has none of the seats any more
    */
   noteUnpaid(show: Show, slot: number, seats: Int32Array, count: number, { now, version }: Context): boolean {
-    const { id, accountId, placedAt, byOffice } = this.office.holds;
+    const { id, accountId, placedAt, byOffice } = this.parts.holds;
     let isGone = true;
     for (let i = 0; i < count; i++) {
       if (show.owner[seats[i]] === id[slot]) isGone = false;
@@ -478,8 +452,8 @@ export class HoldDesk extends Desk {
    * without it.
    */
   private leaveSubscription(slot: number, { now, version }: Context): void {
-    const { holds } = this.office;
-    const { phase, terms } = this.office.showOf(slot);
+    const { holds } = this.parts;
+    const { phase, terms } = holds.showAt(slot);
     const hasBegun = terms.startsAt !== 0 && terms.startsAt <= now;
     const isOver = phase === SalePhase.Cancelled || hasBegun;
     if (!isOver || version < MOVED_SHOWS) return;
@@ -491,8 +465,8 @@ export class HoldDesk extends Desk {
   }
 
   private giveBack(slot: number, status: HoldStatus, context: Context): void {
-    const { holds, change } = this.office;
-    const show = this.office.showOf(slot);
+    const { holds, change } = this.parts;
+    const show = holds.showAt(slot);
     const area = holds.area[slot];
     const count = holds.count[slot];
     change.slot = slot;
@@ -511,8 +485,6 @@ export class HoldDesk extends Desk {
   }
 }
 
-/** Value of `HoldTable.extended` for a hold with a later payment date. */
-const reserved = 2;
 const noSeats: readonly number[] = [];
 const noVoucher = { discountPpm: 0, seatsMax: 0, allocation: 0 };
 

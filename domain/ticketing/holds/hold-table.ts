@@ -9,7 +9,7 @@ import {
   type Unchanged,
 } from "../../contract/state/stored-entity.ts";
 import { isWithinShare } from "../../contract/values/shares.ts";
-import { noSeat } from "../halls/show.ts";
+import { noSeat, type Show } from "../halls/show.ts";
 import { HoldStatus } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS, WIDER_STATE } from "../ticketing-versions.ts";
 
@@ -101,7 +101,10 @@ export class HoldTable extends tableOf(allFields) {
   readonly notes: Map<number, HoldNote> = new Map();
 
   /** @param capacity a power of two */
-  constructor(readonly capacity: number) {
+  constructor(
+    readonly capacity: number,
+    private readonly shows: ReadonlyMap<number, Show>,
+  ) {
     super(capacity);
   }
 
@@ -125,6 +128,11 @@ export class HoldTable extends tableOf(allFields) {
   find(holdId: number): number {
     const slot = holdId % this.capacity;
     return holdId > 0 && this.id[slot] === holdId ? slot : noSlot;
+  }
+
+  /** @param slot slot of a pending hold; a show with pending holds stays in memory */
+  showAt(slot: number): Show {
+    return this.shows.get(this.showId[slot])!;
   }
 
   /** Takes the slot of a new pending hold. The table must not be full. The caller fills in the columns. */

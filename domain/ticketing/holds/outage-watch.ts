@@ -1,53 +1,63 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
 import { encoders, HoldStatus } from "../ticketing-messages.ts";
 import { OUTAGES } from "../ticketing-versions.ts";
+import type { HoldTable } from "./hold-table.ts";
+import type { HoldDeadlines } from "./hold-deadlines.ts";
+import type { TicketingLimits } from "../ticketing-limits.ts";
 
 const intervalUs = 5_000_000;
+
+interface Parts {
+  readonly limits: TicketingLimits;
+  readonly holds: HoldTable;
+  readonly deadlines: HoldDeadlines;
+}
 
 /**
  * Detects outages of the cluster with a timer that runs while seats are held: it fires late only after an
  * outage. Customers could not pay during the outage, so the watch extends their holds by its length.
  */
-export class OutageWatch extends Desk {
+export class OutageWatch {
   /** Time at which the timer is due; 0 without a timer. */
   dueAt = 0;
   private readonly timer = new encoders.OutageWatch();
 
+  constructor(private readonly parts: Parts) {}
+
   /** Starts the timer when seats are held. Hot path. */
   begin(context: Context): void {
-    if (this.dueAt !== 0 || context.version < OUTAGES || this.office.limits.outageUs === Infinity) return;
+    if (this.dueAt !== 0 || context.version < OUTAGES || this.parts.limits.outageUs === Infinity) return;
     this.dueAt = context.now + intervalUs;
     this.timer.schedule(context, this.dueAt, 0);
   }
 
   /** True if a hold whose deadline has passed lasts longer, because the cluster was away. */
   mayKeep(slot: number, context: Context): boolean {
-    const { holds, holdDesk } = this.office;
+    const { holds, deadlines } = this.parts;
     const isMissed = this.hasMissed(holds.deadline[slot], context);
-    return isMissed && holdDesk.lastUntil(slot, context.now + intervalUs, context) > context.now;
+    return isMissed && deadlines.lastUntil(slot, context.now + intervalUs, context) > context.now;
   }
 
   /** True if the deadline passed during an outage. */
   private hasMissed(deadline: number, { now, version }: Context): boolean {
-    return version >= OUTAGES && now - deadline >= this.office.limits.outageUs;
+    return version >= OUTAGES && now - deadline >= this.parts.limits.outageUs;
   }
 
   /** Keeps a hold whose deadline passed during an outage, until the watch extends all holds. */
   keep(slot: number, context: Context): void {
-    this.office.holdDesk.keepUntil(slot, context.now + intervalUs, context);
+    this.parts.deadlines.keepUntil(slot, context.now + intervalUs, context);
   }
 
   /** Handles the timer. @returns the slots of the holds that last longer */
   look(context: Context): number[] {
-    const { holds, holdDesk } = this.office;
+    const { holds, deadlines } = this.parts;
     const awayUs = context.now - (this.dueAt - intervalUs); // The outage may have begun right after the timer was set.
     const wasAway = this.hasMissed(this.dueAt, context);
     const longer = wasAway
       ? holds.slotsById().filter((slot) => holds.status[slot] === HoldStatus.Pending)
       : [];
     for (const slot of longer) {
-      holdDesk.keepUntil(slot, holds.deadline[slot] + awayUs, context);
+      deadlines.keepUntil(slot, holds.deadline[slot] + awayUs, context);
       if (holds.placedAt[slot] !== 0) holds.placedAt[slot] += awayUs;
     }
     this.dueAt = 0;

@@ -5,7 +5,6 @@ import type { Show } from "../halls/show.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { SeatState } from "../ticketing-messages.ts";
 import { PAYMENTS_FIRST } from "../ticketing-versions.ts";
-import type { BoxOffice } from "../office/box-office.ts";
 import type { PaymentBook } from "../payments/payment-book.ts";
 
 interface Giver {
@@ -25,7 +24,7 @@ export class OwnSeats {
   private readonly payments: PaymentBook;
   private readonly old: Int32Array = new Int32Array(seatsPerHoldMax);
 
-  constructor({ holds, payments }: Pick<BoxOffice, "holds" | "payments">) {
+  constructor({ holds, payments }: { readonly holds: HoldTable; readonly payments: PaymentBook }) {
     this.holds = holds;
     this.payments = payments;
   }

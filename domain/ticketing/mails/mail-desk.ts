@@ -1,11 +1,15 @@
 import type { Context } from "../../contract/context.ts";
-import { Desk } from "../desk.ts";
 import type { Show } from "../halls/show.ts";
-import type { DueMail } from "./mail-book.ts";
+import type { DueMail, MailBook } from "./mail-book.ts";
 import type { MailKind } from "./mails-part.ts";
 import { type Decoder, encoders, RejectionCode, TicketStatus } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
 import { SHARES } from "../ticketing-versions.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { Catalogue } from "../halls/catalogue.ts";
+import type { Contacts } from "../customers/contacts.ts";
 
 const listMax = 100;
 const languagesMax = 1_000_000;
@@ -14,11 +18,23 @@ const accountsOfMailMax = 5;
 
 const again: MailKind = "tickets-again";
 
+interface Parts {
+  readonly catalogue: Catalogue;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+  readonly contacts: Contacts;
+  readonly mails: MailBook;
+  readonly permissions: Permissions;
+}
+
 /** Notes the mails that follow from changes, and gives them to the gateway that sends them. Cold path. */
-export class MailDesk extends Desk {
+export class MailDesk {
+  constructor(private readonly parts: Parts) {}
+
   onWriteToGuests(command: Decoder<"WriteToGuests">, context: Context): void {
     const { showId, subject, text } = command.toObject();
-    const show = this.findOwn(showId, context);
+    const show = this.parts.permissions.findOwn(showId, context);
     if (show === undefined) return;
     if (subject.trim() === "" || text.trim() === "") return context.reject(RejectionCode.NameEmpty);
     const guestCount = this.writeToAll("letter", show, context, { subject, text });
@@ -26,7 +42,7 @@ export class MailDesk extends Desk {
   }
 
   onSendTicketsAgain({ mail }: Decoder<"SendTicketsAgain">, context: Context): void {
-    const { contacts, mails } = this.office;
+    const { contacts, mails } = this.parts;
     const waiting = new Set(
       [...mails.due.values()].filter(({ kind }) => kind === again).map(({ accountId }) => accountId),
     );
@@ -43,7 +59,7 @@ export class MailDesk extends Desk {
     { now, version }: Context,
     letter: { readonly subject: string; readonly text: string } = { subject: "", text: "" },
   ): number {
-    const { catalogue, contacts, mails, tickets } = this.office;
+    const { catalogue, contacts, mails, tickets } = this.parts;
     const showId = show.terms.id;
     const accountIds = new Set<number>();
     if (contacts.byAccount.size === 0) return 0;
@@ -63,12 +79,12 @@ export class MailDesk extends Desk {
 
   /** Notes a mail to a customer, provided that the customer has given an address. */
   note(kind: MailKind, accountId: number, showId: number, { now }: Context, facts: Partial<DueMail>): void {
-    if (this.hasMail(accountId)) this.office.mails.add({ kind, accountId, showId, ...facts }, now);
+    if (this.hasMail(accountId)) this.parts.mails.add({ kind, accountId, showId, ...facts }, now);
   }
 
   /** Notes a mail with tickets of one account whose former codes are void: exchanged ones, or a resold one. */
   newCodes(ticketIds: readonly number[], context: Context): void {
-    const { tickets } = this.office;
+    const { tickets } = this.parts;
     for (const firstTicketId of [...ticketIds].sort((a, b) => a - b)) {
       const ticket = { firstTicketId, ticketCount: 1 }; // The book joins consecutive ones.
       this.note("tickets", tickets.accountOf(firstTicketId), tickets.showOf(firstTicketId), context, ticket);
@@ -77,14 +93,15 @@ export class MailDesk extends Desk {
 
   /** Notes a mail about seats that are held after the customer has left the page. */
   seatsHeld(slot: number, context: Context): void {
-    const { accountId, showId, deadline } = this.office.holds;
+    const { accountId, showId, deadline } = this.parts.holds;
     this.note("seats-held", accountId[slot], showId[slot], context, { deadline: deadline[slot] });
   }
 
   onChooseLanguage({ accountId, language }: Decoder<"ChooseLanguage">, context: Context): void {
-    const code = this.office.mayRead(accountId, context);
+    const { permissions, mails } = this.parts;
+    const code = permissions.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
-    const { languages } = this.office.mails;
+    const { languages } = mails;
     if (languages.size >= languagesMax && !languages.has(accountId)) {
       return context.reject(RejectionCode.LimitReached, languagesMax);
     }
@@ -94,7 +111,7 @@ export class MailDesk extends Desk {
   }
 
   onTakeMails(_command: Decoder<"TakeMails">, context: Context): void {
-    const { mails, contacts } = this.office;
+    const { mails, contacts } = this.parts;
     const taken = mails.take(context.now).flatMap((mail) => {
       const contact = contacts.byAccount.get(mail.accountId);
       const { mailId, kind, accountId, showId, notedAt, ticketCount, amount } = mail;
@@ -124,7 +141,7 @@ export class MailDesk extends Desk {
 
   onReportMail(command: Decoder<"ReportMail">, context: Context): void {
     const { mailId, isSent, isRefused, reason } = command.toObject();
-    const { mails } = this.office;
+    const { mails } = this.parts;
     const mail = mails.due.get(mailId); // Absent if it was reported before.
     if (mail !== undefined) {
       if (isSent) mails.due.delete(mailId);
@@ -136,9 +153,9 @@ export class MailDesk extends Desk {
 
   onMails(query: Decoder<"Mails">, context: Context): void {
     const { showId } = query.toObject();
-    const { contacts, mails, shows } = this.office;
+    const { contacts, mails, shows, permissions } = this.parts;
     const mayRead =
-      isOffice(context) || (showId !== undefined && this.office.mayRun(shows.get(showId), context));
+      isOffice(context) || (showId !== undefined && permissions.mayRun(shows.get(showId), context));
     if (!mayRead) return context.reject(RejectionCode.Forbidden);
     const undelivered = [...mails.undelivered.values()]
       .filter((mail) => showId === undefined || mail.showId === showId)
@@ -155,13 +172,13 @@ export class MailDesk extends Desk {
   }
 
   onLetter({ letterId }: Decoder<"Letter">, context: Context): void {
-    const round = this.office.mails.rounds.get(letterId);
+    const round = this.parts.mails.rounds.get(letterId);
     const { showId, subject, text } = round ?? { showId: 0, subject: "", text: "" };
     new encoders.LetterDetails().reply(context).set({ showId, subject, text });
   }
 
   private hasMail(accountId: number): boolean {
-    const contact = this.office.contacts.byAccount.get(accountId);
+    const contact = this.parts.contacts.byAccount.get(accountId);
     return contact !== undefined && contact.mail !== "";
   }
 }

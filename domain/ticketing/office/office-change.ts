@@ -1,3 +1,4 @@
+import type { Context } from "../../contract/context.ts";
 import type { RefundShare } from "../after-sale/ticket-costs.ts";
 import { type Charge, sumOf } from "../payments/ticket-charges.ts";
 import { noSlot } from "../holds/hold-table.ts";
@@ -55,6 +56,12 @@ export class OfficeChange {
     this.refusedCode = code;
     this.refusedValue = value;
     return code;
+  }
+
+  /** Rejects the command, with the value of the last rejection, unless the code is 0. */
+  isRefused(code: number, context: Context): boolean {
+    if (code !== 0) context.reject(code, this.refusedValue);
+    return code !== 0;
   }
 }
 

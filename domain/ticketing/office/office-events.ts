@@ -1,21 +1,29 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
 import { ReceiptBook } from "../books/receipt-book.ts";
-import { noSection } from "./office-change.ts";
+import { noSection, type OfficeChange } from "./office-change.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { nameSeat } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { type Encoder, encoders, type HoldStatus, RefundWay, type SeatState } from "../ticketing-messages.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
 import { GUEST_NAMES, NAMED_SEATS, PAYMENT_EVENTS, WAYS_BACK } from "../ticketing-versions.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
 
 /** Calculates `showSectionId`, as the contract defines it. */
 export function showSectionIdOf(showId: number, section: number): number {
   return showId * 1_000 + section + 1;
 }
 
+export interface EventParts {
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+  readonly change: OfficeChange;
+  readonly receipts: ReceiptBook;
+}
+
 /** Publishes the changes of a command from `office.change`. Hot path. */
-export class OfficeEvents extends Desk {
+export class OfficeEvents {
   private readonly saleChanged = new encoders.SaleChanged();
   private readonly seatsChanged = new encoders.SeatsChanged();
   private readonly holdChanged = new encoders.HoldChanged();
@@ -25,7 +33,8 @@ export class OfficeEvents extends Desk {
   private readonly ticketsRefunded = new encoders.TicketsRefunded();
   private readonly ticketPlaces = new encoders.TicketPlaces();
   private readonly guestNamed = new encoders.GuestNamed();
-  readonly receipts: ReceiptBook = new ReceiptBook(this.office);
+
+  constructor(protected readonly parts: EventParts) {}
 
   sale(show: Show, context: Context): void {
     const changed = this.saleChanged.publish(context);
@@ -38,7 +47,7 @@ export class OfficeEvents extends Desk {
    * Publishes one event for each section with changed seats. Adjacent seats with the same state form one run.
    */
   seats(context: Context): void {
-    const { seats, count, area, show } = this.office.change;
+    const { seats, count, area, show } = this.parts.change;
     if (area !== noSection) this.beginSeats(show, area, context);
     let i = 0;
     while (i < count) {
@@ -61,7 +70,7 @@ export class OfficeEvents extends Desk {
   }
 
   hold(slot: number, context: Context): void {
-    const { holds } = this.office;
+    const { holds } = this.parts;
     const changed = this.holdChanged.publish(context);
     changed.accountId = holds.accountId[slot];
     changed.holdId = holds.id[slot];
@@ -80,7 +89,7 @@ export class OfficeEvents extends Desk {
 
   /** Publishes the purchase of a hold. */
   purchase(context: Context): void {
-    const { holds, change } = this.office;
+    const { holds, change, receipts } = this.parts;
     const { slot } = change;
     this.seats(context);
     this.hold(slot, context);
@@ -92,13 +101,13 @@ export class OfficeEvents extends Desk {
     issued.amount = change.paidAmount;
     issued.ticketCount = holds.count[slot];
     this.payment(holds.accountId[slot], false, context);
-    this.receipts.purchase(context);
+    receipts.purchase(context);
     this.places(holds.firstTicketId[slot], holds.count[slot], context);
   }
 
   /** Publishes the refund of tickets of one account, with one event for each run of consecutive ids. */
   refund(context: Context): void {
-    const { tickets, change } = this.office;
+    const { tickets, change, receipts } = this.parts;
     const { refunded: all, show } = change;
     const accountId = tickets.accountOf(all[0].ticketId);
     this.seats(context);
@@ -116,7 +125,7 @@ export class OfficeEvents extends Desk {
     }
     if (context.version >= WAYS_BACK) {
       this.paidBack(show, context);
-      return this.receipts.returned(show, context);
+      return receipts.returned(show, context);
     }
     this.payment(accountId, true, context);
     for (const { accountId: earlierId, amount } of change.refundShares) {
@@ -127,7 +136,7 @@ export class OfficeEvents extends Desk {
 
   /** Publishes the amounts that customers got back, each with its way. */
   paidBack(show: Show, context: Context): void {
-    const { change } = this.office;
+    const { change } = this.parts;
     const { payeeAccountId, feeAccountId } = show.terms;
     let feeLeft = change.paidFee;
     for (const { way, accountId, amount } of change.paidBack) {
@@ -143,7 +152,7 @@ export class OfficeEvents extends Desk {
 
   /** Publishes a payment for a changed ticket. */
   charged({ way, accountId, amount }: Charge, show: Show, context: Context): void {
-    const { change } = this.office;
+    const { change } = this.parts;
     change.show = show;
     change.isPaidOutside = way !== RefundWay.Account;
     this.paid(accountId, show.terms.payeeAccountId, amount, false, context);
@@ -151,7 +160,7 @@ export class OfficeEvents extends Desk {
 
   /** Publishes a payment or refund of the customer, with one event for each account on the other side. */
   payment(accountId: number, isRefund: boolean, context: Context): void {
-    const { paidAmount, paidFee, show } = this.office.change;
+    const { paidAmount, paidFee, show } = this.parts.change;
     if (context.version < PAYMENT_EVENTS) return;
     const { payeeAccountId, feeAccountId } = show.terms;
     this.paid(accountId, payeeAccountId, paidAmount - paidFee, isRefund, context);
@@ -160,7 +169,7 @@ export class OfficeEvents extends Desk {
 
   /** Publishes a payment between two accounts for a resold ticket. */
   paidBetween(accountId: number, sellerId: number, amount: number, show: Show, context: Context): void {
-    const { change } = this.office;
+    const { change } = this.parts;
     change.show = show;
     change.isPaidOutside = false;
     this.paid(accountId, sellerId, amount, false, context);
@@ -174,7 +183,7 @@ export class OfficeEvents extends Desk {
     context: Context,
   ): void {
     if (amount === 0) return;
-    const { isPaidOutside, show } = this.office.change;
+    const { isPaidOutside, show } = this.parts.change;
     const { id, assetId } = show.terms;
     const paid = this.ticketsPaid.publish(context);
     paid.accountId = accountId;
@@ -189,7 +198,7 @@ export class OfficeEvents extends Desk {
   /** Publishes the places of new or exchanged tickets of one purchase. */
   places(firstTicketId: number, ticketCount: number, context: Context): void {
     if (context.version < NAMED_SEATS) return;
-    const { tickets, change } = this.office;
+    const { tickets, change } = this.parts;
     const { plan } = change.show;
     const purchase = tickets.pageOf(firstTicketId);
     const printed = this.ticketPlaces.publish(context);

@@ -10,11 +10,13 @@ import type { BoxOffice } from "./box-office.ts";
 import type { Catalogue } from "../halls/catalogue.ts";
 import type { Show } from "../halls/show.ts";
 import { WIDER_STATE } from "../ticketing-versions.ts";
+import type { OutageWatch } from "../holds/outage-watch.ts";
 
 /** Owner of the box office's state. */
 export interface TicketingState {
   readonly catalogue: Catalogue;
   readonly office: BoxOffice;
+  readonly handlers: { readonly outageWatch: OutageWatch };
 }
 
 /**

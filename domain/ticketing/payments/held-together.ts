@@ -1,6 +1,14 @@
 import type { Context } from "../../contract/context.ts";
-import type { BoxOffice } from "../office/box-office.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+
+interface HoldCheckParts {
+  readonly holds: HoldTable;
+  readonly change: OfficeChange;
+  readonly checks: HoldChecks;
+}
 
 /**
  * Checks that the caller may buy the holds in one step: each is pending and named once, and subscriptions are
@@ -8,8 +16,11 @@ import { RejectionCode } from "../ticketing-messages.ts";
  *
  * @returns 0, or a `RejectionCode` with its value in `office.change`
  */
-export function checkHolds(office: BoxOffice, holdIds: readonly number[], context: Context): number {
-  const { checks, change, holds } = office;
+export function checkHolds(
+  { checks, change, holds }: HoldCheckParts,
+  holdIds: readonly number[],
+  context: Context,
+): number {
   if (holdIds.length === 0) return change.refuse(RejectionCode.CountOutOfRange, 0);
   const repeated = holdIds.find((holdId, at) => holdIds.indexOf(holdId) !== at);
   if (repeated !== undefined) return change.refuse(RejectionCode.UnknownHold, repeated);

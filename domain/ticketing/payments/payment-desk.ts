@@ -1,7 +1,5 @@
-import { Desk } from "../desk.ts";
-import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSlot } from "../holds/hold-table.ts";
+import { noSlot, type HoldTable } from "../holds/hold-table.ts";
 import type { MailKind } from "../mails/mails-part.ts";
 import {
   type Decoder,
@@ -15,15 +13,18 @@ import {
 } from "../ticketing-messages.ts";
 import { checkHolds } from "./held-together.ts";
 import { BOOKS } from "../ticketing-versions.ts";
-import { type DueRefund, isOpen, noPlaces, type PaidPlaces, type Payment } from "./payment-book.ts";
-
-type AskedPayment = Pick<Payment, "accountId" | "assetId" | "amount" | "cardToken" | "places"> &
-  Partial<
-    Pick<
-      Payment,
-      "exchangedIds" | "offeredId" | "invoiceNumber" | "payeeAccountId" | "writtenAt" | "recipient"
-    >
-  >;
+import { type DueRefund, isOpen, type Payment, type PaymentBook } from "./payment-book.ts";
+import type { MailDesk } from "../mails/mail-desk.ts";
+import type { HoldDesk } from "../holds/hold-desk.ts";
+import type { PaymentRequests } from "./payment-requests.ts";
+import type { TicketExchange } from "../after-sale/ticket-exchange.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { HoldDeadlines } from "../holds/hold-deadlines.ts";
+import type { Till } from "../tickets/till.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { AfterSaleDesk } from "../after-sale/after-sale-desk.ts";
+import type { OfficeChange } from "../office/office-change.ts";
 
 const listMax = 500;
 /**
@@ -31,6 +32,23 @@ const listMax = 500;
  * money.
  */
 const captureUs = 600_000_000;
+
+interface Parts {
+  readonly holds: HoldTable;
+  readonly payments: PaymentBook;
+  readonly guests: Map<number, string>;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly mailDesk: MailDesk;
+  readonly events: OfficeEvents;
+  readonly checks: HoldChecks;
+  readonly deadlines: HoldDeadlines;
+  readonly holdDesk: HoldDesk;
+  readonly till: Till;
+  readonly paymentRequests: PaymentRequests;
+  readonly afterSaleDesk: AfterSaleDesk;
+  readonly ticketExchange: TicketExchange;
+}
 
 /**
  * Handles purchases of several holds, and purchases with money from outside.
@@ -40,15 +58,17 @@ const captureUs = 600_000_000;
  * them are still free; otherwise all the money is refunded. A second charge and a wrong amount are refunded,
  * too.
  */
-export class PaymentDesk extends Desk {
+export class PaymentDesk {
+  constructor(private readonly parts: Parts) {}
+
   onBuyHolds(command: Decoder<"BuyHolds">, context: Context): void {
-    const { till, change, holds } = this.office;
+    const { till, change, holds, events } = this.parts;
     const holdIds = command.toObject().holds.map(({ holdId }) => holdId);
-    const code = checkHolds(this.office, holdIds, context) || till.reserveAll(holdIds, context);
-    if (this.isRefused(code, context)) return;
+    const code = checkHolds(this.parts, holdIds, context) || till.reserveAll(holdIds, context);
+    if (change.isRefused(code, context)) return;
     const purchases = holdIds.map((holdId) => {
       till.buyReserved(holdId, context);
-      this.events.purchase(context);
+      events.purchase(context);
       const slot = holds.find(holdId);
       const firstTicketId = holds.firstTicketId[slot];
       return { holdId, firstTicketId, ticketCount: holds.count[slot], amount: change.paidAmount };
@@ -60,8 +80,8 @@ export class PaymentDesk extends Desk {
   onSellHold(command: Decoder<"SellHold">, context: Context): void {
     const { holdId, isByCard = false, guestName, others } = command.toObject();
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
-    const { change, holds } = this.office;
-    if (this.isRefused(checkHolds(this.office, holdIds, context), context)) return;
+    const { change, holds } = this.parts;
+    if (change.isRefused(checkHolds(this.parts, holdIds, context), context)) return;
     let amount = 0;
     let ticketCount = 0;
     for (const sold of holdIds) {
@@ -77,55 +97,19 @@ export class PaymentDesk extends Desk {
 
   onRequestPayment(command: Decoder<"RequestPayment">, context: Context): void {
     const { holdId, cardToken = "", others } = command.toObject();
-    const { holds } = this.office;
-    const asked = this.ask([holdId, ...others.map((other) => other.holdId)], context);
+    const { holds, paymentRequests } = this.parts;
+    const asked = paymentRequests.ask([holdId, ...others.map((other) => other.holdId)], context);
     if (asked === undefined) return;
-    const payment = this.add({ ...asked, cardToken });
+    const payment = paymentRequests.add({ ...asked, cardToken });
     const { paymentId, amount, places } = payment;
     const deadline = Math.min(...places.map((place) => holds.deadline[holds.find(place.holdId)]));
     new encoders.PaymentRequested().reply(context).set({ paymentId, holdId, amount, deadline });
-    this.announce(payment, context);
-  }
-
-  /** Checks that one payment can buy the holds. @returns its terms; undefined if the command is rejected */
-  ask(holdIds: readonly number[], context: Context): Omit<AskedPayment, "cardToken"> | undefined {
-    const { holds, payments } = this.office;
-    if (this.isRefused(checkHolds(this.office, holdIds, context), context)) return undefined;
-    const slots = holdIds.map((id) => holds.find(id));
-    const accountId = holds.accountId[slots[0]];
-    const { assetId } = this.office.showOf(slots[0]).terms;
-    const other = slots.find((slot) => {
-      return holds.accountId[slot] !== accountId || this.office.showOf(slot).terms.assetId !== assetId;
-    });
-    const underWay = holdIds.map((id) => payments.underWayFor(id)).find((id) => id !== undefined);
-    const places = slots.map((slot) => this.placesOf(slot));
-    const amount = places.reduce((sum, place) => sum + place.amount, 0);
-    const isPayable = amount > 0 && amount <= AMOUNT_MAX;
-    if (other !== undefined) context.reject(RejectionCode.NotPaidTogether, holds.id[other]);
-    else if (underWay !== undefined) context.reject(RejectionCode.PaymentUnderWay, underWay);
-    else if (!isPayable) context.reject(RejectionCode.AmountOutOfRange, Math.min(amount, AMOUNT_MAX));
-    else return { accountId, assetId, amount, places };
-    return undefined;
-  }
-
-  /** Adds a payment, which `announce` then publishes to the payment service. */
-  add(asked: AskedPayment): Payment {
-    const status = PaymentStatus.Requested;
-    const noTickets = { exchangedIds: [], offeredId: 0, firstTicketId: 0 };
-    const noInvoice = { invoiceNumber: 0, payeeAccountId: 0, writtenAt: 0, recipient: "" };
-    const none = { ...noTickets, ...noInvoice, reference: "", reopenedIds: [] };
-    return this.office.payments.add({ ...none, ...asked, status });
-  }
-
-  announce(payment: Payment, context: Context): void {
-    const { paymentId, accountId, assetId, amount, cardToken } = payment;
-    new encoders.PaymentDue().publish(context).set({ paymentId, accountId, assetId, amount, cardToken });
-    this.publish(payment, context);
+    paymentRequests.announce(payment, context);
   }
 
   onReportPayment(command: Decoder<"ReportPayment">, context: Context): void {
     const { paymentId, outcome, reference, amount } = command.toObject();
-    const { payments } = this.office;
+    const { payments, ticketExchange, paymentRequests } = this.parts;
     const payment = payments.get(paymentId);
     if (payment === undefined) return context.reject(RejectionCode.UnknownPayment, paymentId);
     let settled = payment;
@@ -133,7 +117,7 @@ export class PaymentDesk extends Desk {
       settled = this.capture(payment, reference, amount ?? payment.amount, context);
     } else if (isOpen(payment) && outcome === PaymentOutcome.Failed) {
       settled = payments.change(payment, { status: PaymentStatus.Failed, reference });
-      this.office.ticketExchange.giveUp(payment, context);
+      ticketExchange.giveUp(payment, context);
     } else if (payment.status === PaymentStatus.Requested) {
       settled = this.authorise(payment, reference, context);
     }
@@ -142,11 +126,11 @@ export class PaymentDesk extends Desk {
     new encoders.PaymentSettled()
       .reply(context)
       .set(firstTicketId === 0 ? answer : { ...answer, firstTicketId });
-    if (settled !== payment) this.publish(settled, context);
+    if (settled !== payment) paymentRequests.publish(settled, context);
   }
 
   onReportRefund({ refundId, isPaid }: Decoder<"ReportRefund">, context: Context): void {
-    const { refunds } = this.office.payments;
+    const { refunds } = this.parts.payments;
     const due = refunds.get(refundId);
     if (due === undefined) return context.reject(RejectionCode.UnknownPayment, refundId);
     new encoders.RefundNoted().reply(context).refundId = refundId;
@@ -158,21 +142,22 @@ export class PaymentDesk extends Desk {
 
   /** Removes a refund that the customer has got, and notes a mail about it. */
   endRefund(due: DueRefund, kind: MailKind, context: Context): void {
-    this.office.payments.refunds.delete(due.refundId);
+    this.parts.payments.refunds.delete(due.refundId);
     this.noteMail(kind, due, context);
   }
 
   /** Notes a mail to the customer of a refund. */
   noteMail(kind: MailKind, { paymentId, amount }: DueRefund, context: Context): void {
-    const { mailDesk, payments } = this.office;
+    const { mailDesk, payments } = this.parts;
     const payment = payments.get(paymentId);
     const showId = payment?.places[0]?.showId ?? 0;
     if (payment) mailDesk.note(kind, payment.accountId, showId, context, { amount });
   }
 
   onPayment({ paymentId }: Decoder<"Payment">, context: Context): void {
-    const payment = this.office.payments.get(paymentId);
-    const mayRead = payment !== undefined && this.office.mayRead(payment.accountId, context) === 0;
+    const { payments, permissions } = this.parts;
+    const payment = payments.get(paymentId);
+    const mayRead = payment !== undefined && permissions.mayRead(payment.accountId, context) === 0;
     if (!mayRead) return context.reject(RejectionCode.UnknownPayment, paymentId);
     const { accountId, assetId, amount, status, firstTicketId, places, exchangedIds, offeredId } = payment;
     const isForTickets = exchangedIds.length > 0 || offeredId !== 0;
@@ -183,7 +168,7 @@ export class PaymentDesk extends Desk {
   }
 
   onDuePayments(_query: Decoder<"DuePayments">, context: Context): void {
-    const { open, refunds } = this.office.payments;
+    const { open, refunds } = this.parts.payments;
     // The office takes bank transfers and pays them back itself.
     new encoders.DuePaymentList().reply(context).set({
       payments: firstOf(open.values(), ({ invoiceNumber }) => invoiceNumber === 0),
@@ -191,41 +176,20 @@ export class PaymentDesk extends Desk {
     });
   }
 
-  private placesOf(slot: number): PaidPlaces {
-    const { holds } = this.office;
-    const seats = new Int32Array(holds.count[slot]);
-    const show = this.office.showOf(slot);
-    const { priceTypes, discountPpm, discountedCount, discountedSeats } = holds.noteOf(slot);
-    return {
-      ...noPlaces,
-      holdId: holds.id[slot],
-      showId: show.terms.id,
-      amount: holds.amount[slot],
-      area: holds.area[slot],
-      placeCount: holds.count[slot],
-      priceList: holds.priceList[slot],
-      seats: [...seats.subarray(0, show.listSeats(holds.firstSeat[slot], seats))],
-      priceTypes,
-      discountPpm,
-      discountedCount,
-      discountedSeats,
-    };
-  }
-
   private authorise(payment: Payment, reference: string, context: Context): Payment {
-    const { holds, holdDesk, payments } = this.office;
+    const { holds, payments, deadlines, events } = this.parts;
     const authorised = payments.change(payment, { status: PaymentStatus.Authorised, reference });
     for (const { holdId } of payment.places) {
       const slot = holds.find(holdId);
       if (slot === noSlot || holds.status[slot] !== HoldStatus.Pending) continue;
-      holdDesk.keepUntil(slot, context.now + captureUs, context);
-      this.events.hold(slot, context);
+      deadlines.keepUntil(slot, context.now + captureUs, context);
+      events.hold(slot, context);
     }
     return authorised;
   }
 
   private capture(payment: Payment, reference: string, taken: number, context: Context): Payment {
-    const { payments, holds } = this.office;
+    const { payments, holds } = this.parts;
     const { paymentId } = payment;
     const wasCaptured = payment.status === PaymentStatus.Bought || payment.status === PaymentStatus.Refunded;
     if (wasCaptured && payment.reference === reference) return payment; // A repeated report.
@@ -251,7 +215,7 @@ export class PaymentDesk extends Desk {
 
   /** Exchanges or resells the tickets that the payment is for, or returns the money. */
   private changeTickets(payment: Payment, reference: string, taken: number, context: Context): Payment {
-    const { afterSaleDesk, payments, ticketExchange } = this.office;
+    const { afterSaleDesk, payments, ticketExchange } = this.parts;
     const { paymentId, accountId, amount, offeredId, exchangedIds } = payment;
     const charge = { way: RefundWay.Card, accountId, paymentId, reference, amount };
     ticketExchange.giveUp(payment, context);
@@ -271,13 +235,13 @@ export class PaymentDesk extends Desk {
    * available
    */
   private takePlaces({ accountId, places }: Payment, context: Context): number[] | undefined {
-    const { holds, holdDesk } = this.office;
+    const { holds, holdDesk } = this.parts;
     const slots: number[] = [];
     const heldAgain: number[] = [];
     for (const place of places) {
       const pending = holds.find(place.holdId);
       const isPending = pending !== noSlot && holds.status[pending] === HoldStatus.Pending;
-      const isCancelled = isPending && this.office.showOf(pending).phase === SalePhase.Cancelled;
+      const isCancelled = isPending && holds.showAt(pending).phase === SalePhase.Cancelled;
       if (isPending && !isCancelled && holds.amount[pending] === place.amount) {
         slots.push(pending);
         continue;
@@ -294,25 +258,22 @@ export class PaymentDesk extends Desk {
   }
 
   private sell(slot: number, paymentId: number, isByTerminal: boolean, context: Context): void {
-    this.office.till.sellOutside(slot, paymentId, isByTerminal, context);
-    this.events.purchase(context);
+    const { till, events } = this.parts;
+    till.sellOutside(slot, paymentId, isByTerminal, context);
+    events.purchase(context);
   }
 
   /** Notes the name by which the window finds the tickets of a sold hold. @param name may be empty */
   private nameGuest(slot: number, name: string, context: Context): void {
     if (name === "") return;
-    const { guests, holds } = this.office;
+    const { guests, holds, events } = this.parts;
     guests.set(holds.id[slot], name);
-    this.events.guest(holds.accountId[slot], holds.id[slot], name, context);
+    events.guest(holds.accountId[slot], holds.id[slot], name, context);
   }
 
   private giveBack(paymentId: number, amount: number, reference: string, context: Context): void {
-    const due = this.office.payments.giveBack(paymentId, amount, reference);
+    const due = this.parts.payments.giveBack(paymentId, amount, reference);
     if (!due.isForOffice) new encoders.RefundDue().publish(context).set(due);
-  }
-
-  publish({ accountId, paymentId, status }: Payment, context: Context): void {
-    new encoders.PaymentChanged().publish(context).set({ accountId, paymentId, status });
   }
 }
 

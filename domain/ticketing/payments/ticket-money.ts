@@ -1,20 +1,30 @@
-import { Desk } from "../desk.ts";
-import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
+import { EXTERNAL_ACCOUNT, type Accounts } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { RefundWay, RejectionCode } from "../ticketing-messages.ts";
-import type { DueRefund } from "./payment-book.ts";
+import type { DueRefund, PaymentBook } from "./payment-book.ts";
 import { type Charge, sumOf } from "./ticket-charges.ts";
+import type { Settlement } from "../shows/settlement.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+
+interface Parts {
+  readonly accounts: Accounts;
+  readonly payments: PaymentBook;
+  readonly change: OfficeChange;
+  readonly settlement: Settlement;
+}
 
 /**
  * Moves money for tickets after their sale. Each amount goes back by the way of its payment. Methods return 0 on
  * success; otherwise they return a `RejectionCode`, explain it in `office.change`, and move nothing.
  */
-export class TicketMoney extends Desk {
+export class TicketMoney {
+  constructor(private readonly parts: Parts) {}
+
   /** Pays the payee of a show. */
   collect({ terms }: Show, { way, accountId, amount }: Charge): number {
-    const { accounts, change } = this.office;
+    const { accounts, change } = this.parts;
     const { payeeAccountId, assetId } = terms;
     const from = way === RefundWay.Account ? accountId : EXTERNAL_ACCOUNT;
     const code = amount === 0 ? 0 : accounts.transfer(from, payeeAccountId, assetId, amount);
@@ -23,7 +33,7 @@ export class TicketMoney extends Desk {
 
   /** Pays customers back. @param fee part of the sum that the account of the service fees pays */
   payBack(show: Show, charges: readonly Charge[], fee: number, context: Context): number {
-    const { accounts, change, settlement } = this.office;
+    const { accounts, change, settlement } = this.parts;
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
     const price = sumOf(charges) - fee;
     const ofPayee = feeAccountId === payeeAccountId ? price + fee : price;
@@ -48,7 +58,7 @@ export class TicketMoney extends Desk {
   }
 
   private move(from: number, to: number, assetId: number, amount: number): void {
-    invariant(amount === 0 || this.office.accounts.transfer(from, to, assetId, amount) === 0);
+    invariant(amount === 0 || this.parts.accounts.transfer(from, to, assetId, amount) === 0);
   }
 
   /** Adds a refund for each charge of a payment service. */
@@ -57,7 +67,7 @@ export class TicketMoney extends Desk {
     const references = [...new Set(byCard.map(({ reference }) => reference))];
     return references.map((reference) => {
       const same = byCard.filter((charge) => charge.reference === reference);
-      return this.office.payments.giveBack(same[0]!.paymentId, sumOf(same), reference);
+      return this.parts.payments.giveBack(same[0]!.paymentId, sumOf(same), reference);
     });
   }
 }

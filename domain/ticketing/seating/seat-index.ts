@@ -1,4 +1,5 @@
-import { type NamedSeats, seatKey, spellingsOf } from "./seat-reader.ts";
+import type { NamedSeats } from "./seat-reader.ts";
+import { seatKey, spellingsOf } from "./seat-keys.ts";
 
 export const none = -1;
 export const unclear = -2;

@@ -1,4 +1,5 @@
 import { none, SeatIndex, unclear } from "./seat-index.ts";
+import { keyOf, seatKey, type Word, wordsOf } from "./seat-keys.ts";
 
 /** Rows and named seats of a hall or a part of it. Seats of the same row are adjacent in the list. */
 export interface NamedSeats {
@@ -19,11 +20,6 @@ export interface NamedSeat {
 export interface UnreadSeats {
   readonly reason: "unknown" | "unclear";
   readonly nth: number;
-}
-
-interface Word {
-  readonly text: string;
-  readonly isAfterDash: boolean;
 }
 
 /** Most words of a name. Even the longest section names have fewer. */
@@ -124,37 +120,6 @@ export class SeatReader {
   private seat(seat: number): NamedSeat {
     return this.hall.seats.at(seat)!;
   }
-}
-
-/** Lists all keys that can name a seat. */
-export function spellingsOf(section: string, row: string, label: string): ReadonlySet<string> {
-  const names = [`${row} ${label}`, `${section} ${row} ${label}`];
-  return new Set(names.flatMap((name) => [seatKey(name), seatKey(name).replaceAll("/", "")]));
-}
-
-/**
- * Normalises a name to a key. A-13, a 13 and A13 are the same seat; row 11, seat 2 and row 1, seat 12 differ.
- */
-export function seatKey(name: string): string {
-  return keyOf(wordsOf(name));
-}
-
-function wordsOf(name: string): Word[] {
-  const plain = name.toUpperCase().replaceAll(/[\u2010-\u2015\u2212]/g, "-");
-  let end = 0;
-  return Array.from(plain.matchAll(/[^\s-]+/g), ({ 0: text, index }) => {
-    const isAfterDash = plain.slice(end, index).includes("-");
-    end = index + text.length;
-    return { text, isAfterDash };
-  });
-}
-
-function keyOf(words: readonly Word[]): string {
-  return words
-    .map(({ text }) => text)
-    .join(" ")
-    .replaceAll(/(?<=\d) (?=\d)/g, "/")
-    .replaceAll(" ", "");
 }
 
 /** Removes filler words: `row J seats 1 to 4` becomes `J 1-4`. */

@@ -1,7 +1,6 @@
-import { Desk } from "../desk.ts";
-import { AMOUNT_MAX } from "../../accounts/accounts.ts";
+import { AMOUNT_MAX, type Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSection } from "../office/office-change.ts";
+import { noSection, type OfficeChange } from "../office/office-change.ts";
 import { holdAmount } from "../prices/seat-price.ts";
 import { notSaid } from "../seating/kept-seats.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
@@ -17,6 +16,9 @@ import {
   Together,
 } from "../ticketing-messages.ts";
 import { type Series, showsOf } from "./series-desk.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import type { HoldDesk } from "../holds/hold-desk.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
 
 /** Places that a subscription holds in each show. */
 interface Places {
@@ -29,15 +31,27 @@ interface Places {
   readonly wheelchairs: number;
 }
 
+interface Parts {
+  readonly accounts: Accounts;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly series: Map<number, Series>;
+  readonly change: OfficeChange;
+  readonly events: OfficeEvents;
+  readonly holdDesk: HoldDesk;
+}
+
 /** Handles subscriptions and passes, which hold the same places in every show of a series. Cold path. */
-export class SubscriptionDesk extends Desk {
+export class SubscriptionDesk {
   private readonly finder = new SeatFinder();
+
+  constructor(private readonly parts: Parts) {}
 
   /** Holds the places in each show, or in none. */
   onHoldSeries(command: Decoder<"HoldSeries">, context: Context): void {
     const wish = command.toObject();
-    const { change, shows: all } = this.office;
-    const series = this.office.series.get(wish.seriesId);
+    const { change, shows: all } = this.parts;
+    const series = this.parts.series.get(wish.seriesId);
     if (series === undefined) return context.reject(RejectionCode.UnknownSeries, wish.seriesId);
     const shows = showsOf(series, all, context.version).filter(
       ({ terms }) => terms.startsAt === 0 || terms.startsAt > context.now,
@@ -52,7 +66,7 @@ export class SubscriptionDesk extends Desk {
 
   /** Chooses the places. @returns undefined if the command was rejected */
   private choose(shows: readonly Show[], wish: Message<"HoldSeries">, version: number): Places | undefined {
-    const { change } = this.office;
+    const { change } = this.parts;
     const refuse = (code: number, value?: number): undefined => void change.refuse(code, value);
     const { sectionNumber = 0, seatCount = 0, wheelchairCount: wheelchairs = notSaid, seatNames } = wish;
     const { plan } = shows[0];
@@ -84,7 +98,7 @@ export class SubscriptionDesk extends Desk {
   /** Creates a show in which only those seats are free that are free in all shows. */
   private commonTo(shows: readonly Show[]): Show {
     const [{ terms, plan, tariff }] = shows;
-    const common = new Show(terms, plan, tariff, this.office.accounts);
+    const common = new Show(terms, plan, tariff, this.parts.accounts);
     const isFree = (seat: number): boolean => shows.every(({ state }) => state[seat] === SeatState.Free);
     const seats = Int32Array.from({ length: plan.seatCount }, (_, seat) => seat);
     common.assignSeats(seats.filter(isFree), SeatState.Free, 0);
@@ -106,7 +120,7 @@ export class SubscriptionDesk extends Desk {
     { area, count, seats, wheelchairs }: Places,
     context: Context,
   ): number[] | undefined {
-    const { holdDesk, holds, change } = this.office;
+    const { holdDesk, holds, change } = this.parts;
     const slots: number[] = [];
     let amount = 0;
     for (const { terms } of shows) {
@@ -129,15 +143,15 @@ export class SubscriptionDesk extends Desk {
 
   /** Joins the holds to a subscription, which has a discount and must be bought as a whole. */
   private join(slots: readonly number[], { discountPpm }: Series, count: number, context: Context): void {
-    const { holdDesk, holds } = this.office;
+    const { holdDesk, holds, events } = this.parts;
     const terms = { subscriptionId: holds.id[slots[0]], subscriptionCount: slots.length };
     const discount = discountPpm === 0 ? {} : { discountPpm, discountedCount: count };
     for (const slot of slots) {
       holds.changeNote(slot, { ...terms, ...discount });
-      holds.amount[slot] = holdAmount(this.office.showOf(slot), holds, slot);
+      holds.amount[slot] = holdAmount(holds.showAt(slot), holds, slot);
       holdDesk.describe(slot);
-      this.events.seats(context);
-      this.events.hold(slot, context);
+      events.seats(context);
+      events.hold(slot, context);
     }
   }
 
@@ -146,7 +160,7 @@ export class SubscriptionDesk extends Desk {
     { seriesId, accountId }: Message<"HoldSeries">,
     context: Context,
   ): void {
-    const { holds } = this.office;
+    const { holds } = this.parts;
     new encoders.SeriesHeld().reply(context).set({
       seriesId,
       accountId,

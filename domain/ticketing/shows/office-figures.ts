@@ -1,10 +1,17 @@
 import type { Context } from "../../contract/context.ts";
-import type { BoxOffice } from "../office/box-office.ts";
 import type { Show } from "../halls/show.ts";
 import { encoders, HoldStatus, type Message, SeatState } from "../ticketing-messages.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+
+interface FigureParts {
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+}
 
 /** Counts all seats, holds and tickets anew, so that a graph of the figures shows that they agree. */
-export function answerFigures({ shows, holds, tickets }: BoxOffice, context: Context): void {
+export function answerFigures({ shows, holds, tickets }: FigureParts, context: Context): void {
   const figures = {
     showCount: shows.size,
     capacity: 0,

@@ -1,10 +1,13 @@
-import { Desk } from "../desk.ts";
 import { Role, type Context } from "../../contract/context.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import { shareOf } from "../prices/share.ts";
 import { earnedWith } from "./takings.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { Accounts } from "../../accounts/accounts.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { Permissions } from "../office/permissions.ts";
 
 /** Most shows that one command settles, so that other commands do not wait. */
 const showsPerStep = 500;
@@ -18,14 +21,24 @@ interface Settled {
   readonly value: number;
 }
 
+interface Parts {
+  readonly accounts: Accounts;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly tickets: TicketTable;
+  readonly permissions: Permissions;
+  readonly events: OfficeEvents;
+}
+
 /**
  * Pays organisers. The payee of a show keeps its money for refunds until the settlement. Then the organiser
  * receives the earnings, less the commission. A repeated settlement pays only the difference.
  */
-export class Settlement extends Desk {
+export class Settlement {
+  constructor(private readonly parts: Parts) {}
+
   /** Settles a show. Operators may do so at any time, organisers only after the show has begun. */
   onSettleShow({ showId }: Decoder<"SettleShow">, context: Context): void {
-    const show = this.findOwn(showId, context);
+    const show = this.parts.permissions.findOwn(showId, context);
     if (show === undefined) return;
     const { startsAt, organiserAccountId } = show.terms;
     const isOver = startsAt !== 0 && startsAt <= context.now;
@@ -42,12 +55,12 @@ export class Settlement extends Desk {
 
   /** Settles all shows of an organiser that have begun. Amounts above a payee's balance stay due. */
   onSettleOrganiser({ organiserAccountId }: Decoder<"SettleOrganiser">, context: Context): void {
-    const { shows } = this.office;
+    const { shows, permissions } = this.parts;
     const begun = [...shows.values()].filter(({ terms }) => {
       const isAsked = terms.organiserAccountId === organiserAccountId;
       return isAsked && terms.startsAt !== 0 && terms.startsAt <= context.now;
     });
-    const mayRunAll = begun.every((show) => this.office.mayRun(show, context));
+    const mayRunAll = begun.every((show) => permissions.mayRun(show, context));
     if (!mayRunAll) return context.reject(RejectionCode.Forbidden);
     const earned = this.earnedByShow(begun);
     const due = begun.filter((show) => dueOf(show, earned.get(show)!) !== 0).slice(0, showsPerStep);
@@ -67,7 +80,7 @@ export class Settlement extends Desk {
 
   /** Pays the amount due, or takes back an excess. */
   settle(show: Show, context: Context, earnedAmount: number = this.earned(show)): Settled {
-    const { accounts } = this.office;
+    const { accounts, events } = this.parts;
     const { payeeAccountId, organiserAccountId, commissionPpm, assetId } = show.terms;
     const commissionAmount = shareOf(earnedAmount, commissionPpm);
     const due = dueOf(show, earnedAmount);
@@ -82,7 +95,7 @@ export class Settlement extends Desk {
     const terms = { earnedAmount, commissionAmount, paidAmount };
     if (refused !== 0) return { ...terms, code: refused, value: accounts.freeOf(from, assetId) };
     show.settledAmount += paidAmount;
-    this.events.paidBetween(from, to, moved, show, context);
+    events.paidBetween(from, to, moved, show, context);
     return { ...terms, code: 0, value: 0 };
   }
 
@@ -91,7 +104,7 @@ export class Settlement extends Desk {
    * accounts.
    */
   cover(show: Show, amount: number, context: Context): void {
-    const { accounts } = this.office;
+    const { accounts, events } = this.parts;
     const { payeeAccountId, organiserAccountId, assetId } = show.terms;
     const missing = amount - accounts.freeOf(payeeAccountId, assetId);
     const mayTake = Math.min(show.settledAmount, accounts.freeOf(organiserAccountId, assetId));
@@ -99,13 +112,13 @@ export class Settlement extends Desk {
     if (!isNeeded || missing > mayTake) return;
     invariant(accounts.transfer(organiserAccountId, payeeAccountId, assetId, missing) === 0);
     show.settledAmount -= missing;
-    this.events.paidBetween(organiserAccountId, payeeAccountId, missing, show, context);
+    events.paidBetween(organiserAccountId, payeeAccountId, missing, show, context);
   }
 
   /** Calculates the revenue for the payee: valid tickets, and what it kept of refunded ones. */
   private earned(show: Show): number {
     if (show.phase === SalePhase.Cancelled) return 0;
-    const { tickets } = this.office;
+    const { tickets } = this.parts;
     let amount = 0;
     for (const id of tickets.ofShow(show.terms.id)) {
       const page = tickets.pageOf(id);
@@ -116,7 +129,7 @@ export class Settlement extends Desk {
 
   /** Calculates the earnings of many shows in one pass over the tickets. */
   private earnedByShow(shows: readonly Show[]): ReadonlyMap<Show, number> {
-    const { tickets, shows: all } = this.office;
+    const { tickets, shows: all } = this.parts;
     const earned = new Map(shows.map((show) => [show, 0]));
     for (let id = shows.length === 0 ? 0 : tickets.next(0); id !== 0; id = tickets.next(id)) {
       const page = tickets.pageOf(id);

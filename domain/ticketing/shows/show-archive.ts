@@ -1,10 +1,18 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
 import { forgetGuest } from "../customers/contact-desk.ts";
-import { leaveSeries } from "../series/series-desk.ts";
+import { leaveSeries, type Series } from "../series/series-desk.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, SalePhase, TicketStatus } from "../ticketing-messages.ts";
 import { ARCHIVED_SHOWS, WAYS_BACK } from "../ticketing-versions.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import type { TicketCharges } from "../payments/ticket-charges.ts";
+import type { Settlement } from "./settlement.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { Catalogue } from "../halls/catalogue.ts";
+import type { TicketCosts } from "../after-sale/ticket-costs.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { PaymentBook } from "../payments/payment-book.ts";
+import type { TicketingLimits } from "../ticketing-limits.ts";
 
 const day = 86_400_000_000;
 /**
@@ -20,11 +28,28 @@ const undatedKeptUs = 30 * day;
 /** Longest time for which guests can come for their money. */
 const owedUs = 3 * 366 * day;
 
+interface Parts {
+  readonly catalogue: Catalogue;
+  readonly limits: TicketingLimits;
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+  readonly payments: PaymentBook;
+  readonly guests: Map<number, string>;
+  readonly offers: Map<number, number>;
+  readonly ticketCosts: TicketCosts;
+  readonly charges: TicketCharges;
+  readonly series: Map<number, Series>;
+  readonly events: OfficeEvents;
+  readonly settlement: Settlement;
+}
+
 /**
  * Removes past shows from memory, with their tickets and payments. The history keeps them. So a house needs
  * only memory for the shows of some weeks, even after years.
  */
-export class ShowArchive extends Desk {
+export class ShowArchive {
+  constructor(private readonly parts: Parts) {}
+
   /** Sets the time at which a show leaves memory. A show without a date stays while it is on sale. */
   plan(show: Show, context: Context): void {
     if (context.version < ARCHIVED_SHOWS) return;
@@ -38,7 +63,7 @@ export class ShowArchive extends Desk {
   }
 
   onShowLeaves({ key }: Decoder<"ShowLeaves">, context: Context): void {
-    const show = this.office.catalogue.shows.get(key);
+    const show = this.parts.catalogue.shows.get(key);
     if (show === undefined) return;
     const isNeeded = this.isHeld(show) || this.isOwing(show, context);
     if (isNeeded) new encoders.ShowLeaves().schedule(context, context.now + day, key);
@@ -47,11 +72,10 @@ export class ShowArchive extends Desk {
 
   /** Makes room for a new show when memory is scarce: removes the first past show without holds. */
   makeRoom(context: Context): void {
-    const { limits, tickets } = this.office;
-    const isRoomy =
-      this.office.catalogue.shows.size < limits.showsMax && tickets.count < limits.ticketsMax * 0.75;
+    const { limits, tickets, catalogue } = this.parts;
+    const isRoomy = catalogue.shows.size < limits.showsMax && tickets.count < limits.ticketsMax * 0.75;
     if (isRoomy || context.version < ARCHIVED_SHOWS) return;
-    const over = [...this.office.catalogue.shows.values()]
+    const over = [...catalogue.shows.values()]
       .filter(({ phase, terms: { startsAt } }) => {
         const wasYesterday = startsAt !== 0 && startsAt + day <= context.now;
         return wasYesterday || (phase >= SalePhase.Closed && startsAt <= context.now);
@@ -67,33 +91,33 @@ export class ShowArchive extends Desk {
   private isOwing({ phase, terms }: Show, { now, version }: Context): boolean {
     const isOld = Math.max(terms.startsAt, terms.onSaleAt) + owedUs <= now;
     if (isOld || version < WAYS_BACK) return false;
-    const { payments, tickets } = this.office;
+    const { payments, tickets } = this.parts;
     const isValid = (id: number): boolean => tickets.statusOf(id) === TicketStatus.Valid;
     const isCancelled = phase === SalePhase.Cancelled;
     return payments.owesFor(terms.id) || (isCancelled && tickets.ofShow(terms.id).some(isValid));
   }
 
   private isHeld({ terms }: Show): boolean {
-    return this.office.holds.pendingOf("showId", terms.id, 1).length > 0;
+    return this.parts.holds.pendingOf("showId", terms.id, 1).length > 0;
   }
 
   private remove(show: Show, context: Context): void {
-    const { tickets, offers, payments, series, ticketCosts, charges } = this.office;
+    const { tickets, offers, payments, series, ticketCosts, charges, settlement, catalogue } = this.parts;
     const { id: showId, startsAt, name } = show.terms;
     // The organiser receives the amount due now, as far as the payee's balance allows.
-    this.office.settlement.settle(show, context);
+    settlement.settle(show, context);
     let soldCount = 0;
     for (const id of tickets.ofShow(showId)) {
       if (tickets.statusOf(id) === TicketStatus.Valid) soldCount++;
-      forgetGuest(this.office, id, context);
+      forgetGuest(this.parts, id, context);
       offers.delete(id);
       ticketCosts.byTicket.delete(id);
       charges.byTicket.delete(id);
       tickets.forget(id);
     }
-    this.office.catalogue.putAway(showId);
+    catalogue.putAway(showId);
     leaveSeries(series, showId);
-    payments.forgetWithout(this.office.catalogue.shows);
+    payments.forgetWithout(catalogue.shows);
     new encoders.ShowPutAway()
       .publish(context)
       .set({ showId, soldCount, startsAt: startsAt || undefined, name });

@@ -1,4 +1,3 @@
-import { Desk } from "../desk.ts";
 import { type Context, Role } from "../../contract/context.ts";
 import { checkFee, listPrices } from "../prices/listed-prices.ts";
 import { PriceList, priceListsMax } from "../prices/tariff.ts";
@@ -18,6 +17,17 @@ import {
 import { ShowRefunds } from "./show-refunds.ts";
 import { repeatShow } from "./show-repeats.ts";
 import { LIMITS_BY_CUSTOMER, MOVED_SHOWS, PLANNED_ENDS } from "../ticketing-versions.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import type { MailDesk } from "../mails/mail-desk.ts";
+import type { HoldDesk } from "../holds/hold-desk.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { Catalogue } from "../halls/catalogue.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { HoldDeadlines } from "../holds/hold-deadlines.ts";
+import type { InvoiceDesk } from "../books/invoice-desk.ts";
+import type { ShowArchive } from "./show-archive.ts";
+import type { QueueDesk } from "../fairness/queue-desk.ts";
+import type { OfficeChange } from "../office/office-change.ts";
 
 const stateOf: Readonly<Record<SeatUse, SeatState>> = {
   [SeatUse.Everyone]: SeatState.Free,
@@ -65,45 +75,63 @@ function refuseIn(context: Context): (code: number, value?: number) => undefined
   };
 }
 
+interface Parts {
+  readonly catalogue: Catalogue;
+  readonly holds: HoldTable;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly mailDesk: MailDesk;
+  readonly events: OfficeEvents;
+  readonly deadlines: HoldDeadlines;
+  readonly holdDesk: HoldDesk;
+  readonly queueDesk: QueueDesk;
+  readonly showRefunds: ShowRefunds;
+  readonly showArchive: ShowArchive;
+  readonly invoiceDesk: InvoiceDesk;
+}
+
 /** Announces and changes shows. Cold path. */
-export class ShowDesk extends Desk {
-  private readonly refunds = new ShowRefunds(this.office);
+export class ShowDesk {
+  constructor(private readonly parts: Parts) {}
 
   onCreateShow(command: Decoder<"CreateShow">, context: Context): void {
+    const { permissions, showArchive, catalogue } = this.parts;
     const { showId, chartId, prices, feeAmount = 0, feePpm = 0, ...given } = command.toObject();
     const { payeeAccountId, feeAccountId = payeeAccountId, organiserAccountId = payeeAccountId } = given;
     const accountIds = { feeAccountId, organiserAccountId };
     const limitsByAccount = given.limitsByAccount ?? context.version < LIMITS_BY_CUSTOMER;
     const terms = { ...absentTerms, ...withoutAbsent(given), ...accountIds, limitsByAccount, id: showId };
-    const isOwn = (context.roles & Role.Operator) !== 0 || this.office.isOwn(payeeAccountId, context);
+    const isOwn = (context.roles & Role.Operator) !== 0 || permissions.isOwn(payeeAccountId, context);
     if (!isOwn) return context.reject(RejectionCode.NotOwner, payeeAccountId);
     const fee = { amount: feeAmount, ppm: feePpm };
-    this.office.showArchive.makeRoom(context);
-    const refusal = this.office.catalogue.createShow(terms, chartId, prices, fee, context);
+    showArchive.makeRoom(context);
+    const refusal = catalogue.createShow(terms, chartId, prices, fee, context);
     this.answer(refusal, showId, context);
-    if (refusal === undefined) this.setTimers(this.office.catalogue.shows.get(showId)!, context);
+    if (refusal === undefined) this.setTimers(catalogue.shows.get(showId)!, context);
   }
 
   onRepeatShow(command: Decoder<"RepeatShow">, context: Context): void {
+    const { showArchive, catalogue, events } = this.parts;
     const wish = command.toObject();
     const show = this.find(wish.showId, context);
     if (show === undefined) return;
-    for (let date = 0; date < wish.dates.length; date++) this.office.showArchive.makeRoom(context);
-    const repeated = repeatShow(this.office.catalogue, show, wish, context);
+    for (let date = 0; date < wish.dates.length; date++) showArchive.makeRoom(context);
+    const repeated = repeatShow(catalogue, show, wish, context);
     if (!Array.isArray(repeated)) return context.reject(repeated.code, repeated.value);
     new encoders.ShowList().reply(context).set({ isLast: true, shows: repeated.map(listed) });
     for (const one of repeated) {
-      this.events.sale(one, context);
+      events.sale(one, context);
       this.setTimers(one, context);
     }
   }
 
   /** Changes the phase of a sale. @returns the show, whose seats may have become free during a pause */
   changeSale({ showId, sale }: Decoder<"ChangeSale">, context: Context): Show | undefined {
+    const { catalogue, showArchive } = this.parts;
     const show = this.find(showId, context);
     if (show === undefined) return undefined;
-    this.answer(this.office.catalogue.changeSale(showId, sale, context), showId, context);
-    this.office.showArchive.plan(show, context);
+    this.answer(catalogue.changeSale(showId, sale, context), showId, context);
+    showArchive.plan(show, context);
     return show;
   }
 
@@ -115,7 +143,7 @@ export class ShowDesk extends Desk {
     const before = show.terms;
     const moved = context.version >= MOVED_SHOWS ? movedEnd(before, withoutAbsent(given), context) : {};
     const terms = { ...before, ...withoutAbsent(given), ...moved, ...(name === "" ? {} : { name }) };
-    const refusal = this.office.catalogue.checkTerms(terms, context, show.terms);
+    const refusal = this.parts.catalogue.checkTerms(terms, context, show.terms);
     if (refusal === undefined) {
       const hasEnded = show.phase === SalePhase.Closed && isOver(show.terms, context);
       show.terms = terms;
@@ -132,15 +160,16 @@ export class ShowDesk extends Desk {
 
   /** Moves holds, later prices and the draw of the waiting room along with the show. */
   private moveAlong(show: Show, before: ShowTerms, context: Context): void {
+    const { deadlines, events, queueDesk } = this.parts;
     const { startsAt, onSaleAt } = show.terms;
     if (startsAt !== before.startsAt) {
-      const changed = this.office.holdDesk.moveDeadlines(show, before.startsAt, context);
-      for (const slot of changed) this.events.hold(slot, context);
+      const changed = deadlines.moveDeadlines(show, before.startsAt, context);
+      for (const slot of changed) events.hold(slot, context);
       const hasDates = startsAt !== 0 && before.startsAt !== 0;
       if (hasDates) show.tariff.move(startsAt - before.startsAt, context.now);
     }
     const hasTimes = onSaleAt !== 0 && before.onSaleAt !== 0;
-    if (hasTimes) this.office.queueDesk.moveDraw(show, onSaleAt - before.onSaleAt, context);
+    if (hasTimes) queueDesk.moveDraw(show, onSaleAt - before.onSaleAt, context);
   }
 
   onChangePrices(command: Decoder<"ChangePrices">, context: Context): void {
@@ -178,12 +207,12 @@ export class ShowDesk extends Desk {
     if (capacity < taken) return refuse(RejectionCode.SeatsInUse, taken);
     if (capacity > placesPerAreaMax) return refuse(RejectionCode.CapacityOutOfRange, capacity);
     show.changeCapacity(area, capacity);
-    const { change } = this.office;
+    const { change, events } = this.parts;
     change.show = show;
     change.area = area;
     change.count = 0;
     this.answer(undefined, showId, context);
-    this.events.seats(context);
+    events.seats(context);
     return show;
   }
 
@@ -192,7 +221,7 @@ export class ShowDesk extends Desk {
     const { showId, seatUse, allocation = 0, seats: given, seatNames } = command.toObject();
     const show = this.find(showId, context);
     if (show === undefined) return undefined;
-    const { change } = this.office;
+    const { change, events } = this.parts;
     const seats = given.map(({ seat }) => seat);
     const unread = readSeatNames(show.plan.chart, seatNames, seats, change, context.version);
     if (unread !== 0) return refuse(unread, change.refusedValue);
@@ -208,7 +237,7 @@ export class ShowDesk extends Desk {
     show.assignSeats(Int32Array.from(seats), stateOf[seatUse], allocation);
     this.changed(show, seats);
     this.answer(undefined, showId, context);
-    this.events.seats(context);
+    events.seats(context);
     return show;
   }
 
@@ -217,53 +246,56 @@ export class ShowDesk extends Desk {
    * commands do not wait.
    */
   onCancelShow({ showId }: Decoder<"CancelShow">, context: Context): void {
+    const { mailDesk, invoiceDesk, showArchive } = this.parts;
     const show = this.find(showId, context);
     if (show === undefined) return;
     show.phase = SalePhase.Cancelled;
-    this.office.mailDesk.writeToAll("show-cancelled", show, context);
+    mailDesk.writeToAll("show-cancelled", show, context);
     if (context.version >= MOVED_SHOWS) show.waiting.clear();
     this.answer(undefined, showId, context);
-    this.office.invoiceDesk.cancelOfShow(showId, context);
+    invoiceDesk.cancelOfShow(showId, context);
     this.goOnCancelling(show, context);
-    this.office.showArchive.plan(show, context);
+    showArchive.plan(show, context);
   }
 
   onRefundsGoOn({ key }: Decoder<"RefundsGoOn">, context: Context): void {
-    const show = this.office.catalogue.shows.get(key);
+    const show = this.parts.catalogue.shows.get(key);
     if (show !== undefined) this.goOnCancelling(show, context);
   }
 
   onSaleBegins({ key }: Decoder<"SaleBegins">, context: Context): void {
-    const show = this.office.catalogue.shows.get(key);
+    const { catalogue, events } = this.parts;
+    const show = catalogue.shows.get(key);
     if (show === undefined || show.phase !== SalePhase.Announced) return; // The sale was paused or closed before it began.
     show.phase = SalePhase.OnSale;
-    this.events.sale(show, context);
+    events.sale(show, context);
   }
 
   onSaleEnds({ key }: Decoder<"SaleEnds">, context: Context): void {
-    const show = this.office.catalogue.shows.get(key);
+    const { catalogue, events, showArchive } = this.parts;
+    const show = catalogue.shows.get(key);
     if (show === undefined || show.phase >= SalePhase.Closed) return;
     show.phase = SalePhase.Closed;
-    this.events.sale(show, context);
-    this.office.showArchive.plan(show, context);
+    events.sale(show, context);
+    showArchive.plan(show, context);
   }
 
   private goOnCancelling(show: Show, context: Context): void {
-    const { holds, holdDesk, change } = this.office;
+    const { holds, holdDesk, change, events, showRefunds } = this.parts;
     const slots = holds.pendingOf("showId", show.terms.id, holdsPerStep);
     for (const slot of slots) {
       holdDesk.voidHold(slot, context);
-      this.events.seats(context);
-      this.events.hold(change.slot, context);
+      events.seats(context);
+      events.hold(change.slot, context);
     }
     const isNext = slots.length < holdsPerStep;
-    const nextAt = isNext ? this.refunds.refundSome(show, context) : context.now + stepUs;
+    const nextAt = isNext ? showRefunds.refundSome(show, context) : context.now + stepUs;
     if (nextAt !== undefined) new encoders.RefundsGoOn().schedule(context, nextAt, show.terms.id);
   }
 
   private setTimers(show: Show, context: Context): void {
     const { id, onSaleAt, saleEndsAt } = show.terms;
-    this.office.showArchive.plan(show, context);
+    this.parts.showArchive.plan(show, context);
     if (context.now < onSaleAt) new encoders.SaleBegins().schedule(context, onSaleAt, id);
     if (context.version < PLANNED_ENDS) return;
     if (saleEndsAt === 0) new encoders.SaleEnds().cancel(context, id);
@@ -272,14 +304,14 @@ export class ShowDesk extends Desk {
 
   /** Finds a show that the caller may run and that is not cancelled; otherwise rejects the command. */
   private find(showId: number, context: Context): Show | undefined {
-    const show = this.findOwn(showId, context);
+    const show = this.parts.permissions.findOwn(showId, context);
     if (show?.phase !== SalePhase.Cancelled) return show;
     context.reject(RejectionCode.ShowCancelled, showId);
     return undefined;
   }
 
   private changed(show: Show, seats: readonly number[]): void {
-    const { change } = this.office;
+    const { change } = this.parts;
     change.show = show;
     change.seats.set(seats);
     change.count = seats.length;
@@ -287,11 +319,12 @@ export class ShowDesk extends Desk {
   }
 
   private answer(refusal: Refusal | undefined, showId: number, context: Context): void {
+    const { catalogue, events } = this.parts;
     if (refusal !== undefined) return context.reject(refusal.code, refusal.value);
-    const show = this.office.catalogue.shows.get(showId)!;
+    const show = catalogue.shows.get(showId)!;
     const changed = new encoders.ShowChanged().reply(context);
     changed.showId = showId;
     changed.phase = show.phase;
-    this.events.sale(show, context);
+    events.sale(show, context);
   }
 }

@@ -1,8 +1,12 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { RefundWay, TicketStatus } from "../ticketing-messages.ts";
 import { WAYS_BACK } from "../ticketing-versions.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { TicketCharges } from "../payments/ticket-charges.ts";
+import type { Settlement } from "./settlement.ts";
+import type { TicketRefunds } from "../tickets/ticket-refunds.ts";
 
 /** Most tickets that one step refunds. */
 const stepMax = 100;
@@ -10,16 +14,26 @@ const stepUs = 10_000;
 /** Time until the next attempt if the payee's balance is too low. Refunds are never dropped. */
 const retryUs = 3_600_000_000;
 
+interface Parts {
+  readonly tickets: TicketTable;
+  readonly charges: TicketCharges;
+  readonly events: OfficeEvents;
+  readonly settlement: Settlement;
+  readonly refunds: TicketRefunds;
+}
+
 /** Refunds the tickets of a cancelled show in small steps. */
-export class ShowRefunds extends Desk {
+export class ShowRefunds {
   /** Last refunded ticket of each show, to find the next ones quickly. */
   private readonly doneUpTo = new Map<number, number>();
 
+  constructor(private readonly parts: Parts) {}
+
   /** Refunds some tickets. @returns the time of the next step; undefined if all tickets are refunded */
   refundSome(show: Show, context: Context): number | undefined {
-    const { tickets, refunds } = this.office;
+    const { tickets, refunds, settlement, events } = this.parts;
     const { id: showId } = show.terms;
-    if (show.settledAmount > 0) this.office.settlement.settle(show, context);
+    if (show.settledAmount > 0) settlement.settle(show, context);
     const valid: number[] = [];
     const next = (ticketId: number): number => tickets.nextOf("showId", showId, ticketId);
     let id = next(this.doneUpTo.get(showId) ?? 0);
@@ -30,7 +44,7 @@ export class ShowRefunds extends Desk {
     for (const ticketId of valid.slice(0, stepMax)) {
       const code = refunds.refund([ticketId], { keptAmount: 0, isFeeRefunded: true }, context);
       if (code !== 0) return context.now + retryUs;
-      this.events.refund(context);
+      events.refund(context);
       this.doneUpTo.set(showId, ticketId);
     }
     if (valid.length <= stepMax) this.doneUpTo.delete(showId);
@@ -39,7 +53,7 @@ export class ShowRefunds extends Desk {
 
   /** True if the guest has to come for the money. The ticket stays valid until then. */
   private isPaidAtWindow(ticketId: number): boolean {
-    return this.office.charges.of(ticketId).some(({ way, amount }) => {
+    return this.parts.charges.of(ticketId).some(({ way, amount }) => {
       return amount > 0 && (way === RefundWay.Cash || way === RefundWay.Terminal);
     });
   }

@@ -1,4 +1,3 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import {
@@ -10,22 +9,36 @@ import {
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { Takings } from "./takings.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { TicketCharges } from "../payments/ticket-charges.ts";
+import type { Show } from "../halls/show.ts";
+import type { Permissions } from "../office/permissions.ts";
 
 type Sales = Message<"ShowReportDetails">["sales"][number];
 
+interface Parts {
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly tickets: TicketTable;
+  readonly charges: TicketCharges;
+  readonly permissions: Permissions;
+}
+
 /** Reports the sales and earnings of a show. Cold path. */
-export class ShowReport extends Desk {
+export class ShowReport {
+  constructor(private readonly parts: Parts) {}
+
   /** The history also has shows that have left memory. Only the box office sees their sales. */
   onSalesAccess({ showId }: Decoder<"SalesAccess">, context: Context): void {
-    const mayRead = this.office.maySell(this.office.shows.get(showId), context);
+    const { permissions, shows } = this.parts;
+    const mayRead = permissions.maySell(shows.get(showId), context);
     if (mayRead) new encoders.SalesOpen().reply(context).set({ showId });
     else context.reject(RejectionCode.Forbidden);
   }
 
   onShowReport({ showId }: Decoder<"ShowReport">, context: Context): void {
-    const { shows, tickets, charges } = this.office;
+    const { shows, tickets, charges, permissions } = this.parts;
     const show = shows.get(showId);
-    if (!this.office.maySell(show, context)) return context.reject(RejectionCode.Forbidden);
+    if (!permissions.maySell(show, context)) return context.reject(RejectionCode.Forbidden);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
     const takings = new Takings();
     let enteredCount = 0;

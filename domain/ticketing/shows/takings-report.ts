@@ -1,8 +1,10 @@
-import { Desk } from "../desk.ts";
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
 import { Takings } from "./takings.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { TicketCharges } from "../payments/ticket-charges.ts";
+import type { Permissions } from "../office/permissions.ts";
 
 /** Revenue of one organiser's shows. */
 interface Account {
@@ -14,18 +16,28 @@ interface Account {
 
 const accountsMax = 1_000;
 
+interface Parts {
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly tickets: TicketTable;
+  readonly charges: TicketCharges;
+  readonly permissions: Permissions;
+}
+
 /**
  * Reports the revenue of all shows of a period by organiser, as far as the caller may run the shows. Cold
  * path.
  */
-export class TakingsReport extends Desk {
+export class TakingsReport {
+  constructor(private readonly parts: Parts) {}
+
   onTakings({ assetId, fromUs, toUs }: Decoder<"Takings">, context: Context): void {
+    const { shows, permissions } = this.parts;
     const accounts = new Map<number, Account>();
     const accountOf = new Map<number, Account>();
-    for (const show of this.office.shows.values()) {
+    for (const show of shows.values()) {
       const { id, startsAt, organiserAccountId } = show.terms;
       const isAsked = show.terms.assetId === assetId && startsAt >= fromUs && startsAt < toUs;
-      if (!isAsked || !this.office.maySell(show, context)) continue;
+      if (!isAsked || !permissions.maySell(show, context)) continue;
       const account = accounts.get(organiserAccountId) ?? newAccount(organiserAccountId);
       accounts.set(organiserAccountId, account);
       accountOf.set(id, account);
@@ -44,7 +56,7 @@ export class TakingsReport extends Desk {
 
   /** Adds the revenue of many shows in one pass over the tickets. */
   private addTickets(accountOf: ReadonlyMap<number, Account>): void {
-    const { shows, tickets, charges } = this.office;
+    const { shows, tickets, charges } = this.parts;
     if (accountOf.size === 0) return;
     for (let id = tickets.next(0); id !== 0; id = tickets.next(id)) {
       const page = tickets.pageOf(id);

@@ -1,15 +1,18 @@
-import { Desk } from "../desk.ts";
-import { AccountsRejection, EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
+import { AccountsRejection, EXTERNAL_ACCOUNT, type Accounts } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSection } from "../office/office-change.ts";
+import { noSection, type OfficeChange } from "../office/office-change.ts";
 import { sortAscending } from "../holds/seat-lists.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import { type Charge, sumOf } from "../payments/ticket-charges.ts";
+import { type Charge, sumOf, type TicketCharges } from "../payments/ticket-charges.ts";
 import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
 import { RefundWay, RejectionCode, SalePhase, TicketStatus } from "../ticketing-messages.ts";
 import { KEPT_AMOUNTS, LARGER_HOUSES, NO_REFUNDS_INSIDE, WAYS_BACK } from "../ticketing-versions.ts";
-import { TicketFlag, ticketTime } from "./ticket-table.ts";
+import { TicketFlag, ticketTime, type TicketTable } from "./ticket-table.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { TicketMoney } from "../payments/ticket-money.ts";
+import type { TicketCosts } from "../after-sale/ticket-costs.ts";
+import type { PaymentBook } from "../payments/payment-book.ts";
 
 interface RefundTerms {
   /** Amount that the payee keeps of each price. */
@@ -17,15 +20,30 @@ interface RefundTerms {
   readonly isFeeRefunded: boolean;
 }
 
+interface Parts {
+  readonly accounts: Accounts;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly tickets: TicketTable;
+  readonly payments: PaymentBook;
+  readonly offers: Map<number, number>;
+  readonly ticketCosts: TicketCosts;
+  readonly charges: TicketCharges;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly money: TicketMoney;
+}
+
 /** Refunds tickets and frees their seats. Methods answer as those of `Till` do. Cold path. */
-export class TicketRefunds extends Desk {
+export class TicketRefunds {
+  constructor(private readonly parts: Parts) {}
+
   /** Refunds `count` tickets of one purchase, from `firstTicketId` on. */
   refundTickets(firstTicketId: number, count: number, context: Context): number {
-    const { tickets, change, shows } = this.office;
+    const { tickets, change, shows, permissions } = this.parts;
     const countMax = context.version >= LARGER_HOUSES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
     if (count < 1 || count > countMax) return change.refuse(RejectionCode.CountOutOfRange, count);
     const show = shows.get(tickets.showOf(firstTicketId));
-    if (!this.office.maySell(show, context)) return change.refuse(RejectionCode.Forbidden);
+    if (!permissions.maySell(show, context)) return change.refuse(RejectionCode.Forbidden);
     const ticketIds = Array.from({ length: count }, (_, at) => firstTicketId + at);
     const holdId = show === undefined ? 0 : tickets.holdOf(firstTicketId);
     for (const ticketId of ticketIds) {
@@ -48,7 +66,7 @@ export class TicketRefunds extends Desk {
    * of guests that are inside.
    */
   return(ticketIds: readonly number[], keptAmount: number, context: Context): number {
-    const { tickets, change, shows } = this.office;
+    const { tickets, change, shows } = this.parts;
     const isCancelled = shows.get(tickets.showOf(ticketIds[0]))!.phase === SalePhase.Cancelled;
     const inside = ticketIds.find((id) => (tickets.flagsOf(id) & TicketFlag.Inside) !== 0);
     if (inside !== undefined && !isCancelled && context.version >= NO_REFUNDS_INSIDE) {
@@ -63,7 +81,7 @@ export class TicketRefunds extends Desk {
    * tickets paid from the account and other tickets need separate commands.
    */
   refund(ticketIds: readonly number[], terms: RefundTerms, context: Context): number {
-    const { tickets, change, shows, money, charges } = this.office;
+    const { tickets, change, shows, money, charges } = this.parts;
     const [first] = ticketIds;
     const show = shows.get(tickets.showOf(first))!;
     const accountId = tickets.accountOf(first);
@@ -100,7 +118,7 @@ export class TicketRefunds extends Desk {
 
   /** Refunds as versions 1 and 2 did: money of resold tickets goes through the account of the last holder. */
   private refundAtFirst(ticketIds: readonly number[], { keptAmount, isFeeRefunded }: RefundTerms): number {
-    const { tickets, accounts, change, shows, ticketCosts } = this.office;
+    const { tickets, accounts, change, shows, ticketCosts } = this.parts;
     const [first] = ticketIds;
     const { payeeAccountId, feeAccountId, assetId } = shows.get(tickets.showOf(first))!.terms;
     const accountId = tickets.accountOf(first);
@@ -138,7 +156,7 @@ export class TicketRefunds extends Desk {
 
   /** Adds the refunds that payment services have to pay. */
   private payBackAtFirst(): void {
-    const { change, payments } = this.office;
+    const { change, payments } = this.parts;
     const amounts = new Map<number, number>();
     for (const { paymentId, amount } of change.refunded) {
       if (paymentId !== 0) amounts.set(paymentId, (amounts.get(paymentId) ?? 0) + amount);
@@ -151,7 +169,7 @@ export class TicketRefunds extends Desk {
   /** Restores the seats of refunded tickets to their state before the hold. */
   private takeBack(show: Show, accountId: number, ticketIds: readonly number[], context: Context): void {
     const { version } = context;
-    const { tickets, change, offers, ticketCosts, charges } = this.office;
+    const { tickets, change, offers, ticketCosts, charges } = this.parts;
     change.show = show;
     change.count = 0;
     change.area = noSection;

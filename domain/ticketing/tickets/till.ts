@@ -1,24 +1,37 @@
-import { Desk } from "../desk.ts";
-import { AccountsRejection, EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
+import { AccountsRejection, EXTERNAL_ACCOUNT, type Accounts } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSection } from "../office/office-change.ts";
+import { noSection, type OfficeChange } from "../office/office-change.ts";
 import { holdFee, seatFee, seatPrice } from "../prices/seat-price.ts";
 import { normalPriceType } from "../prices/tariff.ts";
 import { noSeat } from "../halls/show.ts";
-import { TicketFlag, ticketTime } from "./ticket-table.ts";
+import { TicketFlag, ticketTime, type TicketTable } from "./ticket-table.ts";
 import { encoders, HoldStatus, RejectionCode } from "../ticketing-messages.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { TicketingLimits } from "../ticketing-limits.ts";
+
+interface Parts {
+  readonly accounts: Accounts;
+  readonly limits: TicketingLimits;
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+  readonly change: OfficeChange;
+  readonly checks: HoldChecks;
+}
 
 /**
  * Moves money for purchases. Methods return 0 on success. Otherwise they return a `RejectionCode`, possibly of the
  * accounts, explain it in `office.change`, and change nothing else. Hot path: no allocation.
  */
-export class Till extends Desk {
+export class Till {
   private readonly holdEnds = new encoders.HoldEnds();
+
+  constructor(private readonly parts: Parts) {}
 
   /** Buys a hold. The money and the seats change hands in one step, or the hold stays pending. */
   buyHold(holdId: number, context: Context): number {
-    const { change, holds } = this.office;
+    const { change, holds } = this.parts;
     const refused = this.reserve(holdId, 0, context);
     if (refused !== 0) return refused;
     const { subscriptionId } = holds.noteOf(change.slot);
@@ -40,7 +53,7 @@ export class Till extends Desk {
    * @param ticketCount number of tickets of other holds in the same purchase
    */
   reserve(holdId: number, ticketCount: number, context: Context): number {
-    const { holds, accounts, checks, change, tickets, limits } = this.office;
+    const { holds, accounts, checks, change, tickets, limits } = this.parts;
     const found = checks.pending(holdId, context);
     if (found !== 0) return found;
     const { slot, show } = change;
@@ -60,7 +73,7 @@ export class Till extends Desk {
 
   /** Reserves the money for several holds, or for none. */
   reserveAll(holdIds: readonly number[], context: Context): number {
-    const { holds } = this.office;
+    const { holds } = this.parts;
     let ticketCount = 0;
     for (const [at, holdId] of holdIds.entries()) {
       const code = this.reserve(holdId, ticketCount, context);
@@ -75,21 +88,21 @@ export class Till extends Desk {
 
   /** Buys a hold whose money `reserveAll` has reserved. */
   buyReserved(holdId: number, context: Context): void {
-    const slot = this.office.holds.find(holdId);
+    const slot = this.parts.holds.find(holdId);
     invariant(this.settle(slot) === 0); // The payee exists, and the money is reserved.
     this.issueTickets(slot, context);
   }
 
   unreserve(holdId: number): void {
-    const { holds, accounts } = this.office;
+    const { holds, accounts } = this.parts;
     const slot = holds.find(holdId);
-    accounts.release(holds.accountId[slot], this.office.showOf(slot).terms.assetId, holds.amount[slot]);
+    accounts.release(holds.accountId[slot], holds.showAt(slot).terms.assetId, holds.amount[slot]);
   }
 
   /** Pays with the money that `reserve` has set aside, completely or not at all. */
   private settle(slot: number): number {
-    const { holds, accounts } = this.office;
-    const show = this.office.showOf(slot);
+    const { holds, accounts } = this.parts;
+    const show = holds.showAt(slot);
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
     const accountId = holds.accountId[slot];
     const amount = holds.amount[slot];
@@ -102,8 +115,8 @@ export class Till extends Desk {
 
   /** Issues the tickets of a pending hold. The caller handles the money. */
   issueTickets(slot: number, context: Context): void {
-    const { holds, tickets, change } = this.office;
-    const show = this.office.showOf(slot);
+    const { holds, tickets, change } = this.parts;
+    const show = holds.showAt(slot);
     const holdId = holds.id[slot];
     const count = holds.count[slot];
     const area = holds.area[slot];
@@ -145,8 +158,8 @@ export class Till extends Desk {
 
   /** Sells a hold for money from outside: cash, or a payment through a payment service. */
   sellOutside(slot: number, paymentId: number, isByTerminal: boolean, context: Context): void {
-    const { holds, accounts, tickets, change } = this.office;
-    const show = this.office.showOf(slot);
+    const { holds, accounts, tickets, change } = this.parts;
+    const show = holds.showAt(slot);
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
     const fee = holdFee(show, holds, slot);
     const price = holds.amount[slot] - fee;

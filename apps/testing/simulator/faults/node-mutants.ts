@@ -4,7 +4,7 @@ import type { History } from "@lockstep/cluster/history/history";
 import type { GivenIncarnation } from "@lockstep/cluster/node/ports";
 import type { Node } from "@lockstep/cluster/node/node";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
-import { Role } from "@lockstep/cluster/raft/core";
+import { Role } from "@lockstep/cluster/raft/role";
 import { readU53 } from "@lockstep/domain/contract/values/integers";
 import type { ClusterFaults } from "./cluster-faults.ts";
 import type { SnapshotConditions } from "./snapshot-conditions.ts";

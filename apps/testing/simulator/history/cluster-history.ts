@@ -3,7 +3,7 @@ import { decodeConfigurationEntry } from "@lockstep/cluster/members/configuratio
 import { limits } from "@lockstep/cluster/limits";
 import { incarnationOf, memberOf } from "@lockstep/cluster/members/member-id";
 import { type Configuration, isSameConfiguration } from "@lockstep/cluster/raft/configuration";
-import { Role } from "@lockstep/cluster/raft/core";
+import { Role } from "@lockstep/cluster/raft/role";
 import { jointCommittedIndex, jointVoteResult, VoteResult } from "@lockstep/cluster/raft/quorum";
 import { type Message, MessageType } from "@lockstep/cluster/raft/message";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";

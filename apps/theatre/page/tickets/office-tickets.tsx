@@ -1,4 +1,4 @@
-import { seatKey, spellingsOf } from "@lockstep/domain/ticketing/seating/seat-reader";
+import { seatKey, spellingsOf } from "@lockstep/domain/ticketing/seating/seat-keys";
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { showFeed, type ShowFeed } from "../box-office/show-feed.ts";

@@ -1,0 +1,56 @@
+import type { Accounts } from "../../accounts/accounts.ts";
+import { type Context, Role } from "../../contract/context.ts";
+import type { Show } from "../halls/show.ts";
+import { RejectionCode } from "../ticketing-messages.ts";
+import { isOffice } from "../ticketing-roles.ts";
+import { CLERKS_RUN_NO_SHOWS, ORGANISERS } from "../ticketing-versions.ts";
+
+/** Decides what a caller may do with a show or an account. */
+export class Permissions {
+  constructor(
+    private readonly accounts: Accounts,
+    private readonly shows: ReadonlyMap<number, Show>,
+  ) {}
+
+  /** Finds a show that the caller may run; otherwise rejects the command. */
+  findOwn(showId: number, context: Context): Show | undefined {
+    const show = this.shows.get(showId);
+    if (!this.mayRun(show, context)) context.reject(RejectionCode.Forbidden);
+    else if (show === undefined) context.reject(RejectionCode.UnknownShow, showId);
+    else return show;
+    return undefined;
+  }
+
+  /**
+   * True if the caller may run the show: an operator or the owner of an account that the show pays.
+   * @param show undefined for an unknown show; only operators learn that it does not exist
+   */
+  mayRun(show: Show | undefined, context: Context): boolean {
+    if (context.version < CLERKS_RUN_NO_SHOWS && isOffice(context)) return true;
+    if ((context.roles & Role.Operator) !== 0) return true;
+    if (show === undefined || context.version < ORGANISERS) return false;
+    const { payeeAccountId, organiserAccountId } = show.terms;
+    return this.isOwn(payeeAccountId, context) || this.isOwn(organiserAccountId, context);
+  }
+
+  /**
+   * True if the caller may take back tickets of the show and see its sales: the office or the show's
+   * organiser.
+   */
+  maySell(show: Show | undefined, context: Context): boolean {
+    return isOffice(context) || this.mayRun(show, context);
+  }
+
+  /**
+   * Checks that the caller may read the data of an account: its owner or the office. @returns 0, or the
+   * rejection code
+   */
+  mayRead(accountId: number, context: Context): number {
+    const roles = isOffice(context) ? context.roles | Role.Operator : context.roles;
+    return this.accounts.authorize(accountId, context.principalId, roles);
+  }
+
+  isOwn(accountId: number, { principalId }: Context): boolean {
+    return this.accounts.ownerOf(accountId) === principalId;
+  }
+}

@@ -1,0 +1,89 @@
+import { AMOUNT_MAX } from "../../accounts/accounts.ts";
+import type { Context } from "../../contract/context.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import { encoders, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
+import { checkHolds } from "./held-together.ts";
+import { noPlaces, type PaidPlaces, type Payment, type PaymentBook } from "./payment-book.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+
+type AskedPayment = Pick<Payment, "accountId" | "assetId" | "amount" | "cardToken" | "places"> &
+  Partial<
+    Pick<
+      Payment,
+      "exchangedIds" | "offeredId" | "invoiceNumber" | "payeeAccountId" | "writtenAt" | "recipient"
+    >
+  >;
+
+interface Parts {
+  readonly holds: HoldTable;
+  readonly payments: PaymentBook;
+  readonly change: OfficeChange;
+  readonly checks: HoldChecks;
+}
+
+/** Opens payments of money from outside, and publishes their changes. */
+export class PaymentRequests {
+  constructor(private readonly parts: Parts) {}
+
+  /** Checks that one payment can buy the holds. @returns its terms; undefined if the command is rejected */
+  ask(holdIds: readonly number[], context: Context): Omit<AskedPayment, "cardToken"> | undefined {
+    const { holds, payments, change } = this.parts;
+    if (change.isRefused(checkHolds(this.parts, holdIds, context), context)) return undefined;
+    const slots = holdIds.map((id) => holds.find(id));
+    const accountId = holds.accountId[slots[0]];
+    const { assetId } = holds.showAt(slots[0]).terms;
+    const other = slots.find((slot) => {
+      return holds.accountId[slot] !== accountId || holds.showAt(slot).terms.assetId !== assetId;
+    });
+    const underWay = holdIds.map((id) => payments.underWayFor(id)).find((id) => id !== undefined);
+    const places = slots.map((slot) => this.placesOf(slot));
+    const amount = places.reduce((sum, place) => sum + place.amount, 0);
+    const isPayable = amount > 0 && amount <= AMOUNT_MAX;
+    if (other !== undefined) context.reject(RejectionCode.NotPaidTogether, holds.id[other]);
+    else if (underWay !== undefined) context.reject(RejectionCode.PaymentUnderWay, underWay);
+    else if (!isPayable) context.reject(RejectionCode.AmountOutOfRange, Math.min(amount, AMOUNT_MAX));
+    else return { accountId, assetId, amount, places };
+    return undefined;
+  }
+
+  /** Adds a payment, which `announce` then publishes to the payment service. */
+  add(asked: AskedPayment): Payment {
+    const status = PaymentStatus.Requested;
+    const noTickets = { exchangedIds: [], offeredId: 0, firstTicketId: 0 };
+    const noInvoice = { invoiceNumber: 0, payeeAccountId: 0, writtenAt: 0, recipient: "" };
+    const none = { ...noTickets, ...noInvoice, reference: "", reopenedIds: [] };
+    return this.parts.payments.add({ ...none, ...asked, status });
+  }
+
+  announce(payment: Payment, context: Context): void {
+    const { paymentId, accountId, assetId, amount, cardToken } = payment;
+    new encoders.PaymentDue().publish(context).set({ paymentId, accountId, assetId, amount, cardToken });
+    this.publish(payment, context);
+  }
+
+  publish({ accountId, paymentId, status }: Payment, context: Context): void {
+    new encoders.PaymentChanged().publish(context).set({ accountId, paymentId, status });
+  }
+
+  private placesOf(slot: number): PaidPlaces {
+    const { holds } = this.parts;
+    const seats = new Int32Array(holds.count[slot]);
+    const show = holds.showAt(slot);
+    const { priceTypes, discountPpm, discountedCount, discountedSeats } = holds.noteOf(slot);
+    return {
+      ...noPlaces,
+      holdId: holds.id[slot],
+      showId: show.terms.id,
+      amount: holds.amount[slot],
+      area: holds.area[slot],
+      placeCount: holds.count[slot],
+      priceList: holds.priceList[slot],
+      seats: [...seats.subarray(0, show.listSeats(holds.firstSeat[slot], seats))],
+      priceTypes,
+      discountPpm,
+      discountedCount,
+      discountedSeats,
+    };
+  }
+}
