@@ -10,7 +10,7 @@ import { BustedMarkets, FormerMarkets } from "./markets/former-markets.ts";
 import { isListed, Symbols } from "./markets/symbols.ts";
 import { ClientOrderIds } from "./orders/client-order-ids.ts";
 import { BinanceError } from "./requests/binance-error.ts";
-import { RecentValues } from "./requests/recent-values.ts";
+import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 import { Usage } from "./requests/usage.ts";
 
 type Queries = LockstepApi["queries"];

@@ -1,4 +1,4 @@
-import { type Application, DEFAULT_APPLICATION, hasKeys } from "@lockstep/host/application";
+import { type Application, hasKeys } from "@lockstep/host/application";
 import type { Command } from "commander";
 import type { NamedCluster } from "./connection/named-cluster.ts";
 
@@ -14,10 +14,7 @@ interface CommandGroup {
   /** Heading in the help. */
   readonly heading: string;
   readonly modules: readonly CommandModule[];
-  readonly isFor?: CommandModule["isFor"];
 }
-
-const isExchange = ({ name }: Application): boolean => name === DEFAULT_APPLICATION;
 
 /** Commands that start a cluster or create a project; no application may exist yet. */
 const PROJECT_MODULES: readonly CommandModule<[]>[] = [
@@ -31,38 +28,10 @@ export async function addProjectCommands(program: Command): Promise<void> {
   for (const { load } of PROJECT_MODULES) (await load()).addCommands(program);
 }
 
-/** Groups in the order of `lockstep --help`. */
+const FIRST_GROUP: CommandGroup = { heading: "Begin:", modules: PROJECT_MODULES };
+
+/** Groups that follow those of the application's features in `lockstep --help`. */
 const GROUPS: readonly CommandGroup[] = [
-  { heading: "Begin:", modules: PROJECT_MODULES },
-  {
-    heading: "Trade, and run markets:",
-    isFor: isExchange,
-    modules: [
-      {
-        names: ["markets", "book", "order", "cancel", "amend", "balances"],
-        load: () => import("./commands/exchange/market-commands.ts"),
-      },
-      {
-        names: ["orders", "closed-orders", "fills", "trades", "candles"],
-        load: () => import("./commands/exchange/trading-list-commands.ts"),
-      },
-      { names: ["calendar", "announce"], load: () => import("./commands/exchange/calendar-commands.ts") },
-      { names: ["fix"], load: () => import("./commands/exchange/fix-command.ts") },
-      { names: ["import"], load: () => import("./commands/exchange/import-commands.ts") },
-    ],
-  },
-  {
-    heading: "Sell tickets:",
-    isFor: isExchange,
-    modules: [
-      {
-        names: ["shows", "hold", "buy", "release"],
-        load: () => import("./commands/ticketing/ticket-commands.ts"),
-      },
-      { names: ["takings"], load: () => import("./commands/ticketing/takings-command.ts") },
-      { names: ["queue"], load: () => import("./commands/ticketing/queue-command.ts") },
-    ],
-  },
   {
     heading: "Send any command, ask any query:",
     modules: [
@@ -113,8 +82,10 @@ export async function addCommands(
   cluster: NamedCluster,
   called: string | undefined,
 ): Promise<void> {
-  const isThere = ({ isFor }: CommandGroup | CommandModule): boolean => isFor?.(cluster.application) ?? true;
-  const there = GROUPS.filter(isThere).flatMap(({ heading, modules }) =>
+  const { application } = cluster;
+  const isThere = ({ isFor }: CommandModule): boolean => isFor?.(application) ?? true;
+  const groups: readonly CommandGroup[] = [FIRST_GROUP, ...(application.commands ?? []), ...GROUPS];
+  const there = groups.flatMap(({ heading, modules }) =>
     modules.filter(isThere).map((module) => ({ heading, ...module })),
   );
   const needed = there.filter(({ names }) => called !== undefined && names.includes(called));
@@ -122,5 +93,5 @@ export async function addCommands(
     program.commandsGroup(heading);
     (await load()).addCommands(program, cluster);
   }
-  program.commandsGroup(GROUPS[0]!.heading).helpCommand(true); // Otherwise the help command gets a group of its own.
+  program.commandsGroup(FIRST_GROUP.heading).helpCommand(true); // Otherwise the help command gets a group of its own.
 }

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { type Application, DEFAULT_APPLICATION } from "./application.ts";
+import type { Application } from "./application.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
 /** Root folder of the clone, or of the package that npm installed from it. */
@@ -10,8 +10,22 @@ export const repositoryRoot: string = rootOf(dirname(fileURLToPath(import.meta.u
 /** True when this code runs from the installed package; a clone has the sources beside it. */
 export const isInstalled: boolean = !existsSync(join(repositoryRoot, "apps"));
 
-/** Applications in the package. With `--partitions` an exchange runs as the application `partitions`. */
-export const packagedApplications: readonly string[] = [DEFAULT_APPLICATION, "partitions"];
+/** Application that `npm start` runs, and that the CLI uses when none is named and the current folder has no project. */
+export const DEFAULT_APPLICATION: string = (
+  JSON.parse(readFileSync(join(repositoryRoot, "package.json"), "utf8")) as {
+    config: { application: string };
+  }
+).config.application;
+
+/** Folder with the compiled parts of the installed package. */
+const PARTS = join(repositoryRoot, "dist");
+
+/** Applications in the package. */
+export const packagedApplications: readonly string[] = isInstalled
+  ? readdirSync(PARTS).filter((name) =>
+      ["application.js", "main.js"].every((file) => existsSync(join(PARTS, name, file))),
+    )
+  : [];
 
 /** Folders of a clone that hold applications, each in a folder of its name. */
 const PLACES = ["apps", "apps/examples"].map((place) => join(repositoryRoot, place));
@@ -32,12 +46,18 @@ export async function loadApplication(name: string): Promise<Application> {
  * @throws UnknownApplicationError, NotCompiledError
  */
 export function compiledModule(name: string, module: "application" | "main"): string {
-  const isPackaged = isInstalled && packagedApplications.includes(name);
-  const own = isPackaged ? join(repositoryRoot, "dist", name) : applicationFolder(name);
+  const isPackaged = packagedApplications.includes(name);
+  const own = isPackaged ? join(PARTS, name) : applicationFolder(name);
   const file = module === "application" && !isPackaged ? applicationFile(own, name)! : module;
   const path = join(own, isPackaged ? "" : "dist", `${file}.js`);
   if (!existsSync(path)) throw new CodedError("NOT_COMPILED", `${name} is not compiled yet: npm run build`);
   return pathToFileURL(path).href;
+}
+
+/** URL of a compiled module of one of Lockstep's own packages, such as `fix`. */
+export function moduleOfPart(part: string, module: string): string {
+  const folder = isInstalled ? join(PARTS, part) : join(repositoryRoot, "apps", part, "dist");
+  return pathToFileURL(join(folder, `${module}.js`)).href;
 }
 
 /** @throws UnknownApplicationError */
@@ -55,13 +75,13 @@ export function applicationFolder(name: string): string {
 
 /** Names of all applications. */
 export function applicationNames(): string[] {
-  if (isInstalled) return [...new Set([usualApplication(), DEFAULT_APPLICATION])];
+  if (isInstalled) return [...new Set([usualApplication(), ...packagedApplications])];
   return PLACES.filter((place) => existsSync(place)).flatMap((place) =>
     readdirSync(place).filter((name) => isApplication(join(place, name))),
   );
 }
 
-/** Application that tools use when none is named: the project in the current folder, else the exchange. */
+/** Application that tools use when none is named: the project in the current folder, else the default one. */
 export function usualApplication(): string {
   return (isInstalled ? projectName() : undefined) ?? DEFAULT_APPLICATION;
 }

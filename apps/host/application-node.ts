@@ -23,7 +23,7 @@ import {
   versionOf,
 } from "./application.ts";
 import { ChangedAnswersError } from "./versions/changed-answer.ts";
-import { readableForms } from "./forms/readable-forms.ts";
+import { readableFormsOf } from "./forms/readable-forms.ts";
 import { claimDirectory } from "./files/data-owner.ts";
 import { DEVELOPER } from "./demo/developer.ts";
 import { buildOf } from "./build.ts";
@@ -36,6 +36,7 @@ import { checkFounders, checkNoOtherNode } from "./options/founders.ts";
 import { historyPlugin } from "./history/history-plugin.ts";
 import { withHistory } from "./history/history-port.ts";
 import { NodeHistory } from "./history/node-history.ts";
+import { withImpliedFeatures } from "./features/implied-features.ts";
 import { logNameOf } from "./jetstream/log-address.ts";
 import { checkNoOtherLog } from "./jetstream/node-directory.ts";
 import { openPublisher } from "./publish/node-publisher.ts";
@@ -79,9 +80,10 @@ export interface ApplicationNode {
  *   NoLinkError, and the errors of startNode
  */
 export async function startApplicationNode(
-  application: Application,
+  defined: Application,
   given: NodeOptions,
 ): Promise<ApplicationNode> {
+  const application = await withImpliedFeatures(defined);
   const options = { ...given, production: given.production || given.publicUrl !== undefined };
   const { protocols } = application;
   const { members } = options;
@@ -94,7 +96,7 @@ export async function startApplicationNode(
   checkAddressSpaceFor(application, options);
   const settings = [
     ...(hasKeys(application) ? [checkKeyFile(options.data)] : []),
-    ...sharedOptionsOf(options),
+    ...sharedOptionsOf(application, options),
   ];
   const directory = join(options.data, `node-${options.node}`);
   mkdirSync(directory, { recursive: true });
@@ -215,7 +217,7 @@ export async function startApplicationNode(
       nodePlugin(application, node, options, log?.servers),
       ...(history === undefined ? [] : [historyPlugin(history, node.secretPath)]),
     ],
-    forms: readableForms,
+    forms: readableFormsOf(application.units),
     // Gateway processes name the client whose request they pass on.
     ...(gateways && { guard: gateways.guard, trustProxy: [...forClients.trustProxy, "127.0.0.1"] }),
     ...(options.rateLimit === undefined ? {} : { limits: { requestsPerSecondMax: options.rateLimit } }),
@@ -322,8 +324,8 @@ export class NoKeysError extends Error {
 
   constructor({ name }: Application) {
     super(
-      `${name} has no API keys, and --production has no development key: add accessService(new Access()) to its ` +
-        "services and protocol(accessContract, accessCodecs) to its protocols (domain/access)",
+      `${name} has no API keys, and --production has no development key: add the feature access, or ` +
+        "accessService(new Access()) to its services and protocol(accessContract, accessCodecs) to its protocols",
     );
   }
 }

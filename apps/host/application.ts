@@ -12,6 +12,9 @@ import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { HistoryDefinition } from "@lockstep/cluster/history/history";
 import { fingerprintOf, shapeOf } from "./versions/contract-fingerprint.ts";
 import type { LinkOption } from "./options/links.ts";
+import type { CommandGroup, Feature } from "./feature.ts";
+import type { Unit } from "./forms/units.ts";
+import type { NodeOption } from "./options/node-option.ts";
 import type { NodeOptions } from "./options/options.ts";
 import type { Mailer } from "./sign-in/mail-routes.ts";
 import { isOfPackage } from "./versions/package-contracts.ts";
@@ -35,7 +38,7 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
    */
   readonly module: string;
   /**
-   * Creates new, empty services. State that several services share, such as the exchange's ledger, is created here and
+   * Creates new, empty services. State that several services share, such as the ledger, is created here and
    * passed to each.
    *
    * @param isCompiled true for services that execute their most frequent commands in WebAssembly, if they can. A
@@ -59,8 +62,16 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   readonly plugins?: readonly GatewayPlugin[];
   /** Makes the routes that take the place of `plugins` when `--site` names the directory of a public site. */
   readonly site?: (directory: string) => readonly GatewayPlugin[];
-  /** True if a plugin serves FIX clients at the port of `--fix-port`. */
+  /** @deprecated list the feature `fix`; see features/implied-features.ts */
   readonly servesFix?: boolean;
+  /** The features that `defineApplication` made it from; undefined for a hand-written application. */
+  readonly features?: readonly Feature[];
+  /** Options of its nodes, beside the host's. */
+  readonly options?: readonly NodeOption[];
+  /** Its commands in the CLI, beside those that every application has. */
+  readonly commands?: readonly CommandGroup[];
+  /** Kinds of things whose names and decimals requests may have, beside assets. */
+  readonly units?: readonly Unit[];
   /** Makes the mailer that sends people their codes to sign in; without it, they sign in by other ways. */
   readonly mailer?: (options: NodeOptions) => Promise<Mailer>;
   /** Demo data that fills a new cluster, except in production or with `--no-demo`. */
@@ -98,10 +109,10 @@ export interface Demo {
    */
   fill(channel: ClientChannel, nowUs: number): Promise<void>;
   /**
-   * URL of a compiled module that keeps the demo moving. `npm start` runs it in a thread beside the nodes, with their
-   * addresses in `LOCKSTEP_URL` and the development key in `LOCKSTEP_KEY`.
+   * URLs of compiled modules that keep the demo moving. `npm start` runs them in threads beside the nodes, with their
+   * addresses in `LOCKSTEP_URL`, the development key in `LOCKSTEP_KEY`, and their options as `workerData`.
    */
-  readonly program?: string;
+  readonly program?: string | readonly string[];
 }
 
 export interface FirstStepsAt {
@@ -116,9 +127,6 @@ export interface FirstStepsAt {
 
 /** Sends a query to a state, by the query's name and with fields in JSON; throws ContractError for a malformed one. */
 export type StateQuery = (query: string, fields?: object) => object;
-
-/** Application that tools use when none is named and the current folder has no project. */
-export const DEFAULT_APPLICATION = "exchange";
 
 export function dataDirectoryOf({ name, dataDirectory }: Application): string {
   return dataDirectory ?? `data/${name}`;

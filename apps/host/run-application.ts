@@ -1,6 +1,9 @@
-import type { Application } from "./application.ts";
+import inspector from "node:inspector";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { type Application, type CoreChoice, coreChoices, withCore } from "./application.ts";
 import { startDemoProgram } from "./demo/demo-program.ts";
 import { keepTicksFast } from "./fast-ticks.ts";
+import { withImpliedFeatures } from "./features/implied-features.ts";
 import { takeSecrets } from "./files/key-file.ts";
 import { startLocalCluster } from "./local-cluster/local-cluster.ts";
 import type { NetworkCommand } from "./local-cluster/node-control.ts";
@@ -14,11 +17,12 @@ import { keepNumbers } from "./versions/numbers-file.ts";
  * Main program of an application, the only call of its `main.ts`. Runs a local cluster of processes, or one node, as
  * the command line says; prints the first steps, and ends at a signal.
  */
-export async function runApplication(application: Application): Promise<void> {
+export async function runApplication(defined: Application): Promise<void> {
   keepTicksFast();
   let running: Running | undefined;
   reopenLogOnSignals(() => running);
   try {
+    const application = await withCore(await withImpliedFeatures(defined), chosenCore());
     const parsed = parseOptions(application, process.argv);
     keepNumbers(application, parsed.options.production);
     running = await (parsed.kind === "node"
@@ -33,6 +37,18 @@ export async function runApplication(application: Application): Promise<void> {
     else await new Promise((resolve) => process.send!({ failed: text }, resolve));
     process.exit(1); // After a failed start, the process must release its ports and its directory.
   }
+}
+
+/** @throws CodedError UNKNOWN_CORE */
+function chosenCore(): CoreChoice {
+  const isDebugged = inspector.url() !== undefined; // A debugger shows no lines of WebAssembly.
+  const named = process.env["LOCKSTEP_CORE"] || (isDebugged ? "none" : "webassembly");
+  const core = coreChoices.find((choice) => choice === named);
+  if (core !== undefined) return core;
+  throw new CodedError(
+    "UNKNOWN_CORE",
+    `LOCKSTEP_CORE is ${named}: set it to one of ${coreChoices.join(", ")}`,
+  );
 }
 
 /** Runs one node and reports its addresses to the terminal, or to the process that started it. */

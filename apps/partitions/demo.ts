@@ -8,15 +8,16 @@ import {
   makerAccountId,
   purseDollars,
   purseLots,
-  theatregoerAccountIds,
   traderAccountIds,
-} from "@lockstep/exchange/traders/cast";
+} from "@lockstep/trading/demo/cast";
 import { ClusterChannel } from "@lockstep/host/cluster-channel";
 import { DEVELOPER } from "@lockstep/host/demo/developer";
 import { application } from "./application.ts";
 
 const TIMEOUT_MS = 10_000;
 const PURSES_MS = 60_000;
+/** The demo opens these after the traders' accounts. */
+const theatregoerAccountIds = [8, 9];
 const { Deposit } = accountsContract.commands;
 
 /**

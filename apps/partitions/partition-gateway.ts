@@ -6,7 +6,7 @@ import { createLogger } from "@lockstep/gateway/logger";
 import { PartitionedPort } from "@lockstep/gateway/partitions/partitioned-port";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { DEVELOPER } from "@lockstep/host/demo/developer";
-import { readableForms } from "@lockstep/host/forms/readable-forms";
+import { readableFormsOf } from "@lockstep/host/forms/readable-forms";
 import type { LinkOption } from "@lockstep/host/options/links";
 import type { NodeOptions } from "@lockstep/host/options/options";
 import { application } from "./application.ts";
@@ -60,7 +60,7 @@ export async function startPartitionGateway(options: PartitionGatewayOptions): P
     forward: true,
     corsOrigins: allowOrigin,
     logger: createLogger(logLevel),
-    forms: readableForms,
+    forms: readableFormsOf(exchange.units),
     plugins: [partitionRoutes(clients, secretBox, exchange.plugins ?? [])],
   });
   return {

@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { Worker } from "node:worker_threads";
+import { runPrograms } from "@lockstep/host/demo/demo-program";
 import { application as exchange } from "@lockstep/exchange/application";
 import { openSecretBox } from "@lockstep/host/files/key-file";
 import { checkPlaces } from "@lockstep/host/local-cluster/local-ports";
@@ -54,14 +54,7 @@ export async function runPartitions(options: PartitionsOptions): Promise<Running
 }
 
 function startTraders(url: string): void {
-  const program = exchange.demo?.program;
-  if (program === undefined) return;
-  const env = { ...process.env, LOCKSTEP_URL: url, LOCKSTEP_KEY: "dev" };
-  const thread = new Worker(new URL(program), { env });
-  thread.unref();
-  thread.on("error", (error) =>
-    console.error("The demo program failed; the partitions keep running.", error),
-  );
+  if (exchange.demo !== undefined) runPrograms(exchange.demo, { urls: [url], key: "dev" });
 }
 
 function readyText(url: string, count: number, key: string | undefined, data: string | undefined): string {

@@ -3,10 +3,10 @@ import type { exchange, exchangeHistory, LockstepApi } from "@lockstep/trading/c
 import type { ChannelEntry } from "@lockstep/gateway/catalog";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import { BinanceError, illegal } from "../requests/binance-error.ts";
-import { RecentValues } from "../requests/recent-values.ts";
+import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 import { ChannelFeed, readPast } from "../streams/channel-feed.ts";
 import { ListedOrders } from "./listed-orders.ts";
-import { orderNumberOf, standsForText } from "./order-numbers.ts";
+import { orderNumberOf, standsForText } from "@lockstep/trading/adapters/order-numbers";
 
 const TEXT = /^[A-Za-z0-9._:/-]{1,36}$/;
 

@@ -1,7 +1,7 @@
 import type { Context, Service } from "@lockstep/domain/contract/context";
 import { Role } from "@lockstep/domain/contract/context";
-import { ReferenceData } from "@lockstep/host/forms/reference-data";
-import { application } from "@lockstep/exchange/application";
+import { ReferenceData } from "@lockstep/trading/markets/reference-data";
+import { application } from "@lockstep/trading/application";
 import { createGateway, type Gateway, type GatewayOptions } from "@lockstep/gateway/gateway";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { MachineRun } from "@lockstep/test-kit/machine/machine-run";

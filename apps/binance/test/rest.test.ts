@@ -1,4 +1,4 @@
-import { ReferenceData } from "@lockstep/host/forms/reference-data";
+import { ReferenceData } from "@lockstep/trading/markets/reference-data";
 import { createGateway } from "@lockstep/gateway/gateway";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { DEVELOPMENT_KEY } from "../../../gateway/test/test-gateway.ts";

@@ -7,7 +7,7 @@ import { request } from "@lockstep/test-kit/processes/node-request";
 import { type Ended, lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
-import { expectedOf, madeUpMessages, madeUpTops, writeLines } from "./order-flow.ts";
+import { expectedOf, madeUpMessages, madeUpTops, writeLines } from "../../trading/test/cli/order-flow.ts";
 
 let cluster: ClusterProcesses | undefined;
 afterEach(async () => {

@@ -13,7 +13,7 @@ import {
   type LobsterCommand,
   readLobsterBook,
   readLobsterMessages,
-} from "../lobster/lobster.ts";
+} from "@lockstep/trading/cli/lobster/lobster";
 import { NO_BID, NO_OFFER } from "../../../domain/exchange/markets/price-ladder.ts";
 import { ExchangeScenario, MARKET, alice, bob } from "../../../domain/exchange/test/exchange-scenario.ts";
 import { type BookTrade, NaiveBook } from "../../../domain/exchange/test/naive-book.ts";

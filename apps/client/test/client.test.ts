@@ -1,7 +1,8 @@
 import { type ApplicationNode } from "@lockstep/host/application-node";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { DEVELOPMENT_KEY, startNodeInProcess } from "../../exchange/test/node-in-process.ts";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
 import { inDecimals, LockstepClient, LockstepError, Markets, OrderBook, OwnAccount } from "../index.ts";
+import { application } from "@lockstep/exchange/application";
 
 const BTC_USD = 2;
 const order = {
@@ -19,7 +20,7 @@ let node: ApplicationNode;
 let client: LockstepClient;
 
 beforeAll(async () => {
-  node = await startNodeInProcess();
+  node = await startNodeInProcess(application);
   await node.filled;
   client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
 });

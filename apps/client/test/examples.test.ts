@@ -4,13 +4,14 @@ import { text } from "node:stream/consumers";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { snippetsOf } from "../../../docs/page-snippets.ts";
-import { startNodeInProcess } from "../../exchange/test/node-in-process.ts";
+import { startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { application } from "@lockstep/exchange/application";
 
 const PAGE = "docs/client.md";
 
 let node: ApplicationNode;
 beforeAll(async () => {
-  node = await startNodeInProcess();
+  node = await startNodeInProcess(application);
   await node.filled;
 });
 afterAll(() => node.stop());

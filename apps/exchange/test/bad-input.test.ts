@@ -18,7 +18,8 @@ import type { ApplicationNode } from "@lockstep/host/application-node";
 import { order } from "@lockstep/test-kit/processes/exchange-process";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
-import { DEVELOPMENT_KEY, openWebSocket, startNodeInProcess } from "./node-in-process.ts";
+import { DEVELOPMENT_KEY, openWebSocket, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { application } from "../application.ts";
 
 /** One node for all tests, because none of these requests may change it. */
 let node: ApplicationNode;
@@ -26,7 +27,7 @@ let json: TestClient;
 let binary: TestClient;
 
 beforeAll(async () => {
-  node = await startNodeInProcess();
+  node = await startNodeInProcess(application);
   json = await openWebSocket(node);
   binary = await openWebSocket(node, [SUBPROTOCOL]);
   expect((await post("exchange/place-order", order({ priceTicks: 60_000 }))).status).toBe(200);

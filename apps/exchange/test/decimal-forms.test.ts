@@ -1,18 +1,18 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
-import { addCommands as addMarketCommands } from "@lockstep/cli/commands/exchange/market-commands";
-import { addCommands as addTradingListCommands } from "@lockstep/cli/commands/exchange/trading-list-commands";
+import { addCommands as addMarketCommands } from "@lockstep/trading/cli/market-commands";
+import { addCommands as addTradingListCommands } from "@lockstep/trading/cli/trading-list-commands";
 import { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { application } from "../application.ts";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { Command } from "commander";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import type { TestClient } from "../../../gateway/test/websocket-client.ts";
-import { DEVELOPMENT_KEY, openWebSocket, startNodeInProcess } from "./node-in-process.ts";
+import { DEVELOPMENT_KEY, openWebSocket, startNodeInProcess } from "../../host/test/node-in-process.ts";
 
 let node: ApplicationNode;
 let webSocket: TestClient;
 beforeAll(async () => {
-  node = await startNodeInProcess();
+  node = await startNodeInProcess(application);
   webSocket = await openWebSocket(node);
 });
 afterAll(async () => {

@@ -3,7 +3,7 @@ import { AccessClient } from "@lockstep/domain/access/access-messages";
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import { accepted } from "@lockstep/host/cluster-channel";
 import { afterEach, expect, test, vi } from "vitest";
-import { demo } from "../demo.ts";
+import { application } from "../application.ts";
 import { MachineChannel } from "./machine-channel.ts";
 
 afterEach(() => vi.restoreAllMocks());
@@ -12,9 +12,9 @@ const person = { roles: 0, subject: "" };
 
 test("a new log is filled, once", async () => {
   const channel = new MachineChannel();
-  expect(await demo.isThere(channel)).toBe(false);
-  await demo.fill(channel, START_US);
-  expect(await demo.isThere(channel)).toBe(true);
+  expect(await application.demo!.isThere(channel)).toBe(false);
+  await application.demo!.fill(channel, START_US);
+  expect(await application.demo!.isThere(channel)).toBe(true);
 });
 
 test.each<[string, (channel: MachineChannel) => Promise<{ template: string }>]>([
@@ -24,16 +24,16 @@ test.each<[string, (channel: MachineChannel) => Promise<{ template: string }>]>(
 ])("a log with %s of its own is left alone", async (_what, make) => {
   const channel = new MachineChannel();
   accepted(await make(channel));
-  expect(await demo.isThere(channel)).toBe(true);
+  expect(await application.demo!.isThere(channel)).toBe(true);
 });
 
 test("a demo that was cut off goes on, and says so when it no longer can", async () => {
   const channel = new MachineChannel();
   const developer = { ...person, principalId: 1, name: "Developer" };
   accepted(await new AccessClient(channel).createPrincipal(developer));
-  expect(await demo.isThere(channel)).toBe(false);
+  expect(await application.demo!.isThere(channel)).toBe(false);
 
   const warn = vi.spyOn(console, "warn").mockReturnValue();
-  await demo.fill(channel, START_US); // The first command comes with another key than before.
+  await application.demo!.fill(channel, START_US); // The first command comes with another key than before.
   expect(warn).toHaveBeenCalledWith(expect.stringContaining("start with another --data"));
 });

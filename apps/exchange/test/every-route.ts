@@ -1,4 +1,5 @@
 import { createHmac } from "node:crypto";
+import type {} from "@lockstep/theatre/payments/payment-options"; // NodeOptions.payments
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Role } from "@lockstep/domain/contract/context";
@@ -9,8 +10,9 @@ import type { ApplicationNode } from "@lockstep/host/application-node";
 import { openSecretBox } from "@lockstep/host/files/key-file";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import type { FastifyInstance, FastifyReply, LightMyRequestResponse } from "fastify";
-import { type ApiKey, signedBy, startPublicNode } from "./public-node.ts";
-import { STRIPE_KEY, TestStripeServer } from "./stripe-server.ts";
+import { type ApiKey, signedBy, startPublicNode } from "../../host/test/public-node.ts";
+import { STRIPE_KEY, TestStripeServer } from "../../theatre/test/stripe-server.ts";
+import { application } from "../application.ts";
 
 export interface Route {
   readonly method: string;
@@ -56,7 +58,7 @@ export class EveryRoute {
     const secrets = makeDirectory();
     writeFileSync(join(secrets, "key"), STRIPE_KEY);
     writeFileSync(join(secrets, "webhook"), "whsec_test");
-    const { node, data, operator } = await startPublicNode({
+    const { node, data, operator } = await startPublicNode(application, {
       payments: `stripe@${stripe.url}`,
       paymentsKeyFile: join(secrets, "key"),
       paymentsWebhookFile: join(secrets, "webhook"),

@@ -6,7 +6,7 @@ import { ExchangeProcess } from "@lockstep/test-kit/processes/exchange-process";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { expect, test } from "vitest";
-import { buy, history } from "./history-rows.ts";
+import { buy, history } from "../../trading/test/history-rows.ts";
 
 const MIB = 2 ** 20;
 /** Free space that is too small for the rows, but enough for the log. */

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterEach, expect, test } from "vitest";
-import { naiveTrades } from "../../cli/test/order-flow.ts";
+import { naiveTrades } from "../../trading/test/cli/order-flow.ts";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";

@@ -6,7 +6,7 @@ import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { ExchangeProcess } from "@lockstep/test-kit/processes/exchange-process";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
-import { buy, history } from "./history-rows.ts";
+import { buy, history } from "../../trading/test/history-rows.ts";
 
 let cluster: ClusterProcesses | undefined;
 afterEach(async () => {

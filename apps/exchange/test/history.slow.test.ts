@@ -5,7 +5,7 @@ import { afterEach, expect, test } from "vitest";
 import { ExchangeProcess } from "@lockstep/test-kit/processes/exchange-process";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
-import { buy, history } from "./history-rows.ts";
+import { buy, history } from "../../trading/test/history-rows.ts";
 import { TestClient } from "../../../gateway/test/websocket-client.ts";
 import { WebSocket } from "ws";
 

@@ -5,7 +5,8 @@ import type { ApplicationNode } from "@lockstep/host/application-node";
 import { order } from "@lockstep/test-kit/processes/exchange-process";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
-import { DEVELOPMENT_KEY, openWebSocket, startNodeInProcess } from "./node-in-process.ts";
+import { DEVELOPMENT_KEY, openWebSocket, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { application } from "../application.ts";
 
 const MARKET = "2";
 let node: ApplicationNode;
@@ -13,7 +14,7 @@ let client: TestClient;
 const clients: TestClient[] = [];
 
 beforeAll(async () => {
-  node = await startNodeInProcess();
+  node = await startNodeInProcess(application);
   return async () => {
     await node.stop();
     await stopProcesses();

@@ -4,7 +4,8 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { noteBackup } from "@lockstep/host/files/backup-note";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
-import { startNodeInProcess } from "./node-in-process.ts";
+import { startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { application } from "../application.ts";
 
 let node: ApplicationNode;
 let metrics: string;
@@ -12,7 +13,7 @@ const data = makeDirectory();
 const readMetrics = async (): Promise<string> => (await fetch(`${node.url}/metrics`)).text();
 
 beforeAll(async () => {
-  node = await startNodeInProcess({ data });
+  node = await startNodeInProcess(application, { data });
   metrics = await readMetrics();
 });
 afterAll(() => node.stop());

@@ -11,8 +11,8 @@ import { ExchangeProcess } from "@lockstep/test-kit/processes/exchange-process";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
-import { resultOf } from "./plain-position.ts";
-import { order, rules } from "./share-market.ts";
+import { resultOf } from "../../trading/test/plain-position.ts";
+import { order, rules } from "../../trading/test/share-market.ts";
 
 const OPERATOR = { principalId: 1, roles: Role.Operator };
 const ACCOUNTS = 1_000;

@@ -5,7 +5,7 @@ import { ExchangeProcess } from "@lockstep/test-kit/processes/exchange-process";
 import { natsMissing, NatsServers } from "@lockstep/test-kit/processes/nats-servers";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
-import { buy } from "./history-rows.ts";
+import { buy } from "../../trading/test/history-rows.ts";
 
 if (natsMissing !== undefined) console.warn(natsMissing);
 

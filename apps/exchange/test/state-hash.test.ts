@@ -13,14 +13,14 @@ import {
 import { TicketingClient, Together } from "@lockstep/domain/ticketing/ticketing-messages";
 import { expect, test } from "vitest";
 import { accepted } from "@lockstep/host/cluster-channel";
-import { demo } from "../demo.ts";
+import { application } from "../application.ts";
 import { MachineChannel, newMachine } from "./machine-channel.ts";
 import { fieldsOf } from "./saved-state.ts";
 
 /** Creates a state with something of every kind: the demo, and actions of its visitors. */
 async function busyMachine(): Promise<StateMachine> {
   const channel = new MachineChannel();
-  await demo.fill(channel, START_US);
+  await application.demo!.fill(channel, START_US);
   const exchange = new ExchangeClient(channel);
   const order: Message<"PlaceOrder"> = {
     accountId: 1,

@@ -12,7 +12,7 @@ import { Language } from "@lockstep/theatre/site/language";
 import { de } from "@lockstep/theatre/site/languages/de";
 import { en } from "@lockstep/theatre/site/languages/en";
 import { fr } from "@lockstep/theatre/site/languages/fr";
-import { TestMailServer } from "./mail-server.ts";
+import { TestMailServer } from "../../host/test/mail-server.ts";
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const SHOW = "A Midsummer Night's Dream";

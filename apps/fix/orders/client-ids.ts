@@ -1,6 +1,6 @@
 import type { ChannelSubscription, LockstepClient } from "@lockstep/trading/client";
-import { standsForText } from "@lockstep/binance/orders/order-numbers";
-import { RecentValues } from "@lockstep/binance/requests/recent-values";
+import { standsForText } from "@lockstep/trading/adapters/order-numbers";
+import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 
 const KNOWN_MIN = 50_000;
 /** Time in which missed names arrive after the subscription has begun or resumed. Later, a name precedes its order. */

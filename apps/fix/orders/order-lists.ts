@@ -1,5 +1,5 @@
-import { orderNumberOf } from "@lockstep/binance/orders/order-numbers";
-import { RecentValues } from "@lockstep/binance/requests/recent-values";
+import { orderNumberOf } from "@lockstep/trading/adapters/order-numbers";
+import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, Fields } from "../codec/message.ts";

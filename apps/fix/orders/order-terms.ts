@@ -1,6 +1,6 @@
 import { type exchange, type Market, readAmount } from "@lockstep/trading/client";
 import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
-import { orderNumberOf } from "@lockstep/binance/orders/order-numbers";
+import { orderNumberOf } from "@lockstep/trading/adapters/order-numbers";
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import type { Field, Fields } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";

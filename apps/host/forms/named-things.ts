@@ -4,20 +4,19 @@ import type { Fields } from "@lockstep/gateway/http/field-forms";
 import { parametersToJson } from "@lockstep/gateway/http/parameters";
 import { kebab } from "@lockstep/domain/contract/schema/names";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
-import type { UnitName } from "./other-forms.ts";
 
 /**
- * Finds the market or the asset of a request that names neither, but a thing that has one: `holdId` names a hold, the
- * query `hold` of the same service returns its show, and the query `show` the asset.
+ * Finds the unit of a request that names none, but a thing that has one: `bidId` names a bid, the query `bid` of the same
+ * service returns its lot, and the query `lot` the asset.
  */
 export class NamedThings {
   readonly #cluster: GatewayCluster;
-  /** Queries by the path of the thing that they return: `ticketing.hold`. */
+  /** Queries by the path of the thing that they return: `auction.bid`. */
   readonly #queries: ReadonlyMap<string, RequestEntry>;
 
-  readonly #unitNames: readonly UnitName[];
+  readonly #unitNames: readonly string[];
 
-  constructor(cluster: GatewayCluster, unitNames: readonly UnitName[]) {
+  constructor(cluster: GatewayCluster, unitNames: readonly string[]) {
     this.#cluster = cluster;
     this.#unitNames = unitNames;
     const queries = cluster.catalog.requests.filter(({ kind, name, fields }) => {
@@ -26,13 +25,13 @@ export class NamedThings {
     this.#queries = new Map(queries.map((query) => [`${query.service}.${query.name}`, query]));
   }
 
-  /** Returns true if the fields name a thing that has a market or an asset. */
+  /** Returns true if the fields name a thing that has a unit. */
   haveUnits(service: string, fields: Fields): boolean {
     return this.#firstOf(service, fields) !== undefined;
   }
 
   /**
-   * @returns fields with `marketId` or `assetId`; `undefined` if the request names nothing that has them
+   * @returns fields with the id of a unit, such as `assetId`; `undefined` if the request names nothing that has them
    * @throws RejectedError if there is no such thing
    */
   async unitIdsOf(service: string, fields: Fields, caller: Caller): Promise<Fields | undefined> {
@@ -44,7 +43,7 @@ export class NamedThings {
     return this.#hasUnits(body) ? body : this.unitIdsOf(service, withoutThing(body, query.name), caller);
   }
 
-  /** Finds the query for the first thing that leads to a market or an asset, directly or through another thing. */
+  /** Finds the query for the first thing that leads to a unit, directly or through another thing. */
   #firstOf(service: string, fields: Fields, passed: readonly string[] = []): RequestEntry | undefined {
     const queries = Object.keys(fields).map((field) => this.#queries.get(`${service}.${thingOf(field)}`));
     return queries.find((query) => {

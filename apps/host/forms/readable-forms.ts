@@ -1,4 +1,4 @@
-import { type exchangeHistory, LockstepError, Market, UnitError } from "@lockstep/trading/client";
+import { LockstepError, UnitError } from "@lockstep/gateway/client";
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Caller } from "@lockstep/gateway/cluster-port";
@@ -8,6 +8,8 @@ import { kebab } from "@lockstep/domain/contract/schema/names";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { keepDecimals, writtenDecimal } from "@lockstep/domain/contract/json/parse-json";
 import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
+import { assetUnit } from "./asset-unit.ts";
+import { NamedThings } from "./named-things.ts";
 import {
   areOtherForms,
   type FormTree,
@@ -15,38 +17,50 @@ import {
   isEmpty,
   type OtherForm,
   otherFormsOf,
-  type UnitName,
-  type Units,
 } from "./other-forms.ts";
-import { NamedThings } from "./named-things.ts";
-import { ReferenceData } from "./reference-data.ts";
+import type { Scope, Unit, UnitSource } from "./units.ts";
 
 /** Request member that asks for decimal forms in the answer, for requests without such a form themselves. */
 const WISH = "decimals";
 
-/** @returns undefined if no contract has a field with another form */
-export function readableForms(cluster: GatewayCluster): FieldForms | undefined {
-  const { unitNames } = new ReferenceData(cluster);
-  const hasForms = cluster.catalog.requests.some(({ fields, replies }) =>
-    [fields, ...replies.map(({ definition }) => definition.fields)].some(
-      (each) => !isEmpty(formTreeOf(each, unitNames)),
-    ),
-  );
-  return hasForms ? new ReadableForms(cluster) : undefined;
+/**
+ * Makes a gateway's `forms`, which are undefined if no contract has a field with another form.
+ *
+ * @param ofFeatures units beside assets
+ */
+export function readableFormsOf(
+  ofFeatures: readonly Unit[] = [],
+): (cluster: GatewayCluster) => FieldForms | undefined {
+  return (cluster) => {
+    const { requests } = cluster.catalog;
+    const paths = new Set(requests.map(({ service, name }) => `${service}.${name}`));
+    const units = [...ofFeatures, assetUnit].filter(({ listedBy }) => paths.has(listedBy));
+    const hasForms = requests.some(({ fields, replies }) =>
+      [fields, ...replies.map(({ definition }) => definition.fields)].some(
+        (each) => !isEmpty(formTreeOf(each, units)),
+      ),
+    );
+    return hasForms ? new ReadableForms(cluster, units) : undefined;
+  };
 }
 
 /**
- * Accepts and returns dates, amounts, prices and quantities as people write them, and names of markets and assets,
- * beside the contract's microseconds, minor units, ticks, lots and ids. The names and units in any contract are enough.
+ * Accepts and returns dates, decimals and names as people write them, beside the contract's microseconds, integers and
+ * ids. The names and units in any contract are enough.
  */
 class ReadableForms implements FieldForms {
-  readonly #data: ReferenceData;
+  readonly #units: readonly Unit[];
+  readonly #sources: readonly UnitSource<unknown>[];
   readonly #things: NamedThings;
   readonly #ofEntries = new Map<RequestEntry, FormTree>();
 
-  constructor(cluster: GatewayCluster) {
-    this.#data = new ReferenceData(cluster);
-    this.#things = new NamedThings(cluster, this.#data.unitNames);
+  constructor(cluster: GatewayCluster, units: readonly Unit[]) {
+    this.#units = units;
+    this.#sources = units.map((unit) => unit.open(cluster));
+    this.#things = new NamedThings(
+      cluster,
+      units.map(({ name }) => name),
+    );
   }
 
   areIn(entry: RequestEntry, fields: Fields): boolean {
@@ -62,19 +76,18 @@ class ReadableForms implements FieldForms {
     keepDecimals(given, fields);
     const units = await this.#unitsOf(entry, fields, caller);
     const translated = await this.#read(entry, tree, fields, units, caller);
-    const { unitNames } = this.#data;
-    const isByAmount = "quantityLots" in entry.fields && fields["quoteAmountDecimal"] !== undefined;
+    const defaults = this.#units.map((unit) => unit.defaultsOf?.(entry, fields));
     return {
-      fields: isByAmount ? { ...NO_QUANTITY, ...translated } : translated,
+      fields: Object.assign({}, ...defaults, translated) as Fields,
       answer(reply, isTable = false) {
         const message = entry.replies.find(({ name }) => kebab(name) === reply["reply"]) ?? entry.replies[0]!;
-        return write(message.definition.fields, reply, { ...units, isTable }, unitNames);
+        return write(message.definition.fields, reply, units.scopes, isTable);
       },
     };
   }
 
   describe(fields: Readonly<Record<string, FieldDefinition>>, of: "request" | "reply"): FieldForm[] {
-    const forms = otherFormsOf(fields, this.#data.unitNames).map(({ field, name, example }) => {
+    const forms = otherFormsOf(fields, this.#units).map(({ field, name, example }) => {
       const description = `${fields[field]!.doc}, such as ${example}`;
       return { field, name, schema: { type: "string", description } };
     });
@@ -83,7 +96,7 @@ class ReadableForms implements FieldForms {
       : [...forms, { field: undefined, name: WISH, schema: WISH_SCHEMA }];
   }
 
-  /** Reads the fields of a request, or of an entry in one of its lists, which may name its own market or asset. */
+  /** Reads the fields of a request, or of an entry in one of its lists, which may name its own unit. */
   async #read(
     entry: RequestEntry,
     tree: FormTree,
@@ -118,27 +131,25 @@ class ReadableForms implements FieldForms {
   #formsOf(entry: RequestEntry): FormTree {
     let tree = this.#ofEntries.get(entry);
     if (tree === undefined) {
-      tree = formTreeOf(entry.fields, this.#data.unitNames);
+      tree = formTreeOf(entry.fields, this.#units);
       this.#ofEntries.set(entry, tree);
     }
     return tree;
   }
 
-  /** Finds market and asset of a request: named by the request itself, or by a thing that it names. */
+  /** Finds the units of a request: named by the request itself, or by a thing that it names. */
   async #unitsOf(entry: RequestEntry, fields: Fields, caller: Caller): Promise<KnownUnits> {
     const { ids, refusal } = await this.#unitIdsOf(entry, fields, caller);
-    const nameOf = (unit: "market" | "asset"): string | number | undefined => {
-      const name = this.#data.unitNames.includes(unit) ? (ids[unit] ?? idOf(ids[`${unit}Id`])) : undefined;
-      return isName(name) ? name : undefined;
-    };
-    const [market, asset] = [nameOf("market"), nameOf("asset")];
-    const named = {
-      market: market === undefined ? undefined : await this.#data.market(market),
-      asset: asset === undefined ? undefined : await this.#data.asset(asset),
-    };
-    const markets = await this.#data.markets(); // Last: the list then has the names.
-    const [only, second] = markets.assets;
-    return { ...named, asset: named.asset ?? (second === undefined ? only : undefined), markets, refusal };
+    const things: unknown[] = [];
+    for (const [at, unit] of this.#units.entries()) {
+      const name = ids[unit.name] ?? idOf(ids[`${unit.name}Id`]);
+      things.push(isName(name) ? await this.#sources[at].named(name) : undefined);
+    }
+    const lists = await Promise.all(this.#sources.map((source) => source.list())); // Last: they then have the names.
+    const scopes = lists.map(
+      (list, at) => [this.#units[at], { list, thing: things[at] ?? list.usual }] as const,
+    );
+    return { scopes: new Map(scopes), refusal };
   }
 
   async #unitIdsOf(
@@ -159,17 +170,17 @@ class ReadableForms implements FieldForms {
 
   /** True if fields state units themselves. */
   #nameUnits(fields: object): boolean {
-    return this.#data.unitNames.some((name) => name in fields || `${name}Id` in fields);
+    return this.#units.some(({ name }) => name in fields || `${name}Id` in fields);
   }
 }
 
-interface KnownUnits extends Units {
+type Scopes = ReadonlyMap<Unit, Scope>;
+
+interface KnownUnits {
+  readonly scopes: Scopes;
   /** Refusal of the query for a thing that the request names; the service itself may accept the request. */
   readonly refusal?: RejectedError | undefined;
 }
-
-/** Quantity of an order by amount, for which the contract requires the field. */
-const NO_QUANTITY: Fields = { quantityLots: 0 };
 
 const WISH_SCHEMA = {
   type: "boolean",
@@ -185,7 +196,7 @@ const idOf = (value: unknown): number | undefined => (value === undefined ? unde
 const isName = (value: unknown): value is string | number =>
   typeof value === "string" || typeof value === "number";
 
-/** @throws Problem. Otherwise a price would be refused because its market has a misspelt name */
+/** @throws Problem. Otherwise an amount would be refused because its asset has a misspelt name */
 function refuseUnknown({ fields }: RequestEntry, forms: ReadonlyMap<string, OtherForm>, given: Fields): void {
   const field = Object.keys(given).find((name) => !Object.hasOwn(fields, name) && !forms.has(name));
   if (field === undefined) return;
@@ -198,18 +209,19 @@ function refuseUnknown({ fields }: RequestEntry, forms: ReadonlyMap<string, Othe
 function read(form: OtherForm, value: unknown, units: KnownUnits): number {
   if (!isName(value)) throw invalid(form.name, value, "text, such as 585.33 or BTC-USD");
   try {
-    const number = form.read(value, units);
+    const number = form.read(value, scopeOf(form, units.scopes));
     if (number !== undefined) return number;
   } catch (error) {
     if (error instanceof UnitError) throw invalid(form.name, value, error.expected);
-    if (error instanceof LockstepError) throw invalid(form.name, value, "a known market or asset");
+    if (error instanceof LockstepError) throw invalid(form.name, value, `a known ${form.unit?.name}`);
     throw error;
   }
   if (units.refusal !== undefined) throw units.refusal;
+  const kinds = [...units.scopes.keys()].map(({ name }) => `${/^[aeiou]/.test(name) ? "an" : "a"} ${name}`);
   throw invalid(
     form.name,
     value,
-    `the name of a market or an asset beside it; without one, say ${form.field}`,
+    `the name of ${kinds.join(" or ")} beside it; without one, say ${form.field}`,
   );
 }
 
@@ -217,43 +229,38 @@ function read(form: OtherForm, value: unknown, units: KnownUnits): number {
 function write(
   definitions: Readonly<Record<string, FieldDefinition>>,
   object: Fields,
-  outer: Units,
-  unitNames: readonly UnitName[],
+  outer: Scopes,
+  isTable: boolean,
 ): Fields {
-  const { markets } = outer;
-  const { marketId, assetId } = object;
-  const units = {
-    ...outer,
-    market:
-      marketId === undefined || marketId === outer.market?.marketId
-        ? outer.market
-        : markets.all.find((market) => market.marketId === marketId),
-    asset: assetId === undefined ? outer.asset : markets.assets.find((asset) => asset.assetId === assetId),
-  };
-  const forms = new Map(otherFormsOf(definitions, unitNames).map((form) => [form.field, form]));
-  const traded = units.market && tradedTerms(object, units.market);
+  const scopes = new Map(
+    [...outer].map(([unit, scope]) => [unit, narrowed(scope, object[`${unit.name}Id`])]),
+  );
+  const forms = new Map(otherFormsOf(definitions, [...scopes.keys()]).map((form) => [form.field, form]));
+  const exact = Object.assign(
+    {},
+    ...[...scopes].map(([unit, { thing }]) => thing && unit.exactTextsOf?.(object, thing)),
+  ) as Readonly<Record<string, string | undefined>>;
   const members = Object.entries(object).flatMap(([name, value]): [string, unknown][] => {
     const definition = definitions[name];
     if (definition?.kind === "group") {
-      return [[name, (value as Fields[]).map((entry) => write(definition.fields, entry, units, unitNames))]];
+      return [[name, (value as Fields[]).map((entry) => write(definition.fields, entry, scopes, isTable))]];
     }
     const form = forms.get(name);
-    const text = traded?.[name] ?? form?.write(value as number, units);
+    const text = exact[name] ?? form?.write(value as number, scopeOf(form, scopes), isTable);
     return text === undefined ? [[name, value]] : [[name, value], [form!.name, text]]; // prettier-ignore
   });
   return Object.fromEntries(members) as Fields;
 }
 
-/** Writes the exact price and quantity of a trade from before a change of its market's units. */
-function tradedTerms(
-  trade: Partial<exchangeHistory.TradeList["trades"][number]>,
-  { terms, base, quote }: Market,
-): Readonly<Record<string, string | undefined>> | undefined {
-  const { tradedTickSize: tickSize, tradedLotSize: lotSize, tradedTickCount, tradedLotCount } = trade;
-  if (tickSize === undefined || lotSize === undefined) return undefined;
-  const then = new Market({ ...terms, tickSize, lotSize }, base, quote);
-  return { priceTicks: then.price(tradedTickCount!), quantityLots: then.quantity(tradedLotCount!) };
+/** Returns the scope of an object that may name a thing of its own. */
+function narrowed(outer: Scope, id: unknown): Scope {
+  const { list, thing } = outer;
+  const isSame = id === undefined || (thing !== undefined && list.idOf(thing) === id);
+  return isSame ? outer : { list, thing: list.withId(id as number) };
 }
+
+/** A form without a unit reads nothing of its scope. */
+const scopeOf = ({ unit }: OtherForm, scopes: Scopes): Scope => (unit && scopes.get(unit)) ?? ({} as Scope);
 
 function invalid(field: string, value: unknown, expected: string): Problem {
   const shown = typeof value === "string" ? value.slice(0, 60) : value;

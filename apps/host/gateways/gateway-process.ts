@@ -7,7 +7,8 @@ import { createLogger, type LogFile, openLogFile } from "@lockstep/gateway/logge
 import { allProtocolsOf, type Application, hasKeys } from "../application.ts";
 import { keepTicksFast } from "../fast-ticks.ts";
 import { openSecretBox } from "../files/key-file.ts";
-import { readableForms } from "../forms/readable-forms.ts";
+import { withImpliedFeatures } from "../features/implied-features.ts";
+import { readableFormsOf } from "../forms/readable-forms.ts";
 import type { FromGateway, GatewaySettings, GuardAnswers, ToGateways } from "./messages.ts";
 import { NodePort } from "./node-port.ts";
 import { passToNode } from "./passed-requests.ts";
@@ -51,7 +52,7 @@ async function open(settings: GatewaySettings): Promise<void> {
     trustProxy,
     guard,
     logger: createLogger(settings.logLevel, logFile),
-    forms: readableForms,
+    forms: readableFormsOf((await withImpliedFeatures(application)).units),
     documentation: false,
     ...(settings.rateLimit === undefined ? {} : { limits: { requestsPerSecondMax: settings.rateLimit } }),
   });

@@ -18,6 +18,11 @@ const BOTH_BUSINESSES =
   "exchange: <<domain/exchange/exchange-service#Exchange>>, ticketing: <<domain/ticketing/ticketing-service#Ticketing>>";
 const BOTH_PARTITIONED =
   "[<<domain/exchange/exchange-partition#partitionedExchange>>(exchange), <<domain/ticketing/ticketing-partition#partitionedTicketing>>(ticketing)]";
+const ofDemoApplication = (member: string): Moves[string] =>
+  value(
+    `<<exchange/application#application>>.${member}`,
+    `NonNullable<<<host/application#Application>>["${member}"]>`,
+  );
 const keysOf = (fields: string): Moves[string] =>
   value(`Object.keys(<<${fields}>>)`, `readonly (keyof typeof <<${fields}>>)[]`);
 
@@ -49,6 +54,47 @@ export const movedModules: Moves = {
   "client/messages/{exchange, exchange-history, positions}": "trading/client/messages/*",
   "client/messages/{ticketing, ticketing-history}": "theatre/client/messages/*",
   "client/lockstep-api": "client/index",
+
+  // Features of the exchange and of the ticket office.
+  "cli/commands/exchange/fix-command": "fix/fix-command",
+  "cli/commands/exchange/*": "trading/cli/*",
+  "cli/commands/ticketing/*": "theatre/cli/*",
+  "cli/lobster/*": "trading/cli/lobster/*",
+  "cli/input/import-account": "trading/cli/import-account",
+  "cli/input/seat-names": "theatre/cli/seat-names",
+  "binance/orders/order-numbers": "trading/adapters/order-numbers",
+  "binance/requests/recent-values": "trading/adapters/recent-values",
+  "exchange/books-report": "trading/books-report",
+  "exchange/traders/chance": "host/demo/chance",
+  "exchange/traders/theatregoer": "theatre/demo/theatregoer",
+  "exchange/traders/*": "trading/demo/*",
+  "exchange/traders/cast#TRADERS_PRINCIPAL_ID": "host/demo/demo-data#BOTS_PRINCIPAL_ID",
+  "exchange/traders/cast#theatregoerAccountIds": value("[8, 9]", "readonly number[]"),
+  "exchange/demo#demo": ofDemoApplication("demo"),
+  "exchange/subjects": "theatre/seat-subject",
+  "exchange/subjects#subjects": ofDemoApplication("subjects"),
+  "exchange/subjects#labelOf": ofDemoApplication("labelOf"),
+  "exchange/exchange-routes#exchangeRoutes": value(
+    "async (app) => { for (const { name, plugins } of <<exchange/application#application>>.features) { for (const plugin of (/theatre|email|binance/.test(name) ? await plugins() : [])) { if (plugin !== <<theatre/payments/payments-plugin#payments>>) await app.register(plugin); } } }",
+    "<<gateway/gateway-plugin#GatewayPlugin>>",
+  ),
+  "theatre/emails/{mailer, open-mailer, outbox, smtp-mailer}": "host/email/*",
+  "theatre/emails/mail-routes": "host/email/outbox-routes",
+  "theatre/emails/mail-routes#mailRoutes": value(
+    "(outbox) => async (app) => void (await app.register(<<host/email/outbox-routes#outboxRoutes>>(outbox, [<<theatre/emails/undelivered-emails#undeliveredEmails>>(app.cluster)])))",
+    "(outbox: <<host/email/outbox#Outbox>> | undefined) => <<gateway/gateway-plugin#GatewayPlugin>>",
+  ),
+  "theatre/site/html": "host/pages/html",
+  "theatre/staff/staff-pages": "host/pages/staff-pages",
+  "host/application#DEFAULT_APPLICATION": "host/application-folder",
+  "host/options/payment-service": "theatre/payments/payment-service",
+  "host/forms/reference-data": "trading/markets/reference-data",
+  "host/forms/readable-forms#readableForms": value(
+    "<<host/forms/readable-forms#readableFormsOf>>([<<trading/markets/market-unit#marketUnit>>])",
+    "ReturnType<typeof <<host/forms/readable-forms#readableFormsOf>>>",
+  ),
+  "host/forms/other-forms#UnitName": () => ({ type: '"market" | "asset"' }),
+  "host/forms/other-forms#Units": "host/forms/units#Scope",
 
   // The ticket office's servers.
   "exchange/site/*": "theatre/site/*",

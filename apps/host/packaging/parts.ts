@@ -1,13 +1,11 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join, sep } from "node:path";
+import { join, relative, sep } from "node:path";
 
 /** Prefix of the clone's package names: `@lockstep/NAME`. */
 export const SCOPE = "@lockstep/";
 
-/** Entry points: the tool, which runs everything, and the test kit. */
-const ENTRIES = ["cli", "test-kit"];
-/** Applications of the clone that the test kit uses. */
-const EXAMPLES = "apps/examples";
+/** Workspaces that only a clone has. */
+const OF_CLONE_ONLY = /^(loadtest|apps\/examples\/.*)$/;
 /**
  * Folder that no package imports, and so no package of the clone: the exchange loads it at a start with `--partitions`.
  */
@@ -34,18 +32,15 @@ interface Manifest {
 
 /** @param root of the clone, or of the files of a commit */
 export function partsOf(root: string): Part[] {
-  const folders = workspacesOf(root);
-  const parts = new Map<string, Part>();
-  const add = (name: string): void => {
-    const folder = folders.get(SCOPE + name)!;
-    if (parts.has(name) || folder.startsWith(join(root, EXAMPLES))) return;
-    const isPart = ([dependency]: [string, string]): boolean => dependency.startsWith(SCOPE);
-    const all = Object.entries(manifestOf(folder).dependencies ?? {});
-    parts.set(name, { name, folder, libraries: Object.fromEntries(all.filter((each) => !isPart(each))) });
-    for (const [dependency] of all.filter(isPart)) add(dependency.slice(SCOPE.length));
-  };
-  ENTRIES.forEach(add);
-  return [...parts.values(), { name: "partitions", folder: join(root, PARTITIONS), libraries: {} }];
+  const parts = workspacesOf(root)
+    .filter((folder) => !OF_CLONE_ONLY.test(relative(root, folder).replaceAll(sep, "/")))
+    .map((folder): Part => {
+      const { name, dependencies = {} } = manifestOf(folder);
+      const libraries = Object.entries(dependencies).filter(([each]) => !each.startsWith(SCOPE));
+      return { name: name.slice(SCOPE.length), folder, libraries: Object.fromEntries(libraries) };
+    });
+  const partitions = { name: "partitions", folder: join(root, PARTITIONS), libraries: {} };
+  return existsSync(partitions.folder) ? [...parts, partitions] : parts;
 }
 
 /** Lists the modules that a part publishes, as paths in its folder without `.ts`. */
@@ -57,14 +52,13 @@ export function modulesOf({ folder }: Part): string[] {
     .sort();
 }
 
-/** Returns the folders of the clone's packages, by name. */
-function workspacesOf(root: string): Map<string, string> {
+/** Returns the folders of the clone's packages. */
+function workspacesOf(root: string): string[] {
   const folders = manifestOf(root).workspaces!.flatMap((pattern) => {
     const parent = join(root, pattern.replace(/\/\*$/, ""));
     return pattern.endsWith("/*") ? readdirSync(parent).map((name) => join(parent, name)) : [parent];
   });
-  const packages = folders.filter((folder) => existsSync(join(folder, "package.json")));
-  return new Map(packages.map((folder) => [manifestOf(folder).name, folder]));
+  return folders.filter((folder) => existsSync(join(folder, "package.json")));
 }
 
 function manifestOf(folder: string): Manifest {

@@ -4,7 +4,7 @@ import { parseLogAddress } from "../jetstream/log-address.ts";
 import { localMembers, membersText, parseMembers } from "../options/members.ts";
 import { parseOptions, type ParsedOptions } from "../options/options.ts";
 import { parseOrigins } from "../options/origins.ts";
-import { parsePaymentService } from "../options/payment-service.ts";
+import { parsePaymentService } from "@lockstep/theatre/payments/payment-service";
 import { parseProxies } from "../options/proxies.ts";
 
 const application: Application = {

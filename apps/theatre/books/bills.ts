@@ -1,7 +1,7 @@
 import type { ticketing, ticketingHistory } from "../client/index.ts";
 import { referenceOf } from "../payments/bank/transfer-reference.ts";
 import type { House } from "../site/house.ts";
-import { type Html, html } from "../site/html.ts";
+import { type Html, html } from "@lockstep/host/pages/html";
 import type { Language, Texts } from "../site/language.ts";
 import type { Office } from "../site/office.ts";
 import type { Asset } from "../site/repertoire.ts";

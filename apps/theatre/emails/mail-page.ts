@@ -1,4 +1,4 @@
-import { Html, html } from "../site/html.ts";
+import { Html, html } from "@lockstep/host/pages/html";
 import type { House } from "../site/house.ts";
 
 /** Content of a mail, before it has the house's look. */

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { FastifyBaseLogger } from "fastify";
 import type { Site } from "../site/site.ts";
-import { MailRefusedError } from "./mailer.ts";
+import { MailRefusedError } from "@lockstep/host/email/mailer";
 import { MailWriter, type NotedMail } from "./mail-writer.ts";
 
 const INTERVAL_MS = 1_000;

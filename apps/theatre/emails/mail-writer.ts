@@ -6,7 +6,7 @@ import type { Evening } from "../site/repertoire.ts";
 import type { Site } from "../site/site.ts";
 import { calendarOf, printTickets } from "../documents/printed-tickets.ts";
 import { type MailContent, mailHtml, mailText } from "./mail-page.ts";
-import type { Attachment, Mail } from "./mailer.ts";
+import type { Attachment, Mail } from "@lockstep/host/email/mailer";
 
 /** A mail that the ticket office has noted. */
 export type NotedMail = ticketing.TakenMails["mails"][number];

@@ -2,7 +2,7 @@ import { Role } from "@lockstep/domain/contract/context";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { sharedPlugin } from "@lockstep/gateway/shared-plugin";
 import type {} from "@lockstep/host/node-plugin"; // app.nodeOptions
-import { parsePaymentService } from "@lockstep/host/options/payment-service";
+import { parsePaymentService } from "./payment-service.ts";
 import { officeFor } from "../site/office.ts";
 import type { HostedPayments } from "./payment-provider.ts";
 import { runPayments } from "./payment-runner.ts";

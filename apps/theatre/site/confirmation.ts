@@ -1,4 +1,4 @@
-import { type Content, type Html, html } from "./html.ts";
+import { type Content, type Html, html } from "@lockstep/host/pages/html";
 
 /**
  * Puts the buttons of an action that cannot be undone behind a question, on pages that work without scripts. They appear

@@ -1,5 +1,5 @@
 import type { House } from "./house.ts";
-import { type Content, Html, html } from "./html.ts";
+import { type Content, Html, html } from "@lockstep/host/pages/html";
 import type { Language } from "./language.ts";
 
 /** Visit of a page: the house, and the visitor's language. */

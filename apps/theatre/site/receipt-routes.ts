@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { Bills } from "../books/bills.ts";
-import { html } from "./html.ts";
+import { html } from "@lockstep/host/pages/html";
 import { PAGE } from "./route-options.ts";
 import type { Site } from "./site.ts";
 

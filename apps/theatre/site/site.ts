@@ -7,7 +7,7 @@ import { ANONYMOUS } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/host/node-plugin"; // app.secretFor
 import { assetTags } from "@lockstep/web/page-assets";
 import { sendMails } from "../emails/mail-sender.ts";
-import type { Mailer } from "../emails/mailer.ts";
+import type { Mailer } from "@lockstep/host/email/mailer";
 import type { HostedPayments } from "../payments/payment-provider.ts";
 import type {} from "../payments/payments-plugin.ts"; // app.payments
 import { ProofOfWork } from "../documents/proof-of-work.ts";

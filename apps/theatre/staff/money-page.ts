@@ -4,7 +4,7 @@ import type { NamedShow } from "../books/show-names.ts";
 import type { MatchedTransfer, TransferResult } from "../payments/bank/match-transfers.ts";
 import { referenceOf } from "../payments/bank/transfer-reference.ts";
 import { confirmed, NO_DEFAULT_BUTTON } from "../site/confirmation.ts";
-import { type Html, html } from "../site/html.ts";
+import { type Html, html } from "@lockstep/host/pages/html";
 import type { HouseClock } from "./house-clock.ts";
 import { decimal, WAYS } from "./month-file.ts";
 

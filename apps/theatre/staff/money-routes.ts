@@ -12,14 +12,14 @@ import { BankFileError } from "../payments/bank/bank-entry.ts";
 import { readBankFile } from "../payments/bank/bank-file.ts";
 import { type MatchedTransfer, matchTransfers } from "../payments/bank/match-transfers.ts";
 import { readHouse } from "../site/house.ts";
-import { type Html, html } from "../site/html.ts";
+import { type Html, html } from "@lockstep/host/pages/html";
 import { Language } from "../site/language.ts";
 import { type Office, officeFor } from "../site/office.ts";
 import { HouseClock } from "./house-clock.ts";
 import { moneyFacts } from "./money-facts.ts";
 import { booksForm, moneyPage } from "./money-page.ts";
 import { monthFile } from "./month-file.ts";
-import { explainErrors, sendPage, staffPages } from "./staff-pages.ts";
+import { explainErrors, sendPage, staffPages } from "@lockstep/host/pages/staff-pages";
 
 const FILE_BYTES_MAX = 20_000_000;
 const FORM_TYPES = ["application/x-www-form-urlencoded", "multipart/form-data"];

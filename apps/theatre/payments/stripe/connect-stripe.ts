@@ -1,5 +1,5 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import type { PaymentService } from "@lockstep/host/options/payment-service";
+import type { PaymentService } from "../payment-service.ts";
 import type { NodeOptions } from "@lockstep/host/options/options";
 import { secretOf } from "@lockstep/host/options/secret";
 import { Stripe } from "stripe";

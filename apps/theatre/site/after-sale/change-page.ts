@@ -1,6 +1,6 @@
 import { confirmed, NO_DEFAULT_BUTTON } from "../confirmation.ts";
 import type { TicketsOfEvening } from "../guest-tickets.ts";
-import { type Content, type Html, html } from "../html.ts";
+import { type Content, type Html, html } from "@lockstep/host/pages/html";
 import type { Page, Visit } from "../layout.ts";
 import type { Evening } from "../repertoire.ts";
 

@@ -1,5 +1,5 @@
 import type { ticketing } from "../../client/index.ts";
-import { type Html, html } from "../html.ts";
+import { type Html, html } from "@lockstep/host/pages/html";
 import type { Page, Visit } from "../layout.ts";
 import { type Evening, kindsIn } from "../repertoire.ts";
 import { type Contact, contactFields, signedIn } from "./contact.ts";

@@ -1,5 +1,5 @@
-import { addressProblem } from "../../emails/mailer.ts";
-import { type Html, html } from "../html.ts";
+import { addressProblem } from "@lockstep/host/email/mailer";
+import { type Html, html } from "@lockstep/host/pages/html";
 import type { Visit } from "../layout.ts";
 
 /** Name and mail address that a guest leaves with the office. */

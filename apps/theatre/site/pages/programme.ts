@@ -1,5 +1,5 @@
 import type { ticketing } from "../../client/index.ts";
-import { type Html, html } from "../html.ts";
+import { type Html, html } from "@lockstep/host/pages/html";
 import type { Page, Visit } from "../layout.ts";
 import { seriesList } from "../other-ways/subscriptions.ts";
 import { type Evening, priceOf } from "../repertoire.ts";

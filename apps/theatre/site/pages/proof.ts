@@ -1,4 +1,4 @@
-import { html } from "../html.ts";
+import { html } from "@lockstep/host/pages/html";
 import type { Page, Visit } from "../layout.ts";
 
 /**

@@ -1,6 +1,6 @@
 import type { ticketing } from "../../client/index.ts";
 import { TimeZone } from "@lockstep/host/time-zone";
-import { type Content, type Html, html } from "../html.ts";
+import { type Content, type Html, html } from "@lockstep/host/pages/html";
 import { notice, type Page, type Visit } from "../layout.ts";
 import { type Offer, offersForm } from "../other-ways/offers.ts";
 import { type Waiting, waitingForm } from "../other-ways/waiting-list.ts";

@@ -1,6 +1,6 @@
 import type { ticketing } from "../../client/index.ts";
 import { renderSVG } from "uqr";
-import { Html, html } from "../html.ts";
+import { Html, html } from "@lockstep/host/pages/html";
 import { notice, type Page, type Visit } from "../layout.ts";
 import type { TicketsOfEvening } from "../guest-tickets.ts";
 import type { Evening } from "../repertoire.ts";

@@ -4,9 +4,10 @@ import { request } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type ApiKey, demoData } from "../../../exchange/test/public-node.ts";
-import { STRIPE_KEY, TestStripeServer } from "../../../exchange/test/stripe-server.ts";
+import { type ApiKey, demoData } from "../../../host/test/public-node.ts";
+import { STRIPE_KEY, TestStripeServer } from "../stripe-server.ts";
 import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { application } from "@lockstep/exchange/application";
 
 const WEBHOOK_SECRET = "whsec_test";
 
@@ -19,7 +20,7 @@ describe.skipIf(!hasBrowser)("the staff's page of a theatre that takes cards", (
     const secrets = makeDirectory();
     writeFileSync(join(secrets, "key"), STRIPE_KEY);
     writeFileSync(join(secrets, "webhook"), WEBHOOK_SECRET);
-    const demo = await demoData();
+    const demo = await demoData(application);
     ({ operator } = demo);
     const options = [
       `--data ${demo.data} --nodes 1 --site ${makeDirectory()} --public-url https://tickets.theatre.example`,

@@ -1,4 +1,4 @@
-import { LobsterAgreement, readLobsterBook, readLobsterMessages } from "@lockstep/cli/lobster/lobster";
+import { LobsterAgreement, readLobsterBook, readLobsterMessages } from "../../cli/lobster/lobster.ts";
 import { exchangeLimits } from "@lockstep/domain/exchange/exchange-limits";
 import { exchangeService } from "@lockstep/domain/exchange/exchange-messages";
 import { Exchange } from "@lockstep/domain/exchange/exchange-service";

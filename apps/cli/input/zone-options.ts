@@ -1,0 +1,13 @@
+import { Option } from "commander";
+import { DISAMBIGUATIONS } from "./calendar.ts";
+
+/** Prints the remarks on times that a zone skips or repeats. */
+export function printNotes(notes: readonly string[]): void {
+  for (const note of notes) console.log(`note: ${note}`);
+}
+
+export function disambiguation(): Option {
+  return new Option("--disambiguation <which>", "instant to use for a time that the zone skips or has twice")
+    .choices(DISAMBIGUATIONS)
+    .default(DISAMBIGUATIONS[0]);
+}

@@ -1,0 +1,33 @@
+import { Acceptor, COMP_ID } from "./acceptor.ts";
+import { createLogger } from "@lockstep/gateway/logger";
+import type { Command } from "commander";
+import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import { positiveInteger } from "@lockstep/cli/input/positive-integer";
+
+interface FixOptions {
+  readonly host: string;
+  readonly port: number;
+  readonly tls?: string;
+  readonly compId: string;
+}
+
+/** Adds `lockstep fix`, a gateway for FIX clients in a process of its own. */
+export function addCommands(program: Command, cluster: NamedCluster): void {
+  program
+    .command("fix")
+    .description(
+      "run a gateway for FIX 4.4 clients in front of the cluster; each client logs on with its own key",
+    )
+    .option("--port <port>", "port for the clients", positiveInteger, 9878)
+    .option("--host <address>", "address to listen on", "127.0.0.1")
+    .option("--tls <directory>", "directory with certificate.pem and key.pem: clients connect by TLS")
+    .option("--comp-id <name>", "CompID of the gateway, the TargetCompID of its clients", COMP_ID)
+    .action(async ({ host, port, tls, compId }: FixOptions) => {
+      const urls = await cluster.gatewayUrls();
+      const acceptor = await Acceptor.open({ urls, host, port, tls, compId, logger: createLogger("info") });
+      console.log(`FIX clients may connect to ${host}:${acceptor.port}. Ctrl-C logs them out.`);
+      for (const signal of ["SIGINT", "SIGTERM"] as const) {
+        process.once(signal, () => void acceptor.close().then(() => process.exit(0)));
+      }
+    });
+}

@@ -1,0 +1,165 @@
+import type { Entity } from "@lockstep/cluster/time-travel/entity";
+import type { Subject } from "@lockstep/cluster/time-travel/subject";
+import { Ledger } from "@lockstep/domain/accounts/ledger";
+import { type StatementLines, statementOf } from "@lockstep/domain/accounts/statement/statement";
+import type { Service } from "@lockstep/domain/contract/context";
+import type { Projection } from "@lockstep/domain/contract/projection";
+import type { Protocol } from "@lockstep/domain/contract/protocol";
+import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import { sharedPlugin } from "@lockstep/gateway/shared-plugin";
+import { pagePlugin } from "@lockstep/web/page-plugin";
+import type { Command } from "commander";
+import type { Application, FirstStepsAt, StateQuery } from "./application.ts";
+import { demoOf, type FeatureDemo } from "./demo/demo-data.ts";
+import type { Unit } from "./forms/units.ts";
+import type { NodeOption } from "./options/node-option.ts";
+
+/**
+ * Everything that a business or an adapter adds to an application, as one value. Routes and commands are loaded when
+ * they are needed: the CLI and the threads for history and snapshots import the application, too.
+ */
+export interface Feature {
+  readonly name: string;
+  /** Names of the features that the application must list before this one. */
+  readonly needs?: readonly string[];
+  /** Creates new, empty services. */
+  readonly services?: (shared: SharedState) => readonly Service[];
+  /** Contracts of the services, with their codecs. */
+  readonly protocols?: readonly Protocol[];
+  /** Lists the projections that its events go into. All features share the `statement` of accounts. */
+  readonly projections?: (shared: { readonly statement: Projection }) => readonly Projection[];
+  /** Writes the lines of that statement for its own events. */
+  readonly statementLines?: StatementLines;
+  /** Options of the nodes. Plugins find their values in `app.nodeOptions`. */
+  readonly options?: readonly NodeOption[];
+  /** Loads its routes and hooks for every node's gateway. */
+  readonly plugins?: () => Promise<readonly GatewayPlugin[]>;
+  /** Loads the public site that `--site` puts at `/`; the web UI then moves to `/staff`. */
+  readonly site?: (directory: string) => Promise<GatewayPlugin>;
+  /** Name of its screens in the web UI. */
+  readonly screens?: string;
+  /** Its commands in the CLI. */
+  readonly commands?: CommandGroup;
+  /** Kinds of things whose names and decimals its requests may have. */
+  readonly units?: readonly Unit[];
+  readonly mailer?: Application["mailer"];
+  /** Its part of the demo data. */
+  readonly demo?: FeatureDemo;
+  /** First steps to try. The terminal shows those of the first feature that has some, or of the one with the site. */
+  readonly firstSteps?: (at: FirstStepsAt) => readonly string[];
+  /** Describes its state in readable lines, for `lockstep replay`. */
+  readonly report?: (ask: StateQuery) => readonly string[];
+  /** Subjects that `lockstep history` searches for. */
+  readonly subjects?: readonly Subject[];
+  /** Explains an entity with a cryptic key. */
+  readonly labelOf?: (entity: Entity) => string | undefined;
+}
+
+/** State that the services of all features share. */
+export interface SharedState {
+  /** With one ledger, a single command moves both goods and money. */
+  readonly ledger: Ledger;
+  /** True if services should execute their most frequent commands in WebAssembly. */
+  readonly isCompiled: boolean;
+}
+
+/** Commands under one heading of `lockstep --help`. */
+export interface CommandGroup {
+  readonly heading: string;
+  readonly modules: readonly CommandModule[];
+}
+
+/** A module with commands, which the CLI loads only if one of them is called. */
+export interface CommandModule {
+  readonly names: readonly string[];
+  /** The module's `cluster` is the CLI's `NamedCluster`. */
+  readonly load: () => Promise<{ addCommands(program: Command, cluster: never): void }>;
+}
+
+export function defineFeature(feature: Feature): Feature {
+  return feature;
+}
+
+export interface ApplicationDefinition extends Pick<
+  Application,
+  "name" | "description" | "module" | "version" | "dataDirectory" | "startCommand"
+> {
+  /** The order is part of the stored data: services and projections follow it. Add new features at the end. */
+  readonly features: readonly Feature[];
+}
+
+/**
+ * Defines an application as a list of features.
+ *
+ *     export const application = defineApplication({
+ *       name: "trading",
+ *       description: "An exchange.",
+ *       module: import.meta.url,
+ *       features: [accounts, email, trading, access],
+ *     });
+ *
+ * @throws RangeError if a feature is listed twice, or before one that it needs
+ */
+export function defineApplication(definition: ApplicationDefinition): Application {
+  const { features } = definition;
+  checkOrder(definition);
+  const all = <Name extends keyof Feature>(name: Name): NonNullable<Feature[Name]>[] =>
+    features.flatMap((feature) => (feature[name] === undefined ? [] : [feature[name]]));
+
+  const statement = statementOf(all("statementLines"));
+  const projections = [...new Set(all("projections").flatMap((list) => list({ statement })))];
+  const routes = all("plugins").map(loaded);
+  const hasScreens = all("screens").length > 0;
+  const withSite = features.find(({ site }) => site !== undefined);
+  const mailer = all("mailer").at(0);
+  const firstSteps = all("firstSteps").at(0);
+  return {
+    ...definition,
+    services(isCompiled = false) {
+      const shared = { ledger: new Ledger(), isCompiled };
+      return all("services").flatMap((create) => create(shared));
+    },
+    protocols: all("protocols").flat(),
+    options: all("options").flat(),
+    commands: all("commands"),
+    units: all("units").flat(),
+    subjects: all("subjects").flat(),
+    labelOf: (entity) =>
+      all("labelOf")
+        .map((labelOf) => labelOf(entity))
+        .find((label) => label !== undefined),
+    plugins: [...routes, ...(hasScreens ? [pagePlugin("exchange")] : [])],
+    ...(withSite && {
+      site: (directory) => [
+        ...routes,
+        pagePlugin("exchange", { path: "/staff", firstScreen: "box-office" }),
+        loaded(async () => [await withSite.site!(directory)]),
+      ],
+    }),
+    ...(projections.length > 0 && { projections }),
+    ...(mailer !== undefined && { mailer }),
+    ...(all("demo").length > 0 && { demo: demoOf(all("demo")) }),
+    ...(all("report").length > 0 && { report: (ask) => all("report").flatMap((report) => report(ask)) }),
+    ...(firstSteps !== undefined && {
+      firstSteps: (at) => ((at.site === undefined ? undefined : withSite?.firstSteps) ?? firstSteps)(at),
+    }),
+  };
+}
+
+/** Registers plugins as if they were listed themselves, so that later ones see what shared plugins add. */
+function loaded(load: () => Promise<readonly GatewayPlugin[]>): GatewayPlugin {
+  return sharedPlugin(async (app) => {
+    for (const plugin of await load()) await app.register(plugin);
+  }) as GatewayPlugin;
+}
+
+function checkOrder({ name: application, features }: ApplicationDefinition): void {
+  const before = new Set<string>();
+  for (const { name, needs = [] } of features) {
+    const missing = needs.find((needed) => !before.has(needed));
+    if (missing !== undefined)
+      throw new RangeError(`${application}: list the feature ${missing} before ${name}`);
+    if (before.has(name)) throw new RangeError(`${application} lists the feature ${name} twice`);
+    before.add(name);
+  }
+}

@@ -1,0 +1,32 @@
+import { idFrom, type Subject } from "@lockstep/cluster/time-travel/subject";
+import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
+import { accountsCodecs } from "@lockstep/domain/accounts/accounts-messages";
+import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
+import { ASSETS_MAX } from "@lockstep/domain/accounts/ledger";
+import { protocol } from "@lockstep/domain/contract/protocol";
+import { defineFeature, type Feature } from "../feature.ts";
+
+const accountOf = (balanceKey: number): number => Math.floor(balanceKey / ASSETS_MAX);
+
+const accountSubject: Subject = {
+  name: "account",
+  argument: "<id>",
+  description: "an account: its owner, its flags, its balances",
+  entities(text) {
+    const id = idFrom(text);
+    const isWanted = (_service: string, kind: string, key: number): boolean =>
+      kind === "account" ? key === id : kind === "balance" && accountOf(key) === id;
+    return { services: ["accounts"], only: { kind: "account", id }, isWanted, isOf: () => true };
+  },
+};
+
+/** Assets, accounts and their balances, in the ledger that other features share. */
+export const accounts: Feature = defineFeature({
+  name: "accounts",
+  services: ({ ledger }) => [createAccounts(ledger)],
+  protocols: [protocol(accountsContract, accountsCodecs)],
+  subjects: [accountSubject],
+  // The key of a balance combines two numbers.
+  labelOf: ({ kind, key }) =>
+    kind === "balance" ? `account ${accountOf(key)}, asset ${key % ASSETS_MAX}` : undefined,
+});

@@ -1,0 +1,36 @@
+import { moduleOfPart } from "../application-folder.ts";
+import type { Application } from "../application.ts";
+import type { Feature } from "../feature.ts";
+import { isOfPackage } from "../versions/package-contracts.ts";
+
+/**
+ * Up to format version 3, the host had the options and units of Lockstep's own products, and an application got them by
+ * its members. This table tells which features a hand-written application of that time relies on.
+ */
+const IMPLIED: Readonly<Record<string, (application: Application) => boolean>> = {
+  trading: ({ protocols }) =>
+    protocols.some(({ contract }) => contract.name === "exchange" && isOfPackage(contract)),
+  theatre: ({ site, protocols }) =>
+    site !== undefined &&
+    protocols.some(({ contract }) => contract.name === "ticketing" && isOfPackage(contract)),
+  fix: ({ servesFix }) => servesFix === true,
+};
+
+/** Adds the options and units that a hand-written application does not name itself. */
+export async function withImpliedFeatures(application: Application): Promise<Application> {
+  if (application.features !== undefined) return application;
+  const features: Feature[] = [];
+  for (const [name, isImplied] of Object.entries(IMPLIED)) {
+    if (!isImplied(application)) continue;
+    const module = (await import(moduleOfPart(name, "feature"))) as Record<string, Feature>;
+    features.push(module[name]);
+  }
+  if (features.length === 0) return application;
+  const all = [application, ...features];
+  return {
+    ...application,
+    features,
+    options: all.flatMap(({ options = [] }) => options),
+    units: all.flatMap(({ units = [] }) => units),
+  };
+}

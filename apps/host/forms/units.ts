@@ -1,0 +1,65 @@
+import type { FieldDefinition } from "@lockstep/domain/contract/contract";
+import type { RequestEntry } from "@lockstep/gateway/catalog";
+import type { Fields } from "@lockstep/gateway/http/field-forms";
+import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
+
+/**
+ * A kind of named things that give numbers their meaning, as an asset gives an amount its decimals. A request names one
+ * by its id or by its name: `assetId` or `asset`.
+ */
+export interface Unit<Thing = unknown> {
+  /** `asset` */
+  readonly name: string;
+  /** Query that lists the things; a cluster without it does not have the unit. */
+  readonly listedBy: string;
+  /** Returns the name and the conversion of a field's other form, if this unit gives it one. */
+  formOf(
+    field: string,
+    definition: FieldDefinition,
+  ): readonly [name: string, how: Conversion<Thing>] | undefined;
+  open(cluster: GatewayCluster): UnitSource<Thing>;
+  /** Returns fields that the contract requires, and that a request in other forms may leave out. */
+  defaultsOf?(entry: RequestEntry, fields: Fields): Fields | undefined;
+  /** Writes fields of a reply that the thing's present terms would not give exactly. */
+  exactTextsOf?(reply: Fields, thing: Thing): Readonly<Record<string, string | undefined>> | undefined;
+}
+
+/** The things of a unit, as the gateway's node knows them. */
+export interface UnitSource<Thing> {
+  /** Returns a thing with its present terms. @throws RejectedError with the known names */
+  named(name: string | number): Promise<Thing>;
+  /** Returns all things; the list may be a second old. */
+  list(): Promise<UnitList<Thing>>;
+}
+
+export interface UnitList<Thing> {
+  /** Thing that a request means if it names none. */
+  readonly usual?: Thing | undefined;
+  idOf(thing: Thing): number;
+  withId(id: number): Thing | undefined;
+  /** @throws LockstepError */
+  named(name: string | number): Thing;
+}
+
+/** What is known of a unit when a field is read or written. */
+export interface Scope<Thing = unknown> {
+  readonly list: UnitList<Thing>;
+  /** Thing that the message is about; undefined if it names none. */
+  readonly thing: Thing | undefined;
+}
+
+/** Converts between a field's number and the text that people write. */
+export interface Conversion<Thing = unknown> {
+  /** Sample value: `10.50`. */
+  readonly example: string;
+  /**
+   * @returns undefined if the message names no thing
+   * @throws UnitError for an invalid value
+   */
+  read(text: string | number, scope: Scope<Thing>): number | undefined;
+  /**
+   * @param isTable true for a table, which a spreadsheet will read
+   * @returns undefined if the message names no thing
+   */
+  write(value: number, scope: Scope<Thing>, isTable: boolean): string | undefined;
+}

@@ -1,0 +1,39 @@
+import { WebSocket } from "ws";
+import { TestClient } from "../../../gateway/test/websocket-client.ts";
+import { type ApplicationNode, startApplicationNode } from "../application-node.ts";
+import type { NodeOptions } from "../options/options.ts";
+import type { Application } from "../application.ts";
+import { makeDirectory } from "@lockstep/test-kit/processes/program";
+
+export const DEVELOPMENT_KEY = "dev";
+
+/** Starts a single node with the demo in this process: log on the disk, native port and gateway on free ports. */
+export function startNodeInProcess(
+  application: Application,
+  options: Partial<NodeOptions> = {},
+): Promise<ApplicationNode> {
+  return startApplicationNode(application, {
+    node: 1,
+    cluster: 1,
+    data: options.data ?? makeDirectory(),
+    host: "127.0.0.1",
+    port: 0,
+    clientPort: 0,
+    demo: true,
+    production: false,
+    logLevel: "silent",
+    ...options,
+  });
+}
+
+/** Opens a WebSocket to the node's gateway. */
+export async function openWebSocket(node: ApplicationNode, protocols: string[] = []): Promise<TestClient> {
+  const address = `${node.url.replace("http", "ws")}/v1/ws`;
+  const webSocket = new WebSocket(address, protocols, { headers: { "x-lockstep-key": DEVELOPMENT_KEY } });
+  const client = new TestClient(webSocket);
+  await new Promise<void>((resolve, reject) => {
+    webSocket.once("open", () => resolve());
+    webSocket.once("error", reject);
+  });
+  return client;
+}

@@ -1,0 +1,76 @@
+import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import { type Disambiguation, notesOfZone, resolveInstant } from "@lockstep/cli/input/calendar";
+import { positiveInteger } from "@lockstep/cli/input/positive-integer";
+import { disambiguation, printNotes } from "@lockstep/cli/input/zone-options";
+import type { Command } from "commander";
+
+interface AnnounceOptions {
+  readonly like: number;
+  readonly name: string;
+  readonly onSale: string;
+  readonly begins?: string;
+  readonly zone?: string;
+  readonly disambiguation: Disambiguation;
+}
+
+/** Adds `lockstep announce`. Its times are resolved here; the log has only instants. */
+export function addCommands(program: Command, cluster: NamedCluster): void {
+  program
+    .command("announce")
+    .description("announce a show with the hall, prices and terms of another one, at new times")
+    .argument("<show>", "id for the new show", positiveInteger)
+    .requiredOption("--like <show>", "id of the show to copy", positiveInteger)
+    .requiredOption("--name <text>", "its name")
+    .requiredOption("--on-sale <time>", "start of the sale: 2026-03-08T10:00")
+    .option("--begins <time>", "start of the show: 2026-04-11T19:30")
+    .option(
+      "--zone <name>",
+      "time zone, such as America/New_York, for times without an offset; a time whose offset contradicts it is refused",
+    )
+    .addOption(disambiguation())
+    .action(async (showId: number, options: AnnounceOptions) => {
+      const resolve = (time: string): ReturnType<typeof resolveInstant> =>
+        resolveInstant(time, options.zone, options.disambiguation);
+      const { atUs: onSaleAt, notes } = resolve(options.onSale);
+      const begins = options.begins === undefined ? undefined : resolve(options.begins);
+      const client = await cluster.gatewayClient();
+      const like = await client.query("ticketing.show", { showId: options.like });
+      const terms = [
+        "chartId",
+        "assetId",
+        "payeeAccountId",
+        "holdDurationUs",
+        "extensionUs",
+        "accountSeatsMax",
+        "limitsByAccount",
+        "prices",
+        "feeAccountId",
+        "feeAmount",
+        "feePpm",
+        "taxPpm",
+        "payLaterUs",
+        "proofUs",
+        "organiserAccountId",
+        "commissionPpm",
+      ] as const;
+      await client.command("ticketing.create-show", {
+        ...(Object.fromEntries(terms.map((term) => [term, like[term]])) as Pick<
+          typeof like,
+          (typeof terms)[number]
+        >),
+        showId,
+        name: options.name,
+        onSaleAt,
+        startsAt: begins?.atUs,
+      });
+      const at = new Date(onSaleAt / 1_000).toISOString();
+      console.log(
+        `show ${showId} is on sale from ${at} (position ${client.lastPosition}); an ambiguous time is resolved as "${options.disambiguation}"`,
+      );
+      printNotes([
+        ...(options.zone === undefined ? [] : notesOfZone(options.zone, onSaleAt)),
+        ...notes,
+        ...(begins?.notes ?? []),
+      ]);
+    });
+}

@@ -1,0 +1,117 @@
+import {
+  type Asset,
+  type HttpClient,
+  LockstepError,
+  Assets,
+  type ticketing,
+  writeAmount,
+} from "../client/index.ts";
+import { csvTable } from "@lockstep/gateway/http/csv";
+import type { Command } from "commander";
+import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import { momentOf } from "@lockstep/cli/input/moment-option";
+import { textTable } from "@lockstep/cli/output/text-table";
+import { write } from "@lockstep/cli/output/written-table";
+import { listShows } from "./ticket-commands.ts";
+
+interface TakingsOptions {
+  readonly from?: number;
+  readonly to?: number;
+  readonly csv?: true;
+}
+
+const AMOUNTS = {
+  takings: "paidAmount",
+  "tax in it": "taxAmount",
+  fees: "feeAmount",
+  cash: "cashAmount",
+  card: "cardAmount",
+} as const;
+
+/** Adds `lockstep takings`, which lists each show's revenue, in the terminal or as CSV. */
+export function addCommands(program: Command, cluster: NamedCluster): void {
+  program
+    .command("takings")
+    .description("list the revenue of your shows, with tax and fees, in cash and by card")
+    .option("--from <time>", "earliest start of a show: 2027-03-01, or 2027-03-01T19:30:00Z", momentOf)
+    .option("--to <time>", "time before which the shows start", momentOf)
+    .option("--csv", "print CSV for a spreadsheet")
+    .action(async ({ from = 0, to = Infinity, csv }: TakingsOptions) => {
+      const client = await cluster.gatewayClient();
+      const { all: assets } = await Assets.load(client);
+      const shows = (await listShows(client)).filter(({ startsAt = 0 }) => startsAt >= from && startsAt < to);
+      const rows: Record<string, string | number>[] = [];
+      for (const show of shows) rows.push(...(await rowOf(client, show, assets)));
+      if (csv === true) return write(csvTable([...COLUMNS, OFFSET], rows));
+      const shown = COLUMNS.toSpliced(COLUMNS.indexOf("begins") + 1, 0, OFFSET);
+      console.log(
+        rows.length === 0
+          ? "none of your shows begins in that time"
+          : textTable(
+              shown,
+              rows.map((row) => shown.map((column) => row[column]!)),
+            ),
+      );
+    });
+}
+
+/** Column with the zone of `begins`. It is the last one in CSV, so that formulas keep their columns. */
+const OFFSET = "time zone (UTC offset)";
+const COLUMNS = [
+  "id",
+  "show",
+  "begins",
+  "tickets",
+  ...Object.keys(AMOUNTS),
+  "currency",
+  "given back",
+  "came in",
+];
+
+/** @returns undefined if the show belongs to another organizer */
+async function rowOf(
+  client: HttpClient,
+  { showId, name, startsAt }: ticketing.ShowList["shows"][number],
+  assets: readonly Asset[],
+): Promise<Record<string, string | number>[]> {
+  try {
+    const [report, terms] = await Promise.all([
+      client.query("ticketing.show-report", { showId }),
+      client.query("ticketing.show", { showId }),
+    ]);
+    const asset = assets.find(({ assetId }) => assetId === terms.assetId)!;
+    const { timeZone } = await client.query("ticketing.chart", { chartId: terms.chartId });
+    const amounts = Object.entries(AMOUNTS).map(([column, field]) => [
+      column,
+      writeAmount(asset, report[field]),
+    ]);
+    const row = {
+      id: showId,
+      show: name,
+      begins: startsAt === undefined ? "" : hallTime(startsAt, timeZone),
+      [OFFSET]: startsAt === undefined ? "" : offsetAt(startsAt, timeZone),
+      tickets: report.sales.reduce((sum, { ticketCount }) => sum + ticketCount, 0),
+      ...(Object.fromEntries(amounts) as Record<string, string>),
+      currency: asset.code,
+      "given back": report.refundedCount,
+      "came in": report.enteredCount,
+    };
+    return [row];
+  } catch (error) {
+    if (error instanceof LockstepError && error.code === "FORBIDDEN") return [];
+    throw error;
+  }
+}
+
+/** Formats the beginning of a show by the clock of its hall, or of this machine if the hall has no time zone. */
+function hallTime(timeUs: number, timeZone: string | undefined): string {
+  const parts = { dateStyle: "short", timeStyle: "short" } as const; // Swedish dates are 2027-03-01 19:30.
+  return new Intl.DateTimeFormat("sv-SE", timeZone ? { ...parts, timeZone } : parts).format(timeUs / 1_000);
+}
+
+/** Formats the zone of `hallTime`: `UTC+02:00`. */
+function offsetAt(timeUs: number, timeZone: string | undefined): string {
+  const format = new Intl.DateTimeFormat("en", { timeZoneName: "longOffset", ...(timeZone && { timeZone }) });
+  const name = format.formatToParts(timeUs / 1_000).find(({ type }) => type === "timeZoneName")!;
+  return name.value.replace("GMT", "UTC");
+}

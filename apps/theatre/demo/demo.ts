@@ -1,0 +1,48 @@
+import { demoHall } from "@lockstep/domain/ticketing/halls/demo-hall";
+import { DEMO_CHART_ID } from "@lockstep/domain/ticketing/halls/demo-shows";
+import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
+import { decodeTicketingReply, TicketingClient } from "@lockstep/domain/ticketing/ticketing-messages";
+import { accepted } from "@lockstep/host/cluster-channel";
+import { BOTS_PRINCIPAL_ID, type DemoData, type FeatureDemo } from "@lockstep/host/demo/demo-data";
+
+/** Number of bots that buy tickets. They have the last accounts of the bots' principal. */
+export const THEATREGOER_COUNT = 2;
+/** Time from the first start to the sale of the last show. */
+const LAST_SHOW_AFTER_US = 10 * 60 * 1_000_000;
+/**
+ * Distance of the theatre's season. A show leaves memory some weeks after it began, and a demo may be used again after
+ * months.
+ */
+const SEASON_AFTER_DAYS = 180;
+
+/** A hall with its shows. One of them is for the theatregoers (main.ts). */
+export const theatreDemo: FeatureDemo = {
+  fill,
+  async isComplete(channel) {
+    // The hall is created last, except for its shows, which leave memory when they are over.
+    const hall = await new TicketingClient(channel).chart({ chartId: DEMO_CHART_ID });
+    return hall.template !== "Rejected" && hall.isSealed;
+  },
+  bots: { name: "Demo guests", program: new URL("./main.js", import.meta.url).href },
+};
+
+async function fill(data: DemoData): Promise<void> {
+  const { channel, nowUs, usd } = data;
+  await data.developerAccount();
+  const payeeAccountId = await data.revenueAccount();
+  for (let count = 0; count < THEATREGOER_COUNT; count++) await data.openAccount(BOTS_PRINCIPAL_ID);
+
+  const shows = { onSaleAt: nowUs + LAST_SHOW_AFTER_US, startsAt: seasonOpening(nowUs) };
+  for (const message of demoHall({ assetId: usd, payeeAccountId, ...shows })) {
+    accepted(decodeTicketingReply(await channel.request(ticketingContract.schemaId, message)));
+  }
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  await new TicketingClient(channel).setTimeZone({ chartId: DEMO_CHART_ID, timeZone });
+}
+
+/** Returns the next evening at half past seven, by the clock of this machine. */
+function seasonOpening(nowUs: number): number {
+  const evening = new Date(nowUs / 1_000);
+  evening.setDate(evening.getDate() + SEASON_AFTER_DAYS);
+  return evening.setHours(19, 30, 0, 0) * 1_000;
+}

@@ -1,0 +1,40 @@
+import { protocol } from "@lockstep/domain/contract/protocol";
+import { ticketingStatementLines } from "@lockstep/domain/ticketing/payments/statement-lines";
+import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
+import { ticketingHistory } from "@lockstep/domain/ticketing/ticketing-history";
+import { ticketingCodecs, ticketingService } from "@lockstep/domain/ticketing/ticketing-messages";
+import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
+import { defineFeature, type Feature } from "@lockstep/host/feature";
+import { theatreDemo } from "./demo/demo.ts";
+import { withKnownZones } from "./hall-zones.ts";
+import { paymentOptions } from "./payments/payment-options.ts";
+import { seatSubject } from "./seat-subject.ts";
+
+/** The ticket office: halls, shows, tickets, payments and a public site. */
+export const theatre: Feature = defineFeature({
+  name: "theatre",
+  needs: ["accounts", "email"],
+  services: ({ ledger }) => [ticketingService(new Ticketing(ledger))],
+  protocols: [withKnownZones(protocol(ticketingContract, ticketingCodecs))],
+  projections: ({ statement }) => [statement, ticketingHistory],
+  statementLines: ticketingStatementLines,
+  options: paymentOptions,
+  plugins: async () => (await import("./routes.ts")).plugins,
+  site: async (directory) => (await import("./site/site-plugin.ts")).theatreSite(directory),
+  screens: "theatre",
+  commands: {
+    heading: "Sell tickets:",
+    modules: [
+      { names: ["shows", "hold", "buy", "release"], load: () => import("./cli/ticket-commands.ts") },
+      { names: ["announce"], load: () => import("./cli/announce-command.ts") },
+      { names: ["takings"], load: () => import("./cli/takings-command.ts") },
+      { names: ["queue"], load: () => import("./cli/queue-command.ts") },
+    ],
+  },
+  demo: theatreDemo,
+  firstSteps: ({ url, tool, site }) => [
+    `${url}/${site === undefined ? "" : "staff/"}#theatre in a browser: build the hall, announce a show`,
+    `${tool} shows`,
+  ],
+  subjects: [seatSubject],
+});

@@ -1,0 +1,38 @@
+import { fromHome } from "@lockstep/host/options/home-path";
+import { checkedBy, type NodeOption } from "@lockstep/host/options/node-option";
+import type {} from "@lockstep/host/options/options";
+import { parsePaymentService } from "./payment-service.ts";
+
+declare module "@lockstep/host/options/options" {
+  interface NodeOptions {
+    /** Service that takes card payments (payment-service.ts); undefined for none. */
+    readonly payments?: string | undefined;
+    /** File with the secret key for that service. */
+    readonly paymentsKeyFile?: string | undefined;
+    /** File with the secrets that sign the service's webhook requests, one a line. */
+    readonly paymentsWebhookFile?: string | undefined;
+  }
+}
+
+export const paymentOptions: readonly NodeOption[] = [
+  {
+    flags: "--payments <service>",
+    help: "service that takes card payments for tickets: stripe; its guests come back to --public-url",
+    parse: checkedBy(parsePaymentService),
+    shared: "value",
+    check: ({ publicUrl }) =>
+      publicUrl === undefined
+        ? "--payments needs --public-url, the address to which guests come back after the payment"
+        : undefined,
+  },
+  {
+    flags: "--payments-key-file <path>",
+    help: "file with the secret key for the payment service; or set LOCKSTEP_PAYMENTS_KEY",
+    parse: fromHome,
+  },
+  {
+    flags: "--payments-webhook-file <path>",
+    help: "file with the signing secrets of the payment service's webhook, one a line; or set LOCKSTEP_PAYMENTS_WEBHOOK",
+    parse: fromHome,
+  },
+];

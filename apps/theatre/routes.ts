@@ -1,0 +1,18 @@
+import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import { ProofOfWork } from "./documents/proof-of-work.ts";
+import { proofRoutes } from "./documents/proof-routes.ts";
+import { ticketMetrics } from "./documents/ticket-metrics.ts";
+import { ticketRoutes } from "./documents/ticket-routes.ts";
+import { undeliveredEmails } from "./emails/undelivered-emails.ts";
+import { payments } from "./payments/payments-plugin.ts";
+import { moneyRoutes } from "./staff/money-routes.ts";
+
+/** Routes of the ticket office, beside those of its contracts and its public site. */
+export const plugins: readonly GatewayPlugin[] = [
+  payments,
+  ticketRoutes,
+  proofRoutes((secret) => new ProofOfWork(secret)),
+  ticketMetrics,
+  async (app) => void app.emailSections?.push(undeliveredEmails(app.cluster)),
+  moneyRoutes,
+];

@@ -1,0 +1,218 @@
+import { writeFileSync } from "node:fs";
+import type {} from "../payments/payment-options.ts"; // NodeOptions.payments
+import { join } from "node:path";
+import { LockstepClient } from "../client/index.ts";
+import type { ApplicationNode } from "@lockstep/host/application-node";
+import { makeDirectory } from "@lockstep/test-kit/processes/program";
+import { Stripe } from "stripe";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { runPayments } from "../payments/payment-runner.ts";
+import { StripeProvider } from "../payments/stripe/stripe-provider.ts";
+import { type ApiKey, signedBy, startPublicNode } from "../../host/test/public-node.ts";
+import { SiteVisitor } from "./site-visitor.ts";
+import { STRIPE_KEY, TestStripeServer } from "./stripe-server.ts";
+import { application } from "../application.ts";
+
+const accountId = 1;
+const [OLD_SECRET, NEW_SECRET] = ["whsec_old", "whsec_new"];
+/** Time for a node to start, with its demo, on a busy machine. */
+const START_MS_MAX = 300_000;
+const PATIENCE = { timeout: 60_000, interval: 20 };
+
+let stripe: TestStripeServer;
+let node: ApplicationNode;
+let operator: ApiKey;
+let client: LockstepClient;
+beforeAll(async () => {
+  stripe = await TestStripeServer.start();
+  const secrets = makeDirectory();
+  writeFileSync(join(secrets, "key"), `${STRIPE_KEY}\n`);
+  writeFileSync(join(secrets, "webhook"), `${OLD_SECRET}\n${NEW_SECRET}\n`);
+  ({ node, operator } = await startPublicNode(application, {
+    payments: `stripe@${stripe.url}`,
+    paymentsKeyFile: join(secrets, "key"),
+    paymentsWebhookFile: join(secrets, "webhook"),
+  }));
+  client = new LockstepClient({ urls: node.url, ...operator });
+}, START_MS_MAX);
+afterAll(async () => {
+  client.close();
+  await node.stop();
+  stripe.close();
+});
+
+/** Holds a seat and asks for its payment. */
+async function order(): Promise<{
+  readonly holdId: string;
+  readonly paymentId: string;
+  readonly amount: number;
+}> {
+  const wish = { showId: 1, accountId, seatCount: 1, attributesAllowed: [], together: "row" } as const;
+  const { holdId } = await client.command("ticketing.hold-best-available", wish);
+  return client.command("ticketing.request-payment", { holdId });
+}
+
+async function pageOf(paymentId: string): Promise<string | undefined> {
+  const url = `/v1/ticketing/payment-page?paymentId=${paymentId}`;
+  const answer = await node.gateway.app.inject({ url, headers: signedBy(operator, "GET", url) });
+  return answer.json<{ url?: string }>().url;
+}
+
+async function deliver(type: string, object: object, secret = NEW_SECRET, sentMs?: number): Promise<number> {
+  const notice = stripe.noticeOf(type, object, secret, sentMs);
+  return (await node.gateway.app.inject({ method: "POST", url: "/webhooks/stripe", ...notice })).statusCode;
+}
+
+const statusOf = async (paymentId: string): Promise<string> =>
+  (await client.query("ticketing.payment", { paymentId })).status;
+
+/** Chooses a seat on the site and goes on to the payment. @returns the address of the payment */
+async function goToPayment(guest: SiteVisitor, mail: string): Promise<string> {
+  await guest.submit("/shows/1/hold", { count: "1" });
+  const [, total = ""] = /name="total" value="(\d+)"/.exec((await guest.open("/cart")).body) ?? [];
+  return guest.submit("/cart/pay", { name: "Ann Lee", mail, total });
+}
+
+test("a guest pays on Stripe's page and comes back to the tickets", async () => {
+  const guest = new SiteVisitor(node);
+  const paying = await goToPayment(guest, "ann@example.org");
+  const paymentId = paying.replace("/payments/", "");
+  const { body } = await guest.open(paying);
+  const session = stripe.sessionOf(paymentId);
+  expect(body).toContain(`content="0; url=${session.url}"`);
+  expect(session).toMatchObject({
+    amount_total: (await client.query("ticketing.payment", { paymentId })).amount,
+    currency: "usd",
+    customer_email: "ann@example.org",
+    success_url: `https://tickets.theatre.example${paying}?paid`,
+  });
+  expect(await deliver("checkout.session.completed", stripe.pay(paymentId))).toBe(200);
+  expect((await guest.open(`${paying}?paid`)).headers.location).toBe("/tickets?said=thanks");
+});
+
+test("a guest who leaves Stripe's page can go on there, or take the seats back to the cart", async () => {
+  const guest = new SiteVisitor(node);
+  const paying = await goToPayment(guest, "ben@example.org");
+  const { body } = await guest.open(`${paying}?back`);
+  const session = stripe.sessionOf(paying.replace("/payments/", ""));
+  expect(body).not.toContain('http-equiv="refresh"');
+  expect(body).toContain(`href="${session.url}"`);
+  expect(await guest.submit(`${paying}/give-up`)).toBe("/cart");
+  expect(session.status).toBe("expired");
+  expect((await guest.open("/cart")).body).toContain('action="/cart/pay"');
+});
+
+test("a guest waits for Stripe's page while Stripe does not answer", async () => {
+  const guest = new SiteVisitor(node);
+  const paying = await goToPayment(guest, "cy@example.org");
+  stripe.isDown = true;
+  expect((await guest.open(paying)).body).toContain('http-equiv="refresh" content="2"');
+  stripe.isDown = false;
+  expect((await guest.open(paying)).body).toContain('content="0; url=https://checkout.stripe.com/');
+});
+
+test("notices count with the old and the new secret, and not unsigned, changed or minutes late", async () => {
+  const { paymentId } = await order();
+  await pageOf(paymentId);
+  const session = stripe.pay(paymentId);
+  expect(await deliver("checkout.session.completed", session, "whsec_other")).toBe(401);
+  expect(await deliver("checkout.session.completed", session, NEW_SECRET, Date.now() - 600_000)).toBe(401);
+  expect(await statusOf(paymentId)).toBe("requested");
+  expect(await deliver("checkout.session.completed", session, OLD_SECRET)).toBe(200);
+  expect(await deliver("checkout.session.completed", session)).toBe(200); // Stripe repeats notices.
+  expect(await statusOf(paymentId)).toBe("bought");
+  expect(stripe.refunds.filter((refund) => refund.payment_intent === session.payment_intent)).toEqual([]);
+});
+
+test("a notice about another cluster's payment changes nothing", async () => {
+  const { paymentId } = await order();
+  await pageOf(paymentId);
+  const foreign = { ...stripe.pay(paymentId), metadata: { lockstep: "other", payment: paymentId } };
+  expect(await deliver("checkout.session.completed", foreign)).toBe(200);
+  expect(await statusOf(paymentId)).toBe("requested");
+});
+
+test("money that arrives for released seats goes back once", async () => {
+  const { paymentId, holdId, amount } = await order();
+  await pageOf(paymentId);
+  await client.command("ticketing.release-hold", { holdId });
+  const { payment_intent } = stripe.pay(paymentId);
+  await deliver("checkout.session.completed", stripe.sessionOf(paymentId));
+  expect(await statusOf(paymentId)).toBe("refunded");
+  const refunded = (): number[] =>
+    stripe.refunds.filter((each) => each.payment_intent === payment_intent).map((each) => each.amount);
+  await vi.waitFor(() => expect(refunded()).toEqual([amount]), PATIENCE);
+  const due = async () => (await client.query("ticketing.due-payments", {})).refunds;
+  await vi.waitFor(async () => expect(await due()).toEqual([]), PATIENCE);
+});
+
+/** Continues the work of the node's own provider, as the next leader does. */
+function takeOver(): StripeProvider {
+  const { port, hostname } = new URL(stripe.url);
+  const [session] = stripe.sessions.values();
+  return new StripeProvider({
+    stripe: new Stripe(STRIPE_KEY, { host: hostname, port, protocol: "http" }),
+    webhookSecrets: [],
+    cluster: session!.metadata["lockstep"]!,
+    office: client,
+    returnUrlOf: (paymentId) => `https://tickets.theatre.example/payments/${paymentId}`,
+    log: { warn: () => undefined, error: () => undefined },
+    lookMs: 10,
+  });
+}
+
+test("the next leader finds the same page, and learns of a payment whose notice was lost", async () => {
+  const { paymentId } = await order();
+  const url = await pageOf(paymentId);
+  const next = takeOver();
+  expect(await next.pageOf(paymentId)).toBe(url);
+  stripe.pay(paymentId);
+  const stop = runPayments(client, next);
+  await vi.waitFor(async () => expect(await statusOf(paymentId)).toBe("bought"), PATIENCE);
+  stop();
+});
+
+test("the page closes when the seats are free again", async () => {
+  const { paymentId, holdId } = await order();
+  await pageOf(paymentId);
+  await client.command("ticketing.release-hold", { holdId });
+  const stop = runPayments(client, takeOver());
+  await vi.waitFor(async () => expect(await statusOf(paymentId)).toBe("failed"), PATIENCE);
+  stop();
+  expect(stripe.sessionOf(paymentId).status).toBe("expired");
+});
+
+test("a refund is paid once, also when the next leader repeats it after days", async () => {
+  const { paymentId } = await order();
+  await pageOf(paymentId);
+  const { payment_intent: reference } = stripe.pay(paymentId);
+  const refund = { refundId: "900", paymentId, reference: reference!, amount: 100 };
+  expect(await takeOver().refund(refund)).toBe(true);
+  stripe.forgetKeys();
+  expect(await takeOver().refund(refund)).toBe(true);
+  expect(stripe.refunds.filter((each) => each.payment_intent === reference)).toHaveLength(1);
+});
+
+test("a refund that the guest's bank sends back is owed again, and the office pays it", async () => {
+  const { paymentId, amount } = await order();
+  await pageOf(paymentId);
+  const { payment_intent } = stripe.pay(paymentId);
+  await deliver("checkout.session.completed", stripe.sessionOf(paymentId));
+  const { firstTicketId } = await client.query("ticketing.payment", { paymentId });
+  await client.command("ticketing.return-tickets", { tickets: [{ ticketId: firstTicketId! }] });
+  const paid = await vi.waitFor(() => {
+    const refund = stripe.refunds.find((each) => each.payment_intent === payment_intent);
+    expect(refund).toBeDefined();
+    return refund!;
+  }, PATIENCE);
+  const owed = async () =>
+    (await client.query("ticketing.owed-money", {})).refunds.filter(
+      (refund) => refund.accountId === accountId,
+    );
+  await vi.waitFor(async () => expect(await owed()).toEqual([]), PATIENCE);
+  expect(await deliver("refund.failed", { ...paid, status: "failed" })).toBe(200);
+  expect(await owed()).toMatchObject([{ amount, isRefused: true }]);
+  await client.command("ticketing.pay-refund", { refundId: (await owed())[0]!.refundId });
+  expect(await deliver("refund.failed", { ...paid, status: "failed" })).toBe(200);
+  expect(await owed()).toEqual([]);
+});

@@ -1,0 +1,107 @@
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { makeDirectory } from "@lockstep/test-kit/processes/program";
+import { expect, test } from "vitest";
+import { type House, readHouse } from "../site/house.ts";
+import { html } from "@lockstep/host/pages/html";
+import type { Language } from "../site/language.ts";
+import { type Letterhead, ticketDocument } from "../documents/ticket-document.ts";
+
+/** Reads a house whose folder has these files. */
+function houseOf(files: Readonly<Record<string, string | Buffer>>): House {
+  const folder = makeDirectory();
+  for (const name of ["shows", "languages"]) mkdirSync(join(folder, name));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  return readHouse(folder);
+}
+
+const languageIn = ({ languages }: House, code: string): Language => languages.get(code)!;
+
+test("an empty folder is a house, and a missing one is named", () => {
+  expect(houseOf({})).toMatchObject({ name: "Theatre", language: "en", logo: undefined });
+  expect(() => readHouse("/nowhere/theatre")).toThrow("/nowhere/theatre: there is no such folder");
+});
+
+test.each([
+  ['{"colour": "red"}', 'colour is "red"; it takes a colour such as "#8a1c3b"'],
+  ['{"timeZone": "Berlin"}', 'timeZone is "Berlin"; it takes a place, such as "Europe/Berlin"'],
+  ['{"color": "#8a1c3b"}', '"color" is none of name'],
+  ['{"links": [{"text": "Imprint", "url": "javascript:alert(1)"}]}', "links is"],
+  ['{"frames": ["*"]}', "frames is"],
+  ['{"language": "it"}', 'there are no texts for the language "it"'],
+  ["[]", "it takes an object"],
+  ["{", "site.json: "],
+])("settings that a house cannot have are refused with their reason: %s", (settings, reason) => {
+  expect(() => houseOf({ "site.json": settings })).toThrow(reason);
+});
+
+test("a file adds a language or changes words of one; what it lacks appears in English", () => {
+  const house = houseOf({
+    "languages/it.json": '{"language": "Italiano", "programme": "Programma"}',
+    "languages/de.json": '{"programme": "Kalender"}',
+  });
+  const italian = languageIn(house, "it");
+  expect([italian.name, italian.say("programme"), italian.say("stage")]).toEqual([
+    "Italiano",
+    "Programma",
+    "Stage",
+  ]);
+  expect(languageIn(house, "de").say("programme")).toBe("Kalender");
+  expect(languageIn(house, "de").say("stage")).toBe("Bühne");
+});
+
+test("texts and pictures belong to all dates of a show, by its name", () => {
+  const house = houseOf({
+    "shows/la-boheme.txt": "An opera.",
+    "shows/la-boheme.de.txt": "Eine Oper.",
+    "shows/la-boheme.jpg": "",
+  });
+  expect(["en", "de"].map((code) => house.textOf("La Bohème", languageIn(house, code)))).toEqual([
+    "An opera.",
+    "Eine Oper.",
+  ]);
+  expect(house.pictureOf("La Bohème")?.type).toBe("image/jpeg");
+  expect(house.pictureOf("Tosca")).toBeUndefined();
+});
+
+test("a font in the folder prints the tickets, for alphabets that the usual font lacks", async () => {
+  const slanted = "@fontsource/dejavu-sans/files/dejavu-sans-latin-400-italic.woff";
+  const font = readFileSync(createRequire(import.meta.url).resolve(slanted));
+  const { name, colour, printedFont } = houseOf({ "font.woff": font });
+  const ticket = {
+    show: "学生",
+    when: "",
+    startsAt: 0,
+    hall: "",
+    place: "",
+    facts: [],
+    code: "1",
+    ticketId: "1",
+  };
+  const fontsOf = async (house: Letterhead): Promise<string[]> =>
+    (await ticketDocument(house, [ticket])).toString("latin1").match(/\+DejaVuSans[\w-]*/g)!;
+  expect(new Set(await fontsOf({ name, colour, font: printedFont }))).toEqual(
+    new Set(["+DejaVuSans-Oblique"]),
+  );
+  expect(await fontsOf({ name, colour })).toContain("+DejaVuSans-Bold");
+});
+
+test("amounts and numbers of people are written as in each language", () => {
+  const house = houseOf({});
+  const euros = { code: "EUR", decimals: 2 };
+  const german = languageIn(house, "de");
+  expect(german.money(123_450, euros)).toBe("1.234,50\u00a0€");
+  expect(german.money(300, { code: "TOKEN", decimals: 0 })).toBe("300 TOKEN");
+  expect([1, 2].map((count) => german.say("freePlaces", { count }))).toEqual([
+    "1 Platz frei",
+    "2 Plätze frei",
+  ]);
+  expect(languageIn(house, "fr").say("freePlaces", { count: 0 })).toBe("0 place libre");
+});
+
+test("text in a page stays text", () => {
+  const name = `<img src=x onerror="alert('&')">`;
+  expect(html`<p title="${name}">${[name, undefined, false, 0]}</p>`.text).not.toMatch(/<img|"alert|'/);
+  expect(html`${html`<b>${"a & b"}</b>`}`.text).toBe("<b>a &#38; b</b>");
+});

@@ -1,0 +1,191 @@
+import {
+  type exchange,
+  inDecimals,
+  LockstepError,
+  type Market,
+  Markets,
+  writeAmount,
+} from "../client/index.ts";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import { firstAccount } from "@lockstep/cli/connection/first-account";
+import { positiveInteger } from "@lockstep/cli/input/positive-integer";
+import { refusalText } from "@lockstep/cli/output/rejection-text";
+
+interface CancelOptions {
+  readonly all?: true;
+  readonly market?: string;
+  readonly account?: number;
+}
+
+interface AmendOptions {
+  readonly price?: string;
+  readonly quantity?: string;
+  readonly trigger?: string;
+  readonly trail?: string;
+  readonly account?: number;
+}
+
+interface OrderOptions {
+  readonly price?: string;
+  readonly stop?: string;
+  readonly takeProfit?: string;
+  readonly account?: number;
+  readonly ioc?: true;
+  readonly fok?: true;
+  readonly postOnly?: true;
+  readonly clientOrderId?: string;
+}
+
+/** Adds the commands for orders. Prices and quantities are decimals here, and ticks and lots in the services. */
+export function addOrderCommands(program: Command, cluster: NamedCluster): void {
+  program
+    .command("order")
+    .description("place an order; without --price it is a market order")
+    .argument("<side>", "buy or sell", oneOf("buy", "sell"))
+    .argument("<market>", "symbol or id")
+    .argument("<quantity>", "decimal, in the base asset")
+    .option("--price <decimal>", "limit price, in the quote asset")
+    .addOption(
+      new Option(
+        "--stop <price>",
+        "wait until a trade has this price or a worse one, to limit a loss",
+      ).conflicts("takeProfit"),
+    )
+    .option("--take-profit <price>", "wait until a trade has this price or a better one")
+    .option("--account <id>", "account to trade for; default: your first one", positiveInteger)
+    .addOption(new Option("--ioc", "immediate or cancel").conflicts("fok"))
+    .option("--fok", "fill or kill")
+    .option("--post-only", "reject the order if it would trade at once")
+    .option("--client-order-id <id>", "your own number for the order; repeating it returns the first result")
+    .action(async (side: exchange.Side, symbol: string, quantity: string, options: OrderOptions) => {
+      const client = await cluster.gatewayClient();
+      const market = (await Markets.load(client)).market(symbol);
+      const isMarket = options.price === undefined;
+      const placed = client.command("exchange.place-order", {
+        accountId: options.account ?? (await firstAccount(client)),
+        marketId: market.marketId,
+        side,
+        type: isMarket ? "market" : "limit",
+        timeInForce: options.fok
+          ? "fillOrKill"
+          : options.ioc || isMarket
+            ? "immediateOrCancel"
+            : "goodTillCancelled",
+        selfTradePrevention: "cancelNewest",
+        postOnly: options.postOnly ?? false,
+        quantityLots: market.lots(quantity),
+        ...triggerOf(market, options),
+        ...(options.price === undefined ? {} : { priceTicks: market.ticks(options.price) }),
+        ...(options.clientOrderId === undefined ? {} : { clientOrderId: options.clientOrderId }),
+      });
+      const order = await inUnitsOf(market, side, placed);
+      const executed = market.quantity(order.executedLots);
+      const open = market.quantity(order.remainingLots);
+      const amount = `${writeAmount(market.quote, order.quoteAmount)} ${market.quote.code}`;
+      const status = order.reason === undefined ? order.status : `${order.status} (${spaced(order.reason)})`;
+      console.log(
+        `order ${order.orderId}: ${status}, ${executed} executed for ${amount}, ${open} open (position ${client.lastPosition})`,
+      );
+    });
+
+  program
+    .command("cancel")
+    .description("cancel an order, or all orders of an account")
+    .argument("[orderId]", "number of the order")
+    .option("--all", "cancel every open order of the account")
+    .option("--market <market>", "with --all: only orders in this market")
+    .option("--account <id>", "account of the order; default: your first one", positiveInteger)
+    .action(async (orderId: string | undefined, options: CancelOptions) => {
+      const { market } = options;
+      if ((orderId === undefined) !== (options.all === true)) {
+        throw new InvalidArgumentError("name an order, or add --all");
+      }
+      if (orderId !== undefined && market !== undefined) {
+        throw new InvalidArgumentError("--market needs --all");
+      }
+      const client = await cluster.gatewayClient();
+      const accountId = options.account ?? (await firstAccount(client));
+      const trader = inDecimals(client);
+      if (orderId === undefined) {
+        const { orderCount } = await trader.command("exchange.cancel-all-orders", { accountId, market });
+        console.log(`${orderCount} ${orderCount === 1 ? "order" : "orders"} cancelled`);
+        return;
+      }
+      const { cancelled, executed } = await trader.command("exchange.cancel-order", { accountId, orderId });
+      console.log(`order ${orderId}: ${cancelled} cancelled, ${executed} executed before`);
+    });
+
+  program
+    .command("amend")
+    .description(
+      "change an open order; it keeps its place in the queue only if its quantity falls and its price stays",
+    )
+    .argument("<orderId>", "number of the order")
+    .option("--price <decimal>", "new limit price")
+    .option("--quantity <decimal>", "new total quantity, including the executed part")
+    .option("--trigger <decimal>", "new trigger price of a stop or take-profit order that waits")
+    .option("--trail <decimal>", "new distance of a trailing stop to the best price so far")
+    .option("--account <id>", "account of the order; default: your first one", positiveInteger)
+    .action(async (orderId: string, options: AmendOptions) => {
+      const { price, quantity, trigger, trail } = options;
+      if ((price ?? quantity ?? trigger ?? trail) === undefined) {
+        throw new InvalidArgumentError("name the change: --price, --quantity, --trigger or --trail");
+      }
+      const client = await cluster.gatewayClient();
+      const accountId = options.account ?? (await firstAccount(client));
+      const order = { accountId, orderId };
+      const { marketId, side, quantityLots } = await client.query("exchange.order", order);
+      const market = (await Markets.load(client)).market(marketId);
+      const amended = await inUnitsOf(
+        market,
+        side,
+        inDecimals(client).command("exchange.amend-order", {
+          ...order,
+          price,
+          triggerPrice: trigger,
+          trailing: trail,
+          ...(quantity === undefined ? { quantityLots } : { quantity }),
+        }),
+      );
+      const { keptPriority, status, remaining, triggerPrice } = amended;
+      const place = keptPriority ? "kept its place" : "has a new place in the queue";
+      const isWaiting = triggerPrice !== undefined;
+      console.log(
+        `order ${orderId}: ${status}, ${amended.quantity} at ${amended.price}, ${remaining} open; it ${isWaiting ? `waits for ${triggerPrice}` : place}`,
+      );
+    });
+}
+
+function triggerOf(market: Market, { stop, takeProfit }: OrderOptions): object {
+  if (stop !== undefined) return { trigger: "stop", triggerPriceTicks: market.ticks(stop) };
+  if (takeProfit === undefined) return {};
+  return { trigger: "takeProfit", triggerPriceTicks: market.ticks(takeProfit) };
+}
+
+/** Waits for the answer. A refusal gets its prices, quantities and amounts in decimals. */
+async function inUnitsOf<Answer>(market: Market, side: string, answer: Promise<Answer>): Promise<Answer> {
+  const paidIn = side === "buy" ? market.quote : market.base;
+  try {
+    return await answer;
+  } catch (error) {
+    if (!(error instanceof LockstepError)) throw error;
+    const text = refusalText(error, {
+      price: (ticks) => `${market.price(ticks)} ${market.quote.code}`,
+      quantity: (lots) => `${market.quantity(lots)} ${market.base.code}`,
+      amount: (minorUnits) => `${writeAmount(paidIn, minorUnits)} ${paidIn.code}`,
+    });
+    throw new Error(text, { cause: error });
+  }
+}
+
+/** Writes `noLiquidity` as `no liquidity`. */
+const spaced = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+
+function oneOf(...choices: string[]): (text: string) => string {
+  return (text) => {
+    const choice = text.toLowerCase();
+    if (!choices.includes(choice)) throw new InvalidArgumentError(`it takes ${choices.join(" or ")}`);
+    return choice;
+  };
+}

@@ -1,0 +1,62 @@
+import { entitiesWithId, idFrom, type Subject } from "@lockstep/cluster/time-travel/subject";
+import { protocol } from "@lockstep/domain/contract/protocol";
+import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
+import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
+import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
+import { exchangeCodecs } from "@lockstep/domain/exchange/exchange-messages";
+import { createExchange } from "@lockstep/domain/exchange/exchange-service";
+import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statement-lines";
+import { positions } from "@lockstep/domain/exchange/positions/positions";
+import { defineFeature, type Feature } from "@lockstep/host/feature";
+import { booksReport } from "./books-report.ts";
+import { tradingDemo } from "./demo/demo.ts";
+import { marketUnit } from "./markets/market-unit.ts";
+
+/** Heading of the exchange's commands in `lockstep --help`. */
+export const TRADING_COMMANDS = "Trade, and run markets:";
+
+const orderSubject: Subject = {
+  name: "order",
+  argument: "<id>",
+  description: "an order, open or remembered",
+  entities: (text) => ({
+    ...entitiesWithId("exchange", "order", text),
+    answer: { field: "orderId", value: idFrom(text) },
+  }),
+};
+
+/** The exchange: markets, orders, trades and positions. */
+export const trading: Feature = defineFeature({
+  name: "trading",
+  needs: ["accounts"],
+  services: ({ ledger, isCompiled }) => [
+    createExchange(ledger, isCompiled ? CoreMemory.reserve() : undefined),
+  ],
+  protocols: [protocol(exchangeContract, exchangeCodecs)],
+  projections: ({ statement }) => [exchangeHistory, statement, positions],
+  statementLines: exchangeStatementLines,
+  units: [marketUnit],
+  screens: "trading",
+  commands: {
+    heading: TRADING_COMMANDS,
+    modules: [
+      {
+        names: ["markets", "book", "order", "cancel", "amend", "balances"],
+        load: () => import("./cli/market-commands.ts"),
+      },
+      {
+        names: ["orders", "closed-orders", "fills", "trades", "candles"],
+        load: () => import("./cli/trading-list-commands.ts"),
+      },
+      { names: ["calendar"], load: () => import("./cli/calendar-commands.ts") },
+      { names: ["import"], load: () => import("./cli/import-commands.ts") },
+    ],
+  },
+  demo: tradingDemo,
+  firstSteps: ({ url, developmentKey, tool }) => [
+    `curl -s ${url}/v1/exchange/markets -H 'X-Lockstep-Key: ${developmentKey}'`,
+    `${tool} book BTC-USD`,
+  ],
+  report: booksReport,
+  subjects: [orderSubject],
+});
