@@ -49,12 +49,12 @@ export const importRules: readonly ImportRule[] = [
       "fix/codec/*", // Messages as FIX clients write them.
       "fix/dictionary/fields",
       "gateway/http/bare-route", // Shows what the gateway's plugins cost.
-      "host/jetstream/node-log", // A floor whose log is where an application's may be.
+      "host/jetstream/node-log", // A baseline whose log is where an application's may be.
       "node:*",
       "autocannon",
       "commander",
       "echarts/*",
-      "fastify", // The floor that HTTP is measured against.
+      "fastify", // The baseline that HTTP is measured against.
       "hdr-histogram-js",
       "nodejs-order-book", // Another engine, to compare with.
       "playwright-core", // The browser in which the page is measured.

@@ -9,12 +9,12 @@ import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
 import { encoders, Liquidity, Side } from "@lockstep/domain/exchange/exchange-messages";
 import { startCluster } from "./bench/cluster-processes.ts";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
-import { setUpFloor } from "./floors/floor-setup.ts";
+import { setUpVenue } from "./orders/venue-setup.ts";
 import { LatencyRecorder, type LatencySummary } from "./bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "./bench/bench.ts";
 import { machineLine } from "./bench/machine.ts";
 import { REFERENCE_PRICE_TICKS } from "./orders/market-orders.ts";
-import type { TradingFloor } from "./orders/order-flow.ts";
+import type { TradingVenue } from "./orders/order-flow.ts";
 import { latencyCells, latencyHeads, thousands } from "./bench/report.ts";
 import { table } from "./bench/table.ts";
 
@@ -50,23 +50,23 @@ export async function measureHistory(
 ): Promise<FiguresOf<HistoryReport>> {
   const cluster = await startCluster(workplace, 1, options.nodeFlags);
   const client = cluster.client();
-  const floor = await setUpFloor(client, { markets: MARKETS, accounts: options.accounts });
+  const venue = await setUpVenue(client, { markets: MARKETS, accounts: options.accounts });
   const position = (await cluster.status(1))!.appliedPosition;
   client.stop();
   await cluster.terminate(1);
   tell(`${thousands(options.fills)} fills of ${options.accounts} accounts`);
-  await writeFills(join(cluster.directoryOf(1), "history"), floor, options.fills, position);
+  await writeFills(join(cluster.directoryOf(1), "history"), venue, options.fills, position);
   await cluster.startNodes(1);
   await cluster.leader();
   tell(`${options.requests} requests of each query by turns`);
-  const queries = await ask(cluster.urlOf(1), floor, options.requests);
+  const queries = await ask(cluster.urlOf(1), venue, options.requests);
   return { queries };
 }
 
 /** Replaces a stopped node's history, as if so many fills had happened up to a position of its log. */
 async function writeFills(
   directory: string,
-  { accountIds, marketIds }: TradingFloor,
+  { accountIds, marketIds }: TradingVenue,
   fills: number,
   positions: number,
 ): Promise<void> {
@@ -123,7 +123,7 @@ async function writeFills(
 /** Sends one request after the other, each query in turn. */
 async function ask(
   url: string,
-  { accountIds }: TradingFloor,
+  { accountIds }: TradingVenue,
   requests: number,
 ): Promise<readonly QueryMeasurement[]> {
   const fillsOf = (turn: number): string =>

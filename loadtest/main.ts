@@ -31,7 +31,7 @@ import { soakText } from "./soak/soak-report.ts";
 import { measureWs } from "./gateway/ws.ts";
 
 const program = new Command("loadtest").description(
-  "How fast it is, each beside a floor measured in the same run. loadtest/README.md tells how to read it.",
+  "How fast it is, each beside a baseline measured in the same run. loadtest/README.md tells how to read it.",
 );
 
 /** Adds a load, whose command prints the report. @param also does more with it */

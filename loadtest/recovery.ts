@@ -3,11 +3,11 @@ import type { NodeStatus } from "@lockstep/cluster/client/admin-messages";
 import type { SnapshotFacts } from "@lockstep/cluster/snapshots/snapshot-tasks";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { snapshotNode, startCluster } from "./bench/cluster-processes.ts";
-import { setUpFloor } from "./floors/floor-setup.ts";
+import { setUpVenue } from "./orders/venue-setup.ts";
 import type { Bench, FiguresOf, Report } from "./bench/bench.ts";
 import { machineLine } from "./bench/machine.ts";
 import { drawLap } from "./orders/market-orders.ts";
-import { OrderFlow, type TradingFloor } from "./orders/order-flow.ts";
+import { OrderFlow, type TradingVenue } from "./orders/order-flow.ts";
 import { pause } from "./bench/pause.ts";
 import { residentBytesOf } from "./bench/process-usage.ts";
 import { thousands } from "./bench/report.ts";
@@ -98,8 +98,8 @@ async function measureOne(
   const cluster = await startCluster(workplace, 1, nodeFlags, program);
   const client = cluster.client();
   tell(`opening ${markets} markets and funding ${accounts} accounts`);
-  const floor = await setUpFloor(client, { markets, accounts, shares: sharesOf(options) });
-  const send = sender(client, floor, liveOrders, commands);
+  const venue = await setUpVenue(client, { markets, accounts, shares: sharesOf(options) });
+  const send = sender(client, venue, liveOrders, commands);
   tell(`filling the books: ${liveOrders} orders`);
   await send(liveOrders);
   const filledAt = (await statusOf(client)).appliedPosition;
@@ -157,13 +157,13 @@ async function measureStart(cluster: ClusterProcesses, before: NodeStatus): Prom
 /** @returns a function that sends this number of commands of one endless flow and waits for their answers */
 function sender(
   client: ClusterClient,
-  floor: TradingFloor,
+  venue: TradingVenue,
   liveOrders: number,
   commands: number,
 ): (count: number) => Promise<void> {
-  const markets = floor.marketIds.length;
+  const markets = venue.marketIds.length;
   const lap = drawLap(Math.ceil(liveOrders / markets), Math.ceil((3 * commands) / markets));
-  const flow = new CountedFlow(lap, floor);
+  const flow = new CountedFlow(lap, venue);
   const generator = new RunGenerator({ client, flow, runCommands: 512, window: 32_768, rate: undefined });
   return async (count) => {
     flow.left = count;

@@ -37,7 +37,11 @@ export function sharedLogNode(address: string): NodeProgram {
 }
 
 /** Program of nodes whose service does nothing. */
-export const echoNode: NodeProgram = { script: "loadtest/dist/floors/floor-node.js", args: [], ready: READY };
+export const echoNode: NodeProgram = {
+  script: "loadtest/dist/baselines/baseline-node.js",
+  args: [],
+  ready: READY,
+};
 
 /** Program of nodes with the real services, but without writes to the disk. */
 export const logOffNode: NodeProgram = { ...echoNode, args: ["--exchange", "--log-off"] };

@@ -10,14 +10,14 @@ import {
   startCluster,
 } from "../bench/cluster-processes.ts";
 import type { LatencyPoint, LatencySummary } from "../bench/latency.ts";
-import { setUpFloor } from "../floors/floor-setup.ts";
+import { setUpVenue } from "../orders/venue-setup.ts";
 import { type HistoryLag, measureHistoryLag } from "./history-lag.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { measureLmdbCommit } from "../floors/lmdb-commit.ts";
+import { measureLmdbCommit } from "../baselines/lmdb-commit.ts";
 import { measureMatching } from "../matching/matching.ts";
 import { countOf, drawLap, type MarketOrders, type Mix, OrderKind } from "../orders/market-orders.ts";
-import { OrderFlow, type TradingFloor } from "../orders/order-flow.ts";
-import { measureDiskSync } from "../floors/disk-sync.ts";
+import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
+import { measureDiskSync } from "../baselines/disk-sync.ts";
 import { DiskWatch } from "../watches/disk-watch.ts";
 import { pause } from "../bench/pause.ts";
 import type { Pauses } from "../watches/pauses.ts";
@@ -189,8 +189,8 @@ async function measureExchange(
   const client = cluster.client();
   try {
     tell(`opening ${options.markets} markets and funding ${options.accounts} accounts`);
-    const floor = await setUpFloor(client, options);
-    return await measure({ client, cluster, workplace }, floor, lap, options, tell);
+    const venue = await setUpVenue(client, options);
+    return await measure({ client, cluster, workplace }, venue, lap, options, tell);
   } finally {
     client.stop();
     await cluster.stop();
@@ -207,11 +207,11 @@ async function measureEcho(
   const client = cluster.client();
   try {
     tell("the same commands to a service that only echoes");
-    const floor = {
+    const venue = {
       marketIds: Array.from({ length: options.markets }, (_, n) => n + 1),
       accountIds: Array.from({ length: options.accounts }, (_, n) => n + 1),
     };
-    return (await measure({ client, cluster, workplace }, floor, lap, options, tell)).main;
+    return (await measure({ client, cluster, workplace }, venue, lap, options, tell)).main;
   } finally {
     client.stop();
     await cluster.stop();
@@ -232,14 +232,14 @@ interface Measured {
 
 async function measure(
   stage: Stage,
-  floor: TradingFloor,
+  venue: TradingVenue,
   lap: MarketOrders,
   options: BinaryOptions,
   tell: (what: string) => void,
 ): Promise<Measured> {
   const { runCommands, window } = options;
   const { client } = stage;
-  const flow = new OrderFlow(lap, floor);
+  const flow = new OrderFlow(lap, venue);
   const generatorAt = (rate: number | undefined): RunGenerator =>
     new RunGenerator({ client, flow, runCommands, window, rate });
   tell(`filling the books: ${flow.openingCount} commands`);

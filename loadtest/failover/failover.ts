@@ -31,7 +31,7 @@ export interface Kill {
   readonly leaderId: number;
   /** Longest time without an answer around the kill. */
   readonly gapMs: number;
-  /** Floor of the gap: the time until the system closed the leader's sockets; `undefined` for a pause. */
+  /** Baseline of the gap: the time until the system closed the leader's sockets; `undefined` for a pause. */
   readonly closeMs: number | undefined;
   /** Latency of the command that waited longest. */
   readonly latencyMsMax: number;

@@ -6,7 +6,7 @@ import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
 import { machineLine } from "../bench/machine.ts";
 import { latencyHeads, loopsCells, refusedLines, usageHeads } from "../bench/report.ts";
 import { table } from "../bench/table.ts";
-import { type OpenedFloor, setUpFloor } from "../floors/floor-setup.ts";
+import { type OpenedVenue, setUpVenue } from "../orders/venue-setup.ts";
 import { BinaryFormat } from "../gateway/socket-frames.ts";
 import { SocketGenerator } from "../gateway/socket-generator.ts";
 import { drawLap } from "../orders/market-orders.ts";
@@ -66,14 +66,14 @@ async function measure(
   const [port] = (await firstOfFreePorts(1, 1)) as [number];
   const program = { ...exchangeNode, args: [...exchangeNode.args, "--fix-port", `${port}`] };
   const cluster = await startCluster(workplace, 1, options.nodeFlags, program);
-  const floor = await setUpFloor(cluster.client(), { markets: options.markets, accounts: sessions });
+  const venue = await setUpVenue(cluster.client(), { markets: options.markets, accounts: sessions });
   const answers = noAnswers();
   const window = Math.max(1, Math.floor(options.window / sessions));
   const url = `${cluster.urlOf(1).replace("http", "ws")}/v1/ws`;
   const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
   const format = new BinaryFormat(1);
   const open = (nth: number): Promise<ClosedLoop> => {
-    const { accountId, flow } = flowOf(floor, nth, sessions);
+    const { accountId, flow } = flowOf(venue, nth, sessions);
     return protocol === "fix"
       ? FixGenerator.open({ port, window, ...answers }, { accountId, flow, symbolOf: (n) => `SHARE${n}-USD` })
       : SocketGenerator.open({ url, headers, format, isEcho: false, window, ...answers }, flow);
@@ -86,7 +86,7 @@ async function measure(
 
 /** Gives each session an account and markets of its own, because a FIX session trades for one account. */
 function flowOf(
-  { accountIds, marketIds }: OpenedFloor,
+  { accountIds, marketIds }: OpenedVenue,
   index: number,
   of: number,
 ): { readonly accountId: number; readonly flow: OrderFlow } {

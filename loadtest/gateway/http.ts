@@ -1,9 +1,9 @@
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import autocannon from "autocannon";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
-import { measureDiskSync } from "../floors/disk-sync.ts";
+import { measureDiskSync } from "../baselines/disk-sync.ts";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
-import { setUpFloor } from "../floors/floor-setup.ts";
+import { setUpVenue } from "../orders/venue-setup.ts";
 import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import {
@@ -76,7 +76,7 @@ export async function measureHttp(
   const diskSyncUs = measureDiskSync(workplace.directory);
   const start = async (program: NodeProgram): Promise<Leader> => {
     const cluster = await startCluster(workplace, options.nodes, options.nodeFlags, program);
-    const bodies = await openFloor(cluster.client(), options.connections);
+    const bodies = await openVenue(cluster.client(), options.connections);
     const leaderId = await cluster.leader();
     return { pid: cluster.programOf(leaderId).pid, url: cluster.urlOf(leaderId), bodies };
   };
@@ -85,12 +85,12 @@ export async function measureHttp(
   const reply = await placeOne(url, bodies[0]);
   await fundDeveloper(url);
   const bare = await workplace.start({
-    script: "loadtest/dist/floors/bare-route-process.js",
+    script: "loadtest/dist/baselines/bare-route-process.js",
     args: [DEVELOPMENT_KEY, reply],
     ready: READY,
   });
   const plain = await workplace.start({
-    script: "loadtest/dist/floors/plain-route-process.js",
+    script: "loadtest/dist/baselines/plain-route-process.js",
     args: [reply],
     ready: READY,
   });
@@ -160,11 +160,11 @@ async function fundDeveloper(url: string): Promise<void> {
 }
 
 /** Opens one market and an account for each connection. @returns the two bodies of each connection, which alternate */
-async function openFloor(client: ClusterClient, connections: number): Promise<string[][]> {
+async function openVenue(client: ClusterClient, connections: number): Promise<string[][]> {
   try {
-    const floor = await setUpFloor(client, { markets: 1, accounts: connections });
-    const [marketId] = floor.marketIds;
-    return floor.accountIds.map((accountId, n) => {
+    const venue = await setUpVenue(client, { markets: 1, accounts: connections });
+    const [marketId] = venue.marketIds;
+    return venue.accountIds.map((accountId, n) => {
       return SIDES[n % 2].map((side) => placeOrderBody(accountId, marketId, side));
     });
   } finally {

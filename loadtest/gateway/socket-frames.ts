@@ -1,6 +1,6 @@
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { OrderKind } from "../orders/market-orders.ts";
-import type { OrderFlow, TradingFloor } from "../orders/order-flow.ts";
+import type { OrderFlow, TradingVenue } from "../orders/order-flow.ts";
 
 /** Binary subprotocol of the gateway, described in gateway/README.md. */
 export const SUBPROTOCOL = "lockstep.sbe.v1";
@@ -80,11 +80,11 @@ export class JsonFormat implements SocketFormat {
   readonly subprotocols: readonly string[] = [];
   readonly commandsPerFrame = 1;
 
-  constructor(private readonly floor: TradingFloor) {}
+  constructor(private readonly venue: TradingVenue) {}
 
   frameOf(flow: OrderFlow, firstId: number): string {
     flow.next();
-    const accountId = this.floor.accountIds[flow.account];
+    const accountId = this.venue.accountIds[flow.account];
     const clientOrderId = String(flow.clientOrderId);
     if (flow.kind === OrderKind.Cancel) {
       const body = { accountId, clientOrderId };
@@ -92,7 +92,7 @@ export class JsonFormat implements SocketFormat {
     }
     const body = {
       accountId,
-      marketId: this.floor.marketIds[flow.market],
+      marketId: this.venue.marketIds[flow.market],
       side: flow.side === 0 ? "buy" : "sell",
       type: "limit",
       timeInForce: flow.kind === OrderKind.Add ? "goodTillCancelled" : "immediateOrCancel",

@@ -1,10 +1,10 @@
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { startCluster } from "../bench/cluster-processes.ts";
-import { setUpFloor } from "../floors/floor-setup.ts";
+import { setUpVenue } from "../orders/venue-setup.ts";
 import { type LoopsMeasurement, measureLoops, noAnswers } from "../bench/closed-loops.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { drawLap, type MarketOrders } from "../orders/market-orders.ts";
-import { OrderFlow, type TradingFloor } from "../orders/order-flow.ts";
+import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
 import { READY, readyFacts } from "../bench/server-ready.ts";
 import { BinaryFormat, JsonFormat, type SocketFormat } from "./socket-frames.ts";
 import { SocketGenerator, type SocketLoad } from "./socket-generator.ts";
@@ -49,7 +49,7 @@ export async function measureWs(
   }
   const lap = drawLap(LIVE_ORDERS, LAP_COMMANDS);
   const echo = await workplace.start({
-    script: "loadtest/dist/floors/echo-socket-process.js",
+    script: "loadtest/dist/baselines/echo-socket-process.js",
     args: [],
     ready: READY,
   });
@@ -57,15 +57,15 @@ export async function measureWs(
   for (const name of ["binary", "json"] as const) {
     tell(`${name}: a new node, ${options.markets} markets, ${options.accounts} accounts`);
     const cluster = await startCluster(workplace, 1, options.nodeFlags);
-    const floor = await setUpFloor(cluster.client(), options);
-    const format = name === "binary" ? new BinaryFormat(options.commandsPerFrame) : new JsonFormat(floor);
+    const venue = await setUpVenue(cluster.client(), options);
+    const format = name === "binary" ? new BinaryFormat(options.commandsPerFrame) : new JsonFormat(venue);
     const url = `${cluster.urlOf(1).replace("http", "ws")}/v1/ws`;
     const server = cluster.programOf(1);
-    const exchange = await measure({ url, server, format, isEcho: false, lap, floor }, options);
+    const exchange = await measure({ url, server, format, isEcho: false, lap, venue }, options);
     await cluster.stop();
     tell(`${name}: a server that only echoes`);
     const echoUrl = readyFacts(echo.greeting).url;
-    const echoed = await measure({ url: echoUrl, server: echo, format, isEcho: true, lap, floor }, options);
+    const echoed = await measure({ url: echoUrl, server: echo, format, isEcho: true, lap, venue }, options);
     const ratioToEcho = exchange.commandsPerSecond / echoed.commandsPerSecond;
     formats.push({ format: name, exchange, echo: echoed, ratioToEcho });
   }
@@ -78,11 +78,11 @@ interface Subject {
   readonly format: SocketFormat;
   readonly isEcho: boolean;
   readonly lap: MarketOrders;
-  readonly floor: TradingFloor;
+  readonly venue: TradingVenue;
 }
 
 async function measure(subject: Subject, options: WsOptions): Promise<LoopsMeasurement> {
-  const { url, server, format, isEcho, lap, floor } = subject;
+  const { url, server, format, isEcho, lap, venue } = subject;
   const { connections, window } = options;
   const answers = noAnswers();
   const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
@@ -90,7 +90,7 @@ async function measure(subject: Subject, options: WsOptions): Promise<LoopsMeasu
   const generators = await Promise.all(
     Array.from({ length: connections }, (_, index) =>
       // Each connection has markets of its own, because commands of different connections arrive in any order.
-      SocketGenerator.open(load, new OrderFlow(lap, floor, { index, of: connections })),
+      SocketGenerator.open(load, new OrderFlow(lap, venue, { index, of: connections })),
     ),
   );
   return measureLoops(generators, answers, server, options);

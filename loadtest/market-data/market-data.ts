@@ -1,7 +1,7 @@
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { startCluster } from "../bench/cluster-processes.ts";
-import { type OpenedFloor, setUpFloor } from "../floors/floor-setup.ts";
+import { type OpenedVenue, setUpVenue } from "../orders/venue-setup.ts";
 import type { LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { drawLap } from "../orders/market-orders.ts";
@@ -67,11 +67,11 @@ export async function measureMarketData(
   tell(`a node, ${options.markets} markets, ${options.accounts} accounts`);
   const cluster = await startCluster(workplace, 1, options.nodeFlags);
   const clients = [cluster.client(), cluster.client()] as const;
-  const floor = await setUpFloor(clients[0], options);
+  const venue = await setUpVenue(clients[0], options);
   const lap = drawLap(LIVE_ORDERS, LAP_COMMANDS);
   const orders = new RunGenerator({
     client: clients[0],
-    flow: new OrderFlow(lap, floor),
+    flow: new OrderFlow(lap, venue),
     runCommands: RUN_COMMANDS,
     window: TRANSFERS_UNDER_WAY,
     rate: options.rate,
@@ -79,11 +79,11 @@ export async function measureMarketData(
   await orders.open();
   const load: Load = {
     cluster,
-    floor,
+    venue,
     orders,
     transfers: new RunGenerator({
       client: clients[1],
-      flow: new TransferFlow(floor.accountIds, floor.quoteAssetId),
+      flow: new TransferFlow(venue.accountIds, venue.quoteAssetId),
       runCommands: RUN_COMMANDS,
       window: TRANSFERS_UNDER_WAY,
       rate: undefined,
@@ -100,18 +100,18 @@ export async function measureMarketData(
 
 interface Load {
   readonly cluster: ClusterProcesses;
-  readonly floor: OpenedFloor;
+  readonly venue: OpenedVenue;
   readonly orders: RunGenerator;
   readonly transfers: RunGenerator;
 }
 
 async function measure(
-  { cluster, floor, orders, transfers }: Load,
+  { cluster, venue, orders, transfers }: Load,
   count: number,
   none: MarketDataMeasurement | undefined,
   options: MarketDataOptions,
 ): Promise<MarketDataMeasurement> {
-  const { marketIds } = floor;
+  const { marketIds } = venue;
   const gateway = cluster.urlOf(1);
   const url = `${gateway.replace("http", "ws")}/v1/ws`;
   const { intervalMs } = options;

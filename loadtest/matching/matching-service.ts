@@ -201,7 +201,7 @@ export function encodeFlow(flow: MarketOrders, clientOrderIds: boolean, furtherT
 }
 
 /**
- * Reads every field of the commands and does nothing else: the floor for the service.
+ * Reads every field of the commands and does nothing else: the baseline for the service.
  *
  * @returns a sum of the values, so that the runtime cannot leave the reading out
  */

@@ -93,7 +93,7 @@ export function matchingText({ machine, options, measurements }: MatchingReport)
     `           each with a book or a service of its own.`,
     `           bare book: typed arrays in, fills counted. Service: from SBE bytes through roles, rules, holds,`,
     `           matching, settlement and fees to encoded replies and events, as a node's records.`,
-    `           decode: reading every field of the same bytes, nothing else: the floor.`,
+    `           decode: reading every field of the same bytes, nothing else: the baseline.`,
     ...(first === undefined
       ? []
       : [

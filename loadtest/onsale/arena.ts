@@ -8,7 +8,7 @@ import {
   encoders as ticketingEncoders,
   TicketingClient,
 } from "@lockstep/domain/ticketing/ticketing-messages";
-import { done, PortChannel } from "../floors/floor-setup.ts";
+import { done, PortChannel } from "../orders/venue-setup.ts";
 import { Flood } from "./flood.ts";
 
 export const OPERATOR: Caller = { principalId: 1, roles: Role.Operator };

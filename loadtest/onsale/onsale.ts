@@ -6,7 +6,7 @@ import { drawnPlace } from "@lockstep/domain/ticketing/fairness/draw";
 import { type Message, TicketingClient } from "@lockstep/domain/ticketing/ticketing-messages";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { startCluster } from "../bench/cluster-processes.ts";
-import { done, PortChannel } from "../floors/floor-setup.ts";
+import { done, PortChannel } from "../orders/venue-setup.ts";
 import type { LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { xorshift } from "../orders/market-orders.ts";

@@ -13,12 +13,12 @@ import { MessagePattern } from "./message-pattern.ts";
 const PLAIN_ORDER_VERSION = 1;
 
 /** Markets and accounts that a flow trades with, by the ids that the cluster gave them. */
-export interface TradingFloor {
+export interface TradingVenue {
   readonly marketIds: readonly number[];
   readonly accountIds: readonly number[];
 }
 
-/** Share of the markets that a flow has when several share a floor: those whose index is `index` modulo `of`. */
+/** Share of the markets that a flow has when several share a venue: those whose index is `index` modulo `of`. */
 export interface FlowShare {
   readonly index: number;
   readonly of: number;
@@ -31,9 +31,9 @@ export interface FlowShare {
  */
 export class OrderFlow {
   kind = 0;
-  /** Index in the floor's accounts. */
+  /** Index in the venue's accounts. */
   account = 0;
-  /** Index in the floor's markets. */
+  /** Index in the venue's markets. */
   market: number;
   /** Client id of the order that is placed or cancelled; never repeated. */
   clientOrderId = 0;
@@ -46,12 +46,12 @@ export class OrderFlow {
 
   constructor(
     private readonly lap: MarketOrders,
-    private readonly floor: TradingFloor,
+    private readonly venue: TradingVenue,
     private readonly share: FlowShare = { index: 0, of: 1 },
   ) {
     this.market = share.index;
-    this.places = new Int32Array(floor.marketIds.length);
-    this.laps = new Int32Array(floor.marketIds.length);
+    this.places = new Int32Array(venue.marketIds.length);
+    this.laps = new Int32Array(venue.marketIds.length);
   }
 
   /** Number of commands until every market is at its place in the lap: market m of n has done m/n of it. */
@@ -82,7 +82,7 @@ export class OrderFlow {
 
   /** Encodes the command as its SBE message. */
   encode(output: Output): void {
-    const { accountIds, marketIds } = this.floor;
+    const { accountIds, marketIds } = this.venue;
     const isCancel = this.kind === OrderKind.Cancel;
     const pattern = isCancel ? cancelOrder : placeOrder;
     const at = pattern.claim(output);
@@ -119,7 +119,7 @@ export class OrderFlow {
     const round = this.laps[market];
     this.kind = lap.kinds[at];
     const order = this.kind === OrderKind.Cancel ? lap.targets[at] : at;
-    this.account = (order * 31 + market * 17 + round * 7) % this.floor.accountIds.length;
+    this.account = (order * 31 + market * 17 + round * 7) % this.venue.accountIds.length;
     // The id rises from command to command, as with real clients, wherever in the lap the market began.
     const turn = (round + 1) * lap.count + order - this.startOf(market);
     this.clientOrderId = 1 + turn * this.places.length + market;

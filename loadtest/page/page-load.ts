@@ -1,7 +1,7 @@
 import { launchChromium } from "./chromium.ts";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { startCluster } from "../bench/cluster-processes.ts";
-import { setUpFloor } from "../floors/floor-setup.ts";
+import { setUpVenue } from "../orders/venue-setup.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
@@ -19,7 +19,7 @@ export interface PageLoadOptions {
 
 export interface PageLoadReport extends Report<PageLoadOptions> {
   readonly bookChangesPerSecond: number;
-  /** The same page while its market is still: the floor. */
+  /** The same page while its market is still: the baseline. */
   readonly still: PageUsage;
   readonly busy: PageUsage;
   /** Book on the page and book of the exchange when nothing changes any more. */
@@ -44,10 +44,10 @@ export async function measurePageLoad(
   const cluster = await startCluster(workplace, 1, options.nodeFlags);
   const url = cluster.urlOf(1);
   const client = cluster.client();
-  const floor = await setUpFloor(client, { markets: 1, accounts: ACCOUNTS });
+  const venue = await setUpVenue(client, { markets: 1, accounts: ACCOUNTS });
   const orders = new RunGenerator({
     client,
-    flow: new OrderFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS), floor),
+    flow: new OrderFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS), venue),
     runCommands: RUN_COMMANDS,
     window: RUN_COMMANDS,
     rate: options.rate,

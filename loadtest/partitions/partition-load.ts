@@ -3,7 +3,7 @@ import { nodeWorld } from "@lockstep/cluster/client/node-world";
 import { readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import { TcpDialer } from "@lockstep/cluster/transport/tcp";
 import { Role } from "@lockstep/domain/contract/context";
-import { setUpFloor } from "../floors/floor-setup.ts";
+import { setUpVenue } from "../orders/venue-setup.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
@@ -20,9 +20,9 @@ const client = new ClusterClient({
   owner: { principalId: 0, roles: Role.Gateway },
   world: nodeWorld,
 });
-const floor = await setUpFloor(client, { markets: Number(markets), accounts: Number(accounts) });
+const venue = await setUpVenue(client, { markets: Number(markets), accounts: Number(accounts) });
 const lap = drawLap(100, 2_000);
-const flow = new OrderFlow(lap, floor);
+const flow = new OrderFlow(lap, venue);
 const generator = new RunGenerator({ client, flow, runCommands: 512, window: 64_512, rate: undefined });
 await generator.open();
 generator.start();

@@ -10,12 +10,12 @@ import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { createExchange } from "@lockstep/domain/exchange/exchange-service";
 import { snapshotNode, startCluster } from "../bench/cluster-processes.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
-import { type FloorSize, setUpFloor } from "../floors/floor-setup.ts";
+import { type VenueSize, setUpVenue } from "../orders/venue-setup.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
 import type { Workplace } from "../workplace.ts";
 
-export interface FlowSize extends FloorSize {
+export interface FlowSize extends VenueSize {
   readonly commands: number;
 }
 
@@ -65,7 +65,7 @@ export async function recordFlow(workplace: Workplace, size: FlowSize): Promise<
     args: [...program.args, "--no-history"],
   });
   const client = cluster.client();
-  const flow = new PortionedFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS), await setUpFloor(client, size));
+  const flow = new PortionedFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS), await setUpVenue(client, size));
   const generator = new RunGenerator({
     client,
     flow,

@@ -25,8 +25,8 @@ export interface RowsOptions extends FlowSize {
 export interface RowsReport extends Report<RowsOptions> {
   /** Medians of the rounds. */
   readonly rowsNs: number;
-  readonly floorNs: number;
-  readonly ratioToFloor: number;
+  readonly baselineNs: number;
+  readonly ratioToBaseline: number;
   /** Time in which a history that has missed events makes them anew from the log. */
   readonly replayNs: number;
 }
@@ -69,16 +69,16 @@ export async function measureRows(
     rmSync(directory, { recursive: true });
     return ns;
   };
-  const rounds: { rows: number; floor: number }[] = [];
+  const rounds: { rows: number; baseline: number }[] = [];
   for (let round = 1; round <= options.rounds; round++) {
     tell(`round ${round} of ${options.rounds}`);
     const rows = await time((store) => new History(store, definition, () => {}));
-    rounds.push({ rows, floor: await time((store) => new PlainPuts(store)) });
+    rounds.push({ rows, baseline: await time((store) => new PlainPuts(store)) });
   }
   return {
     rowsNs: median(rounds.map(({ rows }) => rows)),
-    floorNs: median(rounds.map(({ floor }) => floor)),
-    ratioToFloor: median(rounds.map(({ rows, floor }) => rows / floor)),
+    baselineNs: median(rounds.map(({ baseline }) => baseline)),
+    ratioToBaseline: median(rounds.map(({ rows, baseline }) => rows / baseline)),
     replayNs,
   };
 }
@@ -100,7 +100,7 @@ function timeWriter(writer: Writer, stretches: readonly EventStretch[], timedAft
   return (cpuNs() - beganNs) / commands;
 }
 
-/** The floor: it puts each batch's events into LMDB as one value, without reading them. */
+/** The baseline: it puts each batch's events into LMDB as one value, without reading them. */
 class PlainPuts implements Writer {
   gatheredBytes = 0;
   private readonly gathered: EventStretch[] = [];
@@ -127,21 +127,32 @@ function cpuNs(): number {
 }
 
 /** Formats the report for display. */
-export function rowsText({ machine, options, rowsNs, floorNs, ratioToFloor, replayNs }: RowsReport): string {
+export function rowsText({
+  machine,
+  options,
+  rowsNs,
+  baselineNs,
+  ratioToBaseline,
+  replayNs,
+}: RowsReport): string {
   return [
     `machine    ${machineLine(machine)}`,
     `method     the events of ${thousands(options.commands)} commands of the order flow, ${options.markets} markets, ${thousands(options.accounts)} accounts, in one process;`,
-    `           processor time of all threads; rows and floor by turns, the median of ${options.rounds} rounds`,
+    `           processor time of all threads; rows and baseline by turns, the median of ${options.rounds} rounds`,
     "",
     table(
-      ["", "ns a command", "ratio to floor"],
+      ["", "ns a command", "ratio to baseline"],
       [
-        ["the history makes rows of the events and commits them", thousands(rowsNs), ratioToFloor.toFixed(1)],
-        ["floor: LMDB stores the same events, a put for each batch", thousands(floorNs), ""],
+        [
+          "the history makes rows of the events and commits them",
+          thousands(rowsNs),
+          ratioToBaseline.toFixed(1),
+        ],
+        ["baseline: LMDB stores the same events, a put for each batch", thousands(baselineNs), ""],
         [
           "a history that is behind first replays the log",
           thousands(replayNs),
-          (replayNs / floorNs).toFixed(1),
+          (replayNs / baselineNs).toFixed(1),
         ],
       ],
     ),

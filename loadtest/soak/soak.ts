@@ -2,7 +2,7 @@ import { join } from "node:path";
 import type { NodeStatus, StateDigest } from "@lockstep/cluster/client/admin-messages";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
-import { setUpFloor } from "../floors/floor-setup.ts";
+import { setUpVenue } from "../orders/venue-setup.ts";
 import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { drawLap } from "../orders/market-orders.ts";
@@ -57,7 +57,7 @@ export interface SoakReport extends Report<SoakOptions> {
 
 const LOOK_SECONDS = 5;
 const TICK_SECONDS = 1;
-const FLOOR = { markets: 100, accounts: 1_000 };
+const VENUE = { markets: 100, accounts: 1_000 };
 const LIVE_ORDERS = 100;
 const LAP_COMMANDS_PER_ORDER = 20;
 const WINDOW = 32_768;
@@ -78,9 +78,9 @@ export async function measureSoak(
   const program = { ...exchangeNode, args: [...exchangeNode.args, ...given.split(" ")] };
   const cluster = await startCluster(workplace, nodes, nodeFlags, program);
   const client = cluster.client();
-  const floor = await setUpFloor(client, FLOOR);
+  const venue = await setUpVenue(client, VENUE);
   const lap = drawLap(LIVE_ORDERS, LIVE_ORDERS * LAP_COMMANDS_PER_ORDER);
-  const flow = new OrderFlow(lap, floor);
+  const flow = new OrderFlow(lap, venue);
   const rate = options.rate === 0 ? undefined : options.rate;
   const generator = new RunGenerator({ client, flow, runCommands: 512, window: WINDOW, rate });
   await generator.open();

@@ -15,12 +15,12 @@ import { measureWs } from "../gateway/ws.ts";
 // nothing; that everything is answered and nothing refused does.
 const short = { seconds: 1, warmupSeconds: 0.5, nodeFlags: [] };
 const quiet = (): void => {};
-const floor = { markets: 5, accounts: 20 };
+const venue = { markets: 5, accounts: 20 };
 const mix = { adds: 60, cancels: 30, takers: 10 };
 const binary = {
   ...short,
   nodes: 1,
-  ...floor,
+  ...venue,
   mix,
   liveOrders: 20,
   window: 2_048,
@@ -75,7 +75,7 @@ test("the HTTP load, beside routes without a cluster that answer alike", async (
 });
 
 test("the WebSocket load in both formats, beside an echo server", async () => {
-  const options = { ...short, ...floor, connections: 2, commandsPerFrame: 10, window: 100 };
+  const options = { ...short, ...venue, connections: 2, commandsPerFrame: 10, window: 100 };
   const report = await reportOf(measureWs, options, quiet);
   expect(report.formats.map(({ format }) => format)).toEqual(["binary", "json"]);
   for (const { exchange, echo } of report.formats) {
@@ -99,7 +99,7 @@ test("the FIX load, beside as many WebSockets with the same orders", async () =>
 });
 
 test("every subscriber to market data has the right book in the end", async () => {
-  const options = { ...short, ...floor, subscribers: [20], rate: 2_000, intervalMs: 50 };
+  const options = { ...short, ...venue, subscribers: [20], rate: 2_000, intervalMs: 50 };
   const report = await reportOf(measureMarketData, options, quiet);
   const [none, some] = report.measurements;
   expect(none!.heard).toBeUndefined();

@@ -7,5 +7,5 @@ test("the history's rows of a recorded flow, beside plain puts of its events", a
   const report = await reportOf(measureRows, options, () => {});
   expect(report.rowsNs).toBeGreaterThan(0);
   expect(report.replayNs).toBeGreaterThan(0);
-  expect(rowsText(report)).toContain("ratio to floor");
+  expect(rowsText(report)).toContain("ratio to baseline");
 });

@@ -5,7 +5,7 @@ import { OrderFlow } from "../orders/order-flow.ts";
 import { BinaryFormat, JsonFormat, type OnAnswer } from "../gateway/socket-frames.ts";
 
 const lap = drawLap(20, 400, { adds: 60, cancels: 30, takers: 10 });
-const floor = { marketIds: [1, 2], accountIds: [5, 6, 7] };
+const venue = { marketIds: [1, 2], accountIds: [5, 6, 7] };
 
 function answersOf(read: (onAnswer: OnAnswer) => void): [number, string][] {
   const answers: [number, string][] = [];
@@ -14,8 +14,8 @@ function answersOf(read: (onAnswer: OnAnswer) => void): [number, string][] {
 }
 
 test("a binary frame has each command as an item on an 8-byte boundary", () => {
-  const frame = new BinaryFormat(100).frameOf(new OrderFlow(lap, floor), 2 ** 33);
-  const expected = new OrderFlow(lap, floor);
+  const frame = new BinaryFormat(100).frameOf(new OrderFlow(lap, venue), 2 ** 33);
+  const expected = new OrderFlow(lap, venue);
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   let at = 0;
   for (let n = 0; n < 100; n++) {
@@ -47,20 +47,20 @@ test("binary answers are replies, rejections with schema and code, and errors wi
 });
 
 test("a JSON message has one command with its names", () => {
-  const format = new JsonFormat(floor);
-  const flow = new OrderFlow(lap, floor);
+  const format = new JsonFormat(venue);
+  const flow = new OrderFlow(lap, venue);
   const commands = Array.from({ length: 400 }, (_, n) => JSON.parse(format.frameOf(flow, n)) as Message);
   expect(commands.map(({ id }) => id)).toEqual(commands.map((_, n) => n));
   const names = commands.map(({ command }) => command);
   expect(new Set(names)).toEqual(new Set(["exchange.place-order", "exchange.cancel-order"]));
   const [first] = commands;
   expect(first.body).toMatchObject({ type: "limit", timeInForce: "goodTillCancelled", postOnly: false });
-  expect(floor.marketIds).toContain(first.body.marketId);
-  expect(floor.accountIds).toContain(first.body.accountId);
+  expect(venue.marketIds).toContain(first.body.marketId);
+  expect(venue.accountIds).toContain(first.body.accountId);
 });
 
 test("JSON answers are replies, rejections and errors; heartbeats answer nothing", () => {
-  const format = new JsonFormat(floor);
+  const format = new JsonFormat(venue);
   const messages = [
     { type: "reply", id: 1 },
     { type: "heartbeat", position: 5 },

@@ -14,11 +14,11 @@ import type { Service } from "@lockstep/domain/contract/context";
 import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
 
 /**
- * Process with a node without a gateway, for floors. By default its one service answers every command of the exchange
+ * Process with a node without a gateway, for baselines. By default its one service answers every command of the exchange
  * with the same reply and does nothing else: this measures the cluster itself. With --exchange it is the exchange; with
  * --log-off it writes nothing, which shows the cost of the disk. With --log its log is on NATS servers.
  *
- *     node floor-node.js --node ID --members ID=HOST:GATEWAY:CLIENT:PEER,… --data DIRECTORY [--exchange] [--log-off]
+ *     node baseline-node.js --node ID --members ID=HOST:GATEWAY:CLIENT:PEER,… --data DIRECTORY [--exchange] [--log-off]
  *     [--log URL]
  */
 const { values } = parseArgs({
@@ -76,7 +76,7 @@ class SwitchedOffLog extends MemoryLog {
 const dataDirectory = join(data, `node-${nodeId}`);
 mkdirSync(dataDirectory, { recursive: true });
 const silent = { info: () => {}, warn: () => {}, error: console.error };
-const onServers = { name: "floor", directory: dataDirectory, clusterId: 1, nodeId, logger: silent };
+const onServers = { name: "baseline", directory: dataDirectory, clusterId: 1, nodeId, logger: silent };
 const log = values.log === undefined ? undefined : await openNodeLog({ ...onServers, address: values.log });
 const running = await startNode({
   nodeId,

@@ -3,38 +3,38 @@ import { Role } from "@lockstep/domain/contract/context";
 import type { ClientChannel } from "@lockstep/domain/contract/service";
 import { type ClusterPort, Outcome } from "@lockstep/domain/contract/cluster-port";
 import { ExchangeClient } from "@lockstep/domain/exchange/exchange-messages";
-import { REFERENCE_PRICE_TICKS } from "../orders/market-orders.ts";
-import type { TradingFloor } from "../orders/order-flow.ts";
+import { REFERENCE_PRICE_TICKS } from "./market-orders.ts";
+import type { TradingVenue } from "./order-flow.ts";
 
-/** Principal that owns the floor's first account; the others follow. */
+/** Principal that owns the venue's first account; the others follow. */
 export const FIRST_PRINCIPAL_ID = 1_000;
 const OPERATOR = { principalId: 1, roles: Role.Operator };
 const TIMEOUT_MS = 30_000;
-/** Most commands under way while the floor is set up. */
+/** Most commands under way while the venue is set up. */
 const COMMANDS_AT_ONCE = 5_000;
 /** Money of each account, or less where so many accounts would have too much together. */
 const QUOTE_AMOUNT_MAX = 1_000_000_000_000;
 const QUOTE_AMOUNT_OF_ALL = 2 ** 52;
 const BASE_AMOUNT = 1_000_000_000;
 
-/** Size of the floor: as many principals as accounts, and markets, each with a base asset of its own and fees. */
-export interface FloorSize {
+/** Size of the venue: as many principals as accounts, and markets, each with a base asset of its own and fees. */
+export interface VenueSize {
   readonly markets: number;
   readonly accounts: number;
   /** Base assets, if the markets are to share fewer of them: each account gets money of every asset. */
   readonly shares?: number;
 }
 
-/** Trading floor that is ready: all markets have the same currency. */
-export interface OpenedFloor extends TradingFloor {
+/** Trading venue that is ready: all markets have the same currency. */
+export interface OpenedVenue extends TradingVenue {
   readonly quoteAssetId: number;
 }
 
 /**
- * Opens a trading floor through commands, as an operator would: assets, accounts with money of every asset, markets
+ * Opens a trading venue through commands, as an operator would: assets, accounts with money of every asset, markets
  * that charge makers and takers.
  */
-export async function setUpFloor(port: ClusterPort, size: FloorSize): Promise<OpenedFloor> {
+export async function setUpVenue(port: ClusterPort, size: VenueSize): Promise<OpenedVenue> {
   const channel = new PortChannel(port);
   const accounts = new AccountsClient(channel);
   const exchange = new ExchangeClient(channel);
@@ -91,7 +91,7 @@ export class PortChannel implements ClientChannel {
     return new Promise((resolve, reject) => {
       const onAnswer = (_tag: number, outcome: Outcome, bytes: Uint8Array): void => {
         if (outcome === Outcome.Replied) resolve(bytes.slice());
-        else reject(new Error(`no answer while the floor is set up: ${new TextDecoder().decode(bytes)}`));
+        else reject(new Error(`no answer while the venue is set up: ${new TextDecoder().decode(bytes)}`));
       };
       this.port.submit(OPERATOR, message, { timeoutMs: TIMEOUT_MS }, { onAnswer }, 0);
     });
@@ -118,7 +118,7 @@ export function done<Reply extends { readonly template: string }>(
   reply: Reply,
 ): Exclude<Reply, { readonly template: "Rejected" }> {
   if (reply.template === "Rejected") {
-    throw new Error(`a command that sets up the floor was rejected: ${JSON.stringify(reply)}`);
+    throw new Error(`a command that sets up the venue was rejected: ${JSON.stringify(reply)}`);
   }
   return reply as Exclude<Reply, { readonly template: "Rejected" }>;
 }

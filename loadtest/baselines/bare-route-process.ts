@@ -3,7 +3,7 @@ import { exchangeProtocol, PLACE_ORDER_URL } from "../orders/place-order.ts";
 import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
 
 /**
- * Process with the floor of the HTTP load test: the route that places orders, with the gateway's plugins, schema and
+ * Process with the baseline of the HTTP load test: the route that places orders, with the gateway's plugins, schema and
  * authentication, but without a cluster behind it.
  *
  *     node bare-route-process.js KEY REPLY

@@ -2,7 +2,7 @@ import { WebSocketServer } from "ws";
 import { SUBPROTOCOL } from "../gateway/socket-frames.ts";
 import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
 
-/** Process with the floor of the WebSocket load test: it sends every message back unchanged. */
+/** Process with the baseline of the WebSocket load test: it sends every message back unchanged. */
 const server = new WebSocketServer({
   host: "127.0.0.1",
   port: 0,

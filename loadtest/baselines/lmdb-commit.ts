@@ -14,7 +14,7 @@ const SECONDS = 2;
  * @returns the latencies of the process in the middle, by its median
  */
 export async function measureLmdbCommit(directory: string, processes: number): Promise<LatencySummary> {
-  const script = join(PROJECT, "loadtest/dist/floors/lmdb-commit-process.js");
+  const script = join(PROJECT, "loadtest/dist/baselines/lmdb-commit-process.js");
   const runs = Array.from({ length: processes }, async () => {
     const own = mkdtempSync(join(directory, "lmdb-commit-"));
     const args = [script, "--directory", own, "--seconds", `${SECONDS}`];

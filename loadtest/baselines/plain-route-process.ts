@@ -3,7 +3,7 @@ import { exchangeProtocol, PLACE_ORDER_URL } from "../orders/place-order.ts";
 import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
 
 /**
- * Process with the floor of the HTTP load test: Fastify without a plugin, and the route that places
+ * Process with the baseline of the HTTP load test: Fastify without a plugin, and the route that places
  * orders, which validates the same JSON and answers at once.
  *
  *     node plain-route-process.js REPLY
