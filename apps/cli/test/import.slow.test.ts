@@ -124,7 +124,7 @@ describe("an import of made up order flow", () => {
 });
 
 const hasHour = existsSync(messagesPath) && existsSync(topsPath);
-describe.skipIf(!hasHour)(`an hour of AAPL (skipped without ${messagesPath})`, () => {
+describe.skipIf(!hasHour)(`an hour of AAPL${hasHour ? "" : ` (no test data in ${shared})`}`, () => {
   const messages: string[] = [];
   const tops: string[] = [];
   beforeAll(() => {

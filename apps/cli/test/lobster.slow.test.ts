@@ -23,7 +23,9 @@ const folder = join(import.meta.dirname, "../../../../shared/data");
 const messages = join(folder, "aapl-2012-06-21-first-hour-messages.csv.gz");
 const tops = join(folder, "aapl-2012-06-21-first-hour-top-of-book.csv.gz");
 
-describe.skipIf(!existsSync(messages))("an hour of AAPL (skipped where ../shared/data is not there)", () => {
+const hasHour = existsSync(messages) && existsSync(tops);
+
+describe.skipIf(!hasHour)(`an hour of AAPL${hasHour ? "" : ` (no test data in ${folder})`}`, () => {
   test("the exchange makes the naive book's trades, and agrees with NASDAQ in 96.5 % of the rows", () => {
     const naive = new NaiveBook();
     const exchange = new ExchangeScenario({ openOrdersMax: 10_000 }).withFunds(2 ** 51, alice, bob);

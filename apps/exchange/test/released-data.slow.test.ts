@@ -10,7 +10,7 @@ test.for(["cd98dec", "0731baa", "dccc272"])(
   (release, context) => {
     // The data lie beside the checkout, with a script that tests a build on them.
     const script = resolve(repositoryRoot, `../shared/released/${release}/data/check.sh`);
-    if (!existsSync(script)) context.skip(`${relative(repositoryRoot, script)} is not here`);
+    if (!existsSync(script)) context.skip(`no test data in ${relative(repositoryRoot, script)}`);
     const { status, stdout, stderr } = spawnSync("bash", [script], { cwd: repositoryRoot, encoding: "utf8" });
     expect(stdout.split("\n").filter((line) => line.startsWith("BAD"))).toEqual([]);
     expect(stdout).toContain("ok    three nodes start");

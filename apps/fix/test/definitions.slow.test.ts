@@ -30,13 +30,12 @@ const OTHER_RULES: Readonly<Record<string, string>> = {
 
 const files = (existsSync(folder) ? readdirSync(folder) : []).filter((name) => name.endsWith(".def"));
 
-test.skipIf(files.length > 0)(
-  "skipped: set QUICKFIX_TESTDATA to a folder with QuickFIX's definitions",
-  () => {
-    console.log(`QuickFIX: skipped, there are no definitions in ${folder}`);
-    expect(otherFolder).toBe(undefined); // A folder that was asked for must not be passed over in silence.
-  },
-);
+if (files.length === 0) {
+  test("QuickFIX's definitions", ({ skip }) => {
+    expect(otherFolder, `there is nothing in ${folder}`).toBe(undefined); // A folder that was named must exist.
+    skip(`no test data in ${folder}; QUICKFIX_TESTDATA names another folder`);
+  });
+}
 
 test.each(files.filter((name) => !(name in OTHER_RULES)))("QuickFIX's definition %s", async (name) => {
   const { gateway, options } = await startExchangeInMemory(3);

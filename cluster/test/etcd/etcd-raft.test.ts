@@ -38,10 +38,12 @@ const files = Object.keys(handlers).flatMap((kind) => {
 
 const totals = { directives: 0, passed: 0, failed: 0 };
 
-test.skipIf(files.length > 0)("skipped: set ETCD_RAFT_TESTDATA to a folder with etcd-raft's files", () => {
-  console.log(`etcd-raft: skipped, there are no test files in ${folder}`);
-  expect(otherFolder).toBe(undefined); // A folder that was asked for must not be passed over in silence.
-});
+if (files.length === 0) {
+  test("etcd-io/raft: its data-driven scenarios", ({ skip }) => {
+    expect(otherFolder, `there is nothing in ${folder}`).toBe(undefined); // A folder that was named must exist.
+    skip(`no test data in ${folder}; ETCD_RAFT_TESTDATA names another folder`);
+  });
+}
 
 test.each(files)("etcd-io/raft: $kind/$name", ({ kind, path }) => {
   const handle = handlers[kind]!();

@@ -122,7 +122,7 @@ function planOf(file: HallFile): HallPlan {
 const hallPath = join(import.meta.dirname, "../../../../shared/data/hall-1115-seats.json");
 const hasHall = existsSync(hallPath);
 
-describe.skipIf(!hasHall)(`the real hall${hasHall ? "" : ` (skipped: there is no ${hallPath})`}`, () => {
+describe.skipIf(!hasHall)(`the real hall${hasHall ? "" : ` (no test data in ${hallPath})`}`, () => {
   const openHall = (): { host: BoxOfficeHost; file: HallFile } => {
     const file = JSON.parse(readFileSync(hallPath, "utf8")) as HallFile;
     const host = new BoxOfficeHost();

@@ -30,7 +30,7 @@ const DRAIN_MS_MAX = 5_000;
 export interface SimulatedNodeOptions {
   readonly nodeId: number;
   readonly members: readonly Member[];
-  /** True if it may found the cluster with `members`. */
+  /** True if it may bootstrap the cluster with `members`. */
   readonly isFounder: boolean;
   readonly disk: SimulatedDisk;
   readonly network: SimulatedNetwork;

@@ -25,10 +25,12 @@ const SECONDS_MAX = 60;
 let agreed = 0;
 let longestSeconds = 0;
 
-test.skipIf(histories.length > 0)("skipped: set PORCUPINE_TESTDATA to a folder with its histories", () => {
-  console.log(`porcupine: skipped, there are no histories in ${folder}`);
-  expect(otherFolder).toBe(undefined); // A missing folder must be reported if it was set explicitly.
-});
+if (histories.length === 0) {
+  test("porcupine: histories are judged as their authors did", ({ skip }) => {
+    expect(otherFolder, `there is nothing in ${folder}`).toBe(undefined); // A folder that was named must exist.
+    skip(`no test data in ${folder}; PORCUPINE_TESTDATA names another folder`);
+  });
+}
 
 test.each(histories)("porcupine: $name is judged as its authors did", (history) => {
   const verdict = judge(history);
