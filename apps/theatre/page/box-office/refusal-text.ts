@@ -29,6 +29,10 @@ export function refusalText({ code, message, problem }: LockstepError): string {
       return value === 0 ? "No such seats are free." : `Only ${value} are free.`;
     case "NOT_TOGETHER":
       return `${value} are free, but not together. Try fewer, or another part of the hall.`;
+    case "TICKET_USED":
+      return `Ticket ${problem["value"] as string} is checked in. It cannot be swapped or given away, and is refunded only after its check-out.`;
+    case "NOT_EXCHANGEABLE":
+      return "General-admission tickets cannot be swapped.";
     case "INSUFFICIENT_FUNDS":
       return feed === undefined ? message : `Your balance is ${moneyText(feed, value)}. You can pay by card.`;
     default:

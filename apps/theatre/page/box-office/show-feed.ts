@@ -8,7 +8,7 @@ import { clusterNowUs } from "@lockstep/web/page/session/cluster-clock.ts";
 import { place, writePlace } from "@lockstep/web/page/shell/shell.tsx";
 import { hallDateText } from "../hall-date.ts";
 import { type Hall, hallOf, knownHalls, type Seat, seatsOf, type Section } from "./hall/hall.ts";
-import { type KindOfGuest, kindsIn } from "./purchase/price-types.ts";
+import { type PriceType, priceTypesIn } from "./purchase/price-types.ts";
 
 /** Largest hall that is drawn at once; larger ones are drawn section by section. */
 const SEATS_AT_ONCE_MAX = 3_000;
@@ -128,8 +128,8 @@ export class ShowFeed {
     return shownPrice(this.show, category);
   }
 
-  kindsOf(category: number): readonly KindOfGuest[] {
-    return kindsIn(this.show, category);
+  priceTypesOf(category: number): readonly PriceType[] {
+    return priceTypesIn(this.show, category);
   }
 
   seatAt(index: number): { readonly section: Section; readonly seat: Seat | undefined } | undefined {

@@ -10,7 +10,7 @@ declare function skipWaiting(): Promise<void>;
 
 /** Longest wait for a weak network in front of the door. */
 const PATIENCE_MS = 4_000;
-/** Addresses at which a guest looks for tickets: their page, and the link in a mail. */
+/** Addresses at which a guest looks for tickets: their page, and the link in an email. */
 const TICKETS = /^\/(guests\/[^/]+\/)?tickets$/;
 
 addEventListener("install", () => void skipWaiting());

@@ -27,16 +27,16 @@ async function switchAccess(member: Member): Promise<string> {
   return `${member.name} ${member.isEnabled ? "can no longer sign in" : "can sign in again"}.`;
 }
 
-/** Form that lets a member of the staff sign in with a mail address. */
+/** Form that lets a member of the staff sign in with an email address. */
 export function PeopleForm(): JSX.Element {
-  const [name, mail] = [useSignal(""), useSignal("")];
+  const [name, email] = [useSignal(""), useSignal("")];
   const role = useSignal<keyof typeof ROLES>("clerk");
   const members = useStaff();
   const submit = (): void =>
     void act(async () => {
       const from = client.peek()!;
       const principalId = 1 + Math.max(DEVELOPER, ...staff.peek().map((each) => each.principalId));
-      const [person, identity] = [name.peek().trim(), mail.peek().trim()];
+      const [person, identity] = [name.peek().trim(), email.peek().trim()];
       await from.command("access.create-principal", { principalId, name: person, roles: [role.peek()] });
       await from.command("access.link-identity", { principalId, kind: "mail", identity });
       if (role.peek() === "organiser") {
@@ -45,7 +45,7 @@ export function PeopleForm(): JSX.Element {
       }
       await loadStaff(from);
       name.value = "";
-      mail.value = "";
+      email.value = "";
       return `${person} can sign in with ${identity}.`;
     });
   return (
@@ -66,7 +66,7 @@ export function PeopleForm(): JSX.Element {
       </ul>
       <form class="form-column" aria-label="Member of the staff" onSubmit={submitted(submit)}>
         <TextField label="Name" {...typedInto(name)} />
-        <TextField label="Mail address" {...typedInto(mail)} />
+        <TextField label="Mail address" {...typedInto(email)} />
         <Choice
           label="Work"
           options={optionsOf(ROLES)}
@@ -75,7 +75,7 @@ export function PeopleForm(): JSX.Element {
         />
         <ActionButton
           type="submit"
-          disabled={name.value.trim() === "" || !mail.value.includes("@") || !isOnline.value}
+          disabled={name.value.trim() === "" || !email.value.includes("@") || !isOnline.value}
         >
           Add to the staff
         </ActionButton>

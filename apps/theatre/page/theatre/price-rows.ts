@@ -4,7 +4,7 @@ import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
 
 type ListedPrice = ticketing.ShowDetails["prices"][number];
 
-/** Prices for one kind of guest, as the organiser types them. */
+/** Prices for one price type, as the organiser types them. */
 export interface PriceRow {
   readonly priceType: number;
   /** Such as `child`; empty for the normal price. */
@@ -15,12 +15,12 @@ export interface PriceRow {
 
 export const NORMAL_ROW: PriceRow = { priceType: 1, name: "", amounts: {} };
 
-/** Room for the name of a kind of guest. */
+/** Room for the name of a price type. */
 const NAME_BYTES = 16;
-/** Most kinds of guests that a show has prices for. */
+/** Most price types that a show has prices for. */
 export const ROWS_MAX = 8;
 
-/** Lists the prices of a show by kind of guest. */
+/** Lists the prices of a show by price type. */
 export function rowsOf(prices: readonly ListedPrice[], asset: Asset): readonly PriceRow[] {
   const rows = new Map<number, PriceRow>();
   for (const { category, price, priceType = 1, priceName = "" } of prices) {

@@ -10,7 +10,7 @@ interface PriceTableProps {
   readonly currency: string;
 }
 
-/** Table of prices: a row for each kind of guest, a column for each category of the hall. */
+/** Table of prices: a row for each price type, a column for each category of the hall. */
 export function PriceTable({ rows, categories, currency }: PriceTableProps): JSX.Element {
   const change = (priceType: number, changed: Partial<PriceRow>): void => {
     rows.value = rows.peek().map((row) => (row.priceType === priceType ? { ...row, ...changed } : row));

@@ -6,7 +6,7 @@ import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 
 export type Member = Reply<"access.principals">["principals"][number];
 
-/** People and programs of the house. Only operators see them. */
+/** People and programs of the venue. Only operators see them. */
 export const staff: Signal<readonly Member[]> = signal([]);
 
 export async function loadStaff(from: LockstepClient): Promise<void> {

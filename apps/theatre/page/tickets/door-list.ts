@@ -53,7 +53,7 @@ export class DoorList {
     );
   }
 
-  /** Reads a scanned or typed code. @returns undefined if the house has not signed it */
+  /** Reads a scanned or typed code. @returns undefined if the venue has not signed it */
   async read(typed: string): Promise<CodedTicket | undefined> {
     for (const text of scannedTexts(typed)) {
       const bytes = bytesOf(text);

@@ -18,7 +18,7 @@ import {
   scan,
   scanPicture,
   showAtDoor,
-  way,
+  direction,
 } from "./scans.ts";
 import "./tickets.css";
 
@@ -49,7 +49,11 @@ export function DoorScreen(): JSX.Element {
           value={showAtDoor()}
           onChange={(showId) => (chosenShowId.value = showId)}
         />
-        <Segments label="Guests go" options={optionsOf({ in: "In", out: "Out" })} {...chosenInto(way)} />
+        <Segments
+          label="Guests go"
+          options={optionsOf({ in: "In", out: "Out" })}
+          {...chosenInto(direction)}
+        />
         <form class="form-column" onSubmit={submitted(submit)} aria-label="Scan">
           <TextField label="Code" {...typedInto(code)} />
           <ActionButton type="submit" disabled={code.value.trim() === ""}>

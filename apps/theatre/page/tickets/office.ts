@@ -52,7 +52,7 @@ export const soldTickets: Signal<readonly OfficeTicket[]> = signal([]);
 /** Result of the last sale or refund. */
 export const answer: Signal<Answer | undefined> = signal();
 
-/** Holds places for the account that the show pays, because cash belongs to the house. */
+/** Holds places for the account that the show pays, because cash belongs to the venue. */
 export async function findPlaces({ show }: ShowFeed, wish: GuestWish): Promise<string> {
   const from = client.peek()!;
   const { section, seatNames, seatCount, wheelchairCount } = wish;
@@ -113,7 +113,7 @@ export async function release({ holdId }: Hold): Promise<string> {
   return "";
 }
 
-const WAYS_BACK = {
+const REFUND_METHODS = {
   cash: "in cash, from the drawer",
   card: "to the card that paid",
   terminal: "to the card, at the terminal",
@@ -124,13 +124,13 @@ const WAYS_BACK = {
 export async function refund(feed: ShowFeed, ticketId: string): Promise<string> {
   const {
     amount,
-    way,
+    way: method,
     cashAmount = 0,
   } = await client.peek()!.command("ticketing.refund-tickets", { ticketId, ticketCount: 1 });
   await loadTickets(feed.show.showId);
   const parts = [
-    [amount - cashAmount, WAYS_BACK[way ?? "account"]],
-    [cashAmount, WAYS_BACK.cash],
+    [amount - cashAmount, REFUND_METHODS[method ?? "account"]],
+    [cashAmount, REFUND_METHODS.cash],
   ] as const;
   const paid = parts.filter(([part], at) => at === 0 || part > 0);
   const texts = paid.map(([part, back]) => `${moneyText(feed, part)} ${back}`);

@@ -30,7 +30,7 @@ const LIST_MS = 300_000;
 /** Accepts tickets of any show. */
 export const ANY_SHOW = 0;
 
-export const way: Signal<"in" | "out"> = signal("in");
+export const direction: Signal<"in" | "out"> = signal("in");
 /** Show of this door; undefined until it is chosen. */
 export const chosenShowId: Signal<number | undefined> = signal();
 /** Results, newest first. */
@@ -67,7 +67,7 @@ export function scanPicture(text: string): void {
 }
 
 export async function scan(text: string): Promise<void> {
-  const isLeaving = way.peek() === "out";
+  const isLeaving = direction.peek() === "out";
   const showId = showAtDoor();
   const wish = { code: text.trim(), isLeaving, ...(showId === ANY_SHOW ? {} : { showId }) };
   try {
@@ -113,8 +113,8 @@ async function welcome(
   ticket: Pick<Scanned, "showId" | "sectionNumber" | "rowName" | "label" | "priceName" | "ticketId">,
   isLeaving: boolean,
 ): Promise<void> {
-  const kind = ticket.priceName === "" ? "" : ` (${ticket.priceName})`;
-  const place = [`${await placeOf(ticket)}${kind}`, `ticket ${ticket.ticketId}`];
+  const priceType = ticket.priceName === "" ? "" : ` (${ticket.priceName})`;
+  const place = [`${await placeOf(ticket)}${priceType}`, `ticket ${ticket.ticketId}`];
   const text = place.filter((part) => part !== "").join(", ");
   note({ isGood: true, text: `${isLeaving ? "Goodbye" : "Welcome"}: ${text}` });
 }

@@ -79,7 +79,7 @@ export async function printTickets(tickets: readonly PrintableTicket[]): Promise
   print();
 }
 
-/** Writes the price of a ticket with its kind of guest, fee and tax. Empty if the caller may not see it. */
+/** Writes the price of a ticket with its price type, fee and tax. Empty if the caller may not see it. */
 async function priceOf({ ticketId, showId }: PrintableTicket): Promise<string> {
   const [from, feed] = [client.peek()!, showFeed.peek()];
   if (feed?.show.showId !== showId || !isOnline.peek()) return "";

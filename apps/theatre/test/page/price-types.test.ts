@@ -2,7 +2,7 @@ import type { ticketing } from "../../client/index.ts";
 import { PriceList } from "@lockstep/domain/ticketing/prices/tariff";
 import { expect, test } from "vitest";
 import { shownPrice } from "@lockstep/domain/ticketing/prices/shown-price";
-import { kindsIn } from "../../page/box-office/purchase/price-types.ts";
+import { priceTypesIn } from "../../page/box-office/purchase/price-types.ts";
 
 const prices = [
   { category: 1, price: 4_500, priceType: 1, priceName: "" },
@@ -25,5 +25,5 @@ test("a price has the service fee in it, as the office adds it", () => {
 
 test("guests without a name for their price pay the normal one", () => {
   const show = { prices } as unknown as ticketing.ShowDetails;
-  expect(kindsIn(show, 1).map(({ name }) => name)).toEqual(["normal", "child"]);
+  expect(priceTypesIn(show, 1).map(({ name }) => name)).toEqual(["normal", "child"]);
 });

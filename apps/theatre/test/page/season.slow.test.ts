@@ -26,8 +26,8 @@ describe.skipIf(!hasBrowser)("an organiser with an empty folder", () => {
       await page.locator("main").screenshot({ path: join(docs, `theatre-${picture}.png`) });
     });
     const page = await theatre.open("", { locale: "en-GB", viewport: { width: 1_100, height: 700 } });
-    const evenings = page.getByRole("listitem").filter({ hasText: "Othello" });
-    expect(await evenings.allInnerTexts()).toEqual([
+    const performances = page.getByRole("listitem").filter({ hasText: "Othello" });
+    expect(await performances.allInnerTexts()).toEqual([
       expect.stringMatching(/2 June \d+ at 19:30[^]*from €15\.00$/),
       expect.stringMatching(/3 June \d+ at 19:30[^]*from €15\.00$/),
       expect.stringMatching(/4 June \d+ at 19:30[^]*from €15\.00$/),

@@ -6,7 +6,7 @@ type Look = (page: Page, picture?: string) => Promise<void>;
 
 /** Date in the summer of next year, so that the season lies ahead whenever the steps run. */
 const year = new Date().getFullYear() + 1;
-const evening = (day: string): string => `${year}-06-${day}T19:30`;
+const showTime = (day: string): string => `${year}-06-${day}T19:30`;
 const GRID_COLUMNS = 32;
 
 /** Sets up the season of a small theatre in an empty cluster, on its page alone. */
@@ -31,7 +31,7 @@ export async function setUpSeason(theatre: PageInBrowser, look: Look): Promise<v
 
   await part("New show");
   await page.getByLabel("Name of the show").fill("Othello");
-  await page.getByLabel("Begins").fill(evening("02"));
+  await page.getByLabel("Begins").fill(showTime("02"));
   await page.getByLabel("Normal price of category 1").fill("45");
   await page.getByLabel("Normal price of category 2").fill("30,50");
   await press("Add a kind of guest");
@@ -69,8 +69,8 @@ export async function setUpSeason(theatre: PageInBrowser, look: Look): Promise<v
   await open("Codes");
 
   await open("More dates");
-  await page.getByLabel("Date 1").fill(evening("03"));
-  await page.getByLabel("Date 2").fill(evening("04"));
+  await page.getByLabel("Date 1").fill(showTime("03"));
+  await page.getByLabel("Date 2").fill(showTime("04"));
   await press("Announce 2 dates");
   await reads("Othello has 2 more dates.");
 
@@ -111,7 +111,7 @@ export async function setUpSeason(theatre: PageInBrowser, look: Look): Promise<v
 
   await part("New show");
   await page.getByLabel("Name of the show").fill("Faust");
-  await page.getByLabel("Begins").fill(evening("10"));
+  await page.getByLabel("Begins").fill(showTime("10"));
   await page.getByLabel("Normal price of category 1").fill("40");
   await page.getByLabel("Normal price of category 2").fill("25");
   await open("Fee, limits and guest company");

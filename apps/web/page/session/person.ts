@@ -1,10 +1,10 @@
 import { type Signal, signal } from "@preact/signals";
 
-/** Ways to sign in that the node offers. */
-export interface Ways {
+/** Sign-in methods that the node offers. */
+export interface SignInMethods {
   readonly mail: boolean;
   readonly passkey: boolean;
-  /** Host of the house's provider. */
+  /** Host of the identity provider. */
   readonly provider?: string;
 }
 
@@ -20,16 +20,16 @@ export interface Person {
 }
 
 /** Undefined where only API keys open the page. */
-export const ways: Signal<Ways | undefined> = signal();
+export const signInMethods: Signal<SignInMethods | undefined> = signal();
 /** Undefined for a page that was opened with an API key, or not at all. */
 export const person: Signal<Person | undefined> = signal();
 
 /** Asks the node for the user of the browser's session. */
 export async function findPerson(): Promise<Person | undefined> {
   try {
-    const found = (await ask("GET", "/v1/session")) as { ways: Ways; session?: Person };
+    const found = (await ask("GET", "/v1/session")) as { ways: SignInMethods; session?: Person };
     // Without a secure context, a browser signs no requests and has no passkeys.
-    ways.value = isSecureContext ? found.ways : undefined;
+    signInMethods.value = isSecureContext ? found.ways : undefined;
     person.value = isSecureContext ? found.session : undefined;
   } catch {
     person.value = undefined; // An application without principals, or a node that does not answer.
@@ -37,12 +37,12 @@ export async function findPerson(): Promise<Person | undefined> {
   return person.peek();
 }
 
-/** Has a code sent to a mail address. */
-export const askForCode = (mail: string): Promise<unknown> =>
-  ask("POST", "/v1/session/code", { mail, page: location.pathname });
+/** Has a code sent to an email address. */
+export const askForCode = (email: string): Promise<unknown> =>
+  ask("POST", "/v1/session/code", { mail: email, page: location.pathname });
 
-/** Signs in with the code, or the link, of a mail. */
-export const signInByMail = (
+/** Signs in with the code, or the link, of an email. */
+export const signInByEmail = (
   proof: { readonly code: string } | { readonly link: string },
 ): Promise<unknown> => ask("POST", "/v1/session/mail", proof);
 

@@ -1,19 +1,25 @@
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { TextField } from "../controls/text-field.tsx";
-import { askForCode, signInByMail, signInByPasskey, type Ways, ways } from "../session/person.ts";
+import {
+  askForCode,
+  signInByEmail,
+  signInByPasskey,
+  type SignInMethods,
+  signInMethods,
+} from "../session/person.ts";
 import { enter, refusal, signIn } from "../session/session.ts";
 
 const key = signal("");
 const secret = signal("");
-const mail = signal("");
+const email = signal("");
 const code = signal("");
 /** Address that a code was sent to; empty before that. */
 const asked = signal("");
 const isBusy = signal(false);
-/** Link of a mail that has opened this page. */
+/** Link of an email that has opened this page. */
 const link = /^#sign-in\/(\S+)$/.exec(location.hash)?.[1];
-/** Reason with which the house's provider, or the node, has sent the user back. */
+/** Reason with which the identity provider, or the node, has sent the user back. */
 const reason = /^#sign-in-refused\/(.+)$/.exec(location.hash)?.[1];
 if (reason !== undefined) refusal.value = decodeURIComponent(reason);
 
@@ -43,13 +49,13 @@ export function SignIn(): JSX.Element {
     <main class="sign-in">
       <div class="panel">
         <h1>Sign in</h1>
-        {ways.value !== undefined && <ForPeople ways={ways.value} />}
+        {signInMethods.value !== undefined && <ForPeople signInMethods={signInMethods.value} />}
         {refusal.value !== undefined && (
           <p role="alert" class="complaint">
             {refusal.value}
           </p>
         )}
-        <details open={ways.value === undefined}>
+        <details open={signInMethods.value === undefined}>
           <summary>With an API key</summary>
           <ApiKeyForm />
         </details>
@@ -58,12 +64,16 @@ export function SignIn(): JSX.Element {
   );
 }
 
-function ForPeople({ ways: { mail: hasMail, passkey, provider } }: { readonly ways: Ways }): JSX.Element {
+function ForPeople({
+  signInMethods: { mail: hasEmail, passkey, provider },
+}: {
+  readonly signInMethods: SignInMethods;
+}): JSX.Element {
   // Browsers have passkeys for names, not for addresses of machines.
   const hasName = !/^[\d.]+$|^\[/.test(location.hostname);
   return (
     <>
-      {hasMail && <MailForm />}
+      {hasEmail && <EmailForm />}
       {passkey && hasName && (
         <button
           type="button"
@@ -83,17 +93,17 @@ function ForPeople({ ways: { mail: hasMail, passkey, provider } }: { readonly wa
   );
 }
 
-function MailForm(): JSX.Element {
+function EmailForm(): JSX.Element {
   if (link !== undefined && asked.value === "") {
     return (
-      // A mail program may open links by itself. It presses no buttons.
+      // An email program may open links by itself. It presses no buttons.
       <button
         type="button"
         class="action"
         disabled={isBusy.value}
         onClick={() => {
           history.replaceState(null, "", location.pathname);
-          void prove(() => signInByMail({ link }));
+          void prove(() => signInByEmail({ link }));
         }}
       >
         Continue with the link in the mail
@@ -102,18 +112,18 @@ function MailForm(): JSX.Element {
   }
   const submit = (event: Event): void => {
     event.preventDefault();
-    if (asked.peek() !== "") void prove(() => signInByMail({ code: code.peek() }));
+    if (asked.peek() !== "") void prove(() => signInByEmail({ code: code.peek() }));
     else {
       void attempt(async () => {
-        await askForCode(mail.peek());
-        asked.value = mail.peek().trim();
+        await askForCode(email.peek());
+        asked.value = email.peek().trim();
       });
     }
   };
   return (
     <form onSubmit={submit}>
       {asked.value === "" ? (
-        <Field label="Mail address" value={mail} autoComplete="email" />
+        <Field label="Mail address" value={email} autoComplete="email" />
       ) : (
         <>
           <p role="status">If {asked.value} belongs to a user, a code is on its way to it.</p>

@@ -2,7 +2,7 @@ import { type Signal, signal, useSignalEffect } from "@preact/signals";
 import type { JSX } from "preact";
 import { LinkButton } from "../controls/buttons.tsx";
 import { ConfirmButton } from "../controls/confirm-button.tsx";
-import { addPasskey, person, ways } from "../session/person.ts";
+import { addPasskey, person, signInMethods } from "../session/person.ts";
 import type { Reply } from "../session/reply.ts";
 import { client } from "../session/session.ts";
 
@@ -61,7 +61,7 @@ export function SignedIn(): JSX.Element | null {
           </li>
         ))}
       </ul>
-      {ways.value?.passkey === true && hasName && (
+      {signInMethods.value?.passkey === true && hasName && (
         <button
           type="button"
           class="link-button"

@@ -44,7 +44,7 @@ export function holdPicked(): Promise<void> {
   });
 }
 
-/** Holds the best seats for a party, or its places in a standing area. */
+/** Holds the best seats for a party, or its places in a general-admission section. */
 export function holdBest(wish: PartyWish, isStanding: boolean): Promise<void> {
   const { seatCount, sectionNumber, category, wheelchairCount } = wish;
   return act(async () => {
@@ -91,7 +91,7 @@ export function buy(holdId: string): Promise<void> {
 }
 
 /**
- * Pays by card, on the page of the house's payment service if it has one.
+ * Pays by card, on the page of the venue's payment service if it has one.
  *
  * @param cardToken the payment service's identifier of the card; empty if the service asks the customer for one
  */

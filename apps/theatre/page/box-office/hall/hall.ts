@@ -19,9 +19,9 @@ export interface Section {
   readonly name: string;
   readonly firstSeat: number;
   readonly seatCount: number;
-  /** Places of a standing area; 0 for a section with seats. */
+  /** Places of a general-admission section; 0 for a section with seats. */
   readonly capacity: number;
-  /** Price category of a standing area. */
+  /** Price category of a general-admission section. */
   readonly category: number;
 }
 

@@ -17,7 +17,7 @@ const partySize = signal(2);
 const category = signal(0);
 const wheelchairCount = signal(0);
 
-/** Form that holds the best adjacent seats, or places in a standing area. */
+/** Form that holds the best adjacent seats, or places in a general-admission section. */
 export function SeatFinder({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const { hall, show } = feed;
   const where = hall.sections.find(({ number }) => number === wantedSection.value);

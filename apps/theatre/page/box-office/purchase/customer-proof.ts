@@ -10,7 +10,7 @@ interface Task {
 }
 
 /** Proof that is under way; undefined without one. */
-let underWay: Promise<void> | undefined;
+let pending: Promise<void> | undefined;
 
 /** Proves in advance that a person uses this page if the selected show asks for it: a phone takes a while. */
 export function followProofs(): () => void {
@@ -22,8 +22,8 @@ export function followProofs(): () => void {
 
 /** Solves the task by which a show recognizes that a person uses an account, and sends the solution. */
 export function proveCustomer(account: number): Promise<void> {
-  underWay ??= prove(account).finally(() => (underWay = undefined));
-  return underWay;
+  pending ??= prove(account).finally(() => (pending = undefined));
+  return pending;
 }
 
 async function prove(account: number): Promise<void> {

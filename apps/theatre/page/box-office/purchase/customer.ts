@@ -80,7 +80,7 @@ async function loadTickets(from: LockstepClient, account: number): Promise<void>
 }
 
 export type CardPayment = ticketing.PaymentDetails & {
-  /** Page of the house's payment service; undefined if it has none, or the payment is over. */
+  /** Page of the venue's payment service; undefined if it has none, or the payment is over. */
   readonly url?: string | undefined;
 };
 
@@ -88,7 +88,7 @@ export type CardPayment = ticketing.PaymentDetails & {
 export const cardPayments: Signal<readonly CardPayment[]> = signal([]);
 
 /** True while the payment service has not reported the outcome. */
-export const isUnderWay = ({ status }: CardPayment): boolean =>
+export const isPending = ({ status }: CardPayment): boolean =>
   status === "requested" || status === "authorised";
 
 export function paymentOf(holdId: string): CardPayment | undefined {
@@ -107,6 +107,6 @@ async function pageOf(paymentId: string): Promise<string | undefined> {
     const answer = await http.peek()!.query("ticketing.payment-page", { paymentId });
     return (answer as { readonly url?: string }).url;
   } catch {
-    return undefined; // The house has no such service.
+    return undefined; // The venue has no such service.
   }
 }

@@ -20,7 +20,7 @@ interface HeldPlacesProps {
 interface Place {
   readonly name: string;
   readonly category: number;
-  /** Undefined in a standing area: a hold has only the total price of its places. */
+  /** Undefined in a general-admission section: a hold has only the total price of its places. */
   readonly price?: number;
 }
 
@@ -31,30 +31,30 @@ export function HeldPlaces({ feed, hold, onChoose }: HeldPlacesProps): JSX.Eleme
   const places = placesOf(feed, hold);
   // Keeps the choice until the hold includes it, because the next choice may come before that.
   const chosen: Signal<Guests | undefined> = useSignal(undefined);
-  const underWay = useRef(0);
-  const kindAt = (nth: number): number => (chosen.value ?? hold.guests)[nth]?.priceType ?? NORMAL_PRICE;
+  const pendingCount = useRef(0);
+  const priceTypeAt = (nth: number): number => (chosen.value ?? hold.guests)[nth]?.priceType ?? NORMAL_PRICE;
   const choose = async (changed: number, priceType: number): Promise<void> => {
-    chosen.value = places.map((_, nth) => ({ priceType: nth === changed ? priceType : kindAt(nth) }));
-    underWay.current++;
+    chosen.value = places.map((_, nth) => ({ priceType: nth === changed ? priceType : priceTypeAt(nth) }));
+    pendingCount.current++;
     await onChoose?.(chosen.value);
-    if (--underWay.current === 0) chosen.value = undefined;
+    if (--pendingCount.current === 0) chosen.value = undefined;
   };
   return (
     <table>
       <tbody>
         {places.map(({ name, category, price }, nth) => {
-          const kinds = feed.kindsOf(category);
+          const priceTypes = feed.priceTypesOf(category);
           return (
             <tr key={name}>
               <td>{name}</td>
-              {kinds.length > 1 && (
+              {priceTypes.length > 1 && (
                 <td>
                   <PlainChoice
                     label={`Guest at ${name}`}
-                    options={kinds.map((kind) => [kind.priceType, kind.name] as const)}
-                    value={kindAt(nth)}
+                    options={priceTypes.map((type) => [type.priceType, type.name] as const)}
+                    value={priceTypeAt(nth)}
                     disabled={onChoose === undefined}
-                    onChange={(kind) => void choose(nth, kind)}
+                    onChange={(type) => void choose(nth, type)}
                   />
                 </td>
               )}
@@ -79,7 +79,7 @@ function placesOf(
     });
   }
   const { name, category } = area;
-  if (feed.kindsOf(category).length < 2) {
+  if (feed.priceTypesOf(category).length < 2) {
     return [{ name: `${name}, ${seatCount} places`, category, price: amount }];
   }
   return Array.from({ length: seatCount }, (_, nth) => ({ name: `${name}, place ${nth + 1}`, category }));

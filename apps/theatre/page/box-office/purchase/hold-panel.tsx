@@ -18,13 +18,13 @@ import {
 } from "../hall/choice.ts";
 import type { ShowFeed } from "../show-feed.ts";
 import { mustWait } from "../waiting/queue.ts";
-import { type Hold, holds, isUnderWay, paymentOf, timedOut } from "./customer.ts";
+import { type Hold, holds, isPending, paymentOf, timedOut } from "./customer.ts";
 import { HeldPlaces } from "./held-places.tsx";
 import { moneyText } from "./money.ts";
 import { PayButtons } from "./pay-buttons.tsx";
 import { PaymentNotes } from "./payment-notes.tsx";
 
-/** Panel with the picked seats, the holds with their remaining time, and the ways to pay. */
+/** Panel with the picked seats, the holds with their remaining time, and the payment methods. */
 export function HoldPanel({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const held = holds.value.filter(({ showId }) => showId === feed.show.showId);
   const isEmpty = held.length === 0 && picked.value.size === 0;
@@ -61,7 +61,7 @@ function HeldSeats({ feed, hold }: { readonly feed: ShowFeed; readonly hold: Hol
   const { payLaterUs = 0, holdDurationUs, extensionUs } = feed.show;
   // A hold that lasts longer is reserved already.
   const isReservable = payLaterUs > 0 && leftUs <= holdDurationUs + extensionUs;
-  const isPaying = payment !== undefined && isUnderWay(payment);
+  const isPaying = payment !== undefined && isPending(payment);
   return (
     <div class="held">
       <HeldPlaces

@@ -7,7 +7,7 @@ import { roles } from "@lockstep/web/page/session/reference-data.ts";
 import { isDevelopment, isOnline } from "@lockstep/web/page/session/session.ts";
 import { buy, isBusy, payAtTerminal, payByCard } from "../hall/choice.ts";
 import type { ShowFeed } from "../show-feed.ts";
-import { type Hold, isUnderWay, paymentOf } from "./customer.ts";
+import { type Hold, isPending, paymentOf } from "./customer.ts";
 import { moneyText } from "./money.ts";
 
 /**
@@ -29,11 +29,11 @@ interface PayButtonsProps {
   readonly isOver: boolean;
 }
 
-/** Buttons for both ways to pay for held seats, or the progress of a payment by card. */
+/** Buttons for both payment methods for held seats, or the progress of a payment by card. */
 export function PayButtons({ feed, hold: { holdId, amount }, isOver }: PayButtonsProps): JSX.Element {
   const price = moneyText(feed, amount);
   const payment = paymentOf(holdId);
-  if (payment !== undefined && isUnderWay(payment)) {
+  if (payment !== undefined && isPending(payment)) {
     return (
       <p role="status" class="field">
         <i class="dot warning" />

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { ShowFeed } from "../show-feed.ts";
-import { type CardPayment, cardPayments, holds, isUnderWay } from "./customer.ts";
+import { type CardPayment, cardPayments, holds, isPending } from "./customer.ts";
 import { moneyText } from "./money.ts";
 
 /**
@@ -10,8 +10,8 @@ import { moneyText } from "./money.ts";
 export function PaymentNotes({ feed }: { readonly feed: ShowFeed }): JSX.Element | null {
   const isHeld = ({ holds: paid }: CardPayment): boolean =>
     paid.some(({ holdId }) => holds.value.some((hold) => hold.holdId === holdId));
-  const late = cardPayments.value.filter((payment) => isUnderWay(payment) && !isHeld(payment));
-  const last = cardPayments.value.findLast((payment) => !isUnderWay(payment) && payment.status !== "failed");
+  const late = cardPayments.value.filter((payment) => isPending(payment) && !isHeld(payment));
+  const last = cardPayments.value.findLast((payment) => !isPending(payment) && payment.status !== "failed");
   if (late.length === 0 && last === undefined) return null;
   return (
     <div role="status" class="payment-notes">

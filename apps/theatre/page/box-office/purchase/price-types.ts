@@ -5,13 +5,13 @@ type ShowDetails = ticketing.ShowDetails;
 /** Price type of guests without another choice. */
 export const NORMAL_PRICE = 1;
 
-export interface KindOfGuest {
+export interface PriceType {
   readonly priceType: number;
   readonly name: string;
 }
 
-/** Lists the kinds of guests that a category has prices for: adults, children, members. */
-export function kindsIn({ prices }: ShowDetails, category: number): readonly KindOfGuest[] {
+/** Lists the price types that a category has prices for: adults, children, members. */
+export function priceTypesIn({ prices }: ShowDetails, category: number): readonly PriceType[] {
   return prices
     .filter((price) => price.category === category)
     .map(({ priceType = NORMAL_PRICE, priceName = "" }) => {

@@ -11,7 +11,7 @@ import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { act } from "../../tickets/office.ts";
 
-/** Writes a mail to all guests of a show, and lists the mails that did not arrive. */
+/** Writes an email to all guests of a show, and lists the emails that did not arrive. */
 export function Letter({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const { showId } = feed.show;
   const [subject, text] = [useSignal(""), useSignal("")];

@@ -12,15 +12,15 @@ import { readCount } from "@lockstep/web/page/controls/typed-number.ts";
 import { feed } from "../market/market-feed.ts";
 import { orderRefusal } from "../ticket/order-refusal.ts";
 
-const WAYS = optionsOf({ time: "Over time", prices: "Over prices" });
+const ALGORITHMS = optionsOf({ twap: "Over time", ladder: "Over prices" });
 const SIDES = optionsOf({ buy: "Buy", sell: "Sell" });
 const MINUTE_US = 60_000_000;
 
-const way: Signal<"time" | "prices"> = signal("time");
+const algorithm: Signal<"twap" | "ladder"> = signal("twap");
 const side: Signal<exchange.Side> = signal("buy");
 const texts = {
   quantity: signal(""),
-  parts: signal("10"),
+  childOrders: signal("10"),
   minutes: signal("60"),
   limit: signal(""),
   from: signal(""),
@@ -28,18 +28,18 @@ const texts = {
 };
 const complaint: Signal<string | undefined> = signal();
 
-/** Form for an order that the exchange divides into parts, in the selected market. */
-export function SpreadForm(): JSX.Element | null {
+/** Form for an algo order, a TWAP or a ladder, in the selected market. */
+export function AlgoOrderForm(): JSX.Element | null {
   const market = feed.value?.market;
   if (market === undefined) return null;
   const { base, quote } = market.units;
   return (
-    <form class="spread" aria-label="Order in parts" onSubmit={submitted(() => void send(market))}>
-      <Segments label="Parts" options={WAYS} {...chosenInto(way)} />
+    <form class="algo-order-form" aria-label="Order in parts" onSubmit={submitted(() => void send(market))}>
+      <Segments label="Parts" options={ALGORITHMS} {...chosenInto(algorithm)} />
       <Segments label="Side" options={SIDES} tone={side.value} {...chosenInto(side)} />
       <TextField label="Quantity" unit={base} inputMode="decimal" {...typedInto(texts.quantity)} />
-      <TextField label="Orders" inputMode="decimal" {...typedInto(texts.parts)} />
-      {way.value === "time" ? (
+      <TextField label="Orders" inputMode="decimal" {...typedInto(texts.childOrders)} />
+      {algorithm.value === "twap" ? (
         <>
           <TextField label="Within" unit="minutes" inputMode="decimal" {...typedInto(texts.minutes)} />
           <TextField
@@ -77,9 +77,9 @@ async function send(market: Market): Promise<void> {
       marketId,
       side: side.peek(),
       quantityLots: typed("quantity", units.lotsOf.bind(units)),
-      partCount: typed("parts", readCount),
+      partCount: typed("childOrders", readCount),
     };
-    if (way.peek() === "time") {
+    if (algorithm.peek() === "twap") {
       const durationUs = typed("minutes", readCount) * MINUTE_US;
       const priceTicks = texts.limit.peek() === "" ? undefined : typed("limit", units.ticksOf.bind(units));
       const limit = priceTicks === undefined ? {} : { priceTicks };
@@ -99,7 +99,7 @@ async function send(market: Market): Promise<void> {
 
 const NAMES: Readonly<Record<keyof typeof texts, string>> = {
   quantity: "quantity",
-  parts: "number of orders",
+  childOrders: "number of orders",
   minutes: "time",
   limit: "limit price",
   from: "first price",

@@ -9,16 +9,16 @@ import { type Market, markets } from "../../markets.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { momentText } from "@lockstep/web/page/units/time.ts";
-import { cancelWorkedOrder } from "../ticket/order-commands.ts";
-import { SpreadForm } from "./algo-order-form.tsx";
+import { cancelAlgoOrder } from "../ticket/order-commands.ts";
+import { AlgoOrderForm } from "./algo-order-form.tsx";
 import "./algo-orders.css";
 
-type WorkedOrder = Reply<"exchange.worked-orders">["orders"][number];
+type AlgoOrder = Reply<"exchange.worked-orders">["orders"][number];
 
-const orders: Signal<readonly WorkedOrder[]> = signal([]);
+const orders: Signal<readonly AlgoOrder[]> = signal([]);
 
-/** Orders that the exchange divides into parts, and the form for a new one. */
-export function WorkedOrders(): JSX.Element {
+/** Algo orders, which the exchange divides into child orders, and the form for a new one. */
+export function AlgoOrders(): JSX.Element {
   const [from, account] = [client.value, accountId.value];
   useEffect(() => {
     const subscription = from?.subscribe(
@@ -35,7 +35,7 @@ export function WorkedOrders(): JSX.Element {
   }, [from, account]);
   return (
     <>
-      <SpreadForm />
+      <AlgoOrderForm />
       {orders.value.length > 0 && (
         <table>
           <ColumnHeads
@@ -44,7 +44,7 @@ export function WorkedOrders(): JSX.Element {
           />
           <tbody>
             {orders.value.map((order) => (
-              <WorkedOrderRow key={order.workedOrderId} order={order} />
+              <AlgoOrderRow key={order.workedOrderId} order={order} />
             ))}
           </tbody>
         </table>
@@ -53,7 +53,7 @@ export function WorkedOrders(): JSX.Element {
   );
 }
 
-function WorkedOrderRow({ order }: { readonly order: WorkedOrder }): JSX.Element {
+function AlgoOrderRow({ order }: { readonly order: AlgoOrder }): JSX.Element {
   const { beganAtUs, isOver, marketId, quantityLots, side, workedOrderId } = order;
   const market = markets.value.find((each) => each.marketId === marketId);
   if (market === undefined) return <tr />;
@@ -63,18 +63,18 @@ function WorkedOrderRow({ order }: { readonly order: WorkedOrder }): JSX.Element
       <td class="dim">{momentText(beganAtUs)}</td>
       <td>{symbol}</td>
       <td class={side}>{side === "buy" ? "Buy" : "Sell"}</td>
-      <td>{partsText(order, market)}</td>
+      <td>{childOrdersText(order, market)}</td>
       <td>{units.quantityText(quantityLots)}</td>
       <td>{stateText(order, market)}</td>
       <td>
-        {!isOver && <LinkButton onClick={() => void cancelWorkedOrder(workedOrderId)}>Cancel</LinkButton>}
+        {!isOver && <LinkButton onClick={() => void cancelAlgoOrder(workedOrderId)}>Cancel</LinkButton>}
       </td>
     </tr>
   );
 }
 
-/** Describes the parts: `3 of 10 in 60 min`, `5 from 90.00 to 80.00`. */
-function partsText(order: WorkedOrder, { units }: Market): string {
+/** Describes the child orders: `3 of 10 in 60 min`, `5 from 90.00 to 80.00`. */
+function childOrdersText(order: AlgoOrder, { units }: Market): string {
   const { durationUs, partCount, placedCount, priceTicks = 0, toPriceTicks = 0 } = order;
   if (durationUs === undefined) {
     return `${partCount} from ${units.priceText(priceTicks)} to ${units.priceText(toPriceTicks)}`;
@@ -82,10 +82,7 @@ function partsText(order: WorkedOrder, { units }: Market): string {
   return `${placedCount} of ${partCount} in ${Math.round(durationUs / 60_000_000)} min`;
 }
 
-function stateText(
-  { isCancelled, isOver, rejection, remainingLots }: WorkedOrder,
-  { units }: Market,
-): string {
+function stateText({ isCancelled, isOver, rejection, remainingLots }: AlgoOrder, { units }: Market): string {
   if (isCancelled) return "cancelled";
   if (isOver) return "done";
   return rejection === 0 ? `${units.quantityText(remainingLots)} left` : "last part refused";

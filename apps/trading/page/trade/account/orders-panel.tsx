@@ -16,7 +16,7 @@ const ListRows = later(others.then((lists) => lists.ListRows));
 export function OrdersPanel(): JSX.Element {
   const tabs = [
     ["open", `Open orders ${openOrders.value.length}`],
-    ["worked", "In parts"],
+    ["algo", "In parts"],
     ["positions", "Positions"],
     ["history", "History"],
     ["fills", "Fills"],

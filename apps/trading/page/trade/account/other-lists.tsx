@@ -4,15 +4,15 @@ import { type Download, DownloadButton } from "./download.tsx";
 import { ClosedOrderRows, FillRows } from "./past-orders.tsx";
 import { Positions } from "./positions.tsx";
 import { shownAssetId, Statement, StatementAsset } from "./statement.tsx";
-import { WorkedOrders } from "./algo-orders.tsx";
+import { AlgoOrders } from "./algo-orders.tsx";
 
 /** Lists of the account beside its open orders. The page loads them after the rest. */
-export type OtherList = "worked" | "positions" | "history" | "fills" | "statement";
+export type OtherList = "algo" | "positions" | "history" | "fills" | "statement";
 
 export function ListRows({ list }: { readonly list: OtherList }): JSX.Element {
   switch (list) {
-    case "worked":
-      return <WorkedOrders />;
+    case "algo":
+      return <AlgoOrders />;
     case "positions":
       return <Positions />;
     case "history":

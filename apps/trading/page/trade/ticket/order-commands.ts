@@ -49,7 +49,7 @@ export function cancelOrder(orderId: string): Promise<boolean> {
   return attempt((from, account) => from.command("exchange.cancel-order", { ...account, orderId }));
 }
 
-export function cancelWorkedOrder(workedOrderId: string): Promise<boolean> {
+export function cancelAlgoOrder(workedOrderId: string): Promise<boolean> {
   return attempt((from, account) =>
     from.command("exchange.cancel-worked-order", { ...account, workedOrderId }),
   );

@@ -71,7 +71,7 @@ export class OrderDraft {
   /** Value of the browser's date field, without a time zone. */
   readonly expiresAt: Signal<string> = signal("");
   /** Id of an open order that is cancelled when this one trades, and vice versa; empty for none. */
-  readonly insteadOf: Signal<string> = signal("");
+  readonly ocoOrderId: Signal<string> = signal("");
 
   get values(): DraftValues {
     const texts = this.texts.value;
@@ -101,7 +101,7 @@ export class OrderDraft {
   clear(): void {
     this.texts.value = {};
     this.waitingPrice.value = "";
-    this.insteadOf.value = "";
+    this.ocoOrderId.value = "";
   }
 }
 

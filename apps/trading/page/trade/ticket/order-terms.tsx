@@ -22,7 +22,7 @@ const TIMES = [
 ] as const;
 
 /** Options in a market with hours. */
-const PARTS = [
+const SESSION_TIMES = [
   ["day", "today"],
   ["opening", "the opening auction"],
   ["closing", "the closing auction"],
@@ -62,16 +62,16 @@ export function OrderTerms({ market, checked }: OrderTermsProps): JSX.Element {
   const hasPrice = type === "limit" || checked.values.price !== undefined;
   const others = pairable(market);
   const canPair = !isBracket && type !== "market" && others.length > 0;
-  const isOtherGone = !others.some(([orderId]) => orderId === draft.insteadOf.value);
+  const isOtherGone = !others.some(([orderId]) => orderId === draft.ocoOrderId.value);
   useEffect(() => {
     // Cleared, because the exchange would refuse the order, and the choice is hidden.
-    if (isOtherGone) draft.insteadOf.value = "";
+    if (isOtherGone) draft.ocoOrderId.value = "";
   }, [isOtherGone]);
   return (
     <>
       <PhaseNote marketId={market.marketId} />
       {hasPrice && type !== "market" && <Times />}
-      {canPair && draft.insteadOf.value !== "" && <InsteadOf options={others} />}
+      {canPair && draft.ocoOrderId.value !== "" && <OcoChoice options={others} />}
       <div class="ticks">
         {type === "limit" && <Tick label="Post only" value={draft.postOnly} />}
         {type === "market" && !isBracket && <Tick label="By amount" value={draft.isByAmount} />}
@@ -90,7 +90,7 @@ function Times(): JSX.Element {
     <>
       <Choice
         label="Good for"
-        options={hasHours.value ? [...TIMES, ...PARTS] : TIMES}
+        options={hasHours.value ? [...TIMES, ...SESSION_TIMES] : TIMES}
         {...chosenInto(draft.lasting)}
       />
       {draft.lasting.value === "goodTillDate" && (
@@ -122,14 +122,14 @@ function PairTick({ first }: { readonly first: string }): JSX.Element {
     <label class="check" title="One cancels the other">
       <input
         type="checkbox"
-        checked={draft.insteadOf.value !== ""}
-        onChange={({ currentTarget }) => (draft.insteadOf.value = currentTarget.checked ? first : "")}
+        checked={draft.ocoOrderId.value !== ""}
+        onChange={({ currentTarget }) => (draft.ocoOrderId.value = currentTarget.checked ? first : "")}
       />
       OCO
     </label>
   );
 }
 
-function InsteadOf({ options }: { readonly options: readonly Option[] }): JSX.Element {
-  return <Choice label="Or" options={options} {...chosenInto(draft.insteadOf)} />;
+function OcoChoice({ options }: { readonly options: readonly Option[] }): JSX.Element {
+  return <Choice label="Or" options={options} {...chosenInto(draft.ocoOrderId)} />;
 }

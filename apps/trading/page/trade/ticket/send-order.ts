@@ -61,7 +61,7 @@ export async function sendOrder(market: Market, checked: CheckedOrder, prices: P
             }),
           );
     outcome.value = { tone: "buy", text };
-    draft.insteadOf.value = "";
+    draft.ocoOrderId.value = "";
   } catch (error) {
     outcome.value = { tone: "complaint", text: orderRefusal(error as LockstepError, market, order.side) };
   } finally {
@@ -74,7 +74,7 @@ function orderOf({ marketId }: Market, { values }: CheckedOrder): exchange.Place
   const isMarket = price === undefined;
   const lasting = isMarket ? "immediateOrCancel" : draft.lasting.peek();
   const isPart = lasting === "day" || lasting === "opening" || lasting === "closing";
-  const insteadOf = draft.insteadOf.peek();
+  const ocoOrderId = draft.ocoOrderId.peek();
   const waiting = draft.waiting.peek();
   const triggerSide = draft.type.peek() === "stop" ? draft.triggerSide.peek() : "";
   return {
@@ -100,7 +100,7 @@ function orderOf({ marketId }: Market, { values }: CheckedOrder): exchange.Place
     ...(lasting === "goodTillDate" && {
       expiresAtUs: readDateTime(draft.expiresAt.peek()),
     }),
-    ...(insteadOf !== "" && { insteadOfOrderId: insteadOf }),
+    ...(ocoOrderId !== "" && { insteadOfOrderId: ocoOrderId }),
   };
 }
 
