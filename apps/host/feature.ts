@@ -36,7 +36,7 @@ export interface Feature {
   readonly plugins?: () => Promise<readonly GatewayPlugin[]>;
   /** Loads the public site that `--site` puts at `/`; the web UI then moves to `/staff`. */
   readonly site?: (directory: string) => Promise<GatewayPlugin>;
-  /** Name of its screens in the web UI. */
+  /** Name of the folder in `apps` whose `page/screens.ts` has its screens for the web UI. */
   readonly screens?: string;
   /** Its commands in the CLI. */
   readonly commands?: CommandGroup;
@@ -109,7 +109,7 @@ export function defineApplication(definition: ApplicationDefinition): Applicatio
   const statement = statementOf(all("statementLines"));
   const projections = [...new Set(all("projections").flatMap((list) => list({ statement })))];
   const routes = all("plugins").map(loaded);
-  const hasScreens = all("screens").length > 0;
+  const screens = all("screens");
   const withSite = features.find(({ site }) => site !== undefined);
   const mailer = all("mailer").at(0);
   const firstSteps = all("firstSteps").at(0);
@@ -128,11 +128,11 @@ export function defineApplication(definition: ApplicationDefinition): Applicatio
       all("labelOf")
         .map((labelOf) => labelOf(entity))
         .find((label) => label !== undefined),
-    plugins: [...routes, ...(hasScreens ? [pagePlugin("exchange")] : [])],
+    plugins: [...routes, ...(screens.length > 0 ? [pagePlugin(screens)] : [])],
     ...(withSite && {
       site: (directory) => [
         ...routes,
-        pagePlugin("exchange", { path: "/staff", firstScreen: "box-office" }),
+        pagePlugin(screens, { path: "/staff", firstFeature: withSite.screens }),
         loaded(async () => [await withSite.site!(directory)]),
       ],
     }),

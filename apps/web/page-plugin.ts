@@ -26,7 +26,7 @@ export interface PageOptions {
   /** Path of the page, such as `/staff`; `/` by default. */
   readonly path?: string;
   /** Feature at whose first screen the page opens. Its staff then see no other feature. */
-  readonly firstFeature?: string;
+  readonly firstFeature?: string | undefined;
   /** Like `firstFeature`, by the name of a screen. */
   readonly firstScreen?: string;
 }
