@@ -1,10 +1,7 @@
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
-import {
-  ClusterProcesses,
-  exchangeNode as plainExchangeNode,
-  type NodeProgram,
-} from "@lockstep/test-kit/processes/cluster-processes";
+import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { type NodeProgram, nodeProgram } from "@lockstep/test-kit/processes/node-program";
 import { READY } from "./server-ready.ts";
 import type { Workplace } from "../workplace.ts";
 
@@ -12,10 +9,11 @@ import type { Workplace } from "../workplace.ts";
 const RATE_LIMIT = 1_000_000_000;
 
 /** Program of real nodes with their gateways. */
-export const exchangeNode: NodeProgram = {
-  ...plainExchangeNode,
-  args: [...plainExchangeNode.args, "--rate-limit", `${RATE_LIMIT}`],
-};
+export const exchangeNode: NodeProgram = nodeProgram(
+  "apps/exchange/dist/main.js",
+  "--rate-limit",
+  `${RATE_LIMIT}`,
+);
 
 /** Program of nodes without a history. */
 export const historyOffNode: NodeProgram = { ...exchangeNode, args: [...exchangeNode.args, "--no-history"] };

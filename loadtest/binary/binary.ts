@@ -1,6 +1,7 @@
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import { latenciesBetween, type StageLatency } from "@lockstep/cluster/node/watches/stage-latencies";
-import type { ClusterProcesses, NodeProgram } from "@lockstep/test-kit/processes/cluster-processes";
+import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import type { NodeProgram } from "@lockstep/test-kit/processes/node-program";
 import {
   echoNode,
   exchangeNode,

@@ -15,7 +15,7 @@ import {
 import { mainThreadSeconds } from "../watches/main-thread.ts";
 import { type ProcessUsage, usageDuring } from "../bench/process-usage.ts";
 import { READY, readyFacts } from "../bench/server-ready.ts";
-import type { NodeProgram } from "@lockstep/test-kit/processes/cluster-processes";
+import type { NodeProgram } from "@lockstep/test-kit/processes/node-program";
 
 export interface HttpOptions {
   /** Nodes of the cluster; the leader is the one under load. */

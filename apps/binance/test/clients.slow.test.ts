@@ -6,6 +6,7 @@ import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { settledFromOutside } from "@lockstep/gateway/client/requests/promise";
+import { application } from "@lockstep/trading/application";
 
 const EXAMPLES = join(import.meta.dirname, "../examples");
 const PROGRAMS = ["ccxt", "binance", "binance-spot", "binance-api-node", "node-binance-api"];
@@ -30,7 +31,7 @@ if (reason !== undefined) console.warn(reason);
 let cluster: ClusterProcesses;
 beforeAll(async () => {
   if (reason !== undefined) return;
-  cluster = await ClusterProcesses.start(3, { args: ["--activate", "auto"] });
+  cluster = await ClusterProcesses.start(3, { application, args: ["--activate", "auto"] });
   const isActive = async (): Promise<boolean> =>
     ((await cluster.status(await cluster.leader()))?.version ?? 0) >= 2;
   await until(isActive, "version 2, which orders with a name need");

@@ -4,7 +4,8 @@ import { Batch } from "@lockstep/cluster/log/batches/batch";
 import { openLmdbLog } from "@lockstep/cluster/log/recovery/lmdb-log-opening";
 import { LogReader } from "@lockstep/cluster/log/log-reader";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { ExchangeProcess, order, replayed } from "@lockstep/test-kit/processes/exchange-process";
+import { deposit } from "@lockstep/test-kit/processes/deposits";
+import { NodeProcess, replayed } from "@lockstep/test-kit/processes/node-process";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 
@@ -13,12 +14,12 @@ let data: string;
 let lastPosition: number;
 
 beforeAll(async () => {
-  const first = await ExchangeProcess.start({ args: ["--snapshot-commands", "20"] });
+  const first = await NodeProcess.start({ args: ["--snapshot-commands", "4"] });
   const snapshots = join(first.directory, "snapshots");
   await until(() => readdirSync(snapshots).some((name) => name.endsWith(".snapshot")), "a snapshot");
   await first.kill();
   const second = await first.startAgain();
-  for (let at = 0; at < 5; at++) await second.command("exchange/place-order", order({}));
+  for (let at = 0; at < 5; at++) await second.command("accounts/deposit", deposit(3));
   await second.terminate();
   data = first.directory;
   const log = await openLmdbLog({
@@ -68,8 +69,8 @@ test("tail and decode print the same commands, as text and as JSON", async () =>
     lastPosition - 1,
     lastPosition,
   ]);
-  expect(commands[0]).toMatchObject({ service: "exchange", command: "PlaceOrder", fields: { marketId: 2 } });
-  expect(decoded.stdout).toContain('"service":"exchange","command":"PlaceOrder","fields":{');
+  expect(commands[0]).toMatchObject({ service: "accounts", command: "Deposit", fields: { amount: 3 } });
+  expect(decoded.stdout).toContain('"service":"accounts","command":"Deposit","fields":{');
   const lines = commands.map(
     (one) =>
       `${one.position} ${one.time} session ${one.sessionId} #${one.correlationId} principal ${one.principalId} ` +

@@ -1,30 +1,30 @@
 import { copyFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { ExchangeProcess } from "@lockstep/test-kit/processes/exchange-process";
+import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 
 /** Two clusters on one machine: both have number 1, and a name has to distinguish them. */
-let inProduction: ExchangeProcess;
-let other: ExchangeProcess;
+let inProduction: NodeProcess;
+let other: NodeProcess;
 
 beforeAll(async () => {
   [inProduction, other] = await Promise.all([
-    ExchangeProcess.start({ args: ["--production", "--no-demo"] }),
-    ExchangeProcess.start({ args: ["--host", "0.0.0.0"] }),
+    NodeProcess.start({ args: ["--production", "--no-demo"] }),
+    NodeProcess.start({ args: ["--host", "0.0.0.0"] }),
   ]);
 });
 afterAll(stopProcesses);
 
 test("a data directory is all that a tool needs: of the cluster or of a node, before or behind the command", async () => {
   const answers = await Promise.all([
-    lockstep("--data", other.data, "book", "BTC-USD"), // Its development key is not a fixed word.
-    lockstep("order", "buy", "BTC-USD", "0.01", "--data", other.directory),
+    lockstep("--data", other.data, "ask", "assets"), // Its development key is not a fixed word.
+    lockstep("send", "deposit", '{"accountId":1,"assetId":1,"amount":1}', "--data", other.directory),
     lockstep("status", "--data", other.data),
     lockstep("log", "tail", "--last", "1", "--data", other.data),
   ]);
   expect(answers.map(({ code, stderr }) => [code, stderr])).toEqual(answers.map(() => [0, ""]));
-  expect(answers[0]!.stdout).toContain("65010.00");
+  expect(answers[0]!.stdout).toContain("USD");
 });
 
 test("in production the tools sign with the key that create-key made", async () => {
@@ -84,7 +84,7 @@ test("two names of different clusters are refused, whatever the command", async 
   const both = ["--url", other.url, "--data", inProduction.data];
   const answers = await Promise.all([
     lockstep("status", ...both),
-    lockstep("markets", ...both),
+    lockstep("ask", "assets", ...both),
     lockstep("log", "tail", ...both),
     lockstep("node", "kill", "1", ...both),
     lockstep("status", "--client", other.address, "--data", inProduction.data),
@@ -106,5 +106,5 @@ test("no process is killed but the one that has the node's directory", async () 
   expect([code, stderr]).toEqual([1, expect.stringMatching(/no longer runs this node\n$/)]);
 
   const killed = await lockstep("node", "kill", "1", "--data", other.data);
-  expect(killed.stdout).toMatch(/is killed; to restart it: npm start -- --node 1 --data \S+ --port 0 /);
+  expect(killed.stdout).toMatch(/is killed; to restart it: node \S+main\.js --node 1 --data \S+ --port 0 /);
 });

@@ -1,24 +1,26 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { ExchangeProcess, order, replayed } from "@lockstep/test-kit/processes/exchange-process";
+import { deposit } from "@lockstep/test-kit/processes/deposits";
+import { NodeProcess, replayed } from "@lockstep/test-kit/processes/node-process";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 
-/** Data directory of a node that was killed. It has two snapshots, between which an order was placed. */
+/** Data directory of a node that was killed. It has two snapshots, between which money was transferred. */
 let data: string;
-let node: ExchangeProcess;
+let node: NodeProcess;
 let taken: string[];
 
 const filesOf = (directory: string) => readdirSync(join(directory, "snapshots")).toSorted();
 
 beforeAll(async () => {
-  node = await ExchangeProcess.start();
+  node = await NodeProcess.start();
   data = node.directory;
   const snapshot = async () => (await lockstep("snapshot", ...node.native)).stdout;
+  await node.command("accounts/open-account", { ownerPrincipalId: 2 });
   taken = [await snapshot()];
-  await node.command("exchange/place-order", order({ priceTicks: 64_000 }));
+  await node.command("accounts/transfer", { ...deposit(1), toAccountId: 2 });
   taken.push(await snapshot());
-  await node.command("exchange/place-order", order({ priceTicks: 64_001 }));
+  await node.command("accounts/deposit", deposit(2));
   await node.kill();
 });
 afterAll(stopProcesses);
@@ -36,7 +38,7 @@ test("a snapshot on demand says where it is, how large, and how long the node st
     expect.stringMatching(/^\d+\.\d ms$/),
     expect.stringMatching(/^\d+\.\d s$/),
   ]);
-  expect(Number(rows[1]![2]) - Number(rows[0]![2])).toBe(2); // The order, and the request for the snapshot.
+  expect(Number(rows[1]![2]) - Number(rows[0]![2])).toBe(2); // The transfer, and the request for the snapshot.
 });
 
 test("list and verify show what is there, and what is wrong with it", async () => {
@@ -71,11 +73,9 @@ test("diff names each entity that is another", async () => {
   const [older, newer] = filesOf(data).map((file) => join(data, "snapshots", file));
   const found = await tool("diff", older!, newer!);
   expect(found.code).toBe(1);
-  expect(found.stdout).toMatch(/^exchange order \d+ added: /m);
-  expect(found.stdout).toMatch(
-    /^accounts balance \d+ \(account 1, asset 1\) changed: free \d+ -> \d+, held \d+ -> \d+$/m,
-  );
-  expect(found.stdout).toMatch(/^exchange order added: 1$/m);
+  expect(found.stdout).toMatch(/^accounts balance \d+ \(account 2, asset 1\) added: /m);
+  expect(found.stdout).toMatch(/^accounts balance \d+ \(account 1, asset 1\) changed: free \d+ -> \d+$/m);
+  expect(found.stdout).toMatch(/^accounts balance added: 1$/m);
   const same = await tool("diff", newer!, newer!);
   expect(same.stdout).toBe("the states are the same\n");
 });
@@ -83,7 +83,7 @@ test("diff names each entity that is another", async () => {
 test("a node that starts from its snapshot comes to what a replay of the whole log comes to", async () => {
   const again = await node.startAgain(["--log-level", "info"]);
   expect(again.output).toMatch(/"snapshotPosition":[1-9]\d*,.*"the state is recovered"/);
-  await again.command("exchange/place-order", order({ priceTicks: 64_002 }));
+  await again.command("accounts/deposit", deposit(3));
   const { position, stateHash, outputDigest } = await again.status();
   await again.kill();
   expect(await replayed(data, "--to", `${position}`)).toEqual({ position, stateHash, outputDigest });

@@ -1,12 +1,13 @@
 import { resolve } from "node:path";
 import { versionOf } from "@lockstep/host/application";
-import { ClusterProcesses, exchangeNode } from "@lockstep/test-kit/processes/cluster-processes";
+import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
 import { LoadBalancer } from "@lockstep/test-kit/processes/load-balancer";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { pause, until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
 import { application } from "../application.ts";
-import { BALANCED, BalancedTrading, createKey } from "./balanced-trading.ts";
+import { BALANCED, BalancedTrading, createKey } from "../../trading/test/balanced-trading.ts";
 
 /** Path of a compiled checkout of the last release. */
 const RELEASE = process.env["RELEASED_BUILD"] ?? "";
@@ -23,7 +24,8 @@ test.skipIf(RELEASE === "")(
   async () => {
     const scripts = new Map([1, 2, 3].map((nodeId) => [nodeId, resolve(RELEASE, MAIN)]));
     const cluster = await ClusterProcesses.start(3, {
-      program: { ...exchangeNode, script: (nodeId) => scripts.get(nodeId)! },
+      application,
+      program: nodeProgram((nodeId) => scripts.get(nodeId)!),
       args: [...BALANCED, "--snapshot-commands", "500"],
     });
     const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));

@@ -2,7 +2,7 @@ import { crc32 } from "node:zlib";
 import { afterEach, beforeAll, expect, test } from "vitest";
 import type { Message, TestClient } from "../../../gateway/test/websocket-client.ts";
 import type { ApplicationNode } from "@lockstep/host/application-node";
-import { order } from "@lockstep/test-kit/processes/exchange-process";
+import { order } from "../../trading/test/demo-order.ts";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { DEVELOPMENT_KEY, openWebSocket, startNodeInProcess } from "../../host/test/node-in-process.ts";

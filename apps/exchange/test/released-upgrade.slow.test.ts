@@ -11,11 +11,12 @@ import {
   Trigger,
 } from "@lockstep/domain/exchange/exchange-messages";
 import { versionOf } from "@lockstep/host/application";
-import { ClusterProcesses, exchangeNode } from "@lockstep/test-kit/processes/cluster-processes";
+import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
 import { application } from "../application.ts";
-import { type SteadyRequest, SteadyRequests } from "./steady-requests.ts";
+import { type SteadyRequest, SteadyRequests } from "../../host/test/steady-requests.ts";
 
 /** Path of a compiled checkout of an earlier release. */
 const RELEASE = process.env["RELEASED_BUILD"] ?? "";
@@ -86,7 +87,8 @@ test.skipIf(RELEASE === "" || !existsSync(join(RELEASE, MAIN)))(
     const released = resolve(RELEASE, MAIN);
     const scripts = new Map([1, 2, 3].map((nodeId) => [nodeId, released]));
     const processes = await ClusterProcesses.start(3, {
-      program: { ...exchangeNode, script: (nodeId) => scripts.get(nodeId)! },
+      application,
+      program: nodeProgram((nodeId) => scripts.get(nodeId)!),
       args: ["--snapshot-commands", "500"],
     });
     cluster = processes;

@@ -75,7 +75,7 @@ test.each([0, 1])(
   "a node that cannot reach a majority answers no linearizable query, with %i gateway processes",
   async (gateways) => {
     const args = ["--gateways", `${gateways}`, "--rate-limit", "10000"];
-    const cluster = await ClusterProcesses.start(3, { demo: true, args });
+    const cluster = await ClusterProcesses.start(3, { application, demo: true, args });
     const [leader, ...followers] = await cluster.leaderAndFollowers();
     const url = cluster.urlOf(leader);
     const paths = [...queries.map(pathOf), ...OTHER_PATHS];

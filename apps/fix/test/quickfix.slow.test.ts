@@ -6,6 +6,7 @@ import { until } from "@lockstep/test-kit/until";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { writeTime } from "../codec/fix-time.ts";
 import { compileClient, QuickfixClient, withoutQuickfix } from "./quickfix/quickfix-client.ts";
+import { application } from "@lockstep/trading/application";
 
 if (withoutQuickfix !== undefined) console.warn(withoutQuickfix);
 
@@ -22,7 +23,10 @@ beforeAll(async () => {
   directory = makeDirectory();
   program = compileClient(directory);
   [fixPort] = (await firstOfFreePorts(1, 3)) as [number];
-  cluster = await ClusterProcesses.start(3, { args: ["--activate", "auto", "--fix-port", `${fixPort}`] });
+  cluster = await ClusterProcesses.start(3, {
+    application,
+    args: ["--activate", "auto", "--fix-port", `${fixPort}`],
+  });
   await fill();
 });
 afterAll(async () => {

@@ -1,10 +1,9 @@
-import { fileURLToPath } from "node:url";
 import { clientSecretPath } from "@lockstep/cluster/client-protocol/client-secret";
-import { type Application, servicesModuleOf } from "@lockstep/host/application";
+import type { Application } from "@lockstep/host/application";
 import { ClusterChannel } from "@lockstep/host/cluster-channel";
 import { DEVELOPER } from "@lockstep/host/demo/developer";
 import { type LinkOption, linkText } from "@lockstep/host/options/links";
-import { ClusterProcesses, exchangeNode } from "../processes/cluster-processes.ts";
+import { ClusterProcesses } from "../processes/cluster-processes.ts";
 import { LoopbackPorts } from "../processes/node-network.ts";
 
 /** Time limit of a request, longer than a busy machine takes to replace a leader. */
@@ -39,19 +38,13 @@ export class PlayedCluster extends ClusterProcesses {
   }
 
   private constructor(
-    readonly application: Application,
+    application: Application,
     data: string,
     calls: readonly PlayedCluster[],
     network: LoopbackPorts,
   ) {
-    const script = fileURLToPath(new URL("main.js", servicesModuleOf(application).url));
     const links = calls.flatMap(({ link }) => ["--link", linkText(link)]);
-    const program = {
-      ...exchangeNode,
-      script,
-      args: ["--init", "1", "--log-level", "error", "--no-demo", ...links],
-    };
-    super(network, network.nodeIds, { data, program });
+    super(network, network.nodeIds, { application, data, args: links });
   }
 
   /** Address for clusters that call its services. */

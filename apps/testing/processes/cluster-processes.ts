@@ -1,6 +1,5 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import type {
   AdminReply,
   AdminRequest,
@@ -12,44 +11,27 @@ import { nodeWorld } from "@lockstep/cluster/client/node-world";
 import { openClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import { TcpDialer } from "@lockstep/cluster/transport/tcp";
 import { Role } from "@lockstep/domain/contract/context";
-import { type Application, servicesModuleOf } from "@lockstep/host/application";
+import type { Application } from "@lockstep/host/application";
+import { ClusterChannel } from "@lockstep/host/cluster-channel";
+import { DEVELOPER } from "@lockstep/host/demo/developer";
+import { application as accountsOnly } from "../application.ts";
 import { until } from "../until.ts";
 import { LoopbackPorts, type NodeNetwork } from "./node-network.ts";
+import { mainOf, type NodeProgram, nodeProgram } from "./node-program.ts";
 import { command, type NodeAnswer, query } from "./node-request.ts";
 import { type Ended, makeDirectory, Program, type ProgramOptions } from "./program.ts";
 
 const ASK_MS_MAX = 1_000;
 const ASK_LONG_MS_MAX = 30_000;
 
-/** Program of a node; its arguments also include `--node ID --members LIST --data DIRECTORY`. */
-export interface NodeProgram {
-  /** A function is called at every start. */
-  readonly script: string | ((nodeId: number) => string);
-  readonly args: readonly string[];
-  /** Output that shows that the node is up. */
-  readonly ready: RegExp;
-  /** Longest time until it is up, if a start may take longer than a test waits. */
-  readonly readySeconds?: number;
-}
-
-/** The exchange with its gateway, as `npm start` runs it. */
-export const exchangeNode: NodeProgram = {
-  script: "apps/exchange/dist/main.js",
-  // Token for bootstrapping a cluster; it only takes effect if all disks are empty.
-  args: ["--init", "1", "--log-level", "error", "--no-demo"],
-  ready: /Ctrl-C/,
-};
-
-/** Returns the compiled `main.js` that runs an application. */
-export function mainOf(application: Application): string {
-  return fileURLToPath(new URL("main.js", servicesModuleOf(application).url));
-}
-
 export interface ClusterOptions {
   /** Data directory of all nodes; by default a new one, which `stopProcesses` removes. */
   readonly data?: string;
+  /** By default the application with accounts and access only. */
+  readonly application?: Application;
+  /** By default the application's `main.js`. */
   readonly program?: NodeProgram;
-  /** Starts with the demo's markets and shows. */
+  /** Starts with the application's demo data. */
   readonly demo?: boolean;
   /** Arguments for every node. */
   readonly args?: readonly string[];
@@ -61,6 +43,8 @@ export interface ClusterOptions {
 /** The members of a cluster in processes of this machine, which tests kill, pause and restart. */
 export class ClusterProcesses {
   readonly data: string;
+  readonly application: Application;
+  private readonly program: NodeProgram;
   private readonly secret: Uint8Array;
   private readonly programs = new Map<number, Program>();
   private readonly clients = new Set<ClusterClient>();
@@ -72,6 +56,8 @@ export class ClusterProcesses {
     public members: readonly number[],
     private readonly options: ClusterOptions = {},
   ) {
+    this.application = options.application ?? accountsOnly;
+    this.program = options.program ?? nodeProgram(mainOf(this.application));
     this.data = options.data ?? makeDirectory();
     mkdirSync(this.data, { recursive: true });
     this.secret = openClientSecret(this.data); // One secret for all nodes, created before one of them does so.
@@ -82,13 +68,8 @@ export class ClusterProcesses {
     const network = await LoopbackPorts.take(nodes);
     const cluster = new ClusterProcesses(network, network.nodeIds, options);
     await cluster.startNodes(...cluster.members);
-    const leaderId = await cluster.leader();
-    if (options.demo === true) {
-      await until(
-        async () => (await cluster.query(leaderId, "ticketing/show?showId=1")).status === 200,
-        "the demo",
-      );
-    }
+    await cluster.leader();
+    if (options.demo === true) await cluster.awaitDemo();
     return cluster;
   }
 
@@ -140,7 +121,7 @@ export class ClusterProcesses {
   /** Starts the nodes that do not run, with their present directories, and waits until they are up. */
   async startNodes(...nodeIds: readonly number[]): Promise<void> {
     const { runningIds } = this;
-    const { ready, readySeconds } = this.options.program ?? exchangeNode;
+    const { ready, readySeconds } = this.program;
     const stopped = nodeIds.filter((nodeId) => !runningIds.includes(nodeId));
     await Promise.all(stopped.map((nodeId) => this.launch(nodeId).prints(ready, readySeconds)));
   }
@@ -312,7 +293,7 @@ export class ClusterProcesses {
     return digests;
   }
 
-  /** @param path such as "exchange/place-order" */
+  /** @param path such as "accounts/deposit" */
   command(nodeId: number, path: string, body: object): Promise<NodeAnswer> {
     return command(this.urlOf(nodeId), path, body);
   }
@@ -321,9 +302,17 @@ export class ClusterProcesses {
     return query(this.urlOf(nodeId), path);
   }
 
+  private async awaitDemo(): Promise<void> {
+    const { demo, protocols } = this.application;
+    const port = this.client();
+    const channel = new ClusterChannel({ port, caller: DEVELOPER, protocols, timeoutMs: ASK_LONG_MS_MAX });
+    await until(async () => (await demo?.isThere(channel)) !== false, "the demo");
+    this.disconnect(port);
+  }
+
   protected launch(nodeId: number, args: readonly string[] = []): Program {
-    const { program = exchangeNode, demo = false, nodeFlags, processOptions } = this.options;
-    const { script, args: own } = program;
+    const { demo = false, nodeFlags, processOptions } = this.options;
+    const { script, args: own } = this.program;
     const given = [
       ...own.filter((arg) => !demo || arg !== "--no-demo"),
       `--node=${nodeId}`,

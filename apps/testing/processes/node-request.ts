@@ -16,7 +16,7 @@ export async function request(url: string, init: RequestInit): Promise<NodeAnswe
   };
 }
 
-/** @param url of a node's gateway @param path such as "exchange/place-order" */
+/** @param url of a node's gateway @param path such as "accounts/deposit" */
 export function command(
   url: string,
   path: string,

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import type { ClusterClient, ClusterClientOptions } from "@lockstep/cluster/client/cluster-client";
-import { ClusterProcesses, exchangeNode, mainOf } from "../processes/cluster-processes.ts";
+import { ClusterProcesses } from "../processes/cluster-processes.ts";
+import { mainOf, nodeProgram } from "../processes/node-program.ts";
 import type { Program } from "../processes/program.ts";
 import { until } from "../until.ts";
 import type { Network } from "./network/network.ts";
@@ -30,7 +31,8 @@ export class Cluster extends ClusterProcesses {
     const args = ["--init", "1", "--no-demo", "--rate-limit", `${RATE_LIMIT}`, ...nodeArguments];
     super(network, members, {
       data: directory,
-      program: { ...exchangeNode, script: mainOf(application), args },
+      application,
+      program: { ...nodeProgram(mainOf(application)), args },
       processOptions: (nodeId) => ({
         environment: environmentOf(nodeId),
         logPath: join(directory, `node-${nodeId}.log`),

@@ -1,11 +1,12 @@
 import { expect } from "vitest";
-import { type ExchangeProcess, order } from "@lockstep/test-kit/processes/exchange-process";
+import { type NodeProcess } from "@lockstep/test-kit/processes/node-process";
+import { order } from "./demo-order.ts";
 import { until } from "@lockstep/test-kit/until";
 
 export type Row = Readonly<Record<string, unknown>>;
 
 /** A node that answers requests, in any process. */
-export type AskedNode = Pick<ExchangeProcess, "command" | "query">;
+export type AskedNode = Pick<NodeProcess, "command" | "query">;
 
 const queries = {
   trades: "exchange/trades?marketId=2&pageSize=1000",

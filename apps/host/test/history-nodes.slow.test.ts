@@ -1,0 +1,76 @@
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, expect, test } from "vitest";
+import { makeDeposits, statementAt } from "@lockstep/test-kit/processes/deposits";
+import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
+import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
+import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { until } from "@lockstep/test-kit/until";
+
+let cluster: ClusterProcesses | undefined;
+afterEach(async () => {
+  cluster?.stopClients();
+  await stopProcesses();
+});
+
+/** Runs `lockstep history verify` on a stopped node. */
+async function verify(directory: string): Promise<string> {
+  const { code, stdout, stderr } = await lockstep("history", "verify", "--data", directory);
+  expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
+  return stdout;
+}
+
+test("nodes that were away, or lost their disk, while the log was trimmed have the rows of the others", async () => {
+  const args = ["--segment-mib", "1", "--snapshot-commands", "280", "--archive", "none"];
+  cluster = await ClusterProcesses.start(3, { args });
+  const deposits = await DepositLedger.open(cluster.client());
+  const [away, other] = (await cluster.followers()) as [number, number];
+  const leader = await cluster.leader();
+  const firstSegment = (nodeId: number): string =>
+    readdirSync(join(cluster!.directoryOf(nodeId), "log")).sort()[0]!;
+  const begun = firstSegment(leader);
+  await cluster.kill(away);
+  deposits.startSending();
+  await until(() => [leader, other].every((nodeId) => firstSegment(nodeId) !== begun), "the log is trimmed");
+  await deposits.stopSending();
+  await cluster.startNodes(away);
+  await cluster.digests();
+  await cluster.kill(other);
+  rmSync(cluster.directoryOf(other), { recursive: true });
+  await cluster.startNodes(other);
+  await cluster.digests();
+  const isCurrent = async (nodeId: number): Promise<boolean> => {
+    const status = await cluster!.status(nodeId);
+    return status?.history?.lag === 0 && status.history.completeSince === 0;
+  };
+  await until(
+    async () => (await Promise.all(cluster!.nodeIds.map(isCurrent))).every(Boolean),
+    "all rows are there",
+  );
+  await Promise.all(cluster.nodeIds.map((nodeId) => cluster!.terminate(nodeId)));
+  const found = await Promise.all(cluster.nodeIds.map((nodeId) => verify(cluster!.directoryOf(nodeId))));
+  const rows = found.map((line) => line.replace(/^position \d+ +/, ""));
+  expect(rows).toEqual([rows[0], rows[0], rows[0]]);
+  expect(Number(/events (\d+)/.exec(rows[0]!)![1])).toBeGreaterThan(deposits.acknowledged);
+});
+
+test("old rows answer while a projection's new version makes them anew", async () => {
+  let node = await NodeProcess.start();
+  await makeDeposits(node, [3, 1]);
+  const before = await statementAt(node);
+  await node.terminate();
+  const made = await verify(node.directory);
+  const note = join(node.directory, "history", "projections");
+  const current = readFileSync(note, "utf8");
+  writeFileSync(note, current.replace(/^statement \d+/, "statement 0"));
+
+  node = await node.startAgain();
+  expect(await statementAt(node)).toEqual(before);
+  await until(() => readFileSync(note, "utf8") === current, "the new rows answer");
+  await makeDeposits(node, [2]);
+  expect(await statementAt(node)).toHaveLength(before.length + 1);
+  expect(existsSync(join(node.directory, "history-new"))).toBe(false);
+  await node.terminate();
+  expect(made).toContain("rows ");
+});

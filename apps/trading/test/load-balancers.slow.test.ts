@@ -1,0 +1,71 @@
+import { readFileSync } from "node:fs";
+import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { LoadBalancer } from "@lockstep/test-kit/processes/load-balancer";
+import { stopProcesses } from "@lockstep/test-kit/processes/program";
+import { afterEach, expect, test } from "vitest";
+import { BALANCED, BalancedTrading, createKey, signedHeaders } from "./balanced-trading.ts";
+import { application } from "../application.ts";
+
+let trading: BalancedTrading | undefined;
+afterEach(async () => {
+  trading?.stop();
+  await stopProcesses();
+});
+
+const OFFICE = "127.0.0.2";
+const ELSEWHERE = "127.0.0.3";
+
+/** Checks that a key for one address works from there and nowhere else, whatever the client claims. */
+async function expectTrueAddresses(cluster: ClusterProcesses, balancer: LoadBalancer): Promise<void> {
+  const key = await createKey(cluster, ["--from", OFFICE]);
+  const claims = { "x-forwarded-for": OFFICE, "x-real-ip": OFFICE, forwarded: `for=${OFFICE}` };
+  // A gateway process answers the first path, and passes the second on to its node.
+  for (const path of ["/v1/accounts/assets", "/v1/past"]) {
+    const from = async (localAddress: string, headers = {}): Promise<number> =>
+      (await balancer.send(path, { localAddress, headers: signedHeaders(key, path, { headers }) })).status;
+    expect(await from(OFFICE)).toBe(200);
+    expect(await from(ELSEWHERE, claims)).toBeOneOf([401, 403]);
+  }
+}
+
+test.each([
+  ["haproxy", 0],
+  ["haproxy", 1],
+  ["nginx", 0],
+  ["nginx", 1],
+] as const)(
+  "behind %s, with %i gateway processes, no request fails in a rolling restart and no client forges its address",
+  async (kind, gateways) => {
+    const cluster = await ClusterProcesses.start(3, {
+      application,
+      args: [...BALANCED, "--gateways", `${gateways}`],
+    });
+    const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));
+    const balancer = await LoadBalancer.start(kind, urls);
+    await expectTrueAddresses(cluster, balancer);
+    trading = new BalancedTrading(balancer, await createKey(cluster));
+    await trading.start();
+
+    await trading.goOn(50);
+    for (const nodeId of await cluster.leaderAndFollowers()) {
+      expect((await cluster.terminate(nodeId)).code).toBe(0);
+      await cluster.startNodes(nodeId);
+      await cluster.caughtUp(nodeId);
+      await trading.goOn(100);
+    }
+    await trading.finish();
+
+    const { requests, trades, longestMs, failures, heard } = trading;
+    expect(failures).toEqual([]);
+    const all = Array.from({ length: trades }, (_, at) => at + 1);
+    expect(heard).toEqual(all);
+    for (const url of urls) expect(await trading.listedBy(url)).toEqual(all);
+    console.log(`${requests} requests, none failed, the longest took ${longestMs} ms; ${trades} trades`);
+  },
+);
+
+test("the manual shows the end of the HAProxy configuration that is tested", () => {
+  const configuration = readFileSync("docs/deploy/haproxy.cfg", "utf8");
+  const shown = configuration.slice(configuration.indexOf("frontend")).replaceAll(/^(?=.)/gm, "    ");
+  expect(readFileSync("docs/service.md", "utf8")).toContain(shown);
+});
