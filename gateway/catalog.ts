@@ -58,7 +58,7 @@ export interface ChannelEntry {
   readonly image: RequestEntry | undefined;
   readonly events: readonly MessageProtocol[];
   readonly isPrivate: boolean;
-  /** Field of its events and image that counts the events. */
+  /** Field of its events and snapshot that counts the events. */
   readonly sequence: string | undefined;
   /** Fields that identify the object whose earlier event an event replaces; `undefined` when each event is needed. */
   readonly identity: readonly string[] | undefined;

@@ -10,7 +10,7 @@ export interface ClusterPort extends Port {
   logsOf?(channel: ChannelEntry, key: string): readonly ClusterPort[];
 
   /**
-   * Returns the function that makes one image of those of several logs.
+   * Returns the function that makes one snapshot of those of several logs.
    *
    * @param path path of the query that they answer
    */

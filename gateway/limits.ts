@@ -43,7 +43,7 @@ export interface GatewayLimits {
   readonly clientHighWaterBytes: number;
   /** Bytes waiting for a client above which it is disconnected. */
   readonly clientQueueBytesMax: number;
-  /** Events kept of a key for readers that are behind; one that needs older ones gets a resync, and an image. */
+  /** Events kept of a key for readers that are behind; one that needs older ones gets a resync, and a snapshot. */
   readonly recentEventsMax: number;
   /** Longest time for which a client may stay above its high water. */
   readonly slowReaderMs: number;

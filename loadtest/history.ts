@@ -107,7 +107,7 @@ async function writeFills(
     }
     const through = { position, step: LAST_STEP };
     history.take({
-      after: history.place,
+      after: history.cursor,
       records: events.bytes.subarray(0, events.end),
       times: [position, timeUs],
       through,

@@ -171,7 +171,7 @@ export async function startApplicationNode(
   await Promise.allSettled([loading]);
   await closeStartPage?.();
   const [node, { createGateway }] = await loading;
-  log?.keepSnapshots(() => node.node.standing.isLeader);
+  log?.keepSnapshots(() => node.node.nodeState.isLeader);
   const pidPath = join(directory, "pid");
   writeFileSync(pidPath, `${process.pid}\n`);
 

@@ -25,7 +25,7 @@ export function clusterMetrics(node: RunningNode, directory: string): GatewayPlu
     addGauges(registry, "lockstep_", {
       cluster_knows_leader: [
         "1 when the node knows which member leads.",
-        () => node.node.standing.leader().leaderId !== 0,
+        () => node.node.nodeState.leader().leaderId !== 0,
       ],
       cluster_voters: ["Members that vote.", () => voters().length],
       cluster_connected_voters: [

@@ -1,7 +1,7 @@
-import type { EventPlace } from "@lockstep/domain/contract/projection";
+import type { EventCursor } from "@lockstep/domain/contract/projection";
 import type { BatchBuffer } from "../log/batches/batch-builder.ts";
 import { EventFilter } from "./event-filter.ts";
-import { comparePlaces, type EventRing } from "./event-ring.ts";
+import { compareCursors, type EventRing } from "./event-ring.ts";
 import { frames, type Subscribe } from "./frame-codec.ts";
 import { EVENTS_OFFSET, FrameType, writeFrameHeader } from "./frame.ts";
 import { limits } from "../limits.ts";
@@ -11,7 +11,7 @@ import type { ServedClient, Subscriber } from "./served-client.ts";
 /** Most bytes of events in one frame to a subscriber; a longer event has a frame of its own. */
 const EVENTS_FRAME_BYTES = 65_536;
 /**
- * Bytes of other events after which a subscriber to few gets a CaughtUp; otherwise it would resume at a place that is
+ * Bytes of other events after which a subscriber to few gets a CaughtUp; otherwise it would resume at a cursor that is
  * long gone.
  */
 const PASSED_BYTES_MAX = 1_048_576;
@@ -57,7 +57,8 @@ export class Egress {
   subscribe(client: ServedClient, subscribe: Subscribe): boolean {
     const { from } = subscribe;
     const { end } = this.events;
-    const isAhead = from !== undefined && comparePlaces(from.position, from.step, end.position, end.step) > 0;
+    const isAhead =
+      from !== undefined && compareCursors(from.position, from.step, end.position, end.step) > 0;
     const cursor = from === undefined || isAhead ? this.events.endCursor() : this.events.cursorAfter(from);
     const subscriber: Subscriber = {
       id: subscribe.subscriptionId,
@@ -82,7 +83,7 @@ export class Egress {
     if (client.closed || subscriber?.ahead === undefined) return;
     const { position, step } = subscriber.ahead;
     const { end } = this.events;
-    if (comparePlaces(position, step, end.position, end.step) > 0) this.resync(client, subscriber);
+    if (compareCursors(position, step, end.position, end.step) > 0) this.resync(client, subscriber);
   }
 
   /** Fills the clients' sockets with the events that they have room for, and writes each client once. */
@@ -106,7 +107,7 @@ export class Egress {
     const { ahead } = subscriber;
     if (ahead !== undefined) {
       const { end } = this.events;
-      if (comparePlaces(ahead.position, ahead.step, end.position, end.step) > 0) return;
+      if (compareCursors(ahead.position, ahead.step, end.position, end.step) > 0) return;
       subscriber.ahead = undefined;
       const cursor = this.events.cursorAfter(ahead);
       if (cursor === undefined) this.resync(client, subscriber);
@@ -150,7 +151,7 @@ export class Egress {
   private resync(client: ServedClient, subscriber: Subscriber): void {
     subscriber.cursor = this.events.endCursor();
     subscriber.ahead = undefined;
-    const place: EventPlace = this.events.end;
-    client.send(frames.Resync.encode({ subscriptionId: subscriber.id, ...place }));
+    const eventCursor: EventCursor = this.events.end;
+    client.send(frames.Resync.encode({ subscriptionId: subscriber.id, ...eventCursor }));
   }
 }

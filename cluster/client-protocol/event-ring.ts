@@ -1,4 +1,4 @@
-import type { EventPlace } from "@lockstep/domain/contract/projection";
+import type { EventCursor } from "@lockstep/domain/contract/projection";
 import { assert } from "../assert.ts";
 import { recordLength, recordPosition, recordStep } from "../state-machine/tables/outputs.ts";
 
@@ -8,7 +8,7 @@ interface Chunk {
   bytes: Uint8Array;
   view: DataView;
   used: number;
-  /** Place at or behind its last event, and before the first of the next chunk. */
+  /** Cursor at or behind its last event, and before the first of the next chunk. */
   lastPosition: number;
   lastStep: number;
   /** Contracts that may have events in it, as in EventRecords. */
@@ -27,14 +27,14 @@ export interface EventRecords {
   readonly schemas: number;
 }
 
-/** Place of a reader; `cursorAfter` makes it, `read` moves it. */
-export interface EventCursor {
+/** Location of a reader in the ring; `cursorAfter` makes it, `read` moves it. */
+export interface RingCursor {
   /** Number of the chunk since the ring began. */
   chunk: number;
   offset: number;
 }
 
-/** Highest step: no event of the position follows it. `append` without events leaves such a place. */
+/** Highest step: no event of the position follows it. `append` without events leaves such a cursor. */
 const STEP_MAX = 65_535;
 
 /**
@@ -48,7 +48,7 @@ export class EventRing {
   private readonly chunks: Chunk[] = [];
   /** Number of chunks[0]. */
   private firstChunk = 0;
-  /** Place up to which all events are gone, or never were here. */
+  /** Cursor up to which all events are gone, or never were here. */
   private gonePosition = 0;
   private goneStep = STEP_MAX;
   private lastPosition = 0;
@@ -59,7 +59,7 @@ export class EventRing {
   }
 
   /** End of the stream: all events up to here are in the ring, or were. */
-  get end(): EventPlace {
+  get end(): EventCursor {
     return { position: this.lastPosition, step: this.lastStep };
   }
 
@@ -106,20 +106,22 @@ export class EventRing {
     this.lastStep = STEP_MAX;
   }
 
-  /** @returns a cursor to the first event after `place`; `undefined` when events between are gone */
-  cursorAfter(place: EventPlace): EventCursor | undefined {
-    if (comparePlaces(place.position, place.step, this.gonePosition, this.goneStep) < 0) return undefined;
+  /** @returns a cursor to the first event after `eventCursor`; `undefined` when events between are gone */
+  cursorAfter(eventCursor: EventCursor): RingCursor | undefined {
+    if (compareCursors(eventCursor.position, eventCursor.step, this.gonePosition, this.goneStep) < 0)
+      return undefined;
     for (let at = 0; at < this.chunks.length; at++) {
       const chunk = this.chunks[at];
-      if (comparePlaces(chunk.lastPosition, chunk.lastStep, place.position, place.step) <= 0) continue;
+      if (compareCursors(chunk.lastPosition, chunk.lastStep, eventCursor.position, eventCursor.step) <= 0)
+        continue;
       let offset = 0;
       while (
-        offset < chunk.used && // The chunk's last place may be behind its last event.
-        comparePlaces(
+        offset < chunk.used && // The chunk's last cursor may be behind its last event.
+        compareCursors(
           recordPosition(chunk.view, offset),
           recordStep(chunk.view, offset),
-          place.position,
-          place.step,
+          eventCursor.position,
+          eventCursor.step,
         ) <= 0
       ) {
         offset += recordLength(chunk.view, offset);
@@ -129,18 +131,18 @@ export class EventRing {
     return this.endCursor();
   }
 
-  endCursor(): EventCursor {
+  endCursor(): RingCursor {
     const last = this.chunks.at(-1);
     if (last === undefined) return { chunk: this.firstChunk, offset: 0 };
     return { chunk: this.firstChunk + this.chunks.length - 1, offset: last.used };
   }
 
   /** True if the event at the cursor is gone. */
-  isGone(cursor: EventCursor): boolean {
+  isGone(cursor: RingCursor): boolean {
     return cursor.chunk < this.firstChunk;
   }
 
-  hasMore(cursor: EventCursor): boolean {
+  hasMore(cursor: RingCursor): boolean {
     const last = this.firstChunk + this.chunks.length - 1;
     if (cursor.chunk < last) return true;
     return this.chunks.length > 0 && cursor.offset < this.chunks[this.chunks.length - 1].used;
@@ -151,7 +153,7 @@ export class EventRing {
    *
    * @returns the number of bytes passed
    */
-  pass(cursor: EventCursor, schemaId: number): number {
+  pass(cursor: RingCursor, schemaId: number): number {
     assert(!this.isGone(cursor));
     let passed = 0;
     for (;;) {
@@ -171,7 +173,7 @@ export class EventRing {
    * @param bytesMax most bytes; at least one record is read, however long
    * @returns `undefined` when there are none; valid until the next append
    */
-  read(cursor: EventCursor, bytesMax: number): Uint8Array | undefined {
+  read(cursor: RingCursor, bytesMax: number): Uint8Array | undefined {
     assert(!this.isGone(cursor));
     let chunk = this.chunks[cursor.chunk - this.firstChunk];
     if (chunk === undefined) return undefined;
@@ -193,7 +195,7 @@ export class EventRing {
   }
 
   /** Returns the times of the events that `read` returned last: those of their chunk. */
-  timesOf(cursor: EventCursor): readonly number[] {
+  timesOf(cursor: RingCursor): readonly number[] {
     return this.chunks[cursor.chunk - this.firstChunk]?.times ?? [];
   }
 
@@ -223,8 +225,8 @@ export class EventRing {
   }
 }
 
-/** Compares two places. Negative: the first is before the second. */
-export function comparePlaces(
+/** Compares two cursors. Negative: the first is before the second. */
+export function compareCursors(
   position: number,
   step: number,
   otherPosition: number,

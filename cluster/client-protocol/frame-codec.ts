@@ -37,7 +37,7 @@ export interface FrameCodec<V> {
   decode(this: void, view: DataView, offset: number, length: number): V | undefined;
 }
 
-const place = block({
+const cursor = block({
   subscriptionId: at(8, u32("of the client")),
   step: u32("of the last event that is gone, or was sent"),
   position: u53("of the same"),
@@ -110,8 +110,8 @@ export const frames = {
     FrameType.Unsubscribe,
     block({ subscriptionId: at(8, u32("chosen by the client")) }, 16),
   ),
-  Resync: frame(FrameType.Resync, place),
-  CaughtUp: frame(FrameType.CaughtUp, place),
+  Resync: frame(FrameType.Resync, cursor),
+  CaughtUp: frame(FrameType.CaughtUp, cursor),
   KeepAlive: frame(FrameType.KeepAlive, block({ sessionId: at(8, u53("0: none")) })),
   Error: frame(FrameType.Error, block({ code: at(8, valued<ErrorCode>(u16("reason"))) }, 12), "text"),
   /** The texts of a Request and its Answer are JSON (admin-messages.ts). */

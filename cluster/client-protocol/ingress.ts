@@ -12,7 +12,7 @@ import {
 } from "./frame.ts";
 import type { Egress } from "./egress.ts";
 import { limits } from "../limits.ts";
-import type { NodeStanding } from "../node/node-standing.ts";
+import type { NodeState } from "../node/node-state.ts";
 import type { PendingQueries } from "./pending-queries.ts";
 import { RunCheck, RunVerdict, type ValidateMessage } from "./run-check.ts";
 import { ServedClient } from "./served-client.ts";
@@ -27,8 +27,8 @@ export interface Gatekeeper {
 }
 
 interface IngressParts {
-  readonly standing: Pick<
-    NodeStanding,
+  readonly nodeState: Pick<
+    NodeState,
     | "clusterId"
     | "nodeId"
     | "nowMs"
@@ -58,7 +58,7 @@ interface IngressParts {
  */
 export class Ingress implements Acceptor {
   readonly clients: Set<ServedClient> = new Set();
-  private readonly standing: IngressParts["standing"];
+  private readonly nodeState: IngressParts["nodeState"];
   private readonly builder: BatchBuilder;
   private readonly runCheck: RunCheck;
   private readonly pool = new ChunkPool();
@@ -71,7 +71,7 @@ export class Ingress implements Acceptor {
   private stopping = false;
 
   constructor(private readonly parts: IngressParts) {
-    this.standing = parts.standing;
+    this.nodeState = parts.nodeState;
     this.builder = parts.builder;
     this.runCheck = new RunCheck(parts.validate);
   }
@@ -94,16 +94,16 @@ export class Ingress implements Acceptor {
       );
     } else {
       this.clients.add(client);
-      if (!trusted) this.strangers.set(client, this.standing.nowMs);
+      if (!trusted) this.strangers.set(client, this.nodeState.nowMs);
       if (this.pausedForQueue) connection.pause();
       client.send(
         trusted
-          ? frames.Welcome.encode(this.standing.welcome())
+          ? frames.Welcome.encode(this.nodeState.welcome())
           : frames.Challenge.encode({
               versionMin: PROTOCOL_VERSION,
               versionMax: PROTOCOL_VERSION,
-              nodeId: this.standing.nodeId,
-              clusterId: this.standing.clusterId,
+              nodeId: this.nodeState.nodeId,
+              clusterId: this.nodeState.clusterId,
               nonce,
             }),
       );
@@ -142,7 +142,7 @@ export class Ingress implements Acceptor {
   /** Disconnects clients that do not prove the secret in time. Called once per turn. */
   hangUpStrangers(): void {
     for (const [client, sinceMs] of this.strangers) {
-      if (this.standing.nowMs - sinceMs < limits.proofTimeoutMs) return;
+      if (this.nodeState.nowMs - sinceMs < limits.proofTimeoutMs) return;
       this.hangUp(
         client,
         ErrorCode.NotProven,
@@ -160,7 +160,7 @@ export class Ingress implements Acceptor {
 
   /** Sends every client the address of the present leader, or the news that there is none. */
   announceLeader(): void {
-    const frame = frames.NotLeader.encode(this.standing.leader());
+    const frame = frames.NotLeader.encode(this.nodeState.leader());
     for (const client of this.clients) if (client.proven) client.send(frame);
   }
 
@@ -176,7 +176,7 @@ export class Ingress implements Acceptor {
   }
 
   private refuseService(client: ServedClient): void {
-    this.hangUp(client, ErrorCode.Quarantined, this.standing.quarantine?.text ?? "");
+    this.hangUp(client, ErrorCode.Quarantined, this.nodeState.quarantine?.text ?? "");
   }
 
   private onWritten(client: ServedClient): void {
@@ -226,11 +226,11 @@ export class Ingress implements Acceptor {
       );
       return;
     }
-    if (hello.clusterId !== 0 && hello.clusterId !== this.standing.clusterId) {
+    if (hello.clusterId !== 0 && hello.clusterId !== this.nodeState.clusterId) {
       this.hangUp(
         client,
         ErrorCode.WrongCluster,
-        `this is cluster ${this.standing.clusterId}, the client wants ${hello.clusterId}`,
+        `this is cluster ${this.nodeState.clusterId}, the client wants ${hello.clusterId}`,
       );
       return;
     }
@@ -244,7 +244,7 @@ export class Ingress implements Acceptor {
     }
     client.proven = true;
     this.strangers.delete(client);
-    client.send(frames.Welcome.encode(this.standing.welcome()));
+    client.send(frames.Welcome.encode(this.nodeState.welcome()));
   }
 
   private onFrame(
@@ -262,14 +262,14 @@ export class Ingress implements Acceptor {
       case FrameType.Query: {
         const query = decodeQuery(view, offset, length);
         if (query === undefined) break;
-        if (this.standing.quarantine !== undefined) return this.refuseService(client);
+        if (this.nodeState.quarantine !== undefined) return this.refuseService(client);
         this.parts.queries.add(client, query, bytes.subarray(offset + QUERY_OFFSET, offset + length));
         return;
       }
       case FrameType.Subscribe: {
         const subscribe = frames.Subscribe.decode(view, offset, length);
         if (subscribe === undefined) break;
-        if (this.standing.quarantine !== undefined) return this.refuseService(client);
+        if (this.nodeState.quarantine !== undefined) return this.refuseService(client);
         if (client.subscribers.size >= limits.subscriptionsPerConnectionMax) {
           const bound = limits.subscriptionsPerConnectionMax;
           this.hangUp(client, ErrorCode.BadFrame, `a connection has at most ${bound} subscriptions`);
@@ -322,14 +322,14 @@ export class Ingress implements Acceptor {
     const sessionId = readU53(view, at + 8);
     const first = readU53(view, at + 16);
     const deadlineMs = readU53(view, offset + 8);
-    if (!this.standing.isLeader) {
+    if (!this.nodeState.isLeader) {
       client.refuse({ sessionId, first, count: view.getUint32(at + 4, true) }, RefusalCode.NotLeader, "");
-      client.send(frames.NotLeader.encode(this.standing.leader()));
+      client.send(frames.NotLeader.encode(this.nodeState.leader()));
       return;
     }
     const outOfOrder = sessionId !== 0 && client.resendFrom !== 0 && first > client.resendFrom;
-    const late = deadlineMs !== 0 && deadlineMs < this.standing.nowMs;
-    const { haltedReason: halted, shortage } = this.standing;
+    const late = deadlineMs !== 0 && deadlineMs < this.nodeState.nowMs;
+    const { haltedReason: halted, shortage } = this.nodeState;
     if (
       verdict !== RunVerdict.Valid ||
       outOfOrder ||

@@ -2,7 +2,7 @@ import { Outcome } from "@lockstep/domain/contract/cluster-port";
 import { encodeQueryReply } from "./frame-codec.ts";
 import { Consistency, type QueryHeader } from "./frame.ts";
 import { limits } from "../limits.ts";
-import type { NodeStanding } from "../node/node-standing.ts";
+import type { NodeState } from "../node/node-state.ts";
 import type { ServedClient } from "./served-client.ts";
 
 interface PendingQuery extends PendingRead {
@@ -33,7 +33,7 @@ export interface QueryHost {
   runQuery(view: DataView, length: number, principalId: number, roles: number): Uint8Array;
 }
 
-type QueryStanding = Pick<NodeStanding, "nowMs" | "appliedIndex" | "appliedPosition" | "haltedReason">;
+type QueryState = Pick<NodeState, "nowMs" | "appliedIndex" | "appliedPosition" | "haltedReason">;
 
 const text = new TextEncoder();
 const RETRY_MS = 500;
@@ -44,7 +44,7 @@ const RETRY_MS = 500;
  * then. All queries that arrive in one turn share one such request, which is sent after they arrived.
  */
 export class PendingQueries {
-  private readonly standing: QueryStanding;
+  private readonly nodeState: QueryState;
   private readonly host: QueryHost;
   /** True if there are more queries to answer: the next turn should come soon. */
   isBehind = false;
@@ -58,8 +58,8 @@ export class PendingQueries {
    * @param startedUs start of this process by the wall clock. Requests to the leader are numbered from there: a late
    *   reply to one of the node's earlier process, which names an older state, is not taken for a reply to one of these
    */
-  constructor(standing: QueryStanding, host: QueryHost, startedUs: number) {
-    this.standing = standing;
+  constructor(nodeState: QueryState, host: QueryHost, startedUs: number) {
+    this.nodeState = nodeState;
     this.host = host;
     this.lastRequest = startedUs;
   }
@@ -96,7 +96,7 @@ export class PendingQueries {
   /** Requests an index for new linearizable queries, and again for those without a reply. Called once per turn. */
   ask(): void {
     if (this.waiting.length + this.waitingForPresent.length === 0) return;
-    const { nowMs } = this.standing;
+    const { nowMs } = this.nodeState;
     // Each read has a time of its own: a stream of newer queries does not show that a lost request is under way.
     const unasked = this.reads.filter(
       ({ index, askedMs }) => index === Infinity && nowMs - askedMs > RETRY_MS,
@@ -138,7 +138,7 @@ export class PendingQueries {
     this.isBehind = false;
     if (this.waitingForPresent.length > 0) this.tellPresent();
     if (this.waiting.length === 0) return;
-    const { appliedIndex, appliedPosition, nowMs, haltedReason } = this.standing;
+    const { appliedIndex, appliedPosition, nowMs, haltedReason } = this.nodeState;
     const served = new Set<number>();
     let bytes = 0;
     this.waiting = this.waiting.filter((query) => {
@@ -171,7 +171,7 @@ export class PendingQueries {
   }
 
   private tellPresent(): void {
-    const { appliedIndex } = this.standing;
+    const { appliedIndex } = this.nodeState;
     const reached = this.waitingForPresent.filter(({ index }) => index <= appliedIndex);
     this.waitingForPresent = this.waitingForPresent.filter(({ index }) => index > appliedIndex);
     for (const { onPresent } of reached) onPresent();

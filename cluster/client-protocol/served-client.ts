@@ -1,17 +1,17 @@
-import type { EventPlace } from "@lockstep/domain/contract/projection";
+import type { EventCursor } from "@lockstep/domain/contract/projection";
 import type { RunOrigin } from "../log/batches/batch-builder.ts";
-import type { EventCursor } from "./event-ring.ts";
+import type { RingCursor } from "./event-ring.ts";
 import { frames } from "./frame-codec.ts";
 import { RefusalCode } from "./frame.ts";
 import type { Connection } from "../transport/connection.ts";
 import { type ChunkPool, Outbox } from "../transport/outbox.ts";
 
-/** Subscription of a client, with its place in the ring of events. */
+/** Subscription of a client, with its cursor in the ring of events. */
 export interface Subscriber {
   readonly id: number;
-  cursor: EventCursor;
-  /** Last place that the client has seen on another node, while this node is behind it: until then, nothing is sent. */
-  ahead: EventPlace | undefined;
+  cursor: RingCursor;
+  /** Last cursor that the client has seen on another node, while this node is behind it: until then, nothing is sent. */
+  ahead: EventCursor | undefined;
   /** Schema id of the contract whose events it gets; 0 for all. */
   readonly schemaId: number;
   /** Bytes of events outside its subscriptions since the last CaughtUp frame. */

@@ -5,7 +5,7 @@ import {
   type ClusterPort,
   type ClusterStatus,
   type EventListener,
-  type EventPlace,
+  type EventCursor,
   NO_STATUS,
   Outcome,
   type QueryOptions,
@@ -183,7 +183,7 @@ export class ClusterClient implements ClusterPort {
     else this.reads.query(caller, message, options, listener, tag);
   }
 
-  subscribe(from: EventPlace | undefined, listener: EventListener, schemaId: number = 0): Subscription {
+  subscribe(from: EventCursor | undefined, listener: EventListener, schemaId: number = 0): Subscription {
     return this.reads.subscribe(from, listener, schemaId);
   }
 

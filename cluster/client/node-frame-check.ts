@@ -9,7 +9,7 @@ import {
 import { MESSAGE_HEADER_BYTES } from "../log/batches/batch.ts";
 import { schemaIdOf, systemBlockBytes, templateIdOf } from "../state-machine/system-messages.ts";
 
-const PLACE_FRAME_BYTES = 24;
+const CURSOR_FRAME_BYTES = 24;
 /**
  * Shortest record. The checks keep a client from hanging or failing because of malformed frames, whichever program
  * answers.
@@ -50,7 +50,7 @@ export function nodeFrameProblem(
     }
     case FrameType.Resync:
     case FrameType.CaughtUp:
-      return length < PLACE_FRAME_BYTES ? "a place in the events is too short" : undefined;
+      return length < CURSOR_FRAME_BYTES ? "a place in the events is too short" : undefined;
   }
   return undefined;
 }

@@ -2,13 +2,13 @@ import {
   type AnswerListener,
   type Caller,
   type EventListener,
-  type EventPlace,
+  type EventCursor,
   Outcome,
   type QueryOptions,
   type Subscription,
 } from "@lockstep/domain/contract/cluster-port";
 import { readU53, writeU53 } from "@lockstep/domain/contract/values/integers";
-import { comparePlaces } from "../client-protocol/event-ring.ts";
+import { compareCursors } from "../client-protocol/event-ring.ts";
 import { encodeQuery, frames } from "../client-protocol/frame-codec.ts";
 import {
   Consistency,
@@ -46,11 +46,11 @@ interface EventStream {
   readonly listener: EventListener;
   readonly schemaId: number;
   /**
-   * Last event received, or the place that the node reported to have passed; `undefined` until the node has sent where
+   * Last event received, or the cursor that the node reported to have passed; `undefined` until the node has sent where
    * the stream begins.
    */
-  place: EventPlace | undefined;
-  /** The place is of another cluster's log: the stream begins anew in this one. */
+  cursor: EventCursor | undefined;
+  /** The cursor is of another cluster's log: the stream begins anew in this one. */
   isOfOtherLog: boolean;
 }
 
@@ -63,7 +63,7 @@ export class ReadChannel {
   private readonly queries = new Map<number, PendingQuery>();
   private readonly streams = new Map<number, EventStream>();
   private lastId = 0;
-  /** Id of the cluster whose log the places belong to; 0 before the first connection. */
+  /** Id of the cluster whose log the cursors belong to; 0 before the first connection. */
   private clusterId = 0;
 
   constructor(private readonly options: ReadChannelOptions) {
@@ -100,9 +100,9 @@ export class ReadChannel {
     this.options.requestFlush();
   }
 
-  subscribe(from: EventPlace | undefined, listener: EventListener, schemaId: number): Subscription {
+  subscribe(from: EventCursor | undefined, listener: EventListener, schemaId: number): Subscription {
     const subscriptionId = ++this.lastId;
-    this.streams.set(subscriptionId, { listener, schemaId, place: from, isOfOtherLog: false });
+    this.streams.set(subscriptionId, { listener, schemaId, cursor: from, isOfOtherLog: false });
     this.link.send(frames.Subscribe.encode({ subscriptionId, schemaId, from }));
     this.options.requestFlush();
     return {
@@ -150,21 +150,21 @@ export class ReadChannel {
   private onReady(): void {
     for (const query of this.queries.values()) this.send(query);
     this.checkLog();
-    for (const [subscriptionId, { schemaId, place, isOfOtherLog }] of this.streams) {
-      const from = isOfOtherLog ? undefined : place;
+    for (const [subscriptionId, { schemaId, cursor, isOfOtherLog }] of this.streams) {
+      const from = isOfOtherLog ? undefined : cursor;
       this.link.send(frames.Subscribe.encode({ subscriptionId, schemaId, from }));
     }
     this.options.onReady();
     this.link.flush();
   }
 
-  /** A cluster that was restored from a backup has other events at the same places. */
+  /** A cluster that was restored from a backup has other events at the same cursors. */
   private checkLog(): void {
     const { clusterId } = this.link;
     const isOther = this.clusterId !== 0 && clusterId !== this.clusterId;
     this.clusterId = clusterId;
     if (!isOther) return;
-    for (const stream of this.streams.values()) stream.isOfOtherLog = stream.place !== undefined;
+    for (const stream of this.streams.values()) stream.isOfOtherLog = stream.cursor !== undefined;
   }
 
   private onFrame(type: number, bytes: Uint8Array, view: DataView, offset: number, length: number): void {
@@ -177,7 +177,7 @@ export class ReadChannel {
         return;
       case FrameType.CaughtUp:
       case FrameType.Resync:
-        this.onPlace(type, view, offset, length);
+        this.onCursor(type, view, offset, length);
         return;
       case FrameType.KeepAlive:
         return;
@@ -186,16 +186,16 @@ export class ReadChannel {
   }
 
   /** Handles a Resync or CaughtUp, whose fields are the same. */
-  private onPlace(type: number, view: DataView, offset: number, length: number): void {
-    const { subscriptionId, ...place } = frames.CaughtUp.decode(view, offset, length)!; // Its length was checked.
+  private onCursor(type: number, view: DataView, offset: number, length: number): void {
+    const { subscriptionId, ...cursor } = frames.CaughtUp.decode(view, offset, length)!; // Its length was checked.
     const stream = this.streams.get(subscriptionId);
     if (stream === undefined) return;
-    // After a change of the log, the stream begins anew at this place.
+    // After a change of the log, the stream begins anew at this cursor.
     const isNew = type === FrameType.Resync || stream.isOfOtherLog;
     stream.isOfOtherLog = false;
-    stream.place = place;
-    if (isNew) stream.listener.onResync(place);
-    else stream.listener.onCaughtUp?.(place);
+    stream.cursor = cursor;
+    if (isNew) stream.listener.onResync(cursor);
+    else stream.listener.onCaughtUp?.(cursor);
   }
 
   private onQueryReply(bytes: Uint8Array, view: DataView, offset: number): void {
@@ -216,13 +216,13 @@ export class ReadChannel {
     const stream = this.streams.get(subscriptionId);
     if (stream === undefined) return;
     const end = offset + length;
-    let seenPosition = stream.place?.position ?? 0;
-    let seenStep = stream.place?.step ?? 0;
+    let seenPosition = stream.cursor?.position ?? 0;
+    let seenStep = stream.cursor?.step ?? 0;
     for (let record = offset + EVENTS_OFFSET; record < end;) {
       const recordBytes = recordLength(view, record);
       const position = recordPosition(view, record);
       const step = recordStep(view, record);
-      if (comparePlaces(position, step, seenPosition, seenStep) > 0) {
+      if (compareCursors(position, step, seenPosition, seenStep) > 0) {
         seenPosition = position;
         seenStep = step;
         const message = record + RECORD_HEADER_BYTES;
@@ -231,7 +231,7 @@ export class ReadChannel {
       }
       record += recordBytes;
     }
-    stream.place = { position: seenPosition, step: seenStep };
+    stream.cursor = { position: seenPosition, step: seenStep };
   }
 }
 

@@ -13,7 +13,7 @@ import {
   claimOf,
   questionOf,
   runningCodeOf,
-} from "./digest-words.ts";
+} from "./digest-messages.ts";
 import type { RunningCode, Seniority } from "./seniority.ts";
 import type { Quarantine, QuarantineMark } from "./quarantine.ts";
 import { memberOf } from "../members/member-id.ts";

@@ -1,4 +1,4 @@
-import type { EventPlace, KeptEventKind } from "@lockstep/domain/contract/projection";
+import type { EventCursor, KeptEventKind } from "@lockstep/domain/contract/projection";
 import { RECORD_HEADER_BYTES } from "../state-machine/tables/outputs.ts";
 import type { EventStretch, EventTaker } from "./event-taker.ts";
 import { LAST_STEP } from "./history.ts";
@@ -8,7 +8,7 @@ const TEMPLATES = 65_536;
 
 /** Counts the events that a history would keep, so that a replay can check stored rows without making them again. */
 export class EventCount implements EventTaker {
-  place: EventPlace;
+  cursor: EventCursor;
   /** Position behind which the count begins. */
   after: number;
   events = 0;
@@ -17,11 +17,11 @@ export class EventCount implements EventTaker {
   constructor(kept: readonly KeptEventKind[], after: number) {
     this.kept = new Set(kept.map(({ schemaId, templateId }) => schemaId * TEMPLATES + templateId));
     this.after = after;
-    this.place = { position: after, step: LAST_STEP };
+    this.cursor = { position: after, step: LAST_STEP };
   }
 
   take(stretch: EventStretch): void {
-    this.place = takeStretch(stretch, this.place, (view, record) => {
+    this.cursor = takeStretch(stretch, this.cursor, (view, record) => {
       const offset = record + RECORD_HEADER_BYTES;
       if (this.kept.has(view.getUint16(offset + 4, true) * TEMPLATES + view.getUint16(offset + 2, true))) {
         this.events++;
@@ -31,7 +31,7 @@ export class EventCount implements EventTaker {
 
   beginAfter(position: number): void {
     this.after = position;
-    this.place = { position, step: LAST_STEP };
+    this.cursor = { position, step: LAST_STEP };
     this.events = 0;
   }
 }

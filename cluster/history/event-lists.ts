@@ -1,12 +1,18 @@
 import { viewOf } from "@lockstep/domain/contract/codec/layout";
 import { readU53 } from "@lockstep/domain/contract/values/integers";
-import type { RowKey, EventPlace, EventTime, KeptEvent, OwnList } from "@lockstep/domain/contract/projection";
+import type {
+  RowKey,
+  EventCursor,
+  EventTime,
+  KeptEvent,
+  OwnList,
+} from "@lockstep/domain/contract/projection";
 import type { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { SortedValues } from "./history-store.ts";
 import { EVENT_HEADER_BYTES, GatheredEvents } from "./gathered-events.ts";
 import { isAfter } from "./stretch-events.ts";
 
-const LAST: EventPlace = { position: Number.MAX_SAFE_INTEGER, step: 0 };
+const LAST: EventCursor = { position: Number.MAX_SAFE_INTEGER, step: 0 };
 
 /**
  * Events of a channel as they were published, in a list for each value of its key. The events between two commits form
@@ -59,8 +65,8 @@ export class EventLists implements OwnList {
     }
   }
 
-  /** Reads committed events before a place, newest first. */
-  *newest(key: number, before: EventPlace = LAST): Iterable<KeptEvent> {
+  /** Reads committed events before a cursor, newest first. */
+  *newest(key: number, before: EventCursor = LAST): Iterable<KeptEvent> {
     const range = { from: [this.channel, key], to: [this.channel, key, before.position, before.step] };
     for (const { value } of this.events.range({ ...range, isReverse: true })) {
       for (const event of backwards(viewOf(value))) if (isAfter(before, event)) yield event;
@@ -73,9 +79,9 @@ export class EventLists implements OwnList {
     yield* this.newest(key);
   }
 
-  /** Reads committed events after a place, oldest first. */
-  *oldest(key: number, after: EventPlace = { position: 0, step: 0 }): Iterable<KeptEvent> {
-    // The stretch with the place began at it or before.
+  /** Reads committed events after a cursor, oldest first. */
+  *oldest(key: number, after: EventCursor = { position: 0, step: 0 }): Iterable<KeptEvent> {
+    // The stretch with the cursor began at it or before.
     const [begun] = this.events.range({
       from: [this.channel, key],
       to: [this.channel, key, after.position, after.step + 1],

@@ -1,5 +1,5 @@
-import type { EventPlace } from "@lockstep/domain/contract/projection";
-import { type EventCursor, type EventRing } from "../client-protocol/event-ring.ts";
+import type { EventCursor } from "@lockstep/domain/contract/projection";
+import { type RingCursor, type EventRing } from "../client-protocol/event-ring.ts";
 import { recordLength, recordPosition, recordStep } from "../state-machine/tables/outputs.ts";
 import type { EventStretch } from "./event-taker.ts";
 import { isAfter } from "./stretch-events.ts";
@@ -13,11 +13,11 @@ const STRETCH_BYTES = 1_048_576;
  * next event, the history reads the log.
  */
 export class HistoryFeed {
-  private cursor: EventCursor | undefined;
-  /** Place behind which the next stretch begins. */
-  private after: EventPlace = { position: 0, step: 0 };
-  /** Place up to which events were delivered when the ring was last read to its end. */
-  private end: EventPlace | undefined;
+  private cursor: RingCursor | undefined;
+  /** Cursor behind which the next stretch begins. */
+  private after: EventCursor = { position: 0, step: 0 };
+  /** Cursor up to which events were delivered when the ring was last read to its end. */
+  private end: EventCursor | undefined;
   /** Delivered times of this chunk: a chunk of a quiet node has those of thousands of batches. */
   private timed = { chunk: -1, count: 0 };
 
@@ -28,10 +28,10 @@ export class HistoryFeed {
     return this.ring.end.position;
   }
 
-  /** Continues behind a place. @returns false when events behind it are gone */
-  beginAfter(place: EventPlace): boolean {
-    this.cursor = this.ring.cursorAfter(place);
-    this.after = place;
+  /** Continues behind a cursor. @returns false when events behind it are gone */
+  beginAfter(eventCursor: EventCursor): boolean {
+    this.cursor = this.ring.cursorAfter(eventCursor);
+    this.after = eventCursor;
     this.timed = { chunk: -1, count: 0 };
     this.end = undefined;
     return this.cursor !== undefined;
@@ -52,13 +52,13 @@ export class HistoryFeed {
     this.end = ring.hasMore(cursor) ? undefined : ring.end;
     const { after } = this;
     // The taker is ahead of a node that applies its log again after a start.
-    const reached = this.end ?? lastPlaceOf(records) ?? after;
+    const reached = this.end ?? lastCursorOf(records) ?? after;
     if (isAfter(reached, after)) this.after = reached;
     return { after, records, times, through: this.end };
   }
 
   /** Returns the times of the records that were read last. */
-  private newTimes(cursor: EventCursor): Float64Array {
+  private newTimes(cursor: RingCursor): Float64Array {
     const times = this.ring.timesOf(cursor);
     const known = cursor.chunk === this.timed.chunk ? this.timed.count : 0;
     this.timed = { chunk: cursor.chunk, count: times.length };
@@ -66,7 +66,7 @@ export class HistoryFeed {
   }
 }
 
-function lastPlaceOf(records: Uint8Array): EventPlace | undefined {
+function lastCursorOf(records: Uint8Array): EventCursor | undefined {
   if (records.length === 0) return undefined;
   const view = new DataView(records.buffer, records.byteOffset, records.byteLength);
   let last = 0;

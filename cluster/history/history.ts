@@ -2,7 +2,7 @@ import type {
   RowKey,
   ChannelEvents,
   EventHandler,
-  EventPlace,
+  EventCursor,
   KeptEventKind,
   OpenProjection,
   OwnList,
@@ -37,7 +37,7 @@ interface Taking {
   readonly handlers: EventHandler[];
 }
 
-interface Progress extends EventPlace {
+interface Progress extends EventCursor {
   readonly timeUs: number;
   /** Position after which nothing is missing, and the cluster time at which it had been reached. */
   readonly completeSince: number;
@@ -70,7 +70,7 @@ const VERSION_MAX = 65_534;
 
 /**
  * History of a cluster as rows. It takes committed events in order, lets projections make rows of them, and commits the
- * rows together with the place that it has reached: each event counts exactly once, even if the process ends in
+ * rows together with the cursor that it has reached: each event counts exactly once, even if the process ends in
  * between. It knows no domain, no thread and no clock.
  */
 export class History implements ProjectionRows, EventTaker {
@@ -87,7 +87,7 @@ export class History implements ProjectionRows, EventTaker {
   private askedUs = 0;
   private committed: Progress;
   private reached: Progress;
-  /** Cluster time of the last noted place. */
+  /** Cluster time of the last noted cursor. */
   private notedUs = -Infinity;
   private readonly opened: readonly OpenProjection[];
 
@@ -115,8 +115,8 @@ export class History implements ProjectionRows, EventTaker {
     return wholePosition(this.committed);
   }
 
-  /** Place that was taken, and perhaps not committed. */
-  get place(): EventPlace {
+  /** Cursor that was taken, and perhaps not committed. */
+  get cursor(): EventCursor {
     return this.reached;
   }
 
@@ -175,7 +175,7 @@ export class History implements ProjectionRows, EventTaker {
     return this.listOf(name);
   }
 
-  placeAt(timeUs: number): EventPlace | undefined {
+  placeAt(timeUs: number): EventCursor | undefined {
     for (const { value } of this.store.rows.range({
       from: [...TIMES, timeUs],
       to: [...TIMES, Number.MAX_SAFE_INTEGER],
@@ -223,9 +223,9 @@ export class History implements ProjectionRows, EventTaker {
    * @param pause called between two slices
    */
   async forgetBefore(timeUs: number, pause: () => Promise<void>): Promise<void> {
-    const place = this.placeAt(timeUs);
-    if (place === undefined) return;
-    this.reached = { ...this.reached, completeSince: place.position - 1, completeSinceUs: timeUs };
+    const cursor = this.placeAt(timeUs);
+    if (cursor === undefined) return;
+    this.reached = { ...this.reached, completeSince: cursor.position - 1, completeSinceUs: timeUs };
     this.commit(); // First, so that half removed events count as missing.
     const { rows, events } = this.store;
     const times = { from: TIMES, to: [...TIMES, timeUs] };
@@ -352,7 +352,7 @@ export class History implements ProjectionRows, EventTaker {
 }
 
 /** Returns the last position whose events are all there: the one before, if this one was taken in part. */
-export function wholePosition({ position, step }: EventPlace): number {
+export function wholePosition({ position, step }: EventCursor): number {
   return step === LAST_STEP ? position : position - 1;
 }
 

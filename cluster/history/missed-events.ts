@@ -85,7 +85,7 @@ async function openPast(options: MissedEventsOptions): Promise<Past> {
  */
 function usableMachine({ log }: Past, { machine, taker }: MissedEventsOptions): StateMachine | undefined {
   if (machine === undefined || machine.halt !== undefined || machine.stoppedWithinBatch) return undefined;
-  if (machine.appliedPosition > wholePosition(taker.place)) return undefined;
+  if (machine.appliedPosition > wholePosition(taker.cursor)) return undefined;
   const next = machine.appliedIndex + 1;
   const isUsable = log.firstIndex <= next && findSkips(log, log.lastIndex, next).firstPosition === Infinity;
   return isUsable ? machine : undefined;
@@ -93,7 +93,7 @@ function usableMachine({ log }: Past, { machine, taker }: MissedEventsOptions): 
 
 /** True if the log has everything behind the last event taken, or behind a snapshot before that. */
 function leadsOn({ log, snapshots }: Past, { taker }: MissedEventsOptions): boolean {
-  const position = wholePosition(taker.place);
+  const position = wholePosition(taker.cursor);
   return (
     log.firstIndex === 1 || snapshots.list.some((each) => isBehind(each, log) && each.position <= position)
   );
@@ -105,7 +105,7 @@ function isBehind({ index }: SnapshotInfo, log: LogReader | Past["log"]): boolea
 
 function makeMachine(past: Past, options: MissedEventsOptions): StateMachine | undefined {
   const { application, taker, notice, leaveOutThrough } = options;
-  if (leadsOn(past, options)) return machineBefore(past, application, wholePosition(taker.place));
+  if (leadsOn(past, options)) return machineBefore(past, application, wholePosition(taker.cursor));
   const usable = past.snapshots.list.filter((each) => isBehind(each, past.log));
   const oldest = Math.min(...usable.map(({ position }) => position));
   if (oldest > leaveOutThrough) return undefined;

@@ -1,6 +1,6 @@
-import type { EventPlace, EventTime } from "@lockstep/domain/contract/projection";
+import type { EventCursor, EventTime } from "@lockstep/domain/contract/projection";
 import { assert } from "../assert.ts";
-import { comparePlaces } from "../client-protocol/event-ring.ts";
+import { compareCursors } from "../client-protocol/event-ring.ts";
 import { recordLength, recordPosition, recordStep } from "../state-machine/tables/outputs.ts";
 import type { EventStretch } from "./event-taker.ts";
 
@@ -8,31 +8,31 @@ import type { EventStretch } from "./event-taker.ts";
 export type OnRecord = (view: DataView, record: number, at: EventTime) => void;
 
 /**
- * Passes on the events of a stretch that come after a place. Hot path of event takers.
+ * Passes on the events of a stretch that come after a cursor. Hot path of event takers.
  *
- * @returns the place up to which everything was passed on
+ * @returns the cursor up to which everything was passed on
  */
-export function takeStretch(stretch: EventStretch, after: EventPlace, onRecord: OnRecord): EventPlace {
+export function takeStretch(stretch: EventStretch, after: EventCursor, onRecord: OnRecord): EventCursor {
   assert(continues(stretch, after)); // A taker that jumped would lack the events between for good, and never know.
   const { records, times, through } = stretch;
   const view = new DataView(records.buffer, records.byteOffset, records.byteLength);
   const at = { position: 0, step: 0, timeUs: 0 };
-  const { position: afterPosition, step: afterStep } = after; // Places have many shapes, which V8 reads slowly.
+  const { position: afterPosition, step: afterStep } = after; // Cursors have many shapes, which V8 reads slowly.
   let time = 0;
   for (let record = 0; record < records.length; record += recordLength(view, record)) {
     at.position = recordPosition(view, record);
     at.step = recordStep(view, record);
     while (times[time] < at.position) time += 2;
     at.timeUs = times[time + 1];
-    if (comparePlaces(at.position, at.step, afterPosition, afterStep) > 0) onRecord(view, record, at);
+    if (compareCursors(at.position, at.step, afterPosition, afterStep) > 0) onRecord(view, record, at);
   }
   const { position, step } = through ?? at;
   return isAfter({ position, step }, after) ? { position, step } : after;
 }
 
-/** True if no event lies between a place and the beginning of a stretch. */
-export function continues(stretch: EventStretch, place: EventPlace): boolean {
-  return !isAfter(stretch.after, place);
+/** True if no event lies between a cursor and the beginning of a stretch. */
+export function continues(stretch: EventStretch, cursor: EventCursor): boolean {
+  return !isAfter(stretch.after, cursor);
 }
 
 /** Returns the cluster time of the last batch; `undefined` for a stretch without one. */
@@ -40,6 +40,6 @@ export function endTimeOf({ times }: EventStretch): number | undefined {
   return times.length === 0 ? undefined : times[times.length - 1];
 }
 
-export function isAfter(one: EventPlace, other: EventPlace): boolean {
-  return comparePlaces(one.position, one.step, other.position, other.step) > 0;
+export function isAfter(one: EventCursor, other: EventCursor): boolean {
+  return compareCursors(one.position, one.step, other.position, other.step) > 0;
 }

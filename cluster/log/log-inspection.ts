@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { ARCHIVE_NAME } from "./disk/archive.ts";
 import { type GivenUpSegment, type Recovery, recoverGivenUp, recoverLog } from "./recovery/recovery.ts";
 import { listSegments } from "./segment.ts";
-import { type NodeState, StateFile } from "./disk/state-file.ts";
+import { type StoredNodeState, StateFile } from "./disk/state-file.ts";
 
 /** Most attempts: a running node may trim its log while a tool reads it. */
 const ATTEMPTS_MAX = 5;
@@ -16,7 +16,7 @@ export interface InspectionOptions {
 
 /** Verified segments of a data directory. */
 export interface LogInspection {
-  state: NodeState;
+  state: StoredNodeState;
   recovery: Recovery;
   /** Archived segments, oldest first; empty without the archive. */
   givenUp: GivenUpSegment[];
@@ -43,7 +43,11 @@ export async function inspectLog(directory: string, options: InspectionOptions =
   }
 }
 
-async function inspectOnce(path: string, state: NodeState, withArchive: boolean): Promise<LogInspection> {
+async function inspectOnce(
+  path: string,
+  state: StoredNodeState,
+  withArchive: boolean,
+): Promise<LogInspection> {
   const log = join(path, "log");
   const archive = join(path, ARCHIVE_NAME);
   const recovery = await recoverLog(log, state);
@@ -55,4 +59,4 @@ async function inspectOnce(path: string, state: NodeState, withArchive: boolean)
   return { state, recovery, givenUp };
 }
 
-const readState = (directory: string): NodeState => StateFile.read(join(directory, "state"));
+const readState = (directory: string): StoredNodeState => StateFile.read(join(directory, "state"));

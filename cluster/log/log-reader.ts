@@ -8,7 +8,7 @@ import type { BatchVisitor, LogPoint } from "./log-store.ts";
 import { type FirstBad, refuse } from "./recovery/recovery.ts";
 import { type ReadableSegment, SegmentReaders } from "./segment-readers.ts";
 import { segmentPath } from "./segment.ts";
-import type { NodeState } from "./disk/state-file.ts";
+import type { StoredNodeState } from "./disk/state-file.ts";
 import { readBatches } from "./stored-log.ts";
 
 /**
@@ -16,7 +16,7 @@ import { readBatches } from "./stored-log.ts";
  * and log as one, as they were when it was opened.
  */
 export class LogReader {
-  readonly state: NodeState;
+  readonly state: StoredNodeState;
   /** Index from which on no batch is missing, in the archive or in the log. */
   readonly firstIndex: number;
   readonly lastIndex: number;

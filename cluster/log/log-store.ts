@@ -110,7 +110,7 @@ export interface HardState {
 export interface DiskIdentity {
   /** 0 if the disk is empty, or lost its past. */
   readonly incarnation: number;
-  /** Members of the cluster at its founding, if this disk was there; empty when it joined later. */
+  /** Members of the cluster at its bootstrap, if this disk was there; empty when it joined later. */
   readonly founders: readonly number[];
 }
 

@@ -7,7 +7,7 @@ import { ANSWERS_NAME, StoredAnswers } from "../consistency/answer-files.ts";
 import { copyConfirmedSettings } from "../consistency/confirmed-settings.ts";
 import { LogReader } from "../log/log-reader.ts";
 import { NO_IDENTITY } from "../log/log-store.ts";
-import { type NodeState, StateFile } from "../log/disk/state-file.ts";
+import { type StoredNodeState, StateFile } from "../log/disk/state-file.ts";
 import { restore } from "../node/node-recovery.ts";
 import { replay } from "../state-machine/replay.ts";
 import type { Skips } from "../state-machine/tables/skips.ts";
@@ -64,9 +64,9 @@ export async function backUp(options: BackupOptions): Promise<BackupReport> {
   }
 }
 
-const stateOf = (directory: string): NodeState => StateFile.read(join(directory, "state"));
+const stateOf = (directory: string): StoredNodeState => StateFile.read(join(directory, "state"));
 
-async function copyNode(options: BackupOptions, ids: NodeState): Promise<BackupReport> {
+async function copyNode(options: BackupOptions, ids: StoredNodeState): Promise<BackupReport> {
   const { from, into, makeMachine, notice, carried } = options;
   const { clusterId, nodeId } = ids;
   const target = await NewDataDirectory.make(into, { clusterId, nodeId });

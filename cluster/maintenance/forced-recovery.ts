@@ -17,7 +17,7 @@ import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
 const READ_BYTES = 1_048_576;
 /** Configuration of the new cluster: its founder alone, whatever the old one had become. */
-const AS_FOUNDED: KnownConfiguration = { index: 0, configuration: EMPTY_CONFIGURATION, members: [] };
+const AS_BOOTSTRAPPED: KnownConfiguration = { index: 0, configuration: EMPTY_CONFIGURATION, members: [] };
 
 /** Content of a disk, for the operator's decision whether to make a cluster of it. */
 export interface ForcedRecoveryPlan {
@@ -119,7 +119,7 @@ export class ForcedRecovery {
       if (snapshot !== undefined) {
         const machine = makeMachine(clusterId);
         snapshots.load(snapshot, machine);
-        target.begin(machine, { term: snapshot.term, hash: snapshot.hash, membership: AS_FOUNDED });
+        target.begin(machine, { term: snapshot.term, hash: snapshot.hash, membership: AS_BOOTSTRAPPED });
       }
       const { log } = target;
       const answers = new CarriedAnswers(directory, target.unfinished);

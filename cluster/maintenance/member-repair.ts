@@ -98,7 +98,7 @@ export async function fetchSnapshotFromMembers(
         peers.send(answerFetch(fetchSource(log, log.highWater.index, false), ownId, message), wallUs);
       }
     },
-    onTransfer: (memberId, word) => fetch.onTransfer(memberId, word),
+    onTransfer: (memberId, message) => fetch.onTransfer(memberId, message),
   });
   let settle: (snapshot: SnapshotInfo) => void;
   const fetched = new Promise<SnapshotInfo>((resolve) => (settle = resolve));
@@ -160,7 +160,7 @@ function othersOf({ nodeId, members }: MemberRepairOptions): number[] {
 }
 
 const NOTHING_TO_SAY: Omit<Introduction, "incarnation" | "diskId"> = {
-  founding: 0,
+  bootstrap: 0,
   given: { incarnation: 0, diskId: 0, index: 0 },
   membersIndex: 0,
   members: [],

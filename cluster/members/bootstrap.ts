@@ -3,20 +3,20 @@ import { checksum } from "../checksum.ts";
 import type { Introduction } from "../node/ports.ts";
 
 /**
- * Founding of a cluster. Empty disks must not found one by themselves: two wiped nodes of three would elect a leader
- * and forget what the third holds. So a cluster is founded only under a token that an operator gave to every member for
- * this purpose, and only when every listed member has proven that its log is empty and that it never voted. All of them
- * then have incarnation 1, whichever notices it first.
+ * Bootstrap of a cluster. Empty disks must not bootstrap one by themselves: two wiped nodes of three would elect a leader
+ * and forget what the third holds. So a cluster is bootstrapped only under a token that an operator gave to every
+ * member for this purpose, and only when every listed member has proven that its log is empty and that it never
+ * voted. All of them then have incarnation 1, whichever notices it first.
  *
- * The proof covers the token and the list, so that members that were given different lists do not found a cluster.
+ * The proof covers the token and the list, so that members that were given different lists do not bootstrap a cluster.
  */
-export class Founding {
+export class Bootstrap {
   /** Number that this node sends to the others while it is empty. Never 0. */
   readonly proof: number;
   readonly members: readonly number[];
   /**
    * Ids of the disks on which the members proved to be empty (ports.ts, Introduction). A member that is held up while
-   * the others found the cluster is a founder all the same, when their introductions name its disk.
+   * the others bootstrap the cluster is a founder all the same, when their introductions name its disk.
    */
   readonly diskIds: Map<number, number> = new Map();
   private readonly missing: Set<number>;
@@ -36,7 +36,7 @@ export class Founding {
   /** Handles the introduction of a member. Its proof is 0 when its disk is not empty, or it was given no token. */
   onIntroduction(
     nodeId: number,
-    { founding: proof, diskId }: Pick<Introduction, "founding" | "diskId">,
+    { bootstrap: proof, diskId }: Pick<Introduction, "bootstrap" | "diskId">,
   ): void {
     if (proof !== this.proof) return;
     this.missing.delete(nodeId);

@@ -1,11 +1,11 @@
 import type { NodeMembershipParts } from "./node-membership.ts";
-import type { Founding } from "./bootstrap.ts";
+import type { Bootstrap } from "./bootstrap.ts";
 import { raftIdOf } from "./member-id.ts";
 import { configurationAt, type Membership } from "./membership.ts";
 import type { GivenIncarnation, Introduction } from "../node/ports.ts";
 import { allVoters, EMPTY_CONFIGURATION } from "../raft/configuration.ts";
 
-/** Ticks, times its rank, that a founder waits before it campaigns: the others then know of the founding too. */
+/** Ticks, times its rank, that a founder waits before it campaigns: the others then know of the bootstrap too. */
 const TICKS_PER_RANK = 5;
 
 interface MemberIncarnationParts extends NodeMembershipParts {
@@ -13,8 +13,8 @@ interface MemberIncarnationParts extends NodeMembershipParts {
 }
 
 /**
- * Incarnation of this node's disk. The disk gets one by founding a cluster with others that are empty, or from the log
- * of an existing cluster. Without one the node neither votes, campaigns nor acknowledges.
+ * Incarnation of this node's disk. The disk gets one by bootstrapping a cluster with others that are empty, or from
+ * the log of an existing cluster. Without one the node neither votes, campaigns nor acknowledges.
  *
  * The disk loses its incarnation when another member remembers more than the disk: an acknowledgement beyond the end of
  * its log, or a later incarnation. The disk is then an old copy.
@@ -34,11 +34,11 @@ export class MemberIncarnation {
 
   /** Returns the introduction that this node sends to a member. */
   introductionTo(nodeId: number): Introduction {
-    const { log, founding, membership } = this.parts;
+    const { log, bootstrap, membership } = this.parts;
     return {
       incarnation: log.identity.incarnation,
       diskId: this.isMember ? 0 : this.diskId,
-      founding: this.hasPromisedNothing && founding !== undefined ? founding.proof : 0,
+      bootstrap: this.hasPromisedNothing && bootstrap !== undefined ? bootstrap.proof : 0,
       given: membership.givenTo(nodeId),
       ...membership.announced,
     };
@@ -46,17 +46,17 @@ export class MemberIncarnation {
 
   /** Handles the introduction of a member. */
   onIntroduction(nodeId: number, introduction: Introduction): void {
-    const { log, founding, membership } = this.parts;
+    const { log, bootstrap, membership } = this.parts;
     const { given } = introduction;
     const { incarnation } = log.identity;
-    founding?.onIntroduction(nodeId, introduction);
+    bootstrap?.onIntroduction(nodeId, introduction);
     membership.setIntroduction(nodeId, introduction);
     if (incarnation === 0) {
       const isGiven = given.incarnation > 0 && given.diskId === this.diskId;
-      // The others may have founded the cluster with this disk as a founder: then it founds the cluster too, whichever
-      // proofs it has missed.
-      const isFounder = this.isEmpty && (isGiven ? given.incarnation === 1 : founding?.isProven === true);
-      if (isFounder && founding !== undefined) this.found(founding);
+      // The others may have bootstrapped the cluster with this disk as a founder: then it bootstraps the cluster too,
+      // whichever proofs it has missed.
+      const isFounder = this.isEmpty && (isGiven ? given.incarnation === 1 : bootstrap?.isProven === true);
+      if (isFounder && bootstrap !== undefined) this.bootstrapCluster(bootstrap);
       else if (isGiven) this.begin(given.incarnation);
     } else if (given.incarnation > incarnation) {
       if (this.isNews(given)) {
@@ -69,7 +69,7 @@ export class MemberIncarnation {
 
   /**
    * True if a later incarnation was given to this node while this disk was away: the disk is then an old copy. False if
-   * the disk's own log has that incarnation while the disk still votes. That happens at a founding in which the leader
+   * the disk's own log has that incarnation while the disk still votes. That happens at a bootstrap in which the leader
    * took this node for one that had lost its disk; the leader takes the incarnation back (membership-plans.ts).
    */
   private isNews(given: GivenIncarnation): boolean {
@@ -92,30 +92,30 @@ export class MemberIncarnation {
     this.end(`this node acknowledged batches up to ${index}, and its log ends at ${lastIndex}`);
   }
 
-  /** True if the disk holds no batch, never voted and founded no cluster that could count on it. */
+  /** True if the disk holds no batch, never voted and bootstrapped no cluster that could count on it. */
   private get isEmpty(): boolean {
     const { log } = this.parts;
     return log.lastIndex === 0 && log.hardState.term === 0 && log.identity.founders.length === 0;
   }
 
   /**
-   * True if the founders of the cluster may count this disk as empty. A disk that has founded the cluster itself is as
-   * good as empty until it votes: its earlier proof may be lost with a connection, and the others could not begin
-   * without it.
+   * True if the founders of the cluster may count this disk as empty. A disk that has bootstrapped the cluster itself
+   * is as good as empty until it votes: its earlier proof may be lost with a connection, and the others could not
+   * begin without it.
    */
   private get hasPromisedNothing(): boolean {
     const { lastIndex, hardState, identity } = this.parts.log;
-    const hasJustFounded = identity.incarnation === 1 && identity.founders.length > 0;
-    return this.isEmpty || (hasJustFounded && lastIndex === 0 && hardState.term === 0);
+    const hasJustBootstrapped = identity.incarnation === 1 && identity.founders.length > 0;
+    return this.isEmpty || (hasJustBootstrapped && lastIndex === 0 && hardState.term === 0);
   }
 
   private wait(): void {
-    const { raft, random, founding, logger, log } = this.parts;
+    const { raft, random, bootstrap, logger, log } = this.parts;
     this.diskId = random(2 ** 32) * 2 ** 20 + random(2 ** 20) + 1;
     raft.abstains = true;
     const waitsFor =
-      this.isEmpty && founding !== undefined
-        ? `founds a cluster when nodes ${founding.waitsFor.join(", ")} prove to be empty too, or joins the one that has it as a member`
+      this.isEmpty && bootstrap !== undefined
+        ? `founds a cluster when nodes ${bootstrap.waitsFor.join(", ")} prove to be empty too, or joins the one that has it as a member`
         : "waits for the leader of the cluster that has it as a member";
     logger.warn(
       { batches: log.lastIndex },
@@ -123,7 +123,7 @@ export class MemberIncarnation {
     );
   }
 
-  private found({ members, diskIds }: Founding): void {
+  private bootstrapCluster({ members, diskIds }: Bootstrap): void {
     const { nodeId, log, raft, membership, logger } = this.parts;
     log.saveIdentity({ incarnation: 1, founders: members });
     raft.takeId(raftIdOf(nodeId, 1));
@@ -131,7 +131,7 @@ export class MemberIncarnation {
     raft.restoreConfiguration({ ...EMPTY_CONFIGURATION, voters });
     membership.found(diskIds);
     raft.abstains = false;
-    raft.clusterFounded(TICKS_PER_RANK);
+    raft.clusterBootstrapped(TICKS_PER_RANK);
     logger.info({ members }, "the cluster is founded: all members were empty");
     this.introduceToAll();
   }

@@ -198,7 +198,7 @@ export class MembershipPlans {
   /**
    * Takes an incarnation back that was given to a disk which had one. The voter on that disk has acknowledged the
    * change that gave it, so the disk is not lost. This happens when the proof of a founder that its disk is empty
-   * arrives late, and the founder then founds the cluster.
+   * arrives late, and the founder then bootstraps the cluster.
    */
   private withdrawal(): PlannedChange | undefined {
     const { membership, raft } = this;

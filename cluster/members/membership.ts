@@ -32,7 +32,7 @@ export interface KnownConfiguration {
 
 /**
  * Reads the configuration at `index` from the log, or from a snapshot that stands for its beginning; before both, the
- * configuration of the founding. A disk that joined later has none until the log has one.
+ * configuration of the bootstrap. A disk that joined later has none until the log has one.
  */
 export function configurationAt(
   log: ReplayLog,
@@ -140,7 +140,7 @@ export class Membership {
     this.refresh();
   }
 
-  /** Founds a cluster of all listed members. @param diskIds of the disks that they proved to be empty */
+  /** Bootstraps a cluster of all listed members. @param diskIds of the disks that they proved to be empty */
   found(diskIds: ReadonlyMap<number, number>): void {
     this.known = this.listed.map((member) => ({
       ...knownFrom(member),

@@ -1,6 +1,6 @@
 import type { NodeCore } from "../node/node-parts.ts";
 import { assert } from "../assert.ts";
-import { Founding } from "./bootstrap.ts";
+import { Bootstrap } from "./bootstrap.ts";
 import { decodeConfigurationEntry } from "./configuration-entry.ts";
 import type { LogStore } from "../log/log-store.ts";
 import { memberOf } from "./member-id.ts";
@@ -19,8 +19,8 @@ export interface NodeMembershipParts extends NodeCore {
   listed: readonly Member[];
   /** Configuration at the index that the core has applied. */
   known: KnownConfiguration;
-  /** `undefined` if this node founds no cluster. */
-  founding: Founding | undefined;
+  /** `undefined` if this node bootstraps no cluster. */
+  bootstrap: Bootstrap | undefined;
   /** Returns an integer in [0, bound). */
   random: (bound: number) => number;
 }
@@ -128,18 +128,18 @@ export class NodeMembership {
   }
 }
 
-/** @returns `undefined` when this node may not found a cluster. A node alone has founded it when this returns. */
-export function foundingOf(options: {
+/** @returns `undefined` when this node may not bootstrap a cluster. A node alone has bootstrapped it when this returns. */
+export function bootstrapOf(options: {
   nodeId: number;
   members: readonly Member[];
   initToken?: number | undefined;
   log: LogStore;
-}): Founding | undefined {
+}): Bootstrap | undefined {
   const { nodeId, members, initToken, log } = options;
   if (initToken === undefined) return undefined;
   const numbers = members.map((member) => member.nodeId);
-  const founding = new Founding(nodeId, numbers, initToken);
+  const bootstrap = new Bootstrap(nodeId, numbers, initToken);
   const isEmpty = log.lastIndex === 0 && log.hardState.term === 0 && log.identity.incarnation === 0;
-  if (isEmpty && founding.isProven) log.saveIdentity({ incarnation: 1, founders: [nodeId] });
-  return founding;
+  if (isEmpty && bootstrap.isProven) log.saveIdentity({ incarnation: 1, founders: [nodeId] });
+  return bootstrap;
 }

@@ -46,7 +46,7 @@ function peersOf(
     clusterId,
     introductionTo: (memberId) => {
       const introduction = node().members.introductionTo(memberId);
-      const { announced: settings } = node().standing.settings;
+      const { announced: settings } = node().nodeState.settings;
       return { ...(isShared ? withoutPromises(introduction) : introduction), settings };
     },
     onIntroduced: (memberId, identity) => node().inbox.onIntroduced(memberId, identity),
@@ -58,7 +58,7 @@ function peersOf(
     onMessage: isShared
       ? (message, wallUs): void => agreement().receive(message, wallUs)
       : (message, wallUs): void => node().inbox.onMessage(message, wallUs),
-    onTransfer: (memberId, word) => node().inbox.onTransfer(memberId, word),
+    onTransfer: (memberId, message) => node().inbox.onTransfer(memberId, message),
     onConnectionClosed: (memberId) => node().inbox.onClosed(memberId),
     onUnreachable: (memberId) => {
       if (!isShared) node().inbox.onUnreachable(memberId);
@@ -92,7 +92,7 @@ function agreementOf(
     deliver: (message) => node().inbox.onSharedLogMessage(message),
     onMessage: (message, wallUs) => node().inbox.onMessage(message, wallUs),
     onClock: (raftId, wallUs) => node().inbox.onClock(raftId, wallUs),
-    hasClocks: () => node().standing.clockOffsetMs !== undefined,
+    hasClocks: () => node().nodeState.clockOffsetMs !== undefined,
     world: processWorld,
     logger,
   });

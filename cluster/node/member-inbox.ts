@@ -6,7 +6,7 @@ import { isForNode, type Message, MessageType } from "../raft/message.ts";
 import type { Snapshot } from "../raft/storage.ts";
 import { decodeOffer, describeSnapshot } from "../snapshots/transfer/snapshot-offer.ts";
 import type { SnapshotStore } from "../snapshots/snapshot-store.ts";
-import type { TransferWord } from "../snapshots/transfer/transfer-word.ts";
+import type { TransferMessage } from "../snapshots/transfer/transfer-messages.ts";
 import { EACH_ITS_OWN } from "../state-machine/services/service-versions.ts";
 import { VersionUnsupportedError } from "../state-machine/version-unsupported-error.ts";
 import type { Introduction, ServiceBuild } from "./ports.ts";
@@ -17,7 +17,7 @@ const TICKS_PER_RANK = 2;
 interface MemberInboxParts
   extends
     NodeCore,
-    Pick<NodeParts, "members" | "activation" | "consistency" | "standing" | "snapshotTransfer"> {
+    Pick<NodeParts, "members" | "activation" | "consistency" | "nodeState" | "snapshotTransfer"> {
   readonly snapshots: SnapshotStore | undefined;
   /** Does what the Raft core asks for. */
   readonly agree: () => void;
@@ -50,8 +50,8 @@ export class MemberInbox {
   }
 
   /** Takes a message about the bytes of a snapshot. */
-  onTransfer(nodeId: number, word: TransferWord): void {
-    this.parts.snapshotTransfer?.onMessage(nodeId, word);
+  onTransfer(nodeId: number, message: TransferMessage): void {
+    this.parts.snapshotTransfer?.onMessage(nodeId, message);
     this.parts.wake();
   }
 
@@ -60,8 +60,8 @@ export class MemberInbox {
     introduction: Introduction & Partial<ServiceBuild> & { readonly settings?: readonly AnnouncedSetting[] },
   ): void {
     const { versionMax = 1, fingerprints = [], settings = [] } = introduction;
-    this.parts.standing.settings.onAnnounced(nodeId, settings);
-    this.parts.standing.compareSettings();
+    this.parts.nodeState.settings.onAnnounced(nodeId, settings);
+    this.parts.nodeState.compareSettings();
     this.parts.activation.onBuildAnnounced(nodeId, { versionMax, fingerprints });
     this.parts.members.onMemberIntroduced(nodeId, introduction);
     this.parts.wake();
@@ -76,7 +76,7 @@ export class MemberInbox {
   /** Notes that the connection to a member closed: its process may be dead. */
   onClosed(nodeId: number): void {
     this.parts.activation.forget(nodeId);
-    this.parts.standing.settings.forget(nodeId);
+    this.parts.nodeState.settings.forget(nodeId);
     this.closed.push(nodeId);
     this.parts.wake();
   }
@@ -115,7 +115,7 @@ export class MemberInbox {
 
   private handOn(message: Message): void {
     if (message.type === MessageType.Fetch) this.onFetch(message);
-    else this.parts.consistency.onMessage(message, this.parts.standing.nowMs);
+    else this.parts.consistency.onMessage(message, this.parts.nodeState.nowMs);
   }
 
   /** Takes out messages for an earlier incarnation, and those that the core must not answer yet. */
@@ -137,7 +137,7 @@ export class MemberInbox {
     // Where each service has a version of its own, only the snapshot itself has them.
     if (offer === undefined || offer.version <= versionMax || offer.version === EACH_ITS_OWN) return false;
     const error = new VersionUnsupportedError(offer.version, versionMax, offer.position);
-    this.parts.standing.standBack(error, snapshot!.index);
+    this.parts.nodeState.standBack(error, snapshot!.index);
     return true;
   }
 
@@ -154,8 +154,8 @@ export class MemberInbox {
 
   /** Newest snapshot, for a member that has none; a node in quarantine may have written wrong ones. */
   private get offeredSnapshot(): Snapshot | undefined {
-    const { standing, snapshots, log } = this.parts;
-    const newest = standing.quarantine === undefined ? snapshots?.list[0] : undefined;
+    const { nodeState, snapshots, log } = this.parts;
+    const newest = nodeState.quarantine === undefined ? snapshots?.list[0] : undefined;
     return newest === undefined ? undefined : describeSnapshot(newest, log.firstIndex);
   }
 }

@@ -21,7 +21,7 @@ export interface NodeOptions {
   clusterId: number;
   /** Addresses of members, this node among them; used until the log has members. */
   members: readonly Member[];
-  /** Token that lets a node whose disk is empty found a cluster with `members` (bootstrap.ts). Above 0. */
+  /** Token that lets a node whose disk is empty bootstrap a cluster with `members` (bootstrap.ts). Above 0. */
   initToken?: number | undefined;
   log: LogStore;
   /** The listener that the log was opened with. */

@@ -16,7 +16,7 @@ import { Sequencer } from "../log/batches/sequencer.ts";
 import { Activation } from "../members/activation.ts";
 import { memberOf, raftIdOf } from "../members/member-id.ts";
 import { configurationAt } from "../members/membership.ts";
-import { foundingOf, NodeMembership } from "../members/node-membership.ts";
+import { bootstrapOf, NodeMembership } from "../members/node-membership.ts";
 import { allVoters } from "../raft/configuration.ts";
 import { Raft } from "../raft/raft.ts";
 import { LinkTasks } from "../remote-services/link-tasks.ts";
@@ -33,7 +33,7 @@ import { MajorityWatch } from "./watches/majority-watch.ts";
 import { MemberInbox } from "./member-inbox.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { NodeReport } from "./administration/node-report.ts";
-import { NodeStanding } from "./node-standing.ts";
+import { NodeState } from "./node-state.ts";
 import { PastStates } from "./administration/past-states.ts";
 import { StageWatch } from "./watches/stage-watch.ts";
 
@@ -51,7 +51,7 @@ export interface NodeCore extends Pick<
 
 /** The parts of a node that its loop calls. */
 export interface NodeParts extends NodeCore {
-  readonly standing: NodeStanding;
+  readonly nodeState: NodeState;
   readonly storage: RaftStorage;
   readonly writer: LogWriter;
   readonly ingress: Ingress;
@@ -98,7 +98,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
   // The newest snapshot that is not ahead of the machine, which was filled from it or has applied the batches before
   // it.
   const snapshot = store?.list.find(({ index }) => index <= machine.appliedIndex);
-  const founding = foundingOf(options);
+  const bootstrap = bootstrapOf(options);
   const known = configurationAt(log, machine.appliedIndex, log.identity, options.members, snapshot);
   const time = new ClusterTime(known.configuration.voters.map(memberOf));
   const builder = new BatchBuilder(() => clock.monotonicUs());
@@ -140,7 +140,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     logger,
   };
 
-  const members = new NodeMembership({ ...core, listed: options.members, known, founding, random });
+  const members = new NodeMembership({ ...core, listed: options.members, known, bootstrap, random });
   const { membership } = members;
   const allVoterNumbers = (): readonly number[] => allVoters(raft.configuration).map(memberOf);
   const activation = new Activation({
@@ -161,7 +161,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     },
     logger,
   });
-  const standing = new NodeStanding({
+  const nodeState = new NodeState({
     ...core,
     members,
     space: options.space,
@@ -181,7 +181,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
 
   const egress = new Egress(events);
   const queries = new PendingQueries(
-    standing,
+    nodeState,
     {
       readIndex: (request) => raft.readIndex(request),
       runQuery: (view, length, principalId, roles) =>
@@ -190,7 +190,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     clock.wallUs(),
   );
   const ingress = new Ingress({
-    standing,
+    nodeState,
     builder,
     queries,
     egress,
@@ -199,7 +199,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
       applier.machine.validate(view, offset, length, activation.versionAtLogEnd),
     onRequest: (client, requestId, json) => admin.onRequest(client, requestId, json),
     onSessionActive: (sessionId) => {
-      if (standing.isLeader) leaderTasks.onSessionActive(sessionId, standing.nowMs);
+      if (nodeState.isLeader) leaderTasks.onSessionActive(sessionId, nodeState.nowMs);
     },
     wake,
   });
@@ -239,7 +239,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
       isLeader: () => raft.isLeader,
       membership: () => membership.asApplied,
       onCounted: (counted) => {
-        consistency.compareState(counted.index, standing.nowMs);
+        consistency.compareState(counted.index, nodeState.nowMs);
         snapshotTransfer!.onCounted(counted);
         // A node in quarantine keeps all data that may explain the difference.
         if (mark.stored === undefined) snapshotTransfer!.trimLog();
@@ -247,7 +247,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
       onFailed: ({ cause }) => {
         snapshotTransfer!.receiver.onFailed();
         const isOldBuild = cause instanceof Error && "code" in cause && cause.code === "VERSION_UNSUPPORTED";
-        if (isOldBuild) standing.standBack(cause, applier.machine.appliedIndex + 1);
+        if (isOldBuild) nodeState.standBack(cause, applier.machine.appliedIndex + 1);
       },
     });
   const links =
@@ -269,15 +269,15 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     members,
     activation,
     consistency,
-    standing,
+    nodeState,
     snapshots: store,
     snapshotTransfer,
     agree: () => loop.agree(),
     wake,
   });
-  const reported = { standing, members, ingress, majority, snapshots, links };
+  const reported = { nodeState, members, ingress, majority, snapshots, links };
   const report = new NodeReport({ ...core, ...reported, options });
-  const asked = { standing, members, activation, leadershipTransfer, snapshots, stages, report };
+  const asked = { nodeState, members, activation, leadershipTransfer, snapshots, stages, report };
   const admin = new AdminRequests({ ...core, ...asked, wake });
   options.completions.onNews = wake;
   if (options.snapshots !== undefined) options.snapshots.completions.onNews = wake;
@@ -309,7 +309,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
   function onHalt({ position, schemaId, templateId, error, text, kind, index }: Halt): void {
     logger.error({ position, schemaId, templateId, stack: error.stack }, text);
     if (kind === "version") {
-      standing.standBack(error, index);
+      nodeState.standBack(error, index);
       return;
     }
     const frame = frames.Halted.encode({ position, text });

@@ -103,7 +103,7 @@ export class Node {
     this.snapshots?.deliver();
     this.lookAtClock();
     this.beginAnew();
-    this.snapshotTransfer?.work(this.standing.nowMs);
+    this.snapshotTransfer?.work(this.nodeState.nowMs);
     this.agree(); // Log and leadership must be up to date before a new batch is sealed.
 
     // 1. Sequence: the leader stamps the waiting commands. Each batch passes through 2 and 3 as soon as it is sealed.
@@ -119,7 +119,7 @@ export class Node {
       appliedBytes += bytes;
       if (bytes > 0 && !this.builder.isEmpty) this.sequence(); // Commands that waited for the applied batch.
     } while (this.raft.hasReady && appliedBytes < limits.applyingBytesMax);
-    this.consistency.work(this.standing.nowMs);
+    this.consistency.work(this.nodeState.nowMs);
 
     // 5. Answer: one write per client.
     this.answer();
@@ -139,7 +139,7 @@ export class Node {
   /** Does the same as `stop`, for a caller whose time is simulated. */
   beginStop(drainMsMax: number, onStopped: () => void): void {
     this.leadershipTransfer.beginHandOver(undefined, () => {
-      this.standing.isStopping = true;
+      this.nodeState.isStopping = true;
       this.until(
         () => this.isDrained,
         drainMsMax,
@@ -161,9 +161,9 @@ export class Node {
 
   /** Waits for a condition, checked once per tick, but not longer than given; then continues. */
   private until(isDone: () => boolean, waitMsMax: number, goOn: () => void): void {
-    const giveUpMs = this.standing.nowMs + waitMsMax;
+    const giveUpMs = this.nodeState.nowMs + waitMsMax;
     const stopWaiting = this.options.scheduler.every(TICK_MS, () => {
-      if (!isDone() && this.standing.nowMs <= giveUpMs) return;
+      if (!isDone() && this.nodeState.nowMs <= giveUpMs) return;
       stopWaiting();
       goOn();
     });
@@ -180,18 +180,18 @@ export class Node {
   private lookAtClock(): void {
     const { clock } = this.options;
     const monotonicUs = clock.monotonicUs();
-    this.standing.nowMs = monotonicUs / 1_000;
-    if (this.standing.nowMs - this.lastTickMs < TICK_MS) return;
-    this.lastTickMs = this.standing.nowMs;
+    this.nodeState.nowMs = monotonicUs / 1_000;
+    if (this.nodeState.nowMs - this.lastTickMs < TICK_MS) return;
+    this.lastTickMs = this.nodeState.nowMs;
     this.time.observeWall(this.nodeId, clock.wallUs(), monotonicUs);
     this.time.follow(monotonicUs);
-    this.standing.compareSettings();
-    this.raft.isBarredFromLead = this.standing.isUnfitToLead || this.standing.shortage !== undefined;
+    this.nodeState.compareSettings();
+    this.raft.isBarredFromLead = this.nodeState.isUnfitToLead || this.nodeState.shortage !== undefined;
     this.raft.tick();
-    this.majority.look(this.raft.leader !== 0, this.standing.nowMs);
+    this.majority.look(this.raft.leader !== 0, this.nodeState.nowMs);
     this.watchWallClock();
     this.leadershipTransfer.watchDisk(this.log.durableIndex);
-    this.leadershipTransfer.watchSpace(this.standing.shortage !== undefined, this.standing.nowMs);
+    this.leadershipTransfer.watchSpace(this.nodeState.shortage !== undefined, this.nodeState.nowMs);
   }
 
   /**
@@ -199,7 +199,7 @@ export class Node {
    * right.
    */
   private watchWallClock(): void {
-    const offsetMs = this.standing.clockOffsetMs ?? 0;
+    const offsetMs = this.nodeState.clockOffsetMs ?? 0;
     const isOff = Math.abs(offsetMs) > CLOCK_OFFSET_MS_MAX;
     if (isOff === this.isClockOff) return;
     this.isClockOff = isOff;
@@ -210,20 +210,20 @@ export class Node {
 
   private sequence(): void {
     const { raft, builder, time } = this;
-    if (!raft.isLeader || this.standing.isUnfitToLead) {
+    if (!raft.isLeader || this.nodeState.isUnfitToLead) {
       if (!builder.isEmpty) builder.dropAll();
       if (raft.isLeader) this.leadershipTransfer.yieldLead();
       return;
     }
-    builder.shed(this.standing.nowMs);
-    this.members.lead(this.standing.nowMs);
+    builder.shed(this.nodeState.nowMs);
+    this.members.lead(this.nodeState.nowMs);
     this.agree();
     const timeUs = time.advance(this.options.clock.monotonicUs());
-    if (this.standing.haltedReason === undefined) {
-      this.leaderTasks.work(this.applier.machine, this.standing.nowMs, timeUs);
-      if (this.standing.shortage === undefined) this.links?.work();
+    if (this.nodeState.haltedReason === undefined) {
+      this.leaderTasks.work(this.applier.machine, this.nodeState.nowMs, timeUs);
+      if (this.nodeState.shortage === undefined) this.links?.work();
     }
-    if (this.leaderTasks.isMeetingVoters(this.standing.nowMs)) return;
+    if (this.leaderTasks.isMeetingVoters(this.nodeState.nowMs)) return;
     for (;;) {
       const inFlight = raft.lastIndex - raft.appliedIndex;
       if (inFlight >= limits.batchesInFlightMax) return;
@@ -368,7 +368,7 @@ export class Node {
    */
   private neededThrough(applied: number): number {
     if (!this.raft.isLeader) return applied;
-    let through = Math.min(applied, this.standing.appliedIndex);
+    let through = Math.min(applied, this.nodeState.appliedIndex);
     for (const [id, progress] of this.raft.core.progress) {
       if (id === this.raft.id) continue;
       if (!progress.isRecentlyActive) continue;
@@ -397,7 +397,7 @@ export class Node {
     const { raft } = this;
     if (raft.isLeader && !this.wasLeader) {
       this.time.takeOver(this.options.clock.monotonicUs());
-      this.leaderTasks.takeOver(this.standing.nowMs);
+      this.leaderTasks.takeOver(this.nodeState.nowMs);
       this.links?.takeOver(raft.lastIndex);
     }
     if (!raft.isLeader && this.wasLeader) this.links?.stop();

@@ -1,5 +1,5 @@
 import type { Message } from "../raft/message.ts";
-import type { TransferWord } from "../snapshots/transfer/transfer-word.ts";
+import type { TransferMessage } from "../snapshots/transfer/transfer-messages.ts";
 
 /** Clock of a node: a port, so that a simulator can supply another one. */
 export interface Clock {
@@ -30,7 +30,7 @@ export interface PeerTransport {
    * Sends a message about the bytes of a snapshot, behind all others; it may be lost. Absent when no member can be
    * reached.
    */
-  transfer?(nodeId: number, word: TransferWord): void;
+  transfer?(nodeId: number, message: TransferMessage): void;
   /** Sets the present members, this node among them or not. */
   setMembers?(members: readonly PeerMember[]): void;
   /** Introduces this node to a member once more, because the introduction has changed. */
@@ -56,7 +56,7 @@ export interface Introduction {
    * Proof that the sender's log is empty and that it never voted, under this token and list of members (bootstrap.ts);
    * 0 without one.
    */
-  readonly founding: number;
+  readonly bootstrap: number;
   /** Incarnation of the receiver by the sender's log. */
   readonly given: GivenIncarnation;
   /** Index of the configuration entry that the sender applied last; 0 before the first. */

@@ -26,7 +26,7 @@ export interface StartNodeOptions {
   /** Members of the cluster, this node among them. Default: this node is a cluster by itself. */
   readonly members?: readonly ClusterMember[] | undefined;
   /**
-   * Token that lets a node whose directory is empty found a cluster with `members`, when all of them prove to be empty
+   * Token that lets a node whose directory is empty bootstrap a cluster with `members`, when all of them prove to be empty
    * and were given the same token. Without it, an empty node waits for the leader of a cluster that knows it. A node
    * that is a cluster by itself needs none.
    */

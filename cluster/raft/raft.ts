@@ -197,10 +197,10 @@ export class Raft {
   }
 
   /**
-   * The cluster was founded a moment ago: there is no leader to wait for. The founders campaign by rank, as after
+   * The cluster was bootstrapped a moment ago: there is no leader to wait for. The founders campaign by rank, as after
    * `leaderConnectionClosed`.
    */
-  clusterFounded(ticksPerRank: number): void {
+  clusterBootstrapped(ticksPerRank: number): void {
     const { core } = this;
     const rank = 1 + core.configuration.voters.filter((id) => id < core.id).length;
     hastenElection(core, rank * ticksPerRank, "cluster-founded");

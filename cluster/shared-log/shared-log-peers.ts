@@ -3,7 +3,7 @@ import { incarnationOf, memberOf } from "../members/member-id.ts";
 import type { Introduction, Logger, PeerMember, PeerTransport } from "../node/ports.ts";
 import { createMessage, type Message, MessageType, NO_ENTRIES } from "../raft/message.ts";
 import type { Raft } from "../raft/raft.ts";
-import type { TransferWord } from "../snapshots/transfer/transfer-word.ts";
+import type { TransferMessage } from "../snapshots/transfer/transfer-messages.ts";
 import { BatchFollower } from "./batch-follower.ts";
 import { BatchPublisher } from "./batch-publisher.ts";
 import { LeaseKeeper } from "./lease-keeper.ts";
@@ -166,8 +166,8 @@ export class SharedLogPeers implements PeerTransport {
     } else onMessage(message, wallUs);
   }
 
-  transfer(nodeId: number, word: TransferWord): void {
-    this.options.members.transfer?.(nodeId, word);
+  transfer(nodeId: number, message: TransferMessage): void {
+    this.options.members.transfer?.(nodeId, message);
   }
 
   setMembers(members: readonly PeerMember[]): void {

@@ -70,10 +70,16 @@ export const systemBlocks = {
   SkipCommand: block({
     position: u53("to skip"),
     /** Timer that is dropped; `undefined` to skip the command. */
-    timer: optionalBlock(block({ schemaId: u16("of its service"), kind: u16("its id"), key: at(8, u53("its key")) })),
+    timer: optionalBlock(
+      block({ schemaId: u16("of its service"), kind: u16("its id"), key: at(8, u53("its key")) }),
+    ),
   }),
   /** With schema id 0, the number of all services together, in 32 bits (service-versions.ts). */
-  ActivateVersion: block({ version: u16("new"), from: u16("version before"), schemaId: u32("of the service") }),
+  ActivateVersion: block({
+    version: u16("new"),
+    from: u16("version before"),
+    schemaId: u32("of the service"),
+  }),
   TakeSnapshot: nothing,
   /** Begins a session in another cluster: before the first request, or in place of a lost one. */
   OpenLink: block({ insteadOf: u53("lost session; 0: none"), ...linked }, 32),
@@ -160,7 +166,9 @@ export function encodeActivateVersion(version: number): Uint8Array {
  * than any that they support, and apply nothing behind it.
  */
 export function encodeVersionStep(step: VersionStep): Uint8Array {
-  return step.schemaId === SYSTEM_SCHEMA_ID ? encodeActivateVersion(step.version) : newMessage("ActivateVersion", step);
+  return step.schemaId === SYSTEM_SCHEMA_ID
+    ? encodeActivateVersion(step.version)
+    : newMessage("ActivateVersion", step);
 }
 
 /** @returns schema id 0 for a version of all services together */
@@ -246,14 +254,14 @@ export function isOpenSession(view: DataView, offset: number): boolean {
 }
 
 export function isRestored(view: DataView, offset: number): boolean {
-  return schemaIdOf(view, offset) === SYSTEM_SCHEMA_ID && templateIdOf(view, offset) === SystemTemplate.Restored;
+  return (
+    schemaIdOf(view, offset) === SYSTEM_SCHEMA_ID && templateIdOf(view, offset) === SystemTemplate.Restored
+  );
 }
 
 /** Returns the size of the block of one of the cluster's own messages; 0 for any other. */
 export function systemBlockBytes(templateId: number): number {
-  return templateId === SystemTemplate.Rejected
-    ? REJECTED_BLOCK_BYTES
-    : (blocks.get(templateId)?.bytes ?? 0);
+  return templateId === SystemTemplate.Rejected ? REJECTED_BLOCK_BYTES : (blocks.get(templateId)?.bytes ?? 0);
 }
 
 /**

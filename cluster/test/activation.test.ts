@@ -72,7 +72,7 @@ function begin(versions: Record<number, number>, activate: "asked" | "auto" = "a
     rig.runUntil(() => rig.leader !== undefined, "a leader");
     rig.start(nodeId);
     rig.runUntil(
-      () => rig.node(nodeId).standing.appliedIndex === rig.leader?.standing.appliedIndex,
+      () => rig.node(nodeId).nodeState.appliedIndex === rig.leader?.nodeState.appliedIndex,
       "it is caught up",
     );
   };
@@ -144,7 +144,7 @@ test("before it is activated, each node can go back to the older build, and all 
   replace(3, 2);
   write(20);
   rig.run(1_000);
-  for (const nodeId of [1, 2, 3]) expect(rig.node(nodeId).standing.quarantine).toBeUndefined();
+  for (const nodeId of [1, 2, 3]) expect(rig.node(nodeId).nodeState.quarantine).toBeUndefined();
   const counted = [1, 2, 3].map((nodeId) => rig.nodes.get(nodeId)!.snapshots.list[0]!.stateHash);
   expect(new Set(counted).size).toBe(1);
 });
@@ -228,17 +228,17 @@ describe("a build that does not support the active version", () => {
     await activateVersion(2);
     write(3);
     rig.run(1_000);
-    const nodeId = [1, 2, 3].find((id) => !rig.node(id).standing.isLeader)!;
+    const nodeId = [1, 2, 3].find((id) => !rig.node(id).nodeState.isLeader)!;
     rig.crash(nodeId);
     builds[nodeId] = 1;
     expect(() => rig.start(nodeId)).toThrow(
-      new VersionUnsupportedError(2, 1, rig.leader!.standing.appliedPosition), // Of its snapshot.
+      new VersionUnsupportedError(2, 1, rig.leader!.nodeState.appliedPosition), // Of its snapshot.
     );
   });
 
   test("that was put back before it heard of the activation stores, acknowledges and votes, and applies nothing more", async () => {
     const { rig, builds, write, activateVersion } = begin({ 1: 2, 2: 2, 3: 2 });
-    const nodeId = [1, 2, 3].find((id) => !rig.node(id).standing.isLeader)!;
+    const nodeId = [1, 2, 3].find((id) => !rig.node(id).nodeState.isLeader)!;
     for (const other of [1, 2, 3]) {
       rig.cut.add(`${other}-${nodeId}`);
       rig.cut.add(`${nodeId}-${other}`);
@@ -251,13 +251,13 @@ describe("a build that does not support the active version", () => {
     rig.start(nodeId);
     write(3);
     const node = rig.node(nodeId);
-    expect(node.standing.quarantine?.text).toMatch(
+    expect(node.nodeState.quarantine?.text).toMatch(
       /^OLD BUILD: version 2 .* start a build that supports version 2$/,
     );
     expect(node.applier.machine.version).toBe(1);
     expect(node.raft.lastIndex).toBe(rig.leader!.raft.lastIndex);
     expect(node.report.status().role).not.toBe("leader");
-    const away = [1, 2, 3].find((id) => id !== nodeId && !rig.node(id).standing.isLeader)!;
+    const away = [1, 2, 3].find((id) => id !== nodeId && !rig.node(id).nodeState.isLeader)!;
     rig.crash(away);
     write(3); // Its acknowledgement is needed for this.
     rig.crash(nodeId);
@@ -275,8 +275,8 @@ describe("a build that does not support the active version", () => {
     rig.addNode(4);
     const member = { nodeId: 4, peerAddress: "node-4:1", clientAddress: "node-4:1" };
     expect(await rig.resolve(client.ask({ ask: "addMember", member }, "leader"))).toEqual({ done: true });
-    rig.runUntil(() => rig.node(4).standing.quarantine !== undefined, "it knows that it is too old");
-    expect(rig.node(4).standing.quarantine!.text).toMatch(/^OLD BUILD: version 2 /);
+    rig.runUntil(() => rig.node(4).nodeState.quarantine !== undefined, "it knows that it is too old");
+    expect(rig.node(4).nodeState.quarantine!.text).toMatch(/^OLD BUILD: version 2 /);
     const answer = await rig.resolve(client.ask({ ask: "promoteMember", nodeId: 4 }, "leader"));
     expect(answer).toMatchObject({ error: { code: "MEMBER_OLD_BUILD" } });
   });

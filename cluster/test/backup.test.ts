@@ -20,7 +20,7 @@ import { Note, note, Notes } from "./state-machine-notes.ts";
 const CLUSTER_ID = 77;
 const NODE_ID = 1;
 const caller = { principalId: 1, roles: 0 };
-const AS_FOUNDED = { index: 0, configuration: EMPTY_CONFIGURATION, members: [] };
+const AS_BOOTSTRAPPED = { index: 0, configuration: EMPTY_CONFIGURATION, members: [] };
 
 let root = "";
 const nodes: RunningNode[] = [];
@@ -72,7 +72,7 @@ async function trimmed(from: string, into: string): Promise<void> {
   replay({ log, machine, toIndex: Math.ceil(log.lastIndex / 2) });
   const target = await NewDataDirectory.make(at(into), { clusterId: CLUSTER_ID, nodeId: NODE_ID });
   const { term } = log.state.hardState;
-  target.begin(machine, { term, hash: log.hashAt(machine.appliedIndex), membership: AS_FOUNDED });
+  target.begin(machine, { term, hash: log.hashAt(machine.appliedIndex), membership: AS_BOOTSTRAPPED });
   log.read(machine.appliedIndex + 1, Infinity, (bytes) => target.log.append(bytes.slice()));
   await target.finish(term, { incarnation: 1, founders: [NODE_ID] });
   await log.close();
@@ -143,7 +143,7 @@ test("a node on which nothing has happened since its newest snapshot is backed u
   replay({ log, machine });
   const target = await NewDataDirectory.make(at("quiet"), { clusterId: CLUSTER_ID, nodeId: NODE_ID });
   const { term } = log.state.hardState;
-  target.begin(machine, { term, hash: log.hashAt(machine.appliedIndex), membership: AS_FOUNDED });
+  target.begin(machine, { term, hash: log.hashAt(machine.appliedIndex), membership: AS_BOOTSTRAPPED });
   await target.finish(term, { incarnation: 1, founders: [NODE_ID] });
   await log.close();
 

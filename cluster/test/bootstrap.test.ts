@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Founding } from "../members/bootstrap.ts";
+import { Bootstrap } from "../members/bootstrap.ts";
 import { raftIdOf } from "../members/member-id.ts";
 import { Ear, Rig } from "./node-rig.ts";
 import { Note, note } from "./state-machine-notes.ts";
@@ -69,11 +69,11 @@ test("members that were given different tokens, or none, found nothing", () => {
 });
 
 test("members that were given different lists do not prove the same", () => {
-  const proof = new Founding(1, [1, 2, 3], 7).proof;
-  expect(new Founding(2, [3, 2, 1], 7).proof).toBe(proof);
-  expect(new Founding(1, [1, 2, 3, 4, 5], 7).proof).not.toBe(proof);
-  expect(new Founding(1, [1, 2, 4], 7).proof).not.toBe(proof);
-  expect(new Founding(1, [1, 2, 3], 8).proof).not.toBe(proof);
+  const proof = new Bootstrap(1, [1, 2, 3], 7).proof;
+  expect(new Bootstrap(2, [3, 2, 1], 7).proof).toBe(proof);
+  expect(new Bootstrap(1, [1, 2, 3, 4, 5], 7).proof).not.toBe(proof);
+  expect(new Bootstrap(1, [1, 2, 4], 7).proof).not.toBe(proof);
+  expect(new Bootstrap(1, [1, 2, 3], 8).proof).not.toBe(proof);
 });
 
 test("a founder that dies at any step of the founding does not stop the others", () => {

@@ -82,7 +82,7 @@ test.each([1, 2, 3, 4, 5, 6])(
     expect(ear.values).toEqual(Array.from({ length: given }, (_, nth) => nth + 1));
 
     rig.runUntil(
-      () => new Set([...rig.nodes.values()].map(({ node }) => node.standing.appliedPosition)).size === 1,
+      () => new Set([...rig.nodes.values()].map(({ node }) => node.nodeState.appliedPosition)).size === 1,
       "all have applied the same",
     );
     rig.run(3_000);

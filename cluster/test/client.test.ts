@@ -11,7 +11,7 @@ const patient = { timeoutMs: 600_000 };
 test("the leader is found through a follower", () => {
   const rig = new Rig({ nodes: 3 });
   rig.run(2_000);
-  const followers = [1, 2, 3].filter((nodeId) => !rig.node(nodeId).standing.isLeader);
+  const followers = [1, 2, 3].filter((nodeId) => !rig.node(nodeId).nodeState.isLeader);
   expect(followers.length).toBe(2);
   const client = rig.client({ endpoints: [`node-${followers[0]}`] });
   const ear = new Ear();
@@ -237,7 +237,7 @@ test("a subscriber resumes on another node without a gap or a repetition, also w
     rig.run(5);
   }
   const heard = events.places.length;
-  expect(rig.node(far).standing.appliedPosition).toBeLessThan(rig.node(near).standing.appliedPosition);
+  expect(rig.node(far).nodeState.appliedPosition).toBeLessThan(rig.node(near).nodeState.appliedPosition);
   rig.crash(near);
   rig.run(100);
   rig.cut.clear();

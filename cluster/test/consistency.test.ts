@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Context } from "@lockstep/domain/contract/context";
-import { askMessage } from "../consistency/digest-words.ts";
+import { askMessage } from "../consistency/digest-messages.ts";
 import { memberOf, raftIdOf } from "../members/member-id.ts";
 import { MessageType } from "../raft/message.ts";
 import { Ear, EventEar, Rig } from "./node-rig.ts";
@@ -42,7 +42,7 @@ function write(rig: Rig, ear: Ear, client: ReturnType<Rig["client"]>, keys: read
 const range = (from: number, count: number): number[] => Array.from({ length: count }, (_, at) => from + at);
 
 function quarantineOf(rig: Rig, nodeId: number): string | undefined {
-  return rig.node(nodeId).standing.quarantine?.text;
+  return rig.node(nodeId).nodeState.quarantine?.text;
 }
 
 /** Makes this node the leader. */
@@ -72,17 +72,17 @@ test("a follower with a wrong build quarantines itself and names the first comma
   write(rig, ear, client, range(0, 20));
   write(rig, ear, client, [...range(20, 13), TRAP, ...range(50, 10)]);
   const { position } = ear.answers.find(({ tag }) => tag === TRAP)!;
-  rig.runUntil(() => rig.node(1).standing.quarantine?.position !== undefined, "the quarantine");
-  expect(rig.node(1).standing.quarantine!.position).toBe(position);
+  rig.runUntil(() => rig.node(1).nodeState.quarantine?.position !== undefined, "the quarantine");
+  expect(rig.node(1).nodeState.quarantine!.position).toBe(position);
   expect(quarantineOf(rig, 1)).toContain(`position ${position} `);
   expect(quarantineOf(rig, 1)).toContain("node 2 and node 3");
   expect(quarantineOf(rig, 1)).toContain("schema 9, template 1 of principal 5");
-  const appliedIndex = rig.node(1).standing.appliedIndex;
+  const appliedIndex = rig.node(1).nodeState.appliedIndex;
   write(rig, ear, client, range(200, 10));
   rig.run(200);
   // It stores and acknowledges, and keeps the state for the post-mortem.
   expect(rig.node(1).raft.commitIndex).toBe(rig.node(2).raft.commitIndex);
-  expect(rig.node(1).standing.appliedIndex).toBe(appliedIndex);
+  expect(rig.node(1).nodeState.appliedIndex).toBe(appliedIndex);
   expect(rig.nodes.get(1)!.log.highWater.index).toBeGreaterThan(appliedIndex);
   for (const nodeId of [2, 3]) expect(quarantineOf(rig, nodeId)).toBeUndefined();
 });
@@ -96,7 +96,7 @@ test("the leader is not asked to replay its log for a wrong node while another o
   };
   const ear = new Ear();
   write(rig, ear, rig.client(), [...range(0, 5), TRAP, ...range(20, 5)]);
-  rig.runUntil(() => rig.node(1).standing.quarantine?.position !== undefined, "the quarantine");
+  rig.runUntil(() => rig.node(1).nodeState.quarantine?.position !== undefined, "the quarantine");
   expect([...asked]).toEqual([2]);
 });
 
@@ -189,7 +189,7 @@ test("a quarantine survives a restart and ends with a new disk, under a new inca
   const ear = new Ear();
   const client = rig.client();
   write(rig, ear, client, [1, TRAP]);
-  rig.runUntil(() => rig.node(1).standing.quarantine?.position !== undefined, "the quarantine");
+  rig.runUntil(() => rig.node(1).nodeState.quarantine?.position !== undefined, "the quarantine");
   const text = quarantineOf(rig, 1);
   rig.crash(1);
   rig.start(1);
@@ -230,9 +230,9 @@ describe("without a majority", () => {
     const client = rig.client();
     write(rig, ear, client, range(0, 3));
     client.submit(caller, note(Note.Write, TRAP, 0), patient, ear, TRAP);
-    const isHalted = (nodeId: number): boolean => rig.node(nodeId).standing.haltedReason !== undefined;
+    const isHalted = (nodeId: number): boolean => rig.node(nodeId).nodeState.haltedReason !== undefined;
     rig.runUntil(() => isHalted(1) && isHalted(2), "both halted");
-    expect(rig.node(1).standing.haltedReason).toMatch(
+    expect(rig.node(1).nodeState.haltedReason).toMatch(
       /HALTED: .* none has a majority .*node 1 against node 2/,
     );
     for (const nodeId of [1, 2]) expect(quarantineOf(rig, nodeId)).toBeUndefined();
@@ -243,10 +243,10 @@ describe("without a majority", () => {
     const ear = new Ear();
     rig.client().submit(caller, note(Note.Write, TRAP, 0), patient, ear, TRAP);
     rig.runUntil(
-      () => [1, 2, 3].every((nodeId) => rig.node(nodeId).standing.haltedReason !== undefined),
+      () => [1, 2, 3].every((nodeId) => rig.node(nodeId).nodeState.haltedReason !== undefined),
       "all halted",
     );
-    expect(rig.node(3).standing.haltedReason).toContain("node 1 against node 2 against node 3");
+    expect(rig.node(3).nodeState.haltedReason).toContain("node 1 against node 2 against node 3");
   });
 
   test("two of three that differ wait for the third, which decides", () => {
@@ -258,11 +258,11 @@ describe("without a majority", () => {
     rig.crash(3);
     write(rig, ear, client, [TRAP]);
     const isHalted = (nodeId: number): boolean =>
-      rig.node(nodeId).standing.haltedReason?.startsWith("HALTED") === true;
+      rig.node(nodeId).nodeState.haltedReason?.startsWith("HALTED") === true;
     rig.runUntil(() => isHalted(1) && isHalted(2), "both halted");
     rig.start(3);
     rig.runUntil(() => quarantineOf(rig, 1) !== undefined, "the verdict");
-    rig.runUntil(() => rig.node(2).standing.haltedReason === undefined, "the other goes on");
+    rig.runUntil(() => rig.node(2).nodeState.haltedReason === undefined, "the other goes on");
     write(rig, ear, client, range(10, 3));
     expect(ear.values.slice(-3)).toEqual([5, 6, 7]);
   });
@@ -278,7 +278,7 @@ test("a difference that a replay of the log does not explain is named by its bat
   write(rig, ear, client, range(0, 3));
   write(rig, ear, client, [TRAP]);
   rig.runUntil(() => quarantineOf(rig, 1)?.includes("replay") === true, "the verdict");
-  expect(rig.node(1).standing.quarantine!.position).toBeUndefined();
+  expect(rig.node(1).nodeState.quarantine!.position).toBeUndefined();
   expect(quarantineOf(rig, 1)).toMatch(/something but the log had an effect on positions \d+ to \d+/);
 });
 

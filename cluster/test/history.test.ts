@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { Service } from "@lockstep/domain/contract/context";
-import type { EventPlace, Table as RowTable } from "@lockstep/domain/contract/projection";
+import type { EventCursor, Table as RowTable } from "@lockstep/domain/contract/projection";
 import { AssertionError } from "../assert.ts";
 import { EventRing } from "../client-protocol/event-ring.ts";
 import type { EventStretch } from "../history/event-taker.ts";
@@ -76,7 +76,7 @@ function appendTo(ring: EventRing, position: number): void {
 }
 
 function takeAll(history: History, feed: HistoryFeed): void {
-  expect(feed.beginAfter(history.place)).toBe(true);
+  expect(feed.beginAfter(history.cursor)).toBe(true);
   for (let stretch = feed.next(); typeof stretch === "object"; stretch = feed.next()) history.take(stretch);
 }
 
@@ -85,7 +85,7 @@ const open = (name: string): History =>
     throw error;
   });
 const sumTo = (count: number): number => (count * (count + 1)) / 2;
-const places = (events: Iterable<EventPlace>): string[] =>
+const places = (events: Iterable<EventCursor>): string[] =>
   [...events].map(({ position, step }) => `${position}.${step}`);
 
 test("each event counts once, also when the process ends before a commit and is given events again", async () => {
@@ -213,17 +213,17 @@ test("a history refuses a stretch that begins behind its place", async () => {
   const feed = new HistoryFeed(ringOf(100));
   feed.beginAfter({ position: 40, step: LAST_STEP });
   expect(() => history.take(feed.next() as EventStretch)).toThrow(AssertionError);
-  expect(history.place.position).toBe(0);
+  expect(history.cursor.position).toBe(0);
   await history.close();
 });
 
 test("each stretch of a feed begins where the one before it ended, also within a position", async () => {
   const history = open("chunks");
   const feed = new HistoryFeed(ringOf(40_000));
-  feed.beginAfter(history.place);
+  feed.beginAfter(history.cursor);
   let count = 0;
   for (let stretch = feed.next(); typeof stretch === "object"; stretch = feed.next(), count++) {
-    expect(stretch.after).toMatchObject({ position: history.place.position, step: history.place.step });
+    expect(stretch.after).toMatchObject({ position: history.cursor.position, step: history.cursor.step });
     history.take(stretch);
   }
   expect(count).toBeGreaterThan(3);
@@ -236,7 +236,7 @@ test("histories have equal digests for each range, whatever each committed toget
     for (let position = 1; position <= 60; position++) {
       appendTo(ring, position);
       if (isLost(position)) {
-        history.take({ after: history.place, records: new Uint8Array(0), times: [], through: ring.end });
+        history.take({ after: history.cursor, records: new Uint8Array(0), times: [], through: ring.end });
       } else takeAll(history, new HistoryFeed(ring));
       if (position % together === 0) history.commit();
     }

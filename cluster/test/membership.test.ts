@@ -261,7 +261,7 @@ test("clocks of members that are gone count no longer for the cluster's time", a
   rig.runUntil(() => rig.leader !== undefined, "a leader");
   if (rig.leader!.nodeId !== 1) await rig.resolve(rig.leader!.leadershipTransfer.handOver(1));
   rig.run(500);
-  const aheadUs = (): number => rig.leader!.standing.clusterTimeUs - rig.world.wallUs();
+  const aheadUs = (): number => rig.leader!.nodeState.clusterTimeUs - rig.world.wallUs();
   expect(Math.abs(aheadUs())).toBeLessThan(HOUR_US / 100); // Three of five are right.
   const client = rig.client();
   for (const nodeId of [2, 3]) {
@@ -284,7 +284,7 @@ test("a leader after a long stop takes the time from the voters, though a learne
   rig.world.nowUs += 3_600_000_000;
   for (const nodeId of [1, 2]) rig.start(nodeId);
   rig.runUntil(() => rig.leader !== undefined, "a leader");
-  expect(rig.world.wallUs() - rig.leader!.standing.clusterTimeUs).toBeLessThan(1_000_000);
+  expect(rig.world.wallUs() - rig.leader!.nodeState.clusterTimeUs).toBeLessThan(1_000_000);
 });
 
 test("a removed member has no vote, causes no election, and rejoins under a new incarnation", async () => {
@@ -296,7 +296,7 @@ test("a removed member has no vote, causes no election, and rejoins under a new 
   expect(numbers(rig.leader!.raft.configuration.voters)).toEqual(rest);
   rig.run(5_000);
   expect(rig.leader!.raft.term).toBe(term);
-  expect(rig.node(removed).standing.isLeader).toBe(false);
+  expect(rig.node(removed).nodeState.isLeader).toBe(false);
   write(rig, ear, client, 3);
   expect(await ask({ ask: "addMember", member: memberAt(removed) })).toEqual({ done: true });
   rig.run(1_000);
@@ -445,7 +445,7 @@ test("while the apply is halted, members can be changed all the same", async () 
   const { rig, client, ask } = begin(3);
   client.submit(caller, note(Note.Fail, 66, 0), patient, new Ear(), 0);
   rig.run(500);
-  expect(rig.leader!.standing.haltedReason).toMatch(/note 66/);
+  expect(rig.leader!.nodeState.haltedReason).toMatch(/note 66/);
   rig.addNode(4);
   expect(await ask({ ask: "addMember", member: memberAt(4) })).toEqual({ done: true });
   rig.run(500);

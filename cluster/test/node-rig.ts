@@ -19,7 +19,7 @@ import type { Clock, Member, PeerTransport, Scheduler, ServiceBuild } from "../n
 import type { Message } from "../raft/message.ts";
 import { MemorySnapshotDisk, MemorySnapshots } from "@lockstep/test-kit/memory/memory-snapshots";
 import { SnapshotCompletions } from "../snapshots/snapshot-tasks.ts";
-import type { TransferWord } from "../snapshots/transfer/transfer-word.ts";
+import type { TransferMessage } from "../snapshots/transfer/transfer-messages.ts";
 import type { SnapshotPolicy } from "../snapshots/snapshot-policy.ts";
 import { SharedLogPeers, withoutPromises } from "../shared-log/shared-log-peers.ts";
 import { StateMachine } from "../state-machine/state-machine.ts";
@@ -157,7 +157,7 @@ export class Rig {
   /** Called with each message that leaves a node, before it is lost or delivered. */
   onSend: (message: Message) => void = () => {};
   /** Returns the message about a snapshot that arrives; `undefined` loses it. */
-  onTransfer: (from: number, to: number, word: TransferWord) => TransferWord | undefined = (
+  onTransfer: (from: number, to: number, word: TransferMessage) => TransferMessage | undefined = (
     _from,
     _to,
     word,
@@ -248,7 +248,7 @@ export class Rig {
             deliver: (message) => test.node.inbox.onSharedLogMessage(message),
             onMessage: (message, wallUs) => test.node.inbox.onMessage(message, wallUs),
             onClock: (raftId, wallUs) => test.node.inbox.onClock(raftId, wallUs),
-            hasClocks: () => test.node.standing.clockOffsetMs !== undefined,
+            hasClocks: () => test.node.nodeState.clockOffsetMs !== undefined,
             world: {
               nowMs: () => world.nowMs(),
               wallUs: () => world.wallUs() + (this.wallErrorsUs.get(nodeId) ?? 0),
@@ -351,7 +351,7 @@ export class Rig {
   }
 
   get leader(): Node | undefined {
-    const up = [...this.nodes.values()].filter((test) => test.isUp && test.node.standing.isLeader);
+    const up = [...this.nodes.values()].filter((test) => test.isUp && test.node.nodeState.isLeader);
     return up.sort((a, b) => b.node.raft.term - a.node.raft.term)[0]?.node;
   }
 
@@ -461,7 +461,7 @@ export class Rig {
     });
   }
 
-  private carryWord(from: number, to: number, word: TransferWord): void {
+  private carryWord(from: number, to: number, word: TransferMessage): void {
     const carried = this.onTransfer(from, to, word);
     if (carried === undefined || this.cut.has(`${from}-${to}`)) return;
     this.world.defer(() => {

@@ -41,7 +41,7 @@ test("a node with a new disk takes no snapshot before its log has the members", 
   const look = (): boolean => {
     rig.nodes.get(3)!.snapshots.complete();
     isWell &&= listOf(rig, 3).every(({ membership }) => membership.configuration.voters.length > 0);
-    return rig.node(3).standing.appliedPosition >= 15;
+    return rig.node(3).nodeState.appliedPosition >= 15;
   };
   rig.runUntil(look, "the wiped node has caught up");
   expect(isWell).toBe(true);

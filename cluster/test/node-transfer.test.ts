@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { StateReader, StateWriter } from "@lockstep/domain/contract/context";
 import { memberOf } from "../members/member-id.ts";
-import type { Piece, TransferWord } from "../snapshots/transfer/transfer-word.ts";
+import type { Piece, TransferMessage } from "../snapshots/transfer/transfer-messages.ts";
 import { EventEar, type Rig } from "./node-rig.ts";
 import { clusterForNotes } from "./noted-cluster.ts";
 import { Notes } from "./state-machine-notes.ts";
@@ -34,7 +34,7 @@ function begin(options: ConstructorParameters<typeof Rig>[0] = {}) {
     ...options,
   });
   const pieces: { from: number; to: number; piece: Piece }[] = [];
-  const noting = (from: number, to: number, word: TransferWord): TransferWord => {
+  const noting = (from: number, to: number, word: TransferMessage): TransferMessage => {
     if (word.kind === "piece") pieces.push({ from, to, piece: word });
     return word;
   };

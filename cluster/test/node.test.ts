@@ -323,7 +323,7 @@ test("a skip is refused when its leader loses the lead before the others have it
   const { nodeId } = rig.leader!;
   const client = rig.client({ endpoints: [`node-${nodeId}`] });
   client.submit(caller, note(Note.Fail, 66, 0), patient, new Ear(), 0);
-  rig.runUntil(() => rig.node(nodeId).standing.haltedReason !== undefined, "the halt");
+  rig.runUntil(() => rig.node(nodeId).nodeState.haltedReason !== undefined, "the halt");
   const { position } = rig.node(nodeId).applier.machine.halt!;
   for (const other of [1, 2, 3]) rig.cut.add(`${nodeId}-${other}`).add(`${other}-${nodeId}`);
   const answer = await rig.resolve(client.ask({ ask: "skip", position }, "leader"));
@@ -422,15 +422,15 @@ test("a node whose handler alone fails stores the later batches, and does not ke
   const client = rig.client();
   const ear = new Ear();
   client.submit(caller, note(Note.Fail, 66, 0), patient, ear, 0);
-  rig.runUntil(() => rig.node(3).standing.haltedReason !== undefined, "the halt");
-  const { appliedIndex } = rig.node(3).standing;
+  rig.runUntil(() => rig.node(3).nodeState.haltedReason !== undefined, "the halt");
+  const { appliedIndex } = rig.node(3).nodeState;
   for (let nth = 1; nth <= 20; nth++) {
     client.submit(caller, note(Note.Write, nth, nth), patient, ear, nth);
     rig.run(5);
   }
   rig.run(200);
   const { log, node } = rig.nodes.get(3)!;
-  expect(log.highWater.index).toBe(rig.leader!.standing.appliedIndex);
+  expect(log.highWater.index).toBe(rig.leader!.nodeState.appliedIndex);
   expect((node.raft.core.log.storage as RaftStorage).recent(appliedIndex + 2)).toBeUndefined();
 });
 

@@ -133,7 +133,7 @@ test("three nodes on sockets elect a leader, take commands, and go on at once wh
 
   submit(2_000);
   await until(() => ear.answers.length === 2_000);
-  const leader = nodes.find(({ node }) => node.standing.isLeader)!;
+  const leader = nodes.find(({ node }) => node.nodeState.isLeader)!;
   submit(500);
   await leader.kill();
   submit(500);
@@ -142,6 +142,6 @@ test("three nodes on sockets elect a leader, take commands, and go on at once wh
   expect(ear.values).toEqual(Array.from({ length: 3_000 }, (_, at) => at + 1)); // Each once, in order.
 
   const left = nodes.filter(({ isUp }) => isUp);
-  await until(() => new Set(left.map(({ node }) => node.standing.appliedIndex)).size === 1);
+  await until(() => new Set(left.map(({ node }) => node.nodeState.appliedIndex)).size === 1);
   expect(new Set(left.map(({ node }) => node.applier.machine.appliedPosition)).size).toBe(1);
 });

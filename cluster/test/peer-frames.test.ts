@@ -222,7 +222,7 @@ describe("frames between members", () => {
       nodeId: 3 * 65_536 + 9,
       incarnation: 9,
       diskId: 10,
-      founding: 11,
+      bootstrap: 11,
       given: { incarnation: 12, diskId: 13, index: Number.MAX_SAFE_INTEGER },
       membersIndex: Number.MAX_SAFE_INTEGER,
       members: [

@@ -4,7 +4,7 @@ import { raftIdOf } from "../members/member-id.ts";
 import type { Introduction } from "../node/ports.ts";
 import type { Entry } from "../raft/storage.ts";
 import { createMessage, type Message, MessageType } from "../raft/message.ts";
-import type { TransferWord } from "../snapshots/transfer/transfer-word.ts";
+import type { TransferMessage } from "../snapshots/transfer/transfer-messages.ts";
 import { nameOfPeerError } from "../transport/peers/peer-error.ts";
 import {
   decodePeerHello,
@@ -40,7 +40,7 @@ interface Line {
 export const NEWCOMER: Introduction = {
   incarnation: 1,
   diskId: 0,
-  founding: 0,
+  bootstrap: 0,
   given: { incarnation: 0, diskId: 0, index: 0 },
   membersIndex: 0,
   members: [],
@@ -49,7 +49,7 @@ export const NEWCOMER: Introduction = {
 /** A member on loopback, and what it was told. */
 export class PeerNode {
   readonly heard: Message[] = [];
-  readonly transfers: { readonly nodeId: number; readonly word: TransferWord }[] = [];
+  readonly transfers: { readonly nodeId: number; readonly word: TransferMessage }[] = [];
   readonly wallsUs: number[] = [];
   readonly closed: number[] = [];
   readonly unreachable: number[] = [];

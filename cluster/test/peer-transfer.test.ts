@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
 import { until } from "@lockstep/test-kit/until";
-import { PIECE_BYTES_MAX, type TransferWord } from "../snapshots/transfer/transfer-word.ts";
+import { PIECE_BYTES_MAX, type TransferMessage } from "../snapshots/transfer/transfer-messages.ts";
 import { PeerError } from "../transport/peers/peer-error.ts";
 import { PeerFrameType } from "../transport/peers/peer-frame.ts";
 import { PeerFrameReader } from "../transport/peers/peer-frame-reader.ts";
@@ -13,7 +13,7 @@ afterEach(closePeers);
 
 const u53 = fc.maxSafeNat();
 const u32 = fc.nat(0xffff_ffff);
-const words: fc.Arbitrary<TransferWord> = fc.oneof(
+const words: fc.Arbitrary<TransferMessage> = fc.oneof(
   fc.record({
     kind: fc.constant("request" as const),
     index: u53,
@@ -31,8 +31,8 @@ const words: fc.Arbitrary<TransferWord> = fc.oneof(
 );
 
 /** Reads these bytes as a member does when they arrive in pieces of this size. */
-function read(bytes: Uint8Array, size: number): { words: TransferWord[]; error: PeerError | undefined } {
-  const found: TransferWord[] = [];
+function read(bytes: Uint8Array, size: number): { words: TransferMessage[]; error: PeerError | undefined } {
+  const found: TransferMessage[] = [];
   const transfers = new PeerTransferReader();
   const reader = new PeerFrameReader({
     onHead: (type, view, offset, headBytes, bodyBytes) => {
@@ -74,7 +74,7 @@ describe("messages about a snapshot", () => {
     const bytes = fc.uint8Array({ minLength: 20, maxLength: 60 });
     fc.assert(
       fc.property(bytes, u32, (piece, draw) => {
-        const said: TransferWord = { kind: "piece", index: 7, checksum: 8, offset: 9, bytes: piece };
+        const said: TransferMessage = { kind: "piece", index: 7, checksum: 8, offset: 9, bytes: piece };
         const frame = encodeTransfer(said);
         const at = draw % frame.byteLength;
         frame[at]! ^= 1 << (draw & 7);
@@ -89,7 +89,7 @@ describe("messages about a snapshot", () => {
   });
 
   test("are refused when they are larger than any request", () => {
-    const large: TransferWord = {
+    const large: TransferMessage = {
       kind: "piece",
       index: 1,
       checksum: 1,
@@ -105,8 +105,8 @@ describe("messages about a snapshot", () => {
     const [one, other] = [await new PeerNode(1).open(), await new PeerNode(2).open()];
     await meet(one, other);
     const bytes = Uint8Array.from({ length: PIECE_BYTES_MAX }, (_, at) => at * 7);
-    const piece: TransferWord = { kind: "piece", index: 9, checksum: 4, offset: 131_072, bytes };
-    const request: TransferWord = { kind: "request", index: 9, checksum: 4, offset: 262_144, length: 500 };
+    const piece: TransferMessage = { kind: "piece", index: 9, checksum: 4, offset: 131_072, bytes };
+    const request: TransferMessage = { kind: "request", index: 9, checksum: 4, offset: 262_144, length: 500 };
     one.peers.transfer(2, piece);
     one.peers.transfer(2, request);
     await until(() => other.transfers.length === 2);

@@ -73,7 +73,7 @@ test("the shared log and the nodes' own hold the same bytes", async () => {
       next = own.read(next, 1 << 20, (batch) => bytes.push(batch.slice()));
     }
     expect(bytes).toEqual(log.batches);
-    expect(node.standing.appliedIndex).toBe(log.batches.length);
+    expect(node.nodeState.appliedIndex).toBe(log.batches.length);
   }
 });
 
@@ -97,7 +97,7 @@ test("one node of three goes on alone, and the others follow when they are back"
   await rig.runAsync(1_000);
   expect(rig.leader!.nodeId).toBe(last);
   expect(ear.values).toEqual([1, 2]);
-  const applied = [...rig.nodes.values()].map(({ node }) => node.standing.appliedIndex);
+  const applied = [...rig.nodes.values()].map(({ node }) => node.nodeState.appliedIndex);
   expect(applied).toEqual([1, 2, 3].map(() => log.batches.length));
 });
 

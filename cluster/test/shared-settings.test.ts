@@ -50,7 +50,7 @@ test("a greeting carries the settings behind everything that earlier builds read
     fingerprints: [],
     incarnation: 1,
     diskId: 5,
-    founding: 0,
+    bootstrap: 0,
     given: { incarnation: 0, diskId: 0, index: 0 },
     membersIndex: 0,
     members: [{ nodeId: 1, peerAddress: "127.0.0.1:1" }],

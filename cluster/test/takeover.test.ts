@@ -14,7 +14,7 @@ async function ledBy(nodeId: number, rig: Rig = new Rig({ nodes: 3 })): Promise<
   rig.runUntil(() => rig.leader !== undefined, "a leader");
   if (rig.leader!.nodeId !== nodeId) await rig.resolve(rig.leader!.leadershipTransfer.handOver(nodeId));
   rig.runUntil(
-    () => rig.leader!.nodeId === nodeId && rig.leader!.standing.haltedReason === undefined,
+    () => rig.leader!.nodeId === nodeId && rig.leader!.nodeState.haltedReason === undefined,
     "the new leader",
   );
   return rig;
@@ -46,11 +46,11 @@ describe.each([
     client.submit(caller, note(Note.Write, 1, 1), patient, ear, 0);
     rig.run(200);
     const eventsBefore = events.places.length;
-    let [timeUs, realUs] = [rig.leader!.standing.clusterTimeUs, rig.world.nowUs];
+    let [timeUs, realUs] = [rig.leader!.nodeState.clusterTimeUs, rig.world.nowUs];
     const expectSteady = (leader: Node): void => {
-      const [elapsedUs, realElapsedUs] = [leader.standing.clusterTimeUs - timeUs, rig.world.nowUs - realUs];
+      const [elapsedUs, realElapsedUs] = [leader.nodeState.clusterTimeUs - timeUs, rig.world.nowUs - realUs];
       expect(Math.abs(elapsedUs - realElapsedUs)).toBeLessThanOrEqual(realElapsedUs / 100 + 25_000);
-      [timeUs, realUs] = [leader.standing.clusterTimeUs, rig.world.nowUs];
+      [timeUs, realUs] = [leader.nodeState.clusterTimeUs, rig.world.nowUs];
     };
 
     await ledBy(2, rig);

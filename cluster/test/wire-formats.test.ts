@@ -55,7 +55,7 @@ const identity = {
   nodeId: 2,
   incarnation: 3,
   diskId: u53(4),
-  founding: u53(5),
+  bootstrap: u53(5),
   given: { incarnation: 6, diskId: u53(7), index: u53(8) },
   membersIndex: u53(9),
   members: [

@@ -1,7 +1,7 @@
 import type { Caller } from "./context.ts";
-import type { EventPlace } from "./projection.ts";
+import type { EventCursor } from "./projection.ts";
 
-export type { Caller, EventPlace };
+export type { Caller, EventCursor };
 
 /**
  * Port through which gateways and programs use a cluster. `cluster/client` implements it, over a socket or inside the
@@ -35,10 +35,10 @@ export interface ClusterPort {
    * Delivers every event after `from`, in order, without a gap or a repetition over reconnects. If the node no longer
    * has the events in between, it calls `onResync` first.
    *
-   * @param from place of the last event seen; `undefined` begins now
+   * @param from cursor of the last event seen; `undefined` begins now
    * @param schemaId schema id of the contract whose events are delivered; 0, the default, for all
    */
-  subscribe(from: EventPlace | undefined, listener: EventListener, schemaId?: number): Subscription;
+  subscribe(from: EventCursor | undefined, listener: EventListener, schemaId?: number): Subscription;
 
   /** Returns the present status of the cluster, as this node and its client know it. */
   status(): ClusterStatus;
@@ -109,13 +109,13 @@ export interface AnswerListener {
 export interface EventListener {
   /** @param message SBE message in `view` at `offset`, valid during the call */
   onEvent(view: DataView, offset: number, length: number, position: number, step: number): void;
-  /** Called when the events up to `place` are gone from memory: drop derived state, and get images anew. */
-  onResync(place: EventPlace): void;
+  /** Called when the events up to `cursor` are gone from memory: drop derived state, and get snapshots anew. */
+  onResync(cursor: EventCursor): void;
   /**
-   * Called when all of the subscription's events up to `place` were delivered: at the end of the stored ones, and now
+   * Called when all of the subscription's events up to `cursor` were delivered: at the end of the stored ones, and now
    * and then when other events arrived.
    */
-  onCaughtUp?(place: EventPlace): void;
+  onCaughtUp?(cursor: EventCursor): void;
 }
 
 export interface Subscription {

@@ -148,7 +148,7 @@ export interface ChannelDefinition {
   readonly image?: string;
   /** Allows only the key's owner and operators to subscribe. The key is a principal or belongs to one. */
   readonly private?: boolean;
-  /** Field of the events and of the image's reply; it counts up by one within a key. */
+  /** Field of the events and of the snapshot's reply; it counts up by one within a key. */
   readonly sequence?: string;
   /**
    * Fields that identify the state which an event replaces: of two events with one name and equal fields, a

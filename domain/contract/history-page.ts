@@ -1,6 +1,6 @@
 import type { Context } from "./context.ts";
 import { ascii, optional, u16, u53 } from "./fields.ts";
-import type { ChannelEvents, EventPlace, History, KeptEvent, RowKey, Table } from "./projection.ts";
+import type { ChannelEvents, EventCursor, History, KeptEvent, RowKey, Table } from "./projection.ts";
 
 /** Maximum number of rows in a page, in the contracts of all projections. */
 export const PAGE_ROWS_MAX = 1_000;
@@ -69,7 +69,7 @@ export interface EventPage {
 
 /**
  * Reads the events that a query asks for, of one value of a channel's key, the newest first.
- * @param begin reads from this place on instead, the oldest first
+ * @param begin reads from this cursor on instead, the oldest first
  * @returns undefined if the query is rejected
  */
 export function readPage(
@@ -79,21 +79,21 @@ export function readPage(
   query: PageQuery,
   context: Context,
   isWanted: (event: KeptEvent) => boolean = () => true,
-  begin?: EventPlace,
+  begin?: EventCursor,
 ): EventPage | undefined {
   if (begin !== undefined) return readPageAfter(history, channel, key, query, context, isWanted, begin);
   const limit = limitOf(query, context);
   if (limit === undefined) return undefined;
-  const before = pagePlaceOf(history, query, context);
+  const before = pageCursorOf(history, query, context);
   if (before === "rejected") return undefined;
   const toUs = query.hasToUs ? query.toUs : Infinity;
   const fromUs = query.hasFromUs ? query.fromUs : 0;
   const events: KeptEvent[] = [];
   let read = 0;
-  let last: EventPlace | undefined;
+  let last: EventCursor | undefined;
   for (const event of channel.newest(key, before)) {
     if (event.timeUs < fromUs) break;
-    // The rows of one event are read together, because the next page begins before its place.
+    // The rows of one event are read together, because the next page begins before its cursor.
     const isNext = last?.position !== event.position || last.step !== event.step;
     if (isNext && read >= EVENTS_READ_MAX) return { events, cursor: cursorOf(last!) };
     if (event.timeUs < toUs && isWanted(event)) {
@@ -113,11 +113,11 @@ function readPageAfter(
   query: PageQuery,
   context: Context,
   isWanted: (event: KeptEvent) => boolean,
-  begin: EventPlace,
+  begin: EventCursor,
 ): EventPage | undefined {
   const limit = limitOf(query, context);
   if (limit === undefined) return undefined;
-  const after = query.hasCursor ? pagePlaceOf(history, query, context) : begin;
+  const after = query.hasCursor ? pageCursorOf(history, query, context) : begin;
   if (after === "rejected") return undefined;
   const toUs = query.hasToUs ? query.toUs : Infinity;
   const fromUs = query.hasFromUs ? query.fromUs : 0;
@@ -134,12 +134,12 @@ function readPageAfter(
   return { events, cursor: undefined };
 }
 
-/** Returns the place before which the page's events are; undefined for the end of the list. */
-export function pagePlaceOf(
+/** Returns the cursor before which the page's events are; undefined for the end of the list. */
+export function pageCursorOf(
   history: History,
   query: PageQuery,
   context: Context,
-): EventPlace | "rejected" | undefined {
+): EventCursor | "rejected" | undefined {
   if (!query.hasCursor) return query.hasToUs ? history.placeAt(query.toUs) : undefined;
   const place = parseCursor(query.cursor);
   if (place !== undefined) return place;
@@ -158,11 +158,11 @@ export function limitOf(
   return undefined;
 }
 
-export function cursorOf({ position, step }: EventPlace): string {
+export function cursorOf({ position, step }: EventCursor): string {
   return `${position}.${step}`;
 }
 
-function parseCursor(text: string): EventPlace | undefined {
+function parseCursor(text: string): EventCursor | undefined {
   const match = /^(\d{1,16})\.(\d{1,5})$/.exec(text);
   return match === null ? undefined : { position: Number(match[1]), step: Number(match[2]) };
 }

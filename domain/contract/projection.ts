@@ -85,14 +85,14 @@ export interface History {
   /**
    * Opens a list of the projection: messages by a key. No channel may have the name of the list. If one event
    * makes several messages for a key, a query must select at most one of them, because pages begin and end at
-   * places.
+   * cursors.
    */
   list(name: string): OwnList;
   /**
-   * Returns a place behind everything that happened before a moment; undefined if that place is within the
+   * Returns a cursor behind everything that happened before a moment; undefined if that cursor is within the
    * last second.
    */
-  placeAt(timeUs: number): EventPlace | undefined;
+  placeAt(timeUs: number): EventCursor | undefined;
   /** Time since which nothing is missing, in microseconds since 1970; 0 if the history is complete. */
   readonly completeSinceUs: number;
   /**
@@ -121,22 +121,22 @@ export interface RowRange {
   readonly isReverse?: boolean;
 }
 
-/** Place of an event in the log, the same on every node and in every replay. */
-export interface EventPlace {
+/** Identifies an event in the log, alike on every node and in every replay. Messages to clients call it `place`. */
+export interface EventCursor {
   readonly position: number;
   readonly step: number;
 }
 
-export interface EventTime extends EventPlace {
+export interface EventTime extends EventCursor {
   /** Cluster time in microseconds since 1970. */
   readonly timeUs: number;
 }
 
 export interface ChannelEvents {
   /** Iterates over the events of one value of the channel's key, the newest first. For queries only. */
-  newest(key: number, before?: EventPlace): Iterable<KeptEvent>;
+  newest(key: number, before?: EventCursor): Iterable<KeptEvent>;
   /** Iterates over the same events, the oldest first. For queries only. */
-  oldest(key: number, after?: EventPlace): Iterable<KeptEvent>;
+  oldest(key: number, after?: EventCursor): Iterable<KeptEvent>;
   /** Iterates over the events up to the current one, the newest first. For handlers only. */
   taken(key: number): Iterable<KeptEvent>;
 }

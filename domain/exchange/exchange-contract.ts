@@ -9,14 +9,14 @@ import { exchangeQueries } from "./messages/exchange-questions.ts";
 import { exchangeRejections } from "./messages/exchange-rejections.ts";
 import { exchangeReplies } from "./messages/exchange-replies.ts";
 import {
-  workedOrderChannels,
-  workedOrderCommands,
-  workedOrderEvents,
-  workedOrderQueries,
-  workedOrderRejections,
-  workedOrderReplies,
-  workedOrderTimers,
-} from "./worked-orders/worked-order-messages.ts";
+  algoOrderChannels,
+  algoOrderCommands,
+  algoOrderEvents,
+  algoOrderQueries,
+  algoOrderRejections,
+  algoOrderReplies,
+  algoOrderTimers,
+} from "./algo-orders/algo-order-messages.ts";
 
 export const exchangeContract = defineContract({
   name: "exchange",
@@ -24,10 +24,10 @@ export const exchangeContract = defineContract({
   version: 4,
   doc: "Markets with a central order book in price-time priority.",
   enums: exchangeEnums,
-  commands: { ...exchangeCommands, ...workedOrderCommands },
-  queries: { ...exchangeQueries, ...workedOrderQueries },
-  replies: { ...exchangeReplies, ...workedOrderReplies },
-  events: { ...exchangeEvents, ...workedOrderEvents },
+  commands: { ...exchangeCommands, ...algoOrderCommands },
+  queries: { ...exchangeQueries, ...algoOrderQueries },
+  replies: { ...exchangeReplies, ...algoOrderReplies },
+  events: { ...exchangeEvents, ...algoOrderEvents },
   timers: {
     OrdersEnd: {
       id: 83,
@@ -71,8 +71,8 @@ export const exchangeContract = defineContract({
       key: "the order's id",
       fields: {},
     },
-    ...workedOrderTimers,
+    ...algoOrderTimers,
   },
-  channels: { ...exchangeChannels, ...workedOrderChannels },
-  rejections: { ...accountsRejections, ...exchangeRejections, ...workedOrderRejections },
+  channels: { ...exchangeChannels, ...algoOrderChannels },
+  rejections: { ...accountsRejections, ...exchangeRejections, ...algoOrderRejections },
 });

@@ -4,7 +4,7 @@ import { limitOf, PAGE_ROWS_MAX, readPage, tellGap } from "../contract/history-p
 import {
   answerFor,
   type ChannelEvents,
-  type EventPlace,
+  type EventCursor,
   type Guard,
   type History,
   type KeptEvent,
@@ -254,7 +254,7 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
   }
 
   /** Finds the place before a trade: the trade ids of a market increase with the log. */
-  private placeBeforeTrade(marketId: number, tradeId: number): EventPlace {
+  private placeBeforeTrade(marketId: number, tradeId: number): EventCursor {
     return findPlace(
       this.trades,
       marketId,

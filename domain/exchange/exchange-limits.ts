@@ -59,7 +59,10 @@ export interface ExchangeLimits {
   readonly indicativeUs: number;
   /** Trades of all markets that an operator can still bust. */
   readonly tradesMax: number;
-  /** Orders that the exchange divides into parts, ended ones included. Each may have a timer. */
+  /**
+   * Algo orders (TWAP, ladder), which the exchange divides into child orders, ended ones included. Each may have a
+   * timer.
+   */
   readonly workedOrdersMax: number;
   /** Future trading hours of each market: as many as one reply can list. */
   readonly hoursMax: number;
@@ -86,5 +89,5 @@ export const exchangeLimits: ExchangeLimits = {
   hoursMax: 1_000,
 };
 
-/** Price levels of each side in an image of a book. */
+/** Price levels of each side in a snapshot of a book. */
 export const BOOK_LEVELS_MAX = 20_000;

@@ -31,8 +31,8 @@ import {
 import type { OrderFields } from "./orders/order-fields.ts";
 import { NO_BID, NO_OFFER } from "./markets/price-ladder.ts";
 
-/** Single orders of each side in an image of a book. */
-const IMAGE_ORDERS_MAX = 10_000;
+/** Single orders of each side in a snapshot of a book. */
+const BOOK_SNAPSHOT_ORDERS_MAX = 10_000;
 
 /** Answers queries; changes no state. Cold. */
 export class ExchangeQueries {
@@ -107,8 +107,8 @@ export class ExchangeQueries {
     for (const side of [BUY, SELL]) {
       let count = 0;
       let price = side === BUY ? book.bestBid : book.bestOffer;
-      while (price !== NO_BID && price !== NO_OFFER && count < IMAGE_ORDERS_MAX) {
-        for (let slot = book.firstAt(side, price); slot !== 0 && count++ < IMAGE_ORDERS_MAX;) {
+      while (price !== NO_BID && price !== NO_OFFER && count < BOOK_SNAPSHOT_ORDERS_MAX) {
+        for (let slot = book.firstAt(side, price); slot !== 0 && count++ < BOOK_SNAPSHOT_ORDERS_MAX;) {
           const order = reply.orders.add();
           order.orderId = pool.idOf(slot);
           order.priceTicks = price;

@@ -30,7 +30,7 @@ import { TradeCorrections } from "./commands/trade-corrections.ts";
 import type { CallAuctions } from "./trading/call-auctions.ts";
 import { skipLostIds } from "./trading/restored-ids.ts";
 import { Trading } from "./trading/trading.ts";
-import { WorkedOrderCommands } from "./worked-orders/worked-order-commands.ts";
+import { AlgoOrderCommands } from "./algo-orders/algo-order-commands.ts";
 
 /**
  * Makes the exchange as a service of a cluster.
@@ -50,7 +50,7 @@ export class Exchange implements Lifecycle {
   readonly compiled: Core | undefined;
   // prettier-ignore
   readonly handledBy: readonly [
-    OrderEntry, OrderChanges, JointOrders, WorkedOrderCommands, OrderCheck, OrdersEnd, Connections,
+    OrderEntry, OrderChanges, JointOrders, AlgoOrderCommands, OrderCheck, OrdersEnd, Connections,
     MarketCalendar, MarketOperations, CallAuctions, TradeCorrections, AccountAgreements, ExchangeQueries,
   ];
   private readonly marketCreated = new encoders.MarketCreated();
@@ -65,7 +65,7 @@ export class Exchange implements Lifecycle {
       entry,
       changes,
       new JointOrders(this.trading, entry, changes),
-      new WorkedOrderCommands(this.trading, entry, changes),
+      new AlgoOrderCommands(this.trading, entry, changes),
       new OrderCheck(this.trading, entry),
       new OrdersEnd(this.trading, changes),
       new Connections(this.trading, changes),
@@ -119,12 +119,12 @@ export class Exchange implements Lifecycle {
   }
 
   bounds(): readonly Bound[] {
-    const { limits, markets, orders, worked } = this.trading;
+    const { limits, markets, orders, algoOrders } = this.trading;
     return [
       { name: "markets", count: markets.nextId - 1, max: markets.max },
       { name: "open orders", count: orders.pool.used, max: limits.ordersMax },
       { name: "open orders that expire", count: orders.datedCount, max: limits.datedOrdersMax },
-      { name: "orders in parts, ended ones included", count: worked.count, max: worked.max },
+      { name: "orders in parts, ended ones included", count: algoOrders.count, max: algoOrders.max },
     ];
   }
 

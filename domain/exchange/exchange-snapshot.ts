@@ -14,11 +14,11 @@ import {
 import { partOf, StoredState } from "../contract/state/stored-state.ts";
 import { bracketFields } from "./orders/brackets.ts";
 import {
-  EXACT_COVER,
+  EXACT_BRACKET_LEGS,
   KEPT_PROTECTION,
   STANDING_PRICE,
   WIDER_STATE,
-  WORKED_ORDERS,
+  ALGO_ORDERS,
 } from "./exchange-versions.ts";
 import type { Market } from "./markets/market.ts";
 import { ruleFields, rulesFrom } from "./markets/market-rules.ts";
@@ -28,7 +28,7 @@ import type { Trading } from "./trading/trading.ts";
 import { MarketPhase } from "./exchange-messages.ts";
 import { type RecentTradesCopy, tradeFields } from "./output/recent-trades.ts";
 import { readOrders, writeOrderById, writeOrders } from "./stored-orders.ts";
-import { storedWorkedOrders } from "./worked-orders/worked-orders.ts";
+import { storedAlgoOrders } from "./algo-orders/algo-orders.ts";
 
 /** Number that may be absent: 0 in snapshots then, else one more than its value. */
 const maybe: StoredField<number | undefined> = {
@@ -219,15 +219,15 @@ const state = new StoredState<Trading>([
       ({ orders }: Trading) =>
         orders.pool.brackets.all().map((bracket) => ({ ...bracket, entryId: bracket.orderIds[0] })),
       ({ orders }, { entryId: _entryId, ...bracket }) => void orders.pool.brackets.add(bracket),
-      { since: EXACT_COVER },
+      { since: EXACT_BRACKET_LEGS },
     ),
     ...WITH_ORDERS,
   },
   partOf(
-    storedWorkedOrders,
-    ({ worked }: Trading) => worked.all(),
-    ({ worked }, order) => worked.add(order),
-    { since: WORKED_ORDERS },
+    storedAlgoOrders,
+    ({ algoOrders }: Trading) => algoOrders.all(),
+    ({ algoOrders }, order) => algoOrders.add(order),
+    { since: ALGO_ORDERS },
   ),
 ]);
 

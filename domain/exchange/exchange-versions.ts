@@ -1,4 +1,4 @@
-// Features by the version that switches them on in the log: `context.version >= EXACT_COVER`.
+// Features by the version that switches them on in the log: `context.version >= EXACT_BRACKET_LEGS`.
 
 /** A reference to a forgotten order is rejected as closed, not as unknown. */
 export const PAST_ORDERS_KNOWN = 2;
@@ -27,7 +27,7 @@ export const SWEEPING_MARKET_ORDERS = 2;
  * The orders behind an entry protect exactly the quantity that it has bought, and are placed with it or not
  * at all.
  */
-export const EXACT_COVER = 3;
+export const EXACT_BRACKET_LEGS = 3;
 /** A triggered order enters the market in the next phase that accepts such orders. */
 export const PHASED_TRIGGERS = 3;
 /** A busted trade no longer sets the last price. */
@@ -38,8 +38,8 @@ export const CHANGED_TRIGGERS = 3;
 export const WHOLE_QUOTES = 3;
 /** A lost connection may leave orders that protect a position alone. */
 export const KEPT_PROTECTION = 3;
-/** The exchange divides orders into parts, over time or over prices. */
-export const WORKED_ORDERS = 3;
+/** The exchange divides algo orders into child orders, over time or over prices. */
+export const ALGO_ORDERS = 3;
 
 /** A market keeps its tick size and lot size for life, so no number of ticks or lots ever changes its meaning. */
 export const FIXED_UNITS = 4;

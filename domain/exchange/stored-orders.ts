@@ -2,7 +2,7 @@
 import { invariant } from "../contract/values/invariant.ts";
 import type { StateReader, StateWriter } from "../contract/context.ts";
 import { OrderStatus } from "./exchange-messages.ts";
-import { EXACT_COVER, WIDER_STATE } from "./exchange-versions.ts";
+import { EXACT_BRACKET_LEGS, WIDER_STATE } from "./exchange-versions.ts";
 import { triggersOf } from "./markets/triggers.ts";
 import type { ClosedRecords } from "./orders/closed-records.ts";
 import type { OrderFields } from "./orders/order-fields.ts";
@@ -51,7 +51,7 @@ export function writeOrders(
 }
 
 const termNamesOf = (version: number): readonly TermName[] =>
-  version >= EXACT_COVER ? termNames3 : termNames;
+  version >= EXACT_BRACKET_LEGS ? termNames3 : termNames;
 
 /**
  * Writes an order; the links of its lists follow from the sequences. Here and in `readOrder`, each field has its own line: a

@@ -8,7 +8,7 @@ import { fairnessPart } from "./fairness/fairness-part.ts";
 import { vouchersPart } from "./fairness/vouchers-part.ts";
 import { hallsPart } from "./halls/halls-part.ts";
 import { holdsPart } from "./holds/holds-part.ts";
-import { mailsPart } from "./mails/mails-part.ts";
+import { emailsPart } from "./emails/emails-part.ts";
 import { joinParts } from "./messages/contract-part.ts";
 import { ticketingRejections } from "./messages/ticketing-rejections.ts";
 import { paymentsPart } from "./payments/payments-part.ts";
@@ -34,7 +34,7 @@ export const ticketingContract = defineContract({
     showQueriesPart,
     doorPart,
     customersPart,
-    mailsPart,
+    emailsPart,
     afterSalePart,
     paymentsPart,
     booksPart,

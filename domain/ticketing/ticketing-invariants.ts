@@ -10,8 +10,8 @@ interface Claims {
   /** Pending hold or valid ticket of each seat. */
   readonly holdOfSeat: Map<number, number>;
   readonly ticketOfSeat: Map<number, number>;
-  readonly areaHeld: number[];
-  readonly areaSold: number[];
+  readonly generalAdmissionHeld: number[];
+  readonly generalAdmissionSold: number[];
   readonly customerSeats: Map<number, number>;
 }
 
@@ -29,8 +29,8 @@ export function violations(office: BoxOffice): string[] {
     claims.set(showId, {
       holdOfSeat: new Map(),
       ticketOfSeat: new Map(),
-      areaHeld: [...sections],
-      areaSold: [...sections],
+      generalAdmissionHeld: [...sections],
+      generalAdmissionSold: [...sections],
       customerSeats: new Map(),
     });
   }
@@ -58,7 +58,7 @@ function claimHolds(office: BoxOffice, claims: Map<number, Claims>, found: strin
     const amount = holdAmount(show, holds, slot);
     if (amount !== holds.amount[slot]) found.push(`hold ${holdId} does not cost ${amount}`);
     if (area !== noSection) {
-      claim.areaHeld[area] += count;
+      claim.generalAdmissionHeld[area] += count;
       continue;
     }
     let seats = 0;
@@ -82,7 +82,7 @@ function claimTickets(office: BoxOffice, claims: Map<number, Claims>, found: str
     const seat = page.seat[at];
     const customerId = office.shows.get(page.showId[at])!.customerOf(page.accountId[at]);
     if ((page.flags[at] & TicketFlag.ByOffice) === 0) add(claim.customerSeats, customerId, 1);
-    if (seat === noSeat) claim.areaSold[page.section[at]]++;
+    if (seat === noSeat) claim.generalAdmissionSold[page.section[at]]++;
     else if (claim.ticketOfSeat.has(seat)) found.push(`seat ${seat} has two tickets`);
     else claim.ticketOfSeat.set(seat, ticketId);
   }
@@ -117,12 +117,14 @@ function compare(show: Show, claims: Claims): string[] {
   if (show.apartFreeCount !== apartFreeCount) found.push(`${apartFreeCount} places of wheelchairs are free`);
   for (let section = 0; section < plan.sectionCount; section++) {
     const capacity = show.capacity[section];
-    const held = claims.areaHeld[section];
-    const sold = claims.areaSold[section];
+    const held = claims.generalAdmissionHeld[section];
+    const sold = claims.generalAdmissionSold[section];
     const free = fresh[section] - held - sold;
     if (capacity > 0 && held + sold > capacity) found.push(`section ${section + 1} is oversold`);
-    if (show.areaHeld[section] !== held) found.push(`section ${section + 1} has ${held} places held`);
-    if (show.areaSold[section] !== sold) found.push(`section ${section + 1} has ${sold} places sold`);
+    if (show.generalAdmissionHeld[section] !== held)
+      found.push(`section ${section + 1} has ${held} places held`);
+    if (show.generalAdmissionSold[section] !== sold)
+      found.push(`section ${section + 1} has ${sold} places sold`);
     if (show.sectionFree[section] !== free) found.push(`section ${section + 1} has ${free} free`);
   }
   for (let row = 0; row < plan.rowCount; row++) {

@@ -20,7 +20,7 @@ export const ticketingLimits: TicketingLimits = {
   sectionsPerChartMax: 999, // The id of a show's section is 1,000 times the show's id plus the section's number.
   rowsPerChartMax: 20_000,
   seatsPerChartMax: 200_000, // The largest stadium has 115,000.
-  showsMax: 10_000, // Shows in memory: 100 days of a house with 100 shows a day.
+  showsMax: 10_000, // Shows in memory: 100 days of a venue with 100 shows a day.
   holdsMax: 131_072, // 500 customers a second for four minutes, each with a hold.
   ticketsMax: 4_000_000,
   outageUs: 3_000_000, // The cluster elects a new leader within one second.
@@ -36,10 +36,10 @@ export const seatsPerCommandMax = 256;
 export const seatsPerHoldMax = 200;
 /** Limit of `seatsPerHoldMax` before version 2. */
 export const seatsPerHoldMaxAtFirst = 32;
-/** Most seats of one section, so that its image fits into one reply of at most 90 KB. */
+/** Most seats of one section, so that its snapshot fits into one reply of at most 90 KB. */
 export const seatsPerSectionMax = 10_000;
 /** Most places of one general-admission area. */
-export const placesPerAreaMax = 1_000_000;
+export const generalAdmissionPlacesMax = 1_000_000;
 /** Most shows of one series, and most holds that are bought in one step. */
 export const showsPerSeriesMax = 50;
 /** Most seats, over all dates, that one command repeats a show for. Each takes 15 bytes. */

@@ -2,30 +2,30 @@ import type { Accounts } from "../accounts/accounts.ts";
 import type { ArrayCopier, Bound, Context, StateReader, StateWriter } from "../contract/context.ts";
 import type { Lifecycle } from "../contract/service.ts";
 import { StoredState } from "../contract/state/stored-state.ts";
-import type { InvoiceDesk } from "./books/invoice-desk.ts";
-import type { OwedMoneyDesk } from "./books/owed-money-desk.ts";
+import type { InvoiceHandlers } from "./books/invoice-handlers.ts";
+import type { OwedMoneyHandlers } from "./books/owed-money-handlers.ts";
 import { BoxOffice } from "./office/box-office.ts";
 import { Catalogue } from "./halls/catalogue.ts";
-import type { ChartDesk } from "./halls/chart-desk.ts";
-import type { HoldCounter } from "./holds/hold-counter.ts";
-import type { AfterSaleDesk } from "./after-sale/after-sale-desk.ts";
-import type { QueueDesk } from "./fairness/queue-desk.ts";
-import type { VoucherDesk } from "./fairness/voucher-desk.ts";
-import type { WaitingListDesk } from "./fairness/waiting-list-desk.ts";
+import type { ChartHandlers } from "./halls/chart-handlers.ts";
+import type { HoldHandlers } from "./holds/hold-handlers.ts";
+import type { AfterSaleHandlers } from "./after-sale/after-sale-handlers.ts";
+import type { QueueHandlers } from "./fairness/queue-handlers.ts";
+import type { VoucherHandlers } from "./fairness/voucher-handlers.ts";
+import type { WaitingListHandlers } from "./fairness/waiting-list-handlers.ts";
 import type { ShowArchive } from "./shows/show-archive.ts";
-import type { DoorDesk } from "./door/door-desk.ts";
-import { mailParts } from "./mails/mail-book.ts";
-import type { MailDesk } from "./mails/mail-desk.ts";
+import type { DoorHandlers } from "./door/door-handlers.ts";
+import { emailParts } from "./emails/email-book.ts";
+import type { EmailHandlers } from "./emails/email-handlers.ts";
 import { numberAfterRestore } from "./office/restored-numbers.ts";
 import type { TicketingState } from "./office/ticketing-state.ts";
-import type { PaymentDesk } from "./payments/payment-desk.ts";
-import type { ContactDesk } from "./customers/contact-desk.ts";
-import type { ShowDesk } from "./shows/show-desk.ts";
+import type { PaymentHandlers } from "./payments/payment-handlers.ts";
+import type { ContactHandlers } from "./customers/contact-handlers.ts";
+import type { ShowHandlers } from "./shows/show-handlers.ts";
 import type { ShowReport } from "./shows/show-report.ts";
 import type { TakingsReport } from "./shows/takings-report.ts";
 import { confirmCustomer } from "./fairness/proofs.ts";
-import type { SeriesDesk } from "./series/series-desk.ts";
-import type { SubscriptionDesk } from "./series/subscription-desk.ts";
+import type { SeriesHandlers } from "./series/series-handlers.ts";
+import type { SubscriptionHandlers } from "./series/subscription-handlers.ts";
 import { answerFigures } from "./shows/office-figures.ts";
 import type { Settlement } from "./shows/settlement.ts";
 import { violations } from "./ticketing-invariants.ts";
@@ -35,18 +35,18 @@ import type { TicketingQueries } from "./ticketing-queries.ts";
 import { ticketingState } from "./ticketing-snapshot.ts";
 import { createHandlers, type OfficeHandlers } from "./office/office-handlers.ts";
 
-const wholeState = new StoredState<TicketingState>([ticketingState, ...mailParts]);
+const wholeState = new StoredState<TicketingState>([ticketingState, ...emailParts]);
 
-/** Keeps the state of the box office, and lists the desks that handle its messages. */
+/** Keeps the state of the box office, and lists the handlers of its messages. */
 export class Ticketing implements Lifecycle {
   readonly catalogue: Catalogue;
   readonly office: BoxOffice;
   readonly handlers: OfficeHandlers;
   // prettier-ignore
   readonly handledBy: readonly [
-    ChartDesk, ShowDesk, ShowArchive, HoldCounter, DoorDesk, AfterSaleDesk, QueueDesk, VoucherDesk,
-    WaitingListDesk, SeriesDesk, SubscriptionDesk, Settlement, PaymentDesk, ShowReport, TakingsReport,
-    ContactDesk, MailDesk, InvoiceDesk, OwedMoneyDesk, TicketingQueries,
+    ChartHandlers, ShowHandlers, ShowArchive, HoldHandlers, DoorHandlers, AfterSaleHandlers, QueueHandlers, VoucherHandlers,
+    WaitingListHandlers, SeriesHandlers, SubscriptionHandlers, Settlement, PaymentHandlers, ShowReport, TakingsReport,
+    ContactHandlers, EmailHandlers, InvoiceHandlers, OwedMoneyHandlers, TicketingQueries,
   ];
 
   /** @param accounts accounts that pay for the tickets */
@@ -55,25 +55,25 @@ export class Ticketing implements Lifecycle {
     this.office = new BoxOffice(this.catalogue, accounts);
     const handlers = (this.handlers = createHandlers(this.office));
     this.handledBy = [
-      handlers.chartDesk,
-      handlers.showDesk,
+      handlers.chartHandlers,
+      handlers.showHandlers,
       handlers.showArchive,
-      handlers.holdCounter,
-      handlers.doorDesk,
-      handlers.afterSaleDesk,
-      handlers.queueDesk,
-      handlers.voucherDesk,
-      handlers.waitingListDesk,
-      handlers.seriesDesk,
-      handlers.subscriptionDesk,
+      handlers.holdHandlers,
+      handlers.doorHandlers,
+      handlers.afterSaleHandlers,
+      handlers.queueHandlers,
+      handlers.voucherHandlers,
+      handlers.waitingListHandlers,
+      handlers.seriesHandlers,
+      handlers.subscriptionHandlers,
       handlers.settlement,
-      handlers.paymentDesk,
+      handlers.paymentHandlers,
       handlers.showReport,
       handlers.takingsReport,
-      handlers.contactDesk,
-      handlers.mailDesk,
-      handlers.invoiceDesk,
-      handlers.owedMoneyDesk,
+      handlers.contactHandlers,
+      handlers.emailHandlers,
+      handlers.invoiceHandlers,
+      handlers.owedMoneyHandlers,
       handlers.queries,
     ];
   }
@@ -81,34 +81,43 @@ export class Ticketing implements Lifecycle {
   // These commands may free seats. The waiting list gets them first.
 
   onChangeSale(command: Decoder<"ChangeSale">, context: Context): void {
-    this.handlers.waitingListDesk.offerFreed(this.handlers.showDesk.changeSale(command, context), context);
+    this.handlers.waitingListHandlers.offerFreed(
+      this.handlers.showHandlers.changeSale(command, context),
+      context,
+    );
   }
 
   onChangeShow(command: Decoder<"ChangeShow">, context: Context): void {
     const { startsAt } = this.office.shows.get(command.showId)?.terms ?? {};
-    const show = this.handlers.showDesk.change(command, context);
-    this.handlers.waitingListDesk.offerFreed(show, context);
+    const show = this.handlers.showHandlers.change(command, context);
+    this.handlers.waitingListHandlers.offerFreed(show, context);
     const hasMoved = show !== undefined && show.terms.startsAt !== startsAt;
-    if (hasMoved) this.handlers.mailDesk.writeToAll("show-moved", show, context);
+    if (hasMoved) this.handlers.emailHandlers.writeToAll("show-moved", show, context);
   }
 
   onChangeCapacity(command: Decoder<"ChangeCapacity">, context: Context): void {
-    this.handlers.waitingListDesk.offerFreed(
-      this.handlers.showDesk.changeCapacity(command, context),
+    this.handlers.waitingListHandlers.offerFreed(
+      this.handlers.showHandlers.changeCapacity(command, context),
       context,
     );
   }
 
   onAssignSeats(command: Decoder<"AssignSeats">, context: Context): void {
-    this.handlers.waitingListDesk.offerFreed(this.handlers.showDesk.assignSeats(command, context), context);
+    this.handlers.waitingListHandlers.offerFreed(
+      this.handlers.showHandlers.assignSeats(command, context),
+      context,
+    );
   }
 
   onReturnTickets(command: Decoder<"ReturnTickets">, context: Context): void {
-    this.handlers.waitingListDesk.offerFreed(this.handlers.afterSaleDesk.return(command, context), context);
+    this.handlers.waitingListHandlers.offerFreed(
+      this.handlers.afterSaleHandlers.return(command, context),
+      context,
+    );
   }
 
   onExchangeTickets(command: Decoder<"ExchangeTickets">, context: Context): void {
-    this.handlers.waitingListDesk.offerFreed(
+    this.handlers.waitingListHandlers.offerFreed(
       this.handlers.ticketExchange.exchange(command, context),
       context,
     );

@@ -4,8 +4,8 @@
 export const ORGANISERS = 2;
 /** Snapshots have price lists, fees, notes on holds, and the state of after-sale features. */
 export const WIDER_STATE = 2;
-/** Houses may have more shows, longer holds and more seats in a hold. */
-export const LARGER_HOUSES = 2;
+/** Venues may have more shows, longer holds and more seats in a hold. */
+export const LARGER_VENUES = 2;
 /** A category may have a price for each price type. */
 export const TYPED_PRICES = 2;
 /** Operators may open a closed sale again. */
@@ -20,7 +20,7 @@ export const OFFICE_AT_ANY_TIME = 2;
 export const WHEELCHAIR_PLACES = 2;
 /** Rejections do not disclose the holder of a hold. */
 export const DISCREET_REFUSALS = 2;
-/** A hold in an area is changed by its number of places. */
+/** A hold in a general-admission area is changed by its number of places. */
 export const COUNTED_CHANGES = 2;
 /** Searches for the best seats may return seats in several rows. */
 export const FOUND_SEATS = 2;
@@ -55,10 +55,10 @@ export const HALL_TEXT_NUMBERS = 3;
 export const HALL_TEXT_WORDS = 3;
 /** Halls have a time zone. */
 export const HALL_ZONES = 3;
-/** Customers leave a name and a mail address with the office. */
+/** Customers leave a name and an email address with the office. */
 export const CONTACTS = 3;
-/** Customers that left a mail address get mails about their tickets. */
-export const MAILS = 3;
+/** Customers that left an email address get emails about their tickets. */
+export const EMAILS = 3;
 /**
  * The number of seats for which one command repeats a show is limited. 50 dates of a stadium took a node too
  * long.
@@ -81,10 +81,10 @@ export const PAYMENTS_FIRST = 3;
 /** The organiser's account covers refunds after the settlement. */
 export const REFUNDS_AFTER_SETTLEMENT = 3;
 /**
- * Money goes back by the way of its payment, also after exchanges and resales, which customers may pay by card.
+ * Money goes back by the method of its payment, also after exchanges and resales, which customers may pay by card.
  * Tickets of a cancelled show that were paid at the window stay valid until their guests get the money there.
  */
-export const WAYS_BACK = 3;
+export const REFUND_METHODS = 3;
 /** Queries list the halls, the later prices of a show and its free places, and confirm access to its sales. */
 export const SHOW_QUERIES = 3;
 /** Hall texts name an aisle by a word. */
@@ -95,9 +95,9 @@ export const GUEST_NAMES = 3;
 export const BOOKS = 3;
 /** Organisers build halls, and may finish and change those of their own. */
 export const ORGANISERS_HALLS = 3;
-/** Names of rows, seats and kinds of guests and voucher codes may have accents, and letters of all alphabets. */
+/** Names of rows, seats and price types and voucher codes may have accents, and letters of all alphabets. */
 export const ALL_ALPHABETS = 3;
-/** A clerk or operator that owns the account which a show pays sells for the house with it, and is no customer. */
+/** A clerk or operator that owns the account which a show pays sells for the venue with it, and is no customer. */
 export const OWNERS_SELL = 3;
 /** The use of a voucher goes to another customer if the first one has bought nothing with it. */
 export const LAPSED_VOUCHERS = 4;

@@ -34,7 +34,7 @@ export function accessKeySource(cluster: GatewayCluster): KeySource {
   const channel = catalog.channel(CHANNEL)!;
   return {
     async find(keyId) {
-      const read = { consistency: "local", minPosition: hub.placeOf(channel).position } as const;
+      const read = { consistency: "local", minPosition: hub.cursorOf(channel).position } as const;
       try {
         if (isSessionId(keyId)) return await keyOfSession(cluster, keyId, read);
         const { body } = await cluster.query(GATEWAY, FIND_QUERY, { keyId }, read);

@@ -1,5 +1,5 @@
 import type { FastifyRequest } from "fastify";
-import type { AnswerHandler } from "../requests/answer-desk.ts";
+import type { AnswerHandler } from "../requests/pending-answers.ts";
 import { DEVELOPMENT_KEY_ID } from "./authenticator.ts";
 import { Outcome } from "../cluster-port.ts";
 import { isIdempotencyTableFull } from "../requests/cluster-rejections.ts";

@@ -1,6 +1,6 @@
 import type { Catalog, ChannelEntry } from "../catalog.ts";
-import type { ClusterPort, EventListener, EventPlace, Subscription } from "../cluster-port.ts";
-import { comparePlaces, type DecodedEvent, decodeEvent } from "./decoded-event.ts";
+import type { ClusterPort, EventListener, EventCursor, Subscription } from "../cluster-port.ts";
+import { compareCursors, type DecodedEvent, decodeEvent } from "./decoded-event.ts";
 import type { EventStream } from "./event-stream.ts";
 import type { PastEvents } from "./past-events.ts";
 
@@ -9,7 +9,7 @@ export interface CatchUpListener {
   onEvent(event: DecodedEvent): void;
   /** Called when some of the missed events are gone. */
   onGap(): void;
-  /** Called when the log ends before the place that the subscriber has seen: it is another log. Default: `onGap`. */
+  /** Called when the log ends before the cursor that the subscriber has seen: it is another log. Default: `onGap`. */
   onOtherLog?(): void;
   /**
    * Called when the subscriber has every event that the stream has delivered: it may become one of the stream's
@@ -19,7 +19,7 @@ export interface CatchUpListener {
 }
 
 /**
- * Delivers missed events to clients that come back with the place of their last event: the node keeps recent events,
+ * Delivers missed events to clients that come back with the cursor of their last event: the node keeps recent events,
  * and each client gets a subscription of its own until it has caught up with the stream.
  */
 export class CatchUps {
@@ -47,11 +47,11 @@ export class CatchUps {
     stream: EventStream,
     channel: ChannelEntry,
     key: string,
-    from: EventPlace,
+    from: EventCursor,
     listener: CatchUpListener,
   ): Subscription {
     const end = (): void => this.#end(catchUp);
-    const readPast = (after: EventPlace): boolean => this.#readPast(catchUp, key, after);
+    const readPast = (after: EventCursor): boolean => this.#readPast(catchUp, key, after);
     const catalog = this.#catalog;
     const catchUp = new CatchUp({ catalog, stream, channel, key, from, listener, end, readPast });
     this.#waiting.add(catchUp);
@@ -80,21 +80,21 @@ export class CatchUps {
     }
   }
 
-  #subscribe(catchUp: CatchUp, from: EventPlace): void {
+  #subscribe(catchUp: CatchUp, from: EventCursor): void {
     const subscription = this.#port.subscribe(from, catchUp, catchUp.options.channel.schemaId);
     if (catchUp.isOver) subscription.close();
     else catchUp.subscription = subscription;
   }
 
   /** @returns false when the history lacks events that the node no longer has */
-  #readPast(catchUp: CatchUp, key: string, after: EventPlace): boolean {
+  #readPast(catchUp: CatchUp, key: string, after: EventCursor): boolean {
     const { channel } = catchUp.options;
     if (this.#port.readPast === undefined || channel.identity !== undefined) return false;
     catchUp.subscription?.close();
     this.#port.readPast(channel, key, after, {
       onEvent: (message, position, step) => catchUp.onPastEvent(message, position, step),
-      onEnd: (place) => {
-        if (!catchUp.isOver) this.#subscribe(catchUp, place);
+      onEnd: (cursor) => {
+        if (!catchUp.isOver) this.#subscribe(catchUp, cursor);
       },
       onGap: () => catchUp.giveUp(),
     });
@@ -107,17 +107,17 @@ interface CatchUpOptions {
   readonly stream: EventStream;
   readonly channel: ChannelEntry;
   readonly key: string;
-  readonly from: EventPlace;
+  readonly from: EventCursor;
   readonly listener: CatchUpListener;
   readonly end: () => void;
-  readonly readPast: (after: EventPlace) => boolean;
+  readonly readPast: (after: EventCursor) => boolean;
 }
 
 class CatchUp implements EventListener {
   subscription: Subscription | undefined;
   isOver = false;
-  /** Place up to which the client has everything. */
-  #reached: EventPlace;
+  /** Cursor up to which the client has everything. */
+  #reached: EventCursor;
 
   constructor(readonly options: CatchUpOptions) {
     this.#reached = options.from;
@@ -143,16 +143,16 @@ class CatchUp implements EventListener {
     this.onCaughtUp({ position, step });
   }
 
-  onCaughtUp(place: EventPlace): void {
-    this.#reached = place;
-    if (this.isOver || comparePlaces(place, this.options.stream.place) < 0) return;
+  onCaughtUp(cursor: EventCursor): void {
+    this.#reached = cursor;
+    if (this.isOver || compareCursors(cursor, this.options.stream.cursor) < 0) return;
     this.options.end();
     this.options.listener.onCaughtUp();
   }
 
-  onResync(place: EventPlace): void {
+  onResync(cursor: EventCursor): void {
     if (this.isOver) return;
-    if (comparePlaces(place, this.#reached) < 0) {
+    if (compareCursors(cursor, this.#reached) < 0) {
       this.options.end();
       if (this.options.listener.onOtherLog === undefined) this.options.listener.onGap();
       else this.options.listener.onOtherLog();

@@ -1,8 +1,8 @@
 import type { EventEntry } from "../catalog.ts";
-import type { EventPlace } from "../cluster-port.ts";
+import type { EventCursor } from "../cluster-port.ts";
 
 /** Event as subscribers get it: decoded once, shared by all of them. */
-export class DecodedEvent implements EventPlace {
+export class DecodedEvent implements EventCursor {
   readonly position: number;
   readonly step: number;
   /** Neighbours among the recent events. */
@@ -11,7 +11,7 @@ export class DecodedEvent implements EventPlace {
   #message: Uint8Array | undefined;
 
   constructor(
-    { position, step }: EventPlace,
+    { position, step }: EventCursor,
 
     /** Number of the event; `undefined` when its channel does not count. */
     readonly sequence: number | undefined,
@@ -37,8 +37,8 @@ export class DecodedEvent implements EventPlace {
   }
 }
 
-/** Compares two places: below 0 if a comes before b, 0 if they are equal, above 0 if a comes after b. */
-export function comparePlaces(a: EventPlace, b: EventPlace): number {
+/** Compares two cursors: below 0 if a comes before b, 0 if they are equal, above 0 if a comes after b. */
+export function compareCursors(a: EventCursor, b: EventCursor): number {
   return a.position - b.position || a.step - b.step;
 }
 

@@ -1,6 +1,6 @@
 import { CatchUps, type CatchUpListener } from "./catch-up.ts";
 import type { Catalog, ChannelEntry } from "../catalog.ts";
-import type { ClusterPort, EventPlace, Subscription } from "../cluster-port.ts";
+import type { ClusterPort, EventCursor, Subscription } from "../cluster-port.ts";
 import { type ChannelListener, type ChannelTap, EventStream } from "./event-stream.ts";
 import { logIdOf } from "../requests/log-id.ts";
 import type { RecentEvents } from "./recent-events.ts";
@@ -39,20 +39,20 @@ export class EventHub {
     return [...this.#streams.values()].reduce((sum, { gapCount }) => sum + gapCount, 0);
   }
 
-  /** Id of the log that places belong to; `undefined` while it is unknown. */
+  /** Id of the log that cursors belong to; `undefined` while it is unknown. */
   get logId(): string | undefined {
     return logIdOf(this.#port.status());
   }
 
-  /** Returns a place: a reader that subscribes now gets every event of the channel after it. */
-  placeOf(channel: ChannelEntry): EventPlace {
-    return this.#streamOf(channel).place;
+  /** Returns a cursor: a reader that subscribes now gets every event of the channel after it. */
+  cursorOf(channel: ChannelEntry): EventCursor {
+    return this.#streamOf(channel).cursor;
   }
 
   /**
-   * Returns true if a client may have seen this place at a node that has applied more than this one, or in another log.
+   * Returns true if a client may have seen this cursor at a node that has applied more than this one, or in another log.
    */
-  isAhead({ position }: EventPlace): boolean {
+  isAhead({ position }: EventCursor): boolean {
     return position > this.#port.status().appliedPosition;
   }
 
@@ -70,7 +70,7 @@ export class EventHub {
   }
 
   /** Delivers the events that a reader missed after `from`, until it has caught up with the others. */
-  catchUp(channel: ChannelEntry, key: string, from: EventPlace, listener: CatchUpListener): Subscription {
+  catchUp(channel: ChannelEntry, key: string, from: EventCursor, listener: CatchUpListener): Subscription {
     const catchUps = this.isAhead(from) ? this.#aheadCatchUps : this.#catchUps;
     return catchUps.begin(this.#streamOf(channel), channel, key, from, listener);
   }

@@ -1,5 +1,5 @@
 import type { Catalog, ChannelEntry, EventEntry } from "../catalog.ts";
-import type { ClusterPort, EventListener, EventPlace, Subscription } from "../cluster-port.ts";
+import type { ClusterPort, EventListener, EventCursor, Subscription } from "../cluster-port.ts";
 import { decodeEvent } from "./decoded-event.ts";
 import { type EventReader, RecentEvents } from "./recent-events.ts";
 import { STEP_MAX } from "../requests/request-options.ts";
@@ -51,8 +51,8 @@ export class EventStream implements EventListener {
     this.#eventsMax = eventsMax;
   }
 
-  /** Place after which every event arrives: that of the last event, or of the beginning of the subscription. */
-  get place(): EventPlace {
+  /** Cursor after which every event arrives: that of the last event, or of the beginning of the subscription. */
+  get cursor(): EventCursor {
     if (this.#subscription !== undefined) return { position: this.#position, step: this.#step };
     return { position: this.#port.status().appliedPosition, step: STEP_MAX };
   }
@@ -65,7 +65,7 @@ export class EventStream implements EventListener {
     let listeners = keys.get(key);
     if (listeners === undefined) {
       const all = new Set<ChannelListener>();
-      const events = new RecentEvents(all, this.#eventsMax, this.place);
+      const events = new RecentEvents(all, this.#eventsMax, this.cursor);
       keys.set(key, (listeners = { events, all, prompt: new Set() }));
     }
     listeners.all.add(listener);
@@ -114,14 +114,14 @@ export class EventStream implements EventListener {
     }
   }
 
-  onResync(place: EventPlace): void {
-    this.#position = place.position;
-    this.#step = place.step;
+  onResync(cursor: EventCursor): void {
+    this.#position = cursor.position;
+    this.#step = cursor.step;
     this.gapCount++;
     for (const { tap } of this.#taps) tap.onGap();
     for (const keys of this.#listeners.values()) {
       for (const { events, all } of keys.values()) {
-        events.clear(place);
+        events.clear(cursor);
         for (const listener of all) listener.onGap();
       }
     }
@@ -129,9 +129,9 @@ export class EventStream implements EventListener {
 
   #begin(): void {
     if (this.#subscription !== undefined) return;
-    const { place } = this;
-    this.#position = place.position;
-    this.#step = place.step;
-    this.#subscription = this.#port.subscribe(place, this, this.#schemaId);
+    const { cursor } = this;
+    this.#position = cursor.position;
+    this.#step = cursor.step;
+    this.#subscription = this.#port.subscribe(cursor, this, this.#schemaId);
   }
 }

@@ -1,20 +1,20 @@
 import type { ChannelEntry } from "../catalog.ts";
-import type { EventPlace } from "../cluster-port.ts";
+import type { EventCursor } from "../cluster-port.ts";
 
 /** Additional methods of a port whose node keeps a history. */
 export interface PastEvents {
   /**
-   * Reads events that the node no longer has in memory: those of one value of the channel's key after a place, up to
+   * Reads events that the node no longer has in memory: those of one value of the channel's key after a cursor, up to
    * the applied position.
    */
-  readPast(channel: ChannelEntry, key: string, after: EventPlace, listener: PastListener): void;
+  readPast(channel: ChannelEntry, key: string, after: EventCursor, listener: PastListener): void;
 }
 
 export interface PastListener {
   /** @param message SBE message from offset 0; messages arrive without a gap and in order */
   onEvent(message: DataView, position: number, step: number): void;
-  /** Called when everything up to this place was delivered. */
-  onEnd(place: EventPlace): void;
+  /** Called when everything up to this cursor was delivered. */
+  onEnd(cursor: EventCursor): void;
   /** Called when the history lacks a part of the events. */
   onGap(): void;
 }

@@ -1,28 +1,28 @@
-import type { EventPlace } from "../cluster-port.ts";
-import { comparePlaces, type DecodedEvent } from "./decoded-event.ts";
+import type { EventCursor } from "../cluster-port.ts";
+import { compareCursors, type DecodedEvent } from "./decoded-event.ts";
 
 export interface EventReader {
-  /** Place up to which the reader needs no event; `undefined` if it needs none of the present ones. */
-  readonly place: EventPlace | undefined;
+  /** Cursor up to which the reader needs no event; `undefined` if it needs none of the present ones. */
+  readonly cursor: EventCursor | undefined;
 }
 
-/** Message with all events after a place up to another, in UTF-8. */
+/** Message with all events after a cursor up to another, in UTF-8. */
 export interface EventsMessage {
-  readonly after: EventPlace;
-  /** Sequence number of the event at that place, when it is known. */
+  readonly after: EventCursor;
+  /** Sequence number of the event at that cursor, when it is known. */
   readonly sequenceBefore: number | undefined;
   readonly last: DecodedEvent;
   readonly bytes: Uint8Array;
 }
 
-/** Most messages kept. Readers that are served at the same time have read up to as many places. */
+/** Most messages kept. Readers that are served at the same time have read up to as many cursors. */
 const MESSAGES_MAX = 4;
 /** Number of events from which it is worth checking what the readers need. */
 const TRIM_MIN = 64;
 
 /**
  * Newest events of one key of a channel; of those that replace each other (a price level, a seat) only the last.
- * Nothing is queued for a reader: it knows the place up to which it has read, and reads on from there. So an event
+ * Nothing is queued for a reader: it knows the cursor up to which it has read, and reads on from there. So an event
  * costs the same with one reader and with a thousand. `isGone` shows a reader that it needs events that are no longer
  * kept.
  */
@@ -40,18 +40,18 @@ export class RecentEvents {
   readonly #messages: EventsMessage[] = [];
   #count = 0;
   #trimAt = 0;
-  /** Place up to which events may be missing. */
-  #gone!: EventPlace;
+  /** Cursor up to which events may be missing. */
+  #gone!: EventCursor;
 
-  /** @param gone place after which it begins */
-  constructor(readers: ReadonlySet<EventReader>, eventsMax: number, gone: EventPlace) {
+  /** @param gone cursor after which it begins */
+  constructor(readers: ReadonlySet<EventReader>, eventsMax: number, gone: EventCursor) {
     this.#readers = readers;
     this.#eventsMax = eventsMax;
     this.clear(gone);
   }
 
-  /** Drops everything, because events up to this place are missing. */
-  clear(gone: EventPlace): void {
+  /** Drops everything, because events up to this cursor are missing. */
+  clear(gone: EventCursor): void {
     this.newest = this.#oldest = this.#first = undefined;
     this.lastSequence = undefined;
     this.#latest.clear();
@@ -77,30 +77,30 @@ export class RecentEvents {
     this.#count++;
   }
 
-  hasAfter(place: EventPlace): boolean {
-    return this.newest !== undefined && comparePlaces(this.newest, place) > 0;
+  hasAfter(cursor: EventCursor): boolean {
+    return this.newest !== undefined && compareCursors(this.newest, cursor) > 0;
   }
 
-  isGone(place: EventPlace): boolean {
-    return comparePlaces(place, this.#gone) < 0;
+  isGone(cursor: EventCursor): boolean {
+    return compareCursors(cursor, this.#gone) < 0;
   }
 
   /**
-   * Returns the sequence number before the events that arrived after the place, some of which may have been replaced.
+   * Returns the sequence number before the events that arrived after the cursor, some of which may have been replaced.
    * There must be one.
    */
-  sequenceBefore(place: EventPlace): number | undefined {
-    const isFirst = this.#first !== undefined && comparePlaces(this.#first, place) > 0;
-    const sequence = isFirst ? this.#first!.sequence : this.after(place)[0].sequence;
+  sequenceBefore(cursor: EventCursor): number | undefined {
+    const isFirst = this.#first !== undefined && compareCursors(this.#first, cursor) > 0;
+    const sequence = isFirst ? this.#first!.sequence : this.after(cursor)[0].sequence;
     return sequence === undefined ? undefined : sequence - 1;
   }
 
-  /** Lists the events after the place that were not replaced, in order. */
-  after(place: EventPlace): DecodedEvent[] {
+  /** Lists the events after the cursor that were not replaced, in order. */
+  after(cursor: EventCursor): DecodedEvent[] {
     const found: DecodedEvent[] = [];
     for (
       let event = this.newest;
-      event !== undefined && comparePlaces(event, place) > 0;
+      event !== undefined && compareCursors(event, cursor) > 0;
       event = event.older
     ) {
       found.push(event);
@@ -109,38 +109,39 @@ export class RecentEvents {
   }
 
   /**
-   * Returns the next message for readers that have read up to the place. It is made once for all of them: a later
+   * Returns the next message for readers that have read up to the cursor. It is made once for all of them: a later
    * reader may get some newer events a second time.
    *
    * @param sequence sequence number of the last event that was sent, when it is known
    * @param address channel and key, as members of the message
    */
-  next(place: EventPlace, sequence: number | undefined, address: string): EventsMessage {
+  next(cursor: EventCursor, sequence: number | undefined, address: string): EventsMessage {
     const made = this.#messages.find(
-      ({ after, sequenceBefore }) => comparePlaces(after, place) === 0 && sequenceBefore === sequence,
+      ({ after, sequenceBefore }) => compareCursors(after, cursor) === 0 && sequenceBefore === sequence,
     );
     if (made !== undefined) return made;
-    const events = this.after(place);
+    const events = this.after(cursor);
     const last = events.at(-1)!;
     const sequences =
       sequence === undefined ? "" : `"firstSequence":${sequence + 1},"lastSequence":${last.sequence},`;
     const contents = events.map(({ content }) => `{${content}}`).join(",");
     const bytes = Buffer.from(`{"type":"events",${address},${sequences}"events":[${contents}]}`);
-    const message = { after: place, sequenceBefore: sequence, last, bytes };
+    const message = { after: cursor, sequenceBefore: sequence, last, bytes };
     if (this.#messages.push(message) > MESSAGES_MAX) this.#messages.shift();
     return message;
   }
 
   /** Drops the events that no reader needs, and then those above the limit. */
   #trim(): void {
-    let needed: EventPlace | undefined;
-    for (const { place } of this.#readers) {
-      if (place !== undefined && (needed === undefined || comparePlaces(place, needed) < 0)) needed = place;
+    let needed: EventCursor | undefined;
+    for (const { cursor } of this.#readers) {
+      if (cursor !== undefined && (needed === undefined || compareCursors(cursor, needed) < 0))
+        needed = cursor;
     }
     // A quarter at once, so that the next trim is not due with the next event.
     const kept = this.#count < this.#eventsMax ? this.#count : Math.floor(0.75 * this.#eventsMax);
     while (this.#oldest !== undefined) {
-      const isNeeded = needed !== undefined && comparePlaces(this.#oldest, needed) > 0;
+      const isNeeded = needed !== undefined && compareCursors(this.#oldest, needed) > 0;
       if (isNeeded && this.#count <= kept) break;
       const { position, step, identity } = this.#oldest;
       this.#gone = { position, step };

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyPluginAsync, FastifyReply, FastifyRequest } from "fastify";
 import { HISTORY_HEADER, POSITION_HEADER } from "./answer-headers.ts";
-import type { AnswerHandler } from "../requests/answer-desk.ts";
+import type { AnswerHandler } from "../requests/pending-answers.ts";
 import type { Catalog, RequestEntry } from "../catalog.ts";
 import { Outcome } from "../cluster-port.ts";
 import { columnsOf, csvTable, hasNames, rowsIn } from "./csv.ts";

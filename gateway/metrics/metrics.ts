@@ -33,7 +33,7 @@ export class GatewayMetrics {
   #clientCount: () => number = () => 0;
   #readOthers: (() => Promise<readonly GatewayCounts[]>) | undefined;
 
-  constructor({ port, desk, hub }: GatewayCluster) {
+  constructor({ port, pendingAnswers, hub }: GatewayCluster) {
     const registers = [this.registry];
     collectDefaultMetrics({ register: this.registry }); // Memory, garbage collection, event-loop stalls.
     for (const name of GAUGES_CALLED_TOTAL) untype(this.registry.getSingleMetric(name)!);
@@ -52,7 +52,7 @@ export class GatewayMetrics {
     });
     addGauges(this.registry, "lockstep_gateway_", {
       websocket_clients: ["WebSockets that are open.", () => this.#clientCount()],
-      requests_in_flight: ["Requests to the cluster without an answer.", () => desk.inFlight],
+      requests_in_flight: ["Requests to the cluster without an answer.", () => pendingAnswers.inFlight],
     });
     addCounters(this.registry, "lockstep_gateway_", {
       events_total: ["Events received from the node while a client was subscribed.", () => hub.eventCount],

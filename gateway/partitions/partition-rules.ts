@@ -14,7 +14,7 @@ export interface PartitionRules {
    * requests are for the first partition.
    */
   readonly ways: Readonly<Record<string, Way>>;
-  /** Functions that make one answer of those of all partitions, for queries and for channels' images. */
+  /** Functions that make one answer of those of all partitions, for queries and for channels' snapshots. */
   readonly joins: Readonly<Record<string, Join>>;
   /** Contracts whose state only the first partition has. */
   readonly onlyInFirst: readonly string[];

@@ -6,7 +6,7 @@ import {
   type ClusterPort,
   type ClusterStatus,
   type EventListener,
-  type EventPlace,
+  type EventCursor,
   Outcome,
   type QueryOptions,
   type SubmitOptions,
@@ -84,7 +84,7 @@ export class PartitionedPort implements ClusterPort {
    * Subscribes to the events of all partitions as they arrive, for the gateway's own caches: their places belong to
    * different logs.
    */
-  subscribe(_from: EventPlace | undefined, listener: EventListener, schemaId?: number): Subscription {
+  subscribe(_from: EventCursor | undefined, listener: EventListener, schemaId?: number): Subscription {
     const all = this.#partitions.map((port) => port.subscribe(undefined, listener, schemaId));
     return { close: () => all.forEach((subscription) => subscription.close()) };
   }
@@ -112,7 +112,7 @@ export class PartitionedPort implements ClusterPort {
     return isOnlyInFirst ? this.#partitions.slice(0, 1) : this.#partitions;
   }
 
-  /** @param path path of the query that the images answer */
+  /** @param path path of the query that the snapshots answer */
   joinOf(path: string): Join | undefined {
     return this.#rules.joins[path];
   }

@@ -6,7 +6,7 @@ import { type ClusterOptions, GatewayCluster } from "./gateway-cluster.ts";
 export const clusterPlugin: FastifyPluginAsync<ClusterOptions> = sharedPlugin(async (app, options) => {
   const cluster = new GatewayCluster({ ...options, logger: app.log });
   app.decorate("cluster", cluster);
-  const sweep = setInterval(() => cluster.desk.sweep(options.monotonicNow()), SWEEP_INTERVAL_MS);
+  const sweep = setInterval(() => cluster.pendingAnswers.sweep(options.monotonicNow()), SWEEP_INTERVAL_MS);
   sweep.unref();
   app.addHook("onClose", (_app, done) => {
     clearInterval(sweep);

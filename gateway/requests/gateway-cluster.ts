@@ -1,4 +1,4 @@
-import { AnswerDesk } from "./answer-desk.ts";
+import { PendingAnswers } from "./pending-answers.ts";
 import { Catalog, type ChannelEntry, type RequestEntry } from "../catalog.ts";
 import { type Caller, type ClusterPort, Outcome } from "../cluster-port.ts";
 import { EventHub } from "../events/event-hub.ts";
@@ -20,7 +20,7 @@ export interface Reply {
   readonly position: number;
 }
 
-/** Log with its events, and requests for images of the state that they change. */
+/** Log with its events, and requests for snapshots of the state that they change. */
 export interface GatewayLog {
   readonly hub: EventHub;
   readonly requests: Requests;
@@ -35,7 +35,7 @@ export class GatewayCluster {
   readonly requests: Requests;
   /** Events of the contracts' channels. */
   readonly hub: EventHub;
-  readonly desk: AnswerDesk;
+  readonly pendingAnswers: PendingAnswers;
   readonly #options: ClusterOptions;
   /** Logs of a partitioned cluster that were used so far. */
   readonly #logs = new Map<ClusterPort, GatewayLog>();
@@ -45,7 +45,7 @@ export class GatewayCluster {
     this.#options = options;
     this.port = port;
     this.catalog = new Catalog(protocols);
-    this.desk = new AnswerDesk(limits.requestsInFlightMax);
+    this.pendingAnswers = new PendingAnswers(limits.requestsInFlightMax);
     const { hub, requests } = this.#logOf(port);
     this.hub = hub;
     this.requests = requests;
@@ -99,7 +99,7 @@ export class GatewayCluster {
     let log = this.#logs.get(port);
     if (log === undefined) {
       const hub = new EventHub(port, this.catalog, this.limits.recentEventsMax);
-      log = { hub, requests: new Requests(port, this.desk, this.#options) };
+      log = { hub, requests: new Requests(port, this.pendingAnswers, this.#options) };
       this.#logs.set(port, log);
     }
     return log;

@@ -1,4 +1,4 @@
-import type { EventPlace } from "../cluster-port.ts";
+import type { EventCursor } from "../cluster-port.ts";
 import { Problem } from "../problem.ts";
 import type { ReadOptions } from "./requests.ts";
 
@@ -21,8 +21,8 @@ export function parseReadOptions(source: {
   return { consistency, minPosition: parsePosition("minPosition", minPosition) };
 }
 
-/** Parses an event's place: `position.step`, or `position` for everything after it. */
-export function parsePlace(text: unknown): EventPlace {
+/** Parses an event's cursor: `position.step`, or `position` for everything after it. */
+export function parseEventCursor(text: unknown): EventCursor {
   const match = typeof text === "string" ? /^(\d{1,16})(?:\.(\d{1,10}))?$/.exec(text) : null;
   if (match === null) throw invalidParameter("from", text, 'a place such as "1234.0", as events carry it');
   const step = match[2] === undefined ? STEP_MAX : Number(match[2]);

@@ -1,7 +1,7 @@
 import type { Protocol } from "@lockstep/domain/contract/protocol";
 import type { KeyLimits, LimitedCaller } from "../access/key-limits.ts";
 import { RequestRights } from "../access/request-rights.ts";
-import type { AnswerDesk, AnswerHandler } from "./answer-desk.ts";
+import type { PendingAnswers, AnswerHandler } from "./pending-answers.ts";
 import { type ClusterPort, type HistoryDelay, Outcome, type QueryOptions } from "../cluster-port.ts";
 import { idempotencyHashes } from "./idempotency.ts";
 import type { GatewayLimits } from "../limits.ts";
@@ -20,16 +20,16 @@ export interface RequestsOptions {
 /** Submits commands and queries to the cluster and returns their answers to the requests. */
 export class Requests {
   readonly #port: ClusterPort;
-  readonly #desk: AnswerDesk;
+  readonly #pendingAnswers: PendingAnswers;
   readonly #options: RequestsOptions;
   readonly #answerTimeoutMs: number;
   readonly #rights: RequestRights;
   readonly #plainOptions: { readonly timeoutMs: number };
 
-  constructor(port: ClusterPort, desk: AnswerDesk, options: RequestsOptions) {
+  constructor(port: ClusterPort, pendingAnswers: PendingAnswers, options: RequestsOptions) {
     const { requestTimeoutMs, answerGraceMs } = options.limits;
     this.#port = port;
-    this.#desk = desk;
+    this.#pendingAnswers = pendingAnswers;
     this.#options = options;
     this.#rights = new RequestRights(options.protocols);
     this.#answerTimeoutMs = requestTimeoutMs + answerGraceMs;
@@ -85,7 +85,7 @@ export class Requests {
             ...this.#plainOptions,
             idempotency: idempotencyHashes(principalId, idempotencyKey, message),
           };
-    this.#port.submit(caller, message, options, this.#desk, tag);
+    this.#port.submit(caller, message, options, this.#pendingAnswers, tag);
   }
 
   query(caller: LimitedCaller, message: Uint8Array, read: ReadOptions, handler: AnswerHandler): void {
@@ -100,7 +100,7 @@ export class Requests {
     }
     const tag = this.#open(principalId, handler);
     if (tag === undefined) return;
-    this.#port.query(caller, message, { ...read, ...this.#plainOptions }, this.#desk, tag);
+    this.#port.query(caller, message, { ...read, ...this.#plainOptions }, this.#pendingAnswers, tag);
   }
 
   /** Passes on only the part of a reply that is about the key's accounts. */
@@ -122,7 +122,11 @@ export class Requests {
 
   /** @returns `undefined` when too many requests are in flight; the handler has the answer then */
   #open(principalId: number, handler: AnswerHandler): number | undefined {
-    const tag = this.#desk.open(handler, this.#options.monotonicNow() + this.#answerTimeoutMs, principalId);
+    const tag = this.#pendingAnswers.open(
+      handler,
+      this.#options.monotonicNow() + this.#answerTimeoutMs,
+      principalId,
+    );
     if (tag === undefined) handler.onAnswer(Outcome.Overloaded, NOTHING, 0);
     return tag;
   }

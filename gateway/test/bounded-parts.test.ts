@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { AnswerDesk } from "../requests/answer-desk.ts";
+import { PendingAnswers } from "../requests/pending-answers.ts";
 import { Outcome } from "../cluster-port.ts";
 import { DecodedEvent } from "../events/decoded-event.ts";
 import { RecentEvents } from "../events/recent-events.ts";
@@ -40,35 +40,35 @@ describe("the answer desk", () => {
   };
 
   test("passes each answer to the request that waits for it, once", () => {
-    const desk = new AnswerDesk(2);
+    const pendingAnswers = new PendingAnswers(2);
     const [one, two] = [waiter(), waiter()];
-    const tags = [desk.open(one, 100), desk.open(two, 100)] as number[];
-    expect(desk.open(waiter(), 100)).toBeUndefined();
-    desk.onAnswer(tags[1], Outcome.Replied, nothing, 1);
-    desk.onAnswer(tags[1], Outcome.Replied, nothing, 1);
+    const tags = [pendingAnswers.open(one, 100), pendingAnswers.open(two, 100)] as number[];
+    expect(pendingAnswers.open(waiter(), 100)).toBeUndefined();
+    pendingAnswers.onAnswer(tags[1], Outcome.Replied, nothing, 1);
+    pendingAnswers.onAnswer(tags[1], Outcome.Replied, nothing, 1);
     expect([one.outcomes, two.outcomes]).toEqual([[], [Outcome.Replied]]);
-    expect(desk.inFlight).toBe(1);
+    expect(pendingAnswers.inFlight).toBe(1);
   });
 
   test("a request without an answer ends as unknown, and a late answer is dropped", () => {
-    const desk = new AnswerDesk(1);
+    const pendingAnswers = new PendingAnswers(1);
     const [one, two] = [waiter(), waiter()];
-    const tag = desk.open(one, 100) as number;
-    desk.sweep(99);
+    const tag = pendingAnswers.open(one, 100) as number;
+    pendingAnswers.sweep(99);
     expect(one.outcomes).toEqual([]);
-    desk.sweep(100);
+    pendingAnswers.sweep(100);
     expect(one.outcomes).toEqual([Outcome.Unknown]);
-    desk.open(two, 200);
-    desk.onAnswer(tag, Outcome.Replied, nothing, 1);
+    pendingAnswers.open(two, 200);
+    pendingAnswers.onAnswer(tag, Outcome.Replied, nothing, 1);
     expect(two.outcomes).toEqual([]);
   });
 
   test("an answer that comes during the call is delivered", () => {
-    const desk = new AnswerDesk(1);
+    const pendingAnswers = new PendingAnswers(1);
     const one = waiter();
-    desk.onAnswer(desk.open(one, 100) as number, Outcome.NoLeader, nothing, 0);
+    pendingAnswers.onAnswer(pendingAnswers.open(one, 100) as number, Outcome.NoLeader, nothing, 0);
     expect(one.outcomes).toEqual([Outcome.NoLeader]);
-    expect(() => new AnswerDesk(65_537)).toThrow(/takes 1 to 65536/);
+    expect(() => new PendingAnswers(65_537)).toThrow(/takes 1 to 65536/);
   });
 });
 
@@ -110,16 +110,16 @@ describe("recent events", () => {
   });
 
   test("go when no reader needs them, and when there are too many", () => {
-    const reader = { place: { position: 90, step: 0 } };
-    const events = new RecentEvents(new Set([reader, { place: undefined }]), 100, begin);
+    const reader = { cursor: { position: 90, step: 0 } };
+    const events = new RecentEvents(new Set([reader, { cursor: undefined }]), 100, begin);
     for (let position = 1; position <= 100; position++) events.add(event(position));
-    expect(events.isGone(reader.place)).toBe(false);
+    expect(events.isGone(reader.cursor)).toBe(false);
     expect(positions(events, 0).length).toBeLessThan(50);
     for (let position = 101; position <= 190; position++) events.add(event(position));
     expect(positions(events, 90)).toHaveLength(100);
-    expect(events.isGone(reader.place)).toBe(false);
+    expect(events.isGone(reader.cursor)).toBe(false);
     events.add(event(191));
-    expect(events.isGone(reader.place)).toBe(true);
+    expect(events.isGone(reader.cursor)).toBe(true);
     expect(positions(events, 0).at(-1)).toBe(191);
     expect(positions(events, 0).length).toBeGreaterThanOrEqual(75);
   });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { Catalog, type ChannelEntry } from "../catalog.ts";
-import type { ClusterPort, EventListener, EventPlace, Subscription } from "../cluster-port.ts";
+import type { ClusterPort, EventListener, EventCursor, Subscription } from "../cluster-port.ts";
 import { EventHub } from "../events/event-hub.ts";
 import { ChannelSubscription } from "../websocket/channel-subscription.ts";
 import type { ClientSocket } from "../websocket/client-socket.ts";
@@ -26,7 +26,7 @@ class SteppedNode {
 
   readonly port = {
     status: () => ({ appliedPosition: this.position }),
-    subscribe: (from: EventPlace | undefined, listener: EventListener, schemaId?: number): Subscription => {
+    subscribe: (from: EventCursor | undefined, listener: EventListener, schemaId?: number): Subscription => {
       expect(schemaId).toBe(KIOSK_SCHEMA_ID);
       const feed = { listener, nextPosition: from!.position + 1, hasCaughtUp: false };
       this.feeds.add(feed);
@@ -61,7 +61,7 @@ class Listener {
   readonly heard: number[] = [];
   readonly subscription: ChannelSubscription;
 
-  constructor(hub: EventHub, from: EventPlace | undefined) {
+  constructor(hub: EventHub, from: EventCursor | undefined) {
     const sendText = (text: string | Uint8Array): void => {
       const { type, place } = JSON.parse(text.toString()) as { type: string; place: string };
       expect(type).toBe("event");
@@ -74,7 +74,7 @@ class Listener {
       intervalMs: 0,
       hub,
       socket: { sendText, isSlow: false } as unknown as ClientSocket,
-      fetchImage: () => expect.unreachable("the bell has no image"),
+      fetchSnapshot: () => expect.unreachable("the bell has no image"),
       onFailed: () => expect.unreachable("nothing can fail"),
     });
     this.subscription.start();
@@ -125,7 +125,7 @@ test("a subscriber that begins at any moment, with any place, gets each later ev
       for (const step of actions) {
         if (step === "publish") node.position++;
         else if (step === "subscribe") {
-          listeners.push({ from: hub.placeOf(bell).position, listener: new Listener(hub, undefined) });
+          listeners.push({ from: hub.cursorOf(bell).position, listener: new Listener(hub, undefined) });
         } else if ("feed" in step) node.feed(step.feed);
         else if ("subscribe" in step) {
           const from = Math.min(step.subscribe, node.position);
@@ -154,7 +154,7 @@ class IntervalListener {
   };
   readonly subscription: ChannelSubscription;
 
-  constructor(hub: EventHub, from: EventPlace | undefined, heard: number) {
+  constructor(hub: EventHub, from: EventCursor | undefined, heard: number) {
     this.heard = heard;
     this.subscription = new ChannelSubscription({
       channel: bell,
@@ -163,7 +163,7 @@ class IntervalListener {
       intervalMs: 100,
       hub,
       socket: this.socket as unknown as ClientSocket,
-      fetchImage: () => expect.unreachable("the bell has no image"),
+      fetchSnapshot: () => expect.unreachable("the bell has no image"),
       onFailed: () => expect.unreachable("nothing can fail"),
     });
     this.subscription.start();
@@ -209,7 +209,7 @@ test("a subscriber with an interval, or a slow one, gets all events in order, or
       for (const step of actions) {
         if (step === "publish") node.position++;
         else if (step === "subscribe") {
-          listeners.push(new IntervalListener(hub, undefined, hub.placeOf(bell).position));
+          listeners.push(new IntervalListener(hub, undefined, hub.cursorOf(bell).position));
         } else if ("feed" in step) node.feed(step.feed);
         else if ("flush" in step) flush(listeners[step.flush % Math.max(1, listeners.length)]);
         else if ("slow" in step) {

@@ -6,16 +6,16 @@ import {
   type ClusterPort,
   type ClusterStatus,
   type EventListener,
-  type EventPlace,
+  type EventCursor,
   Outcome,
   type QueryOptions,
   type SubmitOptions,
   type Subscription,
 } from "../cluster-port.ts";
-import { comparePlaces } from "../events/decoded-event.ts";
+import { compareCursors } from "../events/decoded-event.ts";
 
 interface StoredEvent {
-  readonly place: EventPlace;
+  readonly place: EventCursor;
   readonly bytes: Uint8Array;
 }
 
@@ -40,7 +40,7 @@ export class MemoryCluster implements ClusterPort {
   version = 1;
   readonly #services: readonly Service[];
   readonly #events: StoredEvent[] = [];
-  readonly #subscribers = new Map<EventListener, EventPlace | undefined>();
+  readonly #subscribers = new Map<EventListener, EventCursor | undefined>();
   readonly #held: (() => void)[] = [];
   readonly #answersByKey = new Map<string, { bytes: Uint8Array; position: number }>();
   #position = 0;
@@ -78,21 +78,21 @@ export class MemoryCluster implements ClusterPort {
     );
   }
 
-  subscribe(from: EventPlace | undefined, listener: EventListener): Subscription {
+  subscribe(from: EventCursor | undefined, listener: EventListener): Subscription {
     this.#subscribers.set(listener, from);
     const isOtherLog = this.isRestored && from !== undefined && from.position > this.#position;
     const isGone = from !== undefined && from.position < this.#gonePosition;
     if (isOtherLog || isGone) listener.onResync(this.#end);
     else if (from !== undefined) {
       for (const { place, bytes } of this.#events) {
-        if (comparePlaces(place, from) > 0) tell(listener, place, bytes);
+        if (compareCursors(place, from) > 0) tell(listener, place, bytes);
       }
       if (from.position <= this.#position) listener.onCaughtUp?.(this.#end);
     }
     return { close: () => this.#subscribers.delete(listener) };
   }
 
-  get #end(): EventPlace {
+  get #end(): EventCursor {
     return { position: this.#position, step: 65_535 };
   }
 
@@ -177,7 +177,7 @@ export class MemoryCluster implements ClusterPort {
     this.#events.push(...stored);
     for (const [subscriber, from] of this.#subscribers) {
       for (const { place, bytes: event } of stored) {
-        if (from === undefined || comparePlaces(place, from) > 0) tell(subscriber, place, event);
+        if (from === undefined || compareCursors(place, from) > 0) tell(subscriber, place, event);
       }
     }
     listener.onAnswer(tag, Outcome.Replied, bytes, this.#position);
@@ -265,7 +265,7 @@ function contextFor(
   };
 }
 
-function tell(listener: EventListener, place: EventPlace, bytes: Uint8Array): void {
+function tell(listener: EventListener, place: EventCursor, bytes: Uint8Array): void {
   listener.onEvent(viewOf(bytes), 0, bytes.byteLength, place.position, place.step);
 }
 

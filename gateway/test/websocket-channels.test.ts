@@ -62,7 +62,7 @@ test("events at or before the image's position are in it, later ones follow", as
   expect(await client.next()).toMatchObject({ type: "subscribed" });
   await client.ask({ id: 5, ping: true });
   const { cluster } = test_;
-  cluster.releaseOutOfOrder([1, 0, 2]); // The first sale, then the image, then the second sale.
+  cluster.releaseOutOfOrder([1, 0, 2]); // The first sale, then the snapshot, then the second sale.
   const messages = [await client.next(), await client.next(), await client.next(), await client.next()];
   expect(messages).toMatchObject([
     { type: "reply", id: 3 },
@@ -271,7 +271,7 @@ test("a private channel is for its owner and for operators", async () => {
     if (messages[0].type === "subscribed") messages.push(await alice.next());
     expect(messages.at(-1)).toMatchObject({ type: "error", error: { status: 403 } });
   };
-  await refused("kiosk.notes", "5"); // Without an image the key is the owner.
+  await refused("kiosk.notes", "5"); // Without a snapshot the key is the owner.
   await refused("kiosk.wallet", "5"); // With one the service says whose it is.
   expect(await alice.ask({ id: 2, subscribe: { channel: "kiosk.notes", key: "7" } })).toMatchObject({
     type: "subscribed",

@@ -1,4 +1,4 @@
-import type { AnswerHandler } from "../requests/answer-desk.ts";
+import type { AnswerHandler } from "../requests/pending-answers.ts";
 import type { Principal } from "../access/authenticator.ts";
 import type { RequestEntry } from "../catalog.ts";
 import { Outcome } from "../cluster-port.ts";

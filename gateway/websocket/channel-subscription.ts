@@ -1,6 +1,6 @@
 import type { ChannelEntry } from "../catalog.ts";
-import type { EventPlace, Subscription } from "../cluster-port.ts";
-import { comparePlaces, type DecodedEvent } from "../events/decoded-event.ts";
+import type { EventCursor, Subscription } from "../cluster-port.ts";
+import { compareCursors, type DecodedEvent } from "../events/decoded-event.ts";
 import type { EventHub } from "../events/event-hub.ts";
 import type { ChannelListener } from "../events/event-stream.ts";
 import type { ProblemBody } from "../problem.ts";
@@ -10,12 +10,12 @@ import type { ClientSocket } from "./client-socket.ts";
 import type { JointSubscription } from "./joint-subscription.ts";
 
 /** Gets the state that a channel's events change, as the subscriber may see it. */
-export type FetchImage = (
+export type FetchSnapshot = (
   channel: ChannelEntry,
   key: string,
-  /** Position that the image must have reached. */
+  /** Position that the snapshot must have reached. */
   minPosition: number,
-  onImage: (body: Readonly<Record<string, unknown>>, position: number) => void,
+  onSnapshot: (body: Readonly<Record<string, unknown>>, position: number) => void,
   onProblem: (problem: ProblemBody) => void,
 ) => void;
 
@@ -23,24 +23,24 @@ export interface ChannelSubscriptionOptions {
   readonly channel: ChannelEntry;
   readonly key: string;
   /** Last event that the client saw; it gets those after it. */
-  readonly from: EventPlace | undefined;
+  readonly from: EventCursor | undefined;
   /** Id of the log that `from` belongs to; `undefined` for this one. */
   readonly logId?: string | undefined;
   /** Interval in which events are sent together; 0 sends each at once. */
   readonly intervalMs: number;
   readonly hub: EventHub;
   readonly socket: ClientSocket;
-  readonly fetchImage: FetchImage;
-  /** Called when the subscription ended by itself: the client has no permission, or there is no image. */
+  readonly fetchSnapshot: FetchSnapshot;
+  /** Called when the subscription ended by itself: the client has no permission, or there is no snapshot. */
   readonly onFailed: (subscription: ChannelSubscription | JointSubscription, problem: ProblemBody) => void;
 }
 
 /**
- * Subscription of one client to one key of one channel: an image, then every event after it, or every event after
+ * Subscription of one client to one key of one channel: a snapshot, then every event after it, or every event after
  * `from`. The client's stream has no gap and no repetition; where that is impossible the client gets `resync`, drops
- * its state, and gets an image again.
+ * its state, and gets a snapshot again.
  *
- * Nothing is queued for the client: the subscription knows the place up to which events were sent, and reads on from
+ * Nothing is queued for the client: the subscription knows the cursor up to which events were sent, and reads on from
  * there.
  */
 export class ChannelSubscription implements ChannelListener {
@@ -55,19 +55,19 @@ export class ChannelSubscription implements ChannelListener {
    * different keys one after the other.
    */
   readonly #phaseMs: number;
-  /** State of the subscription. Waiting: for an image or a permission. */
+  /** State of the subscription. Waiting: for a snapshot or a permission. */
   #state: "waiting" | "catchingUp" | "live" | "closed" = "waiting";
-  /** Place up to which everything was sent. */
-  #told: EventPlace;
-  /** Sequence number of the last event that was sent, or of the image; `undefined` when unknown. */
+  /** Cursor up to which everything was sent. */
+  #told: EventCursor;
+  /** Sequence number of the last event that was sent, or of the snapshot; `undefined` when unknown. */
   #sequence: number | undefined;
   /** Recent events of its key. */
   #events!: RecentEvents;
   /** Events that the client missed before it subscribed, until all of them were sent. */
   #missed: RecentEvents | undefined;
   #catchUp: Subscription | undefined;
-  /** Number of the last requested image: earlier ones are ignored. */
-  #imageNumber = 0;
+  /** Number of the last requested snapshot: earlier ones are ignored. */
+  #snapshotNumber = 0;
   /** Interval of the last sending, counted from a beginning that all subscribers of a key have in common. */
   #lastInterval = 0;
   /** Id of the log whose events the client expects. */
@@ -80,7 +80,7 @@ export class ChannelSubscription implements ChannelListener {
     this.#options = options;
     this.#address = `"channel":"${options.channel.path}","key":${JSON.stringify(options.key)}`;
     this.#phaseMs = phaseOf(options.key);
-    this.#told = options.hub.placeOf(options.channel);
+    this.#told = options.hub.cursorOf(options.channel);
     this.#logId = options.hub.logId;
   }
 
@@ -89,7 +89,7 @@ export class ChannelSubscription implements ChannelListener {
     return this.#sequence;
   }
 
-  get place(): EventPlace | undefined {
+  get cursor(): EventCursor | undefined {
     return this.#state === "catchingUp" ? undefined : this.#told;
   }
 
@@ -97,12 +97,12 @@ export class ChannelSubscription implements ChannelListener {
   start(): void {
     const { hub, channel, key, logId } = this.#options;
     this.#events = hub.listen(channel, key, this);
-    // While the id of this log is unknown, the client's may be another: an image is then safe.
+    // While the id of this log is unknown, the client's may be another: a snapshot is then safe.
     const isOtherLog = logId !== undefined && logId !== this.#logId;
     const from = isOtherLog ? undefined : this.#options.from;
     if (isOtherLog && this.#options.from !== undefined) this.#sendResync(OTHER_LOG, true);
     if (channel.key === undefined && (channel.image === undefined || from !== undefined)) this.#resume(from);
-    else this.#requestImage(channel.image === undefined ? (from ?? this.#told) : from);
+    else this.#requestSnapshot(channel.image === undefined ? (from ?? this.#told) : from);
   }
 
   close(): void {
@@ -168,11 +168,11 @@ export class ChannelSubscription implements ChannelListener {
     const { hub } = this.#options;
     this.#catchUp?.close();
     this.#missed = undefined;
-    this.#told = hub.placeOf(this.channel);
+    this.#told = hub.cursorOf(this.channel);
     this.#sequence = undefined;
     this.#sendResync(reason, isOtherLog);
     if (this.channel.image === undefined) this.#resume(undefined);
-    else this.#requestImage(undefined);
+    else this.#requestSnapshot(undefined);
   }
 
   /** Returns true if the node that the events come from was replaced by one of a restored cluster. */
@@ -190,23 +190,23 @@ export class ChannelSubscription implements ChannelListener {
   }
 
   /**
-   * @param from set if the client needs only the events after it: the image then only shows that the key exists and the
+   * @param from set if the client needs only the events after it: the snapshot then only shows that the key exists and the
    *   client may see it
    */
-  #requestImage(from: EventPlace | undefined): void {
+  #requestSnapshot(from: EventCursor | undefined): void {
     this.#state = "waiting";
-    const imageNumber = ++this.#imageNumber;
-    const isCurrent = (): boolean => this.#state === "waiting" && this.#imageNumber === imageNumber;
-    const { hub, fetchImage, onFailed } = this.#options;
-    this.#told = hub.placeOf(this.channel);
-    fetchImage(
+    const snapshotNumber = ++this.#snapshotNumber;
+    const isCurrent = (): boolean => this.#state === "waiting" && this.#snapshotNumber === snapshotNumber;
+    const { hub, fetchSnapshot, onFailed } = this.#options;
+    this.#told = hub.cursorOf(this.channel);
+    fetchSnapshot(
       this.channel,
       this.key,
       this.#told.position,
       (body, position) => {
-        if (!isCurrent()) return; // A gap in between has caused another request for an image.
+        if (!isCurrent()) return; // A gap in between has caused another request for a snapshot.
         if (from !== undefined) this.#resume(from);
-        else if (this.#events.isGone({ position, step: STEP_MAX })) this.#requestImage(undefined);
+        else if (this.#events.isGone({ position, step: STEP_MAX })) this.#requestSnapshot(undefined);
         else this.#goLive(body, position);
       },
       (problem) => {
@@ -223,7 +223,7 @@ export class ChannelSubscription implements ChannelListener {
         (this.#sequence === undefined ? "" : `"sequence":${this.#sequence},`) +
         `"image":${JSON.stringify(body)}}`,
     );
-    this.#told = { position, step: STEP_MAX }; // Events that are part of the image must not be applied to it again.
+    this.#told = { position, step: STEP_MAX }; // Events that are part of the snapshot must not be applied to it again.
     this.#state = "live";
     if (this.isPrompt) this.#tell();
   }
@@ -242,16 +242,16 @@ export class ChannelSubscription implements ChannelListener {
   /** Continues with the events of the key, as all other subscribers do. */
   #goOnWithOthers(): void {
     this.#state = "live";
-    const here = this.#options.hub.placeOf(this.channel);
-    if (comparePlaces(here, this.#told) < 0) return; // The client saw more at another node.
+    const here = this.#options.hub.cursorOf(this.channel);
+    if (compareCursors(here, this.#told) < 0) return; // The client saw more at another node.
     this.#told = here;
     this.#sequence ??= this.#events.lastSequence;
   }
 
-  #resume(from: EventPlace | undefined): void {
+  #resume(from: EventCursor | undefined): void {
     const { hub, channel, key } = this.#options;
     if (from !== undefined) this.#told = from;
-    if (from === undefined || (comparePlaces(from, hub.placeOf(channel)) >= 0 && !hub.isAhead(from))) {
+    if (from === undefined || (compareCursors(from, hub.cursorOf(channel)) >= 0 && !hub.isAhead(from))) {
       this.#missed = undefined;
       this.#goOnWithOthers(); // The client missed nothing.
       return;
@@ -261,7 +261,7 @@ export class ChannelSubscription implements ChannelListener {
     // Many missed events are sent without waiting for the interval: there may be more than are kept.
     const togetherMax = Math.ceil(hub.eventsMax / 2);
     let count = 0;
-    const missed = new RecentEvents(new Set([{ place: from }]), hub.eventsMax, from);
+    const missed = new RecentEvents(new Set([{ cursor: from }]), hub.eventsMax, from);
     this.#missed = missed;
     this.#catchUp = hub.catchUp(channel, key, from, {
       onEvent: (event) => {

@@ -1,28 +1,28 @@
 import type { ChannelEntry } from "../catalog.ts";
-import type { EventPlace } from "../cluster-port.ts";
+import type { EventCursor } from "../cluster-port.ts";
 import type { EventHub } from "../events/event-hub.ts";
 import type { ChannelListener } from "../events/event-stream.ts";
 import type { Fields, Join } from "../partitions/partition-rules.ts";
 import type { RecentEvents } from "../events/recent-events.ts";
 import { STEP_MAX } from "../requests/request-options.ts";
-import type { ChannelSubscriptionOptions, FetchImage } from "./channel-subscription.ts";
+import type { ChannelSubscriptionOptions, FetchSnapshot } from "./channel-subscription.ts";
 
 /** Log with a part of the events. */
 export interface JointLog {
   readonly hub: EventHub;
-  readonly fetchImage: FetchImage;
+  readonly fetchSnapshot: FetchSnapshot;
 }
 
-export interface JointSubscriptionOptions extends Omit<ChannelSubscriptionOptions, "hub" | "fetchImage"> {
+export interface JointSubscriptionOptions extends Omit<ChannelSubscriptionOptions, "hub" | "fetchSnapshot"> {
   readonly logs: readonly JointLog[];
-  /** Joins the images; `undefined` when they are all alike. */
+  /** Joins the snapshots; `undefined` when they are all alike. */
   readonly join: Join | undefined;
 }
 
 /**
- * Subscription of one client to a key with events in several partitions, such as an account's orders: an image of all
- * of them, then every event of each, as they arrive. Places of different logs cannot be compared, so a client that
- * comes back gets an image, and not the events that it missed.
+ * Subscription of one client to a key with events in several partitions, such as an account's orders: a snapshot of all
+ * of them, then every event of each, as they arrive. Cursors of different logs cannot be compared, so a client that
+ * comes back gets a snapshot, and not the events that it missed.
  */
 export class JointSubscription {
   readonly channel: ChannelEntry;
@@ -34,8 +34,8 @@ export class JointSubscription {
   readonly #parts: readonly Part[];
   #isLive = false;
   #isClosed = false;
-  /** Number of the last requested image: earlier ones are ignored. */
-  #imageNumber = 0;
+  /** Number of the last requested snapshot: earlier ones are ignored. */
+  #snapshotNumber = 0;
 
   constructor(options: JointSubscriptionOptions) {
     this.channel = options.channel;
@@ -50,7 +50,7 @@ export class JointSubscription {
   /** Begins to send. Call it once, after `subscribed` was sent. */
   start(): void {
     for (const part of this.#parts) part.events = part.log.hub.listen(this.channel, this.key, part);
-    if (this.#options.from === undefined) this.#requestImage();
+    if (this.#options.from === undefined) this.#requestSnapshot();
     else this.#resync("the events after `from` are in several logs");
   }
 
@@ -69,10 +69,10 @@ export class JointSubscription {
     const { socket } = this.#options;
     for (const part of this.#parts) {
       if (!this.#isLive || socket.isSlow) return;
-      if (part.events.isGone(part.place)) return this.#resync("the connection read too slowly");
-      for (const event of part.events.after(part.place)) {
+      if (part.events.isGone(part.cursor)) return this.#resync("the connection read too slowly");
+      for (const event of part.events.after(part.cursor)) {
         socket.sendText(event.messageAt(this.#address));
-        part.place = { position: event.position, step: event.step };
+        part.cursor = { position: event.position, step: event.step };
       }
     }
   }
@@ -80,24 +80,24 @@ export class JointSubscription {
   #resync(reason: string): void {
     if (this.#isClosed) return;
     this.#options.socket.sendText(`{"type":"resync",${this.#address},"detail":${JSON.stringify(reason)}}`);
-    this.#requestImage();
+    this.#requestSnapshot();
   }
 
-  #requestImage(): void {
+  #requestSnapshot(): void {
     this.#isLive = false;
-    const imageNumber = ++this.#imageNumber;
-    const isCurrent = (): boolean => !this.#isClosed && this.#imageNumber === imageNumber;
+    const snapshotNumber = ++this.#snapshotNumber;
+    const isCurrent = (): boolean => !this.#isClosed && this.#snapshotNumber === snapshotNumber;
     let missing = this.#parts.length;
     for (const part of this.#parts) {
-      part.place = part.log.hub.placeOf(this.channel);
-      part.log.fetchImage(
+      part.cursor = part.log.hub.cursorOf(this.channel);
+      part.log.fetchSnapshot(
         this.channel,
         this.key,
-        part.place.position,
+        part.cursor.position,
         (body, position) => {
           if (!isCurrent()) return;
           part.image = body;
-          part.place = { position, step: STEP_MAX }; // Events that are part of the image must not be applied to it again.
+          part.cursor = { position, step: STEP_MAX }; // Events that are part of the snapshot must not be applied to it again.
           if (--missing === 0) this.#goLive();
         },
         (problem) => {
@@ -111,9 +111,9 @@ export class JointSubscription {
     const { socket, join } = this.#options;
     const [reply] = this.channel.image?.replies ?? [];
     if (reply !== undefined) {
-      const images = this.#parts.map(({ image }) => image);
-      const position = Math.max(...this.#parts.map(({ place }) => place.position));
-      const image = JSON.stringify(join?.(images, reply) ?? images[0]);
+      const snapshots = this.#parts.map(({ image }) => image);
+      const position = Math.max(...this.#parts.map(({ cursor }) => cursor.position));
+      const image = JSON.stringify(join?.(snapshots, reply) ?? snapshots[0]);
       socket.sendText(`{"type":"image",${this.#address},"position":${position},"image":${image}}`);
     }
     this.#isLive = true;
@@ -124,8 +124,8 @@ export class JointSubscription {
 /** Part of the subscription in one log. */
 class Part implements ChannelListener {
   readonly isPrompt = true;
-  /** Place up to which everything was sent. */
-  place: EventPlace;
+  /** Cursor up to which everything was sent. */
+  cursor: EventCursor;
   events!: RecentEvents;
   image: Fields = {};
 
@@ -135,6 +135,6 @@ class Part implements ChannelListener {
     readonly onEvent: () => void,
     readonly onGap: () => void,
   ) {
-    this.place = log.hub.placeOf(channel);
+    this.cursor = log.hub.cursorOf(channel);
   }
 }

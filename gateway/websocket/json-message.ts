@@ -1,7 +1,7 @@
 import { parseLogId } from "../requests/log-id.ts";
 import { readJson } from "../http/json-body.ts";
 import { Problem } from "../problem.ts";
-import { parsePlace } from "../requests/request-options.ts";
+import { parseEventCursor } from "../requests/request-options.ts";
 
 /** Id that a client gives a request; the answer has it too. */
 export type RequestId = string | number;
@@ -85,7 +85,7 @@ function refuseMember(unknown: string, allowed: readonly string[]): never {
 export interface SubscriptionRequest {
   readonly channel: string;
   readonly key: string;
-  readonly from: ReturnType<typeof parsePlace> | undefined;
+  readonly from: ReturnType<typeof parseEventCursor> | undefined;
   /** Id of the log that `from` belongs to; `undefined` for this one. */
   readonly logId: string | undefined;
   readonly intervalMs: number;
@@ -122,8 +122,8 @@ export function parseSubscription(request: unknown): SubscriptionRequest {
   if (typeof allEvents !== "boolean") {
     throw new Problem("INVALID_PARAMETER", "allEvents takes true or false.", { field: "allEvents" });
   }
-  const place = from === undefined ? undefined : parsePlace(from);
-  return { channel, key: String(key), from: place, logId: parseLogId(logId), intervalMs, allEvents };
+  const cursor = from === undefined ? undefined : parseEventCursor(from);
+  return { channel, key: String(key), from: cursor, logId: parseLogId(logId), intervalMs, allEvents };
 }
 
 const ID_LENGTH_MAX = 64;

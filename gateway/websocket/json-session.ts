@@ -1,4 +1,4 @@
-import type { AnswerHandler } from "../requests/answer-desk.ts";
+import type { AnswerHandler } from "../requests/pending-answers.ts";
 import type { Principal } from "../access/authenticator.ts";
 import type { Answer, RequestEntry } from "../catalog.ts";
 import { Outcome } from "../cluster-port.ts";
@@ -11,7 +11,7 @@ import { outcomeProblem } from "../requests/requests.ts";
 import { toProblem } from "../requests/to-problem.ts";
 import { ChannelSubscription } from "./channel-subscription.ts";
 import { CloseCode } from "./client-socket.ts";
-import { channelOf, fetchImage } from "./image.ts";
+import { channelOf, fetchSnapshot } from "./channel-snapshot.ts";
 import { JointSubscription } from "./joint-subscription.ts";
 import {
   type ClientMessage,
@@ -256,7 +256,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     };
     const logs = cluster.logsOf(entry, key).map(({ hub, requests }) => ({
       hub,
-      fetchImage: fetchImage(catalog, (message, read, handler) => {
+      fetchSnapshot: fetchSnapshot(catalog, (message, read, handler) => {
         this.inFlight++;
         requests.query(principal, message, read, {
           onAnswer: (outcome, bytes, position) => {
@@ -274,8 +274,8 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         : new JointSubscription({ ...options, logs, join });
     this.#subscriptions.set(name, subscription);
     const { hub } = logs[0];
-    const { position } = hub.placeOf(entry);
-    // A place in several logs cannot be resumed from.
+    const { position } = hub.cursorOf(entry);
+    // A cursor in several logs cannot be resumed from.
     this.#send({
       type: "subscribed",
       id,

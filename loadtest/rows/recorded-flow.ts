@@ -89,7 +89,7 @@ export async function replayFlow(
   { directory, lastPosition }: RecordedFlow,
   take: (stretch: EventStretch) => void,
 ): Promise<void> {
-  const taker: EventTaker = { place: { position: 0, step: LAST_STEP }, take, beginAfter: () => {} };
+  const taker: EventTaker = { cursor: { position: 0, step: LAST_STEP }, take, beginAfter: () => {} };
   await takeMissedEvents({
     directory,
     application: exchange,

@@ -1,6 +1,6 @@
 import type { exchange, LockstepApi } from "@lockstep/trading/client";
 import type { ChannelEntry } from "@lockstep/gateway/catalog";
-import type { EventPlace } from "@lockstep/gateway/cluster-port";
+import type { EventCursor } from "@lockstep/gateway/cluster-port";
 import type { DecodedEvent } from "@lockstep/gateway/events/decoded-event";
 import type { EventHub } from "@lockstep/gateway/events/event-hub";
 import type { ChannelListener } from "@lockstep/gateway/events/event-stream";
@@ -16,7 +16,7 @@ export type OrderEvent = {
 }[keyof Events];
 
 /** An event with its place in the log. */
-type PlacedEvent = OrderEvent & EventPlace;
+type PlacedEvent = OrderEvent & EventCursor;
 
 /** Longest wait for a command's events. After it, a node that is behind answers without the details. */
 const PATIENCE_MS = 1_000;
@@ -55,7 +55,7 @@ export class AccountEvents {
       listener = new AccountListener((self) => hub.listen(this.#channel, String(accountId), self));
       accounts.set(accountId, listener);
     }
-    return new CommandWatch(listener, hub.placeOf(this.#channel));
+    return new CommandWatch(listener, hub.cursorOf(this.#channel));
   }
 
   close(): void {
@@ -85,7 +85,7 @@ class AccountListener implements ChannelListener {
     this.events = listen(this);
   }
 
-  get place(): EventPlace | undefined {
+  get cursor(): EventCursor | undefined {
     const [oldest] = this.watches; // Watches are added in order.
     return oldest?.from;
   }
@@ -102,11 +102,11 @@ class AccountListener implements ChannelListener {
 /** Collects the events of one command. */
 export class CommandWatch {
   /** The command follows this place. */
-  readonly from: EventPlace;
+  readonly from: EventCursor;
   readonly #listener: AccountListener;
   #look: () => void = () => undefined;
 
-  constructor(listener: AccountListener, from: EventPlace) {
+  constructor(listener: AccountListener, from: EventCursor) {
     this.#listener = listener;
     this.from = from;
     listener.wasUsed = true;

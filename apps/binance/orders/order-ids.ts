@@ -1,4 +1,4 @@
-import type { EventPlace } from "@lockstep/gateway/cluster-port";
+import type { EventCursor } from "@lockstep/gateway/cluster-port";
 
 /** Ids have 53 bits, because larger numbers are not exact in JSON. */
 const HALF = 2 ** 52;
@@ -22,8 +22,8 @@ export function toOrderId(id: number): string {
 const STEPS_MAX = 4_096;
 
 /** Numbers an event, for the ids of executions and prevented matches. Ids grow with time. */
-export const toEventId = ({ position, step }: EventPlace): number => position * STEPS_MAX + step;
+export const toEventId = ({ position, step }: EventCursor): number => position * STEPS_MAX + step;
 
-export function toEventPlace(id: number): EventPlace {
+export function toEventPlace(id: number): EventCursor {
   return { position: Math.floor(id / STEPS_MAX), step: id % STEPS_MAX };
 }

@@ -1,6 +1,6 @@
 import type { LockstepApi } from "@lockstep/trading/client";
 import type { ChannelEntry } from "@lockstep/gateway/catalog";
-import type { EventPlace } from "@lockstep/gateway/cluster-port";
+import type { EventCursor } from "@lockstep/gateway/cluster-port";
 import type { EventHub } from "@lockstep/gateway/events/event-hub";
 import type { ChannelListener } from "@lockstep/gateway/events/event-stream";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
@@ -39,8 +39,8 @@ export class ChannelFeed<Path extends keyof Channels> {
   }
 
   /** Place in the first log up to which events were read. */
-  get place(): EventPlace {
-    return this.#feeds[0]!.place;
+  get cursor(): EventCursor {
+    return this.#feeds[0]!.cursor;
   }
 
   close(): void {
@@ -83,7 +83,7 @@ export async function readPast(
 
 class LogFeed<Path extends keyof Channels> implements ChannelListener {
   readonly isPrompt = true;
-  place: EventPlace;
+  cursor: EventCursor;
   readonly #hub: EventHub;
   readonly #channel: ChannelEntry;
   readonly #key: string;
@@ -104,19 +104,19 @@ class LogFeed<Path extends keyof Channels> implements ChannelListener {
     this.#read = read;
     this.#onGap = onGap;
     this.#events = hub.listen(channel, key, this);
-    this.place = hub.placeOf(channel);
+    this.cursor = hub.cursorOf(channel);
   }
 
   onEvent(): void {
-    for (const { content, position, step } of this.#events.after(this.place)) {
-      this.place = { position, step };
+    for (const { content, position, step } of this.#events.after(this.cursor)) {
+      this.cursor = { position, step };
       const { event, body } = JSON.parse(`{${content}}`) as EventOf<Path>;
       this.#read({ event, body, position, step } as EventOf<Path>);
     }
   }
 
   onGap(): void {
-    this.place = this.#hub.placeOf(this.#channel);
+    this.cursor = this.#hub.cursorOf(this.#channel);
     this.#onGap();
   }
 

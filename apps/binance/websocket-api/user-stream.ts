@@ -76,7 +76,7 @@ export class UserStream {
   async #begin(): Promise<number> {
     const { exchange, principal, accountId } = this.#options;
     exchange.clientOrderIds.follow(accountId); // Lists are known before their orders this way.
-    const { position: minPosition } = this.#orderFeed.place;
+    const { position: minPosition } = this.#orderFeed.cursor;
     const read = { consistency: "local", minPosition } as const;
     const image = await exchange.queryAt(principal, "exchange.open-orders", { accountId }, read);
     const open = await exchange.clientOrderIds.named(accountId, image.body.orders);

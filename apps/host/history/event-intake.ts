@@ -36,7 +36,7 @@ export class EventIntake {
 
   /** Requests events from the taker's place. */
   begin(): void {
-    if (!this.isStopping) this.options.tell({ kind: "begin", place: this.options.taker.place });
+    if (!this.isStopping) this.options.tell({ kind: "begin", cursor: this.options.taker.cursor });
   }
 
   hear(word: Exclude<ToTaker, { readonly kind: "stop" }>): Promise<void> {
@@ -64,7 +64,7 @@ export class EventIntake {
 
   private async take(stretch: EventStretch): Promise<void> {
     const { taker } = this.options;
-    if (!continues(stretch, taker.place)) return this.begin();
+    if (!continues(stretch, taker.cursor)) return this.begin();
     this.machine = undefined;
     taker.take(stretch);
     await this.options.onTaken();

@@ -107,7 +107,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
     if (isOfTaker(word)) {
       if (word.kind === "notice") return logger.warn({}, word.text);
       if (word.kind === "begin") {
-        feed.beginAfter(word.place);
+        feed.beginAfter(word.cursor);
         this.hasMore = true;
       } else {
         this.memory = word.memory;

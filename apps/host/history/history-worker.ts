@@ -38,7 +38,7 @@ const intake = new EventIntake({
     await goOn();
     schedule.changed(waiting.size > 0);
     await room.make();
-    await pace.keep(rows.history.place.position, () => waiting.size > 0);
+    await pace.keep(rows.history.cursor.position, () => waiting.size > 0);
     await goOn();
   },
   onGap: () => renewal.bridgeGap(),

@@ -1,7 +1,7 @@
 import { deserialize, serialize } from "node:v8";
 import { readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import { LAST_STEP } from "@lockstep/cluster/history/history";
-import type { EventPlace } from "@lockstep/domain/contract/cluster-port";
+import type { EventCursor } from "@lockstep/domain/contract/cluster-port";
 import type { PastListener } from "@lockstep/gateway/events/past-events";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { NodeHistory } from "./node-history.ts";
@@ -20,7 +20,7 @@ export interface PastQuestion {
 }
 
 /** @param onPage gets undefined if the history lacks a part of the events, or does not answer in time */
-export type PageReader = (after: EventPlace, onPage: (page: PastPage | undefined) => void) => void;
+export type PageReader = (after: EventCursor, onPage: (page: PastPage | undefined) => void) => void;
 
 /** Reads pages of a node's own history. */
 export function ownPages(history: NodeHistory, question: PastQuestion, minPosition: number): PageReader {
@@ -31,7 +31,7 @@ export function ownPages(history: NodeHistory, question: PastQuestion, minPositi
 }
 
 /** Passes events page by page to a listener. */
-export function readPages(read: PageReader, after: EventPlace, listener: PastListener): void {
+export function readPages(read: PageReader, after: EventCursor, listener: PastListener): void {
   read(after, (page) => {
     if (page === undefined) return listener.onGap();
     for (const { message, position, step } of page.events) {
@@ -62,7 +62,7 @@ export function pastPages(history: NodeHistory, secretPath: string): GatewayPlug
 
 /** Reads pages of the history of a node in another process. */
 export function pagesOf(gatewayUrl: string, secret: Uint8Array, { channel, key }: PastQuestion): PageReader {
-  const read = async ({ position, step }: EventPlace): Promise<PastPage | undefined> => {
+  const read = async ({ position, step }: EventCursor): Promise<PastPage | undefined> => {
     const question = new URLSearchParams({
       channel,
       key: `${key}`,

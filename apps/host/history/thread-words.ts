@@ -1,6 +1,6 @@
 import type { EventStretch } from "@lockstep/cluster/history/event-taker";
 import type { EventsDigest, PositionRange } from "@lockstep/cluster/history/events-digest";
-import type { EventPlace } from "@lockstep/domain/contract/projection";
+import type { EventCursor } from "@lockstep/domain/contract/projection";
 
 /** Messages from a node to a thread that takes its events. */
 export type ToTaker =
@@ -11,7 +11,7 @@ export type ToTaker =
 
 export type FromTaker =
   /** Requests the events after a place. */
-  | { readonly kind: "begin"; readonly place: EventPlace }
+  | { readonly kind: "begin"; readonly cursor: EventCursor }
   /** Acknowledges the last stretch and requests the next one, in the same memory. */
   | { readonly kind: "next"; readonly memory: ArrayBuffer }
   | { readonly kind: "notice"; readonly text: string };
@@ -58,7 +58,7 @@ export type ToHistory =
       readonly id: number;
       readonly channel: string;
       readonly key: number;
-      readonly after: EventPlace;
+      readonly after: EventCursor;
       readonly minPosition: number;
     }
   /** Requests a message when the rows are complete up to this position. */

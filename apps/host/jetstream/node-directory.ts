@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { openLmdbLog } from "@lockstep/cluster/log/recovery/lmdb-log-opening";
 import { LogCompletions } from "@lockstep/cluster/log/log-writer";
-import { type NodeState, StateFile } from "@lockstep/cluster/log/disk/state-file";
+import { type StoredNodeState, StateFile } from "@lockstep/cluster/log/disk/state-file";
 import { renewNode } from "@lockstep/cluster/maintenance/node-renewal";
 import { incarnationOf, memberOf } from "@lockstep/cluster/members/member-id";
 import type { Logger } from "@lockstep/cluster/node/ports";
@@ -118,7 +118,7 @@ async function saveFounders(directory: string, founders: readonly number[]): Pro
   await file.close();
 }
 
-function stateOf(directory: string): NodeState | undefined {
+function stateOf(directory: string): StoredNodeState | undefined {
   const path = statePathOf(directory);
   return StateFile.exists(path) ? StateFile.read(path) : undefined;
 }

@@ -3,7 +3,7 @@ import { LAST_STEP } from "@lockstep/cluster/history/history";
 import { isAfter, takeStretch } from "@lockstep/cluster/history/stretch-events";
 import { RECORD_HEADER_BYTES } from "@lockstep/cluster/state-machine/tables/outputs";
 import type { Catalog } from "@lockstep/gateway/catalog";
-import type { EventPlace, EventTime } from "@lockstep/domain/contract/projection";
+import type { EventCursor, EventTime } from "@lockstep/domain/contract/projection";
 
 /** An event in the form for other programs. */
 export interface StreamMessage extends EventTime {
@@ -51,7 +51,7 @@ export interface EventPublisherOptions {
    */
   readonly logId: string;
   /** Place up to which everything was published, as this node remembers it. */
-  readonly place: EventPlace;
+  readonly place: EventCursor;
   readonly notice: (text: string) => void;
   readonly wait: (ms: number) => Promise<void>;
 }
@@ -62,7 +62,7 @@ export interface EventPublisherOptions {
  */
 export class EventPublisher implements EventTaker {
   /** Place of the last event taken; the stream may not have it yet. */
-  private reached: EventPlace;
+  private reached: EventCursor;
   private pending: StreamMessage[] = [];
   /** Undefined when the end of the stream has to be read again. */
   private sequence: number | undefined;
@@ -73,7 +73,7 @@ export class EventPublisher implements EventTaker {
     this.reached = options.place;
   }
 
-  get place(): EventPlace {
+  get cursor(): EventCursor {
     return this.reached;
   }
 

@@ -4,7 +4,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
 import { LAST_STEP } from "@lockstep/cluster/history/history";
 import { Catalog } from "@lockstep/gateway/catalog";
-import type { EventPlace } from "@lockstep/domain/contract/projection";
+import type { EventCursor } from "@lockstep/domain/contract/projection";
 import type { Application } from "../application.ts";
 import { EventIntake } from "../history/event-intake.ts";
 import type { FromTaker, TakerThreadData, ToTaker } from "../history/thread-words.ts";
@@ -67,13 +67,13 @@ async function stop(): Promise<void> {
   process.exit(); // Ends this thread only, and with it waits for servers that are down.
 }
 
-function readNote(): EventPlace {
+function readNote(): EventCursor {
   if (!existsSync(notePath)) return { position: 0, step: LAST_STEP };
-  return JSON.parse(readFileSync(notePath, "utf8")) as EventPlace;
+  return JSON.parse(readFileSync(notePath, "utf8")) as EventCursor;
 }
 
 function writeNote(): void {
   notedMs = performance.now();
-  writeFileSync(`${notePath}.tmp`, JSON.stringify(publisher.place));
+  writeFileSync(`${notePath}.tmp`, JSON.stringify(publisher.cursor));
   renameSync(`${notePath}.tmp`, notePath);
 }

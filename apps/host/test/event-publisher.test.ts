@@ -172,7 +172,7 @@ test("a node whose log lacks events lets another one publish them first", async 
     place: { position: 0, step: LAST_STEP },
     notice: () => {},
     wait() {
-      take(other, other.place.position + 1, Math.min(50, other.place.position + 10));
+      take(other, other.cursor.position + 1, Math.min(50, other.cursor.position + 10));
       return other.flush();
     },
   });

@@ -131,7 +131,7 @@ export class SmallCluster {
   /** Visits the committed batches. */
   readLog(visit: (bytes: Uint8Array) => void): void {
     const { log, node } = [...this.running.values()][0];
-    for (let next = 1; next <= node.standing.appliedIndex;) next = log.read(next, 1_048_576, visit);
+    for (let next = 1; next <= node.nodeState.appliedIndex;) next = log.read(next, 1_048_576, visit);
   }
 
   stop(): void {
@@ -140,14 +140,14 @@ export class SmallCluster {
   }
 
   private get leader(): SimulatedNode | undefined {
-    const leaders = [...this.running.values()].filter(({ node }) => node.standing.isLeader);
+    const leaders = [...this.running.values()].filter(({ node }) => node.nodeState.isLeader);
     return leaders.toSorted((a, b) => b.node.raft.term - a.node.raft.term)[0];
   }
 
   private get areEven(): boolean {
     const nodes = [...this.running.values()];
     const last = Math.max(...nodes.map(({ log }) => log.lastIndex));
-    return nodes.every(({ node }) => node.standing.appliedIndex === last);
+    return nodes.every(({ node }) => node.nodeState.appliedIndex === last);
   }
 
   private connect(caller: Caller): void {
@@ -182,7 +182,7 @@ export class SmallCluster {
     // A new leader knows all timers after it has applied its first entry.
     this.runUntil(() => {
       const { leader } = this;
-      return leader !== undefined && leader.node.standing.appliedIndex === leader.log.lastIndex;
+      return leader !== undefined && leader.node.nodeState.appliedIndex === leader.log.lastIndex;
     }, "whoever leads has applied everything");
     for (;;) {
       const due = this.leader?.node.applier.machine.nextDeadline ?? Infinity;

@@ -237,7 +237,7 @@ class ClusterSimulation {
     const { cluster } = this;
     const { history, running } = cluster;
     const hasAll = (nodeId: number): boolean =>
-      running.get(nodeId)?.node.standing.appliedIndex === history.committedIndex;
+      running.get(nodeId)?.node.nodeState.appliedIndex === history.committedIndex;
     const isEven = (): boolean => cluster.memberIds.map(memberOf).every(hasAll);
     this.runUntil(isEven, HEALED_US, "all nodes apply what is committed");
     history.compareStates(running.values(), invariant);

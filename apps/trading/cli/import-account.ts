@@ -1,6 +1,6 @@
 import { type LockstepApi, type Market, Markets, readAmount, type Requester } from "../client/index.ts";
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
-import type { EventPlace } from "@lockstep/domain/contract/cluster-port";
+import type { EventCursor } from "@lockstep/domain/contract/cluster-port";
 import { ExchangeClient } from "@lockstep/domain/exchange/exchange-messages";
 import { accepted, type ClusterChannel } from "@lockstep/host/cluster-channel";
 import { DEVELOPER } from "@lockstep/host/demo/developer";
@@ -15,7 +15,7 @@ const STEP_LAST = 65_535;
 /** An account with its own funds, so that no order of the import is refused for lack of funds. */
 export class ImportAccount {
   /** Place after which the import's events begin. */
-  readonly place: EventPlace;
+  readonly place: EventCursor;
 
   private constructor(
     private readonly channel: ClusterChannel,

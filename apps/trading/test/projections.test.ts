@@ -429,7 +429,7 @@ test("a history that lacks its beginning tells no balance before it knows one", 
   sell();
   const records = events.bytes.slice(0, events.end);
   history.take({
-    after: history.place,
+    after: history.cursor,
     records,
     times: [11, 2_000_000],
     through: { position: 11, step: LAST_STEP },

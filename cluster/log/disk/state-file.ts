@@ -28,7 +28,7 @@ import type { LogState } from "../stored-log.ts";
  * slot neither can touch the newest durable one. Why term and vote are written twice: one rotten slot must not bring an
  * old vote back.
  */
-export interface NodeState {
+export interface StoredNodeState {
   clusterId: number;
   nodeId: number;
   incarnation: number;
@@ -81,7 +81,7 @@ const PEERS_OFFSET = 160;
 /** Open state file. One process at a time has it (directory-lock.ts). */
 export class StateFile implements LogState {
   /** State as last saved; that on the disk may be one `saveLater` behind. */
-  readonly state: NodeState;
+  readonly state: StoredNodeState;
   private readonly path: string;
   private readonly descriptor: number;
   /** Called when a write of `saveLater` fails; the other saves throw. */
@@ -128,7 +128,7 @@ export class StateFile implements LogState {
 
   /** Creates a state file, durable when this returns: it appears whole or not at all. */
   static create(path: string, identity: { clusterId: number; nodeId: number; incarnation: number }): void {
-    const state: NodeState = {
+    const state: StoredNodeState = {
       ...identity,
       founders: [],
       hardState: { term: 0, vote: 0 },
@@ -165,7 +165,7 @@ export class StateFile implements LogState {
   }
 
   /** Reads the state, for a tool; also while a node writes it. */
-  static read(path: string): NodeState {
+  static read(path: string): StoredNodeState {
     const descriptor = openSync(path, constants.O_RDONLY);
     try {
       return newestOf(path, descriptor).state;
@@ -189,7 +189,10 @@ export class StateFile implements LogState {
   /** Saves the given fields, in two slots. Durable when it returns. */
   save(
     change: Partial<
-      Pick<NodeState, "base" | "firstSegment" | "activeSegment" | "highWater" | "incarnation" | "founders">
+      Pick<
+        StoredNodeState,
+        "base" | "firstSegment" | "activeSegment" | "highWater" | "incarnation" | "founders"
+      >
     >,
   ): void {
     Object.assign(this.state, change);
@@ -198,7 +201,7 @@ export class StateFile implements LogState {
   }
 
   /** Changes the given fields, and writes them soon without waiting; a write under way is followed by one more. */
-  saveLater(change: Partial<Pick<NodeState, "activeSegment" | "highWater">>): void {
+  saveLater(change: Partial<Pick<StoredNodeState, "activeSegment" | "highWater">>): void {
     Object.assign(this.state, change);
     if (this.writingSlot >= 0) this.again = true;
     else this.startWriting();
@@ -263,12 +266,12 @@ export class StateFile implements LogState {
 interface FoundSlot {
   slot: number;
   sequence: number;
-  state: NodeState;
+  state: StoredNodeState;
 }
 
 /** @returns `into` */
 export function encodeStateSlot(
-  state: NodeState,
+  state: StoredNodeState,
   sequence: number,
   into: Uint8Array = new Uint8Array(SLOT_BYTES),
 ): Uint8Array {
@@ -335,7 +338,7 @@ export function decodeStateSlot(bytes: Uint8Array): Omit<FoundSlot, "slot"> | un
   );
   if (founders > FOUNDERS_MAX || peers > PEERS_MAX) return undefined;
   const known = listOf(peer, peers).read(view, PEERS_OFFSET);
-  const state: NodeState = {
+  const state: StoredNodeState = {
     ...rest,
     founders: listOf(founder, founders).read(view, FOUNDERS_OFFSET),
     hardState: { term, vote },

@@ -1,6 +1,6 @@
 import { type LogPoint, NO_POINT } from "../log-store.ts";
 import { type SegmentVerdict, type Stretch, beginningOf } from "./segment-verification.ts";
-import type { NodeState } from "../disk/state-file.ts";
+import type { StoredNodeState } from "../disk/state-file.ts";
 
 /** Parts of a corrupt log that have to be rebuilt, so that it is whole up to its acknowledged end. */
 export interface Damage {
@@ -49,7 +49,7 @@ export function isHole(part: Stretch | Hole): part is Hole {
  */
 export function assessDamage(
   counting: readonly SegmentVerdict[],
-  state: Pick<NodeState, "base" | "firstSegment" | "activeSegment" | "highWater">,
+  state: Pick<StoredNodeState, "base" | "firstSegment" | "activeSegment" | "highWater">,
   distrusted: ReadonlySet<number>,
 ): Damage {
   const walk = new DamageWalk(counting, state);
@@ -81,7 +81,7 @@ class DamageWalk {
 
   constructor(
     counting: readonly SegmentVerdict[],
-    private readonly state: Pick<NodeState, "base" | "firstSegment" | "activeSegment" | "highWater">,
+    private readonly state: Pick<StoredNodeState, "base" | "firstSegment" | "activeSegment" | "highWater">,
   ) {
     this.acknowledged = counting.reduce(
       (highest, { proven }) => (proven.index > highest.index ? proven : highest),

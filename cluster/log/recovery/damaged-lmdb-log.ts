@@ -13,7 +13,7 @@ import type { Recovery } from "./recovery.ts";
 import { SegmentRebuild } from "./segment-rebuild.ts";
 import { type Segment, closeSegment, openSegment, readRecord, segmentPath } from "../segment.ts";
 import type { Stretch } from "./segment-verification.ts";
-import type { NodeState } from "../disk/state-file.ts";
+import type { StoredNodeState } from "../disk/state-file.ts";
 
 /**
  * Rebuilds the damaged segments of a log, and reads the valid batches in them. The process has locked the directory.
@@ -42,7 +42,7 @@ export class DamagedLmdbLog extends ValidBatches implements DamagedLog {
 
   constructor(
     private readonly directory: string,
-    private readonly state: NodeState,
+    private readonly state: StoredNodeState,
     private readonly recovery: Recovery,
   ) {
     super();

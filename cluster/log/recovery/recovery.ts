@@ -7,7 +7,7 @@ import { OtherBuildError } from "../../maintenance/other-build-error.ts";
 import type { LogPoint } from "../log-store.ts";
 import { type SegmentVerdict, type VerificationRequest, beginningOf } from "./segment-verification.ts";
 import { listSegments, makeLockFile, segmentPath } from "../segment.ts";
-import type { NodeState } from "../disk/state-file.ts";
+import type { StoredNodeState } from "../disk/state-file.ts";
 import { runVerifier } from "./verifier-process.ts";
 
 /**
@@ -56,7 +56,7 @@ export interface FirstBad {
 }
 
 /** Verifies all of a log directory, without changing it. */
-export async function recoverLog(directory: string, state: NodeState): Promise<Recovery> {
+export async function recoverLog(directory: string, state: StoredNodeState): Promise<Recovery> {
   const all = listSegments(directory);
   const numbers = all.filter((number) => number >= state.firstSegment);
   // The last bytes of a killed process may be in the cache only: they are synced before they are trusted.
@@ -82,7 +82,7 @@ export interface GivenUpSegment {
  */
 export async function recoverGivenUp(
   directories: readonly { directory: string; numbers: readonly number[] }[],
-  state: NodeState,
+  state: StoredNodeState,
   base: LogPoint,
 ): Promise<GivenUpSegment[]> {
   const segments: GivenUpSegment[] = [];
@@ -116,7 +116,7 @@ export function refuse(firstBad: FirstBad, highWaterIndex: number): LogCorruptEr
 async function verifySegments(
   directory: string,
   numbers: readonly number[],
-  state: NodeState,
+  state: StoredNodeState,
   lastIndexMax: number,
 ): Promise<SegmentVerdict[]> {
   const request: VerificationRequest = {
@@ -159,7 +159,7 @@ function judge(
   directory: string,
   verdicts: readonly SegmentVerdict[],
   givenUpNumbers: number[],
-  state: NodeState,
+  state: StoredNodeState,
 ): Recovery {
   const { base, highWater } = state;
   const counting = countingOf(verdicts);

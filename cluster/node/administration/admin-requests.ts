@@ -19,7 +19,7 @@ interface AdminRequestsParts
     NodeCore,
     Pick<
       NodeParts,
-      "standing" | "report" | "members" | "activation" | "leadershipTransfer" | "snapshots" | "stages"
+      "nodeState" | "report" | "members" | "activation" | "leadershipTransfer" | "snapshots" | "stages"
     > {
   readonly wake: () => void;
 }
@@ -80,11 +80,11 @@ export class AdminRequests {
     addMember: {
       leaderOnly: true,
       handle: ({ member }, caller) => {
-        const { peers, standing } = this.parts;
+        const { peers, nodeState } = this.parts;
         const addition = { kind: "add", member: { ...member, gatewayUrl: member.gatewayUrl } } as const;
         if (peers.setMembers !== undefined) return this.change(addition, caller);
         const advice = "start it with --members, which names its own addresses, and try again";
-        caller.refuse("NO_PEER_PORT", `node ${standing.nodeId} listens for no others: ${advice}`);
+        caller.refuse("NO_PEER_PORT", `node ${nodeState.nodeId} listens for no others: ${advice}`);
       },
     },
     moveMember: {
@@ -114,7 +114,7 @@ export class AdminRequests {
       return caller.refuse("BAD_REQUEST", `this node cannot answer ${json.slice(0, 200)}`);
     }
     const { leaderOnly, handle } = this.kinds[request.ask] as RequestKind<Ask>;
-    if (leaderOnly && !this.parts.standing.isLeader) this.nameLeader(caller);
+    if (leaderOnly && !this.parts.nodeState.isLeader) this.nameLeader(caller);
     else handle(request, caller);
   }
 
@@ -130,7 +130,7 @@ export class AdminRequests {
   }
 
   private nameLeader(caller: Caller): void {
-    const { leaderId } = this.parts.standing.leader();
+    const { leaderId } = this.parts.nodeState.leader();
     const where = leaderId === 0 ? "none is known" : `node ${leaderId} leads`;
     caller.refuse("NOT_LEADER", `only the leader can do this; ${where}`);
   }
@@ -149,8 +149,8 @@ export class AdminRequests {
 
   /** @param position undefined: take one on all members, and answer when this leader's own is verified */
   private takeSnapshot(position: number | undefined, caller: Caller): void {
-    const { snapshots, standing, builder, sequencer } = this.parts;
-    const { haltedReason } = standing;
+    const { snapshots, nodeState, builder, sequencer } = this.parts;
+    const { haltedReason } = nodeState;
     if (snapshots === undefined) {
       return caller.refuse("NO_SNAPSHOTS", "this node was started without snapshots");
     }
@@ -158,7 +158,7 @@ export class AdminRequests {
       return caller.refuse("HALTED", `there is no whole state: ${haltedReason}`);
     }
     if (position === undefined) {
-      if (!standing.isLeader) return this.nameLeader(caller);
+      if (!nodeState.isLeader) return this.nameLeader(caller);
       builder.addOwn(encodeTakeSnapshot());
     }
     const afterPosition = sequencer.lastPosition;
@@ -171,15 +171,15 @@ export class AdminRequests {
     afterPosition: number,
     caller: Caller,
   ): boolean {
-    const { standing } = this.parts;
-    const { haltedReason } = standing;
+    const { nodeState } = this.parts;
+    const { haltedReason } = nodeState;
     const { wantedPosition } = snapshots;
     if (position === undefined && wantedPosition <= afterPosition) {
-      if (standing.isLeader) return false;
+      if (nodeState.isLeader) return false;
       caller.refuse("NOT_LEADER", "this node leads no longer: ask the leader again");
       return true;
     }
-    const outcome = snapshots.outcomeAt(position ?? wantedPosition, standing.appliedPosition);
+    const outcome = snapshots.outcomeAt(position ?? wantedPosition, nodeState.appliedPosition);
     if (outcome.state === "pending" && haltedReason === undefined) return false;
     if (outcome.state === "counts") caller.reply({ snapshot: outcome.facts });
     else caller.refuse("SNAPSHOT_FAILED", outcome.state === "failed" ? outcome.reason : haltedReason!);
@@ -233,7 +233,7 @@ export class AdminRequests {
       const done = isDone();
       if (done === undefined) return false;
       if (done) caller.reply({ done: true });
-      else if (this.parts.standing.isLeader) return false;
+      else if (this.parts.nodeState.isLeader) return false;
       else caller.refuse("LEAD_LOST", `this node leads no longer: ${advice}`);
       return true;
     });
@@ -249,8 +249,8 @@ export class AdminRequests {
   }
 
   private async transferLeader(nodeId: number | undefined, caller: Caller): Promise<void> {
-    const { standing, members, leadershipTransfer } = this.parts;
-    if (nodeId === standing.nodeId) return caller.reply({ done: true });
+    const { nodeState, members, leadershipTransfer } = this.parts;
+    if (nodeId === nodeState.nodeId) return caller.reply({ done: true });
     const ids = members.membership.members.map((member) => member.nodeId);
     if (nodeId !== undefined && !ids.includes(nodeId)) {
       return caller.refuse("NO_MEMBER", `node ${nodeId} is none of the members: ${ids.join(", ")}`);

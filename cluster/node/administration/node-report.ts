@@ -14,7 +14,9 @@ const roleNames = {
 } as const;
 
 interface NodeReportParts
-  extends NodeCore, Pick<NodeParts, "standing" | "members" | "majority" | "ingress" | "snapshots" | "links"> {
+  extends
+    NodeCore,
+    Pick<NodeParts, "nodeState" | "members" | "majority" | "ingress" | "snapshots" | "links"> {
   readonly options: NodeOptions;
 }
 
@@ -29,27 +31,28 @@ export class NodeReport {
 
   /** Status that gateways ask for with every request: no more than reading fields. */
   clusterStatus(): ClusterStatus {
-    const { options, standing, raft, applier, builder, sequencer, members, majority, snapshots } = this.parts;
-    const { leaderId } = standing.leader();
+    const { options, nodeState, raft, applier, builder, sequencer, members, majority, snapshots } =
+      this.parts;
+    const { leaderId } = nodeState.leader();
     const { lastPosition } = sequencer;
     const { appliedPosition } = applier.machine;
     return {
-      clusterId: standing.clusterId,
-      nodeId: standing.nodeId,
-      role: roleNames[standing.role],
+      clusterId: nodeState.clusterId,
+      nodeId: nodeState.nodeId,
+      role: roleNames[nodeState.role],
       term: raft.term,
       leaderId,
       leaderGatewayUrl: members.membership.addressOf(leaderId)?.gatewayUrl,
       lastPosition,
       commitPosition: raft.commitIndex === raft.lastIndex ? lastPosition : appliedPosition,
       appliedPosition,
-      clusterTimeUs: standing.clusterTimeUs,
+      clusterTimeUs: nodeState.clusterTimeUs,
       ingressLoad: Math.min(1, builder.queuedBytes / limits.ingressQueueBytesMax),
-      halted: standing.haltedReason,
-      shortage: standing.shortage,
-      isQuarantined: standing.quarantine !== undefined,
+      halted: nodeState.haltedReason,
+      shortage: nodeState.shortage,
+      isQuarantined: nodeState.quarantine !== undefined,
       repairedBatches: options.repairedBatches ?? 0,
-      clockOffsetMs: standing.clockOffsetMs,
+      clockOffsetMs: nodeState.clockOffsetMs,
       majorityLoss: majority.loss,
       certificateExpiresMs: this.certificateExpiresMs(),
       snapshot: snapshots?.last,
@@ -59,7 +62,7 @@ export class NodeReport {
   }
 
   status(): NodeStatus {
-    const { options, standing, raft, applier, members, ingress, snapshots, links } = this.parts;
+    const { options, nodeState, raft, applier, members, ingress, snapshots, links } = this.parts;
     const { machine } = applier;
     const services = machine.services.served.map(({ service, version }) => ({
       name: service.name,
@@ -72,8 +75,8 @@ export class NodeReport {
         clientAddress,
         gatewayUrl,
       })),
-      clusterId: standing.clusterId,
-      quarantine: standing.quarantine,
+      clusterId: nodeState.clusterId,
+      quarantine: nodeState.quarantine,
       version: Math.max(...services.map(({ active }) => active)),
       versionMax: machine.versionMax,
       services,

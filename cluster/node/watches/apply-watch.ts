@@ -83,7 +83,7 @@ export class ApplyWatch {
     const stop = scheduler.every(SKIP_TRY_MS, () => {
       const { halt, appliedPosition } = node.applier.machine;
       if (halt === undefined && appliedPosition >= ending.position) return stop();
-      if (!node.standing.isLeader || halt?.position !== ending.position) return;
+      if (!node.nodeState.isLeader || halt?.position !== ending.position) return;
       node.builder.addOwn(encodeSkipCommand(skipFor(halt)));
       node.wake();
     });

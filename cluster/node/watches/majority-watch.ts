@@ -34,7 +34,7 @@ export class MajorityWatch {
 
   private describe(): string | undefined {
     const voters = this.parts.voters();
-    if (voters.length === 0) return undefined; // The cluster is not founded yet.
+    if (voters.length === 0) return undefined; // The cluster is not bootstrapped yet.
     const inTrouble = (trouble: VoterTrouble): readonly number[] =>
       voters.filter((nodeId) => this.parts.troubleOf(nodeId) === trouble);
     const [silent, lost] = [inTrouble("no answer"), inTrouble("disk lost")];

@@ -5,7 +5,7 @@ import { type Message, MessageType } from "../../raft/message.ts";
 import type { SnapshotCompletions } from "../snapshot-tasks.ts";
 import { SnapshotReceiver } from "./snapshot-receiver.ts";
 import type { SnapshotInfo, SnapshotStore } from "../snapshot-store.ts";
-import type { TransferWord } from "./transfer-word.ts";
+import type { TransferMessage } from "./transfer-messages.ts";
 
 const TICK_MS = 50;
 /** Time to wait for a member to begin sending a snapshot. */
@@ -69,8 +69,8 @@ export class SnapshotFetch {
     this.work();
   }
 
-  onTransfer(nodeId: number, word: TransferWord): void {
-    if (word.kind === "piece") this.receiver.onPiece(nodeId, word, this.nowMs);
+  onTransfer(nodeId: number, message: TransferMessage): void {
+    if (message.kind === "piece") this.receiver.onPiece(nodeId, message, this.nowMs);
     this.work();
   }
 
@@ -93,7 +93,7 @@ export class SnapshotFetch {
 
   private newReceiver(): SnapshotReceiver {
     const { store, peers } = this.parts;
-    return new SnapshotReceiver(store, (nodeId, word) => peers.transfer?.(nodeId, word));
+    return new SnapshotReceiver(store, (nodeId, message) => peers.transfer?.(nodeId, message));
   }
 
   private ask(): void {

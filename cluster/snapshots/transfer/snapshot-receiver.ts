@@ -2,7 +2,7 @@ import { memberOf } from "../../members/member-id.ts";
 import type { Message } from "../../raft/message.ts";
 import { decodeOffer, type SnapshotOffer } from "./snapshot-offer.ts";
 import type { OfferedSnapshot, SnapshotInfo, SnapshotStore } from "../snapshot-store.ts";
-import { type Piece, PIECE_BYTES_MAX, type TransferWord } from "./transfer-word.ts";
+import { type Piece, PIECE_BYTES_MAX, type TransferMessage } from "./transfer-messages.ts";
 
 /** Greatest number of requested pieces that have not arrived. */
 const WINDOW_PIECES = 4;
@@ -46,7 +46,7 @@ export class SnapshotReceiver {
   /** @param pieceBytes size of a requested piece */
   constructor(
     private readonly store: SnapshotStore,
-    private readonly send: (nodeId: number, word: TransferWord) => void,
+    private readonly send: (nodeId: number, message: TransferMessage) => void,
     private readonly pieceBytes: number = PIECE_BYTES_MAX,
   ) {
     this.windowBytes = WINDOW_PIECES * pieceBytes;

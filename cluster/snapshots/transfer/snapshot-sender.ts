@@ -1,5 +1,5 @@
 import type { SnapshotStore } from "../snapshot-store.ts";
-import { PIECE_BYTES_MAX, type PieceRequest, type TransferWord } from "./transfer-word.ts";
+import { PIECE_BYTES_MAX, type PieceRequest, type TransferMessage } from "./transfer-messages.ts";
 
 /** Time without a request after which a receiver has given up, or died: its snapshot may go. */
 const HELD_MS = 10_000;
@@ -11,7 +11,7 @@ export class SnapshotSender {
 
   constructor(
     private readonly store: SnapshotStore,
-    private readonly send: (nodeId: number, word: TransferWord) => void,
+    private readonly send: (nodeId: number, message: TransferMessage) => void,
   ) {}
 
   answer(nodeId: number, request: PieceRequest, nowMs: number): void {

@@ -5,7 +5,7 @@ import { ProgressState } from "../../raft/progress.ts";
 import { SnapshotReceiver } from "./snapshot-receiver.ts";
 import { SnapshotSender } from "./snapshot-sender.ts";
 import type { SnapshotInfo, SnapshotStore } from "../snapshot-store.ts";
-import type { TransferWord } from "./transfer-word.ts";
+import type { TransferMessage } from "./transfer-messages.ts";
 
 /** Interval at which a snapshot is offered to a member that needs one, until it has arrived. */
 const OFFER_INTERVAL_MS = 1_000;
@@ -23,19 +23,19 @@ interface SnapshotTransferParts extends NodeCore {
 export class SnapshotTransfer {
   readonly receiver: SnapshotReceiver;
   private readonly sender: SnapshotSender;
-  private readonly words: { readonly nodeId: number; readonly word: TransferWord }[] = [];
+  private readonly messages: { readonly nodeId: number; readonly message: TransferMessage }[] = [];
   private offeredMs = 0;
 
   constructor(private readonly parts: SnapshotTransferParts) {
     const { store, peers, pieceBytes } = parts;
-    const send = (nodeId: number, word: TransferWord): void => peers.transfer?.(nodeId, word);
+    const send = (nodeId: number, message: TransferMessage): void => peers.transfer?.(nodeId, message);
     this.receiver = new SnapshotReceiver(store, send, pieceBytes);
     this.sender = new SnapshotSender(store, send);
   }
 
   /** Queues a member's message about a snapshot until the next turn. */
-  onMessage(nodeId: number, word: TransferWord): void {
-    this.words.push({ nodeId, word });
+  onMessage(nodeId: number, message: TransferMessage): void {
+    this.messages.push({ nodeId, message });
   }
 
   /**
@@ -75,9 +75,9 @@ export class SnapshotTransfer {
   /** Handles the queued messages, and continues transfers. Called once per turn. */
   work(nowMs: number): void {
     const { store, raft } = this.parts;
-    for (const { nodeId, word } of this.words.splice(0)) {
-      if (word.kind === "request") this.sender.answer(nodeId, word, nowMs);
-      else this.receiver.onPiece(nodeId, word, nowMs);
+    for (const { nodeId, message } of this.messages.splice(0)) {
+      if (message.kind === "request") this.sender.answer(nodeId, message, nowMs);
+      else this.receiver.onPiece(nodeId, message, nowMs);
     }
     this.receiver.work(nowMs, raft.commitIndex);
     store.heldFrom = this.sender.heldFrom(nowMs);

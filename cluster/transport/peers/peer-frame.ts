@@ -65,7 +65,7 @@ export const peerGreeting = block({
   // An Introduction (ports.ts).
   incarnation: u53("of the sender"),
   diskId: u53("of the sender"),
-  founding: u53("proof that the sender is empty"),
+  bootstrap: u53("proof that the sender is empty"),
   given: block({
     incarnation: u53("of the receiver"),
     diskId: u53("of the receiver"),

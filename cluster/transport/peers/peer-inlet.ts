@@ -1,7 +1,7 @@
 import type { Message } from "../../raft/message.ts";
 import { nameOfPeerError, PeerError } from "./peer-error.ts";
 import { decodePeerRefused, decodePeerWelcome, PeerFrameType, type PeerWelcome } from "./peer-frame.ts";
-import type { TransferWord } from "../../snapshots/transfer/transfer-word.ts";
+import type { TransferMessage } from "../../snapshots/transfer/transfer-messages.ts";
 import type { PeerMessageReader } from "./peer-message.ts";
 import { PEER_TICK_MS, PeerStream, type PeerStreamOwner } from "./peer-stream.ts";
 import { PeerTransferReader } from "./peer-transfer.ts";
@@ -27,7 +27,7 @@ export interface PeerInletHost {
   onInletClosed(inlet: PeerInlet, wasOpen: boolean, reason: string, refusal: string | undefined): void;
   onInletOpen(inlet: PeerInlet, welcome: PeerWelcome): void;
   onMessage(message: Message, wallUs: number): void;
-  onTransfer(nodeId: number, word: TransferWord): void;
+  onTransfer(nodeId: number, message: TransferMessage): void;
   /** Returns a number in [0, 1) that spreads the attempts. */
   random(): number;
 }

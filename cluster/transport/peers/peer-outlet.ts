@@ -1,4 +1,4 @@
-import type { TransferWord } from "../../snapshots/transfer/transfer-word.ts";
+import type { TransferMessage } from "../../snapshots/transfer/transfer-messages.ts";
 import type { Message } from "../../raft/message.ts";
 import { nameOfPeerError, PeerError } from "./peer-error.ts";
 import {
@@ -70,9 +70,9 @@ export class PeerOutlet implements PeerStreamOwner {
   }
 
   /** @returns false when the message is dropped, because too many wait already */
-  transfer(word: TransferWord): boolean {
+  transfer(message: TransferMessage): boolean {
     this.quietTicks = 0;
-    return this.outbox.sendBehind(encodeTransfer(word));
+    return this.outbox.sendBehind(encodeTransfer(message));
   }
 
   flush(): void {

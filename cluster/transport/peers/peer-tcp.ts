@@ -10,7 +10,7 @@ import {
   SILENT_LOGGER,
 } from "../../node/ports.ts";
 import type { Message } from "../../raft/message.ts";
-import type { TransferWord } from "../../snapshots/transfer/transfer-word.ts";
+import type { TransferMessage } from "../../snapshots/transfer/transfer-messages.ts";
 import { differingContracts } from "../../members/contract-editions.ts";
 import { BatchMemory } from "./peer-batch-memory.ts";
 import { PeerCertificates, type PeerTlsFiles } from "./peer-certificates.ts";
@@ -66,7 +66,7 @@ export interface TcpPeersOptions {
   /** Called with a message from another member; its entries' bytes belong to the receiver. */
   readonly onMessage: (message: Message, wallUs: number) => void;
   /** Called with a member's request for a piece of a snapshot, or with the piece. */
-  readonly onTransfer?: (nodeId: number, word: TransferWord) => void;
+  readonly onTransfer?: (nodeId: number, message: TransferMessage) => void;
   /**
    * Called when the connection from a member closed: its process may be dead. No messages arrive until it is connected
    * again.
@@ -266,9 +266,9 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
   }
 
   /** Sends a message about a snapshot, behind all others. It may be dropped: the receiver asks again. */
-  transfer(nodeId: number, word: TransferWord): void {
+  transfer(nodeId: number, message: TransferMessage): void {
     const outlet = this.peers.get(nodeId)?.outlet;
-    if (outlet?.transfer(word) === true) this.flushSoon(outlet);
+    if (outlet?.transfer(message) === true) this.flushSoon(outlet);
   }
 
   private flushSoon(outlet: PeerOutlet): void {
@@ -358,8 +358,8 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
     this.options.onMessage(message, wallUs);
   }
 
-  onTransfer(nodeId: number, word: TransferWord): void {
-    this.options.onTransfer?.(nodeId, word);
+  onTransfer(nodeId: number, message: TransferMessage): void {
+    this.options.onTransfer?.(nodeId, message);
   }
 
   random(): number {

@@ -4,8 +4,8 @@ import { checksum } from "../../checksum.ts";
 import {
   type PieceRequest,
   PIECE_BYTES_MAX,
-  type TransferWord,
-} from "../../snapshots/transfer/transfer-word.ts";
+  type TransferMessage,
+} from "../../snapshots/transfer/transfer-messages.ts";
 import { PeerError } from "./peer-error.ts";
 import { PeerFrameType, writePeerFrameHeader } from "./peer-frame.ts";
 
@@ -22,15 +22,15 @@ export const transferHead = block({
   bodyChecksum: u32("CRC-32 of the piece; 0 without one"),
 });
 
-export function encodeTransfer(word: TransferWord): Uint8Array {
-  const isPiece = word.kind === "piece";
-  const bytes = isPiece ? word.bytes : NO_BYTES;
+export function encodeTransfer(message: TransferMessage): Uint8Array {
+  const isPiece = message.kind === "piece";
+  const bytes = isPiece ? message.bytes : NO_BYTES;
   const frame = new Uint8Array(transferHead.bytes + padded(bytes.byteLength));
   const view = new DataView(frame.buffer);
   transferHead.write(view, 0, {
-    ...word,
+    ...message,
     kind: isPiece ? PIECE : REQUEST,
-    length: isPiece ? bytes.byteLength : word.length,
+    length: isPiece ? bytes.byteLength : message.length,
     bodyChecksum: bytes.byteLength === 0 ? 0 : checksum(bytes),
   });
   frame.set(bytes, transferHead.bytes);
@@ -40,7 +40,7 @@ export function encodeTransfer(word: TransferWord): Uint8Array {
 
 /** Puts a Transfer together: `begin`, the body piece by piece in `take`, then `finish`. */
 export class PeerTransferReader {
-  private word: PieceRequest = NO_WORD;
+  private message: PieceRequest = NO_REQUEST;
   private isPiece = false;
   private bodyChecksum = 0;
   private bytes: Uint8Array = NO_BYTES;
@@ -57,7 +57,7 @@ export class PeerTransferReader {
     this.isPiece = kind === PIECE;
     const expected = this.isPiece ? padded(length) : 0;
     if (bodyBytes !== expected) throw malformed(`its body has ${bodyBytes} bytes, not ${expected}`);
-    this.word = { kind: "request", ...piece };
+    this.message = { kind: "request", ...piece };
     this.bodyChecksum = bodyChecksum;
     this.bytes = this.isPiece && length > 0 ? new Uint8Array(length) : NO_BYTES;
     this.filled = 0;
@@ -71,11 +71,11 @@ export class PeerTransferReader {
   }
 
   /** @throws PeerError when the piece differs from the one that was sent: the receiver has to ask again */
-  finish(): TransferWord {
-    const { word, bytes } = this;
-    if (!this.isPiece) return word;
+  finish(): TransferMessage {
+    const { message, bytes } = this;
+    if (!this.isPiece) return message;
     this.bytes = NO_BYTES;
-    const { index, checksum: snapshot, offset } = word;
+    const { index, checksum: snapshot, offset } = message;
     if (bytes.byteLength > 0 && checksum(bytes) !== this.bodyChecksum) {
       const place = `offset ${offset} of the snapshot at index ${index}`;
       throw new PeerError("PEER_TRANSFER", `the piece at ${place} does not match its checksum`);
@@ -85,7 +85,7 @@ export class PeerTransferReader {
 }
 
 const NO_BYTES = new Uint8Array(0);
-const NO_WORD: PieceRequest = { kind: "request", index: 0, checksum: 0, offset: 0, length: 0 };
+const NO_REQUEST: PieceRequest = { kind: "request", index: 0, checksum: 0, offset: 0, length: 0 };
 
 function malformed(what: string): PeerError {
   return new PeerError("PEER_TRANSFER", `a transfer of a snapshot is malformed: ${what}`);

@@ -1,4 +1,4 @@
-import type { ChannelEvents, EventPlace, KeptEvent } from "../projection.ts";
+import type { ChannelEvents, EventCursor, KeptEvent } from "../projection.ts";
 
 /** Step behind all events of a command. */
 const STEP_LAST = 65_535;
@@ -11,7 +11,7 @@ export function findPlace(
   events: ChannelEvents,
   key: number,
   isEarly: (event: KeptEvent) => boolean,
-): EventPlace {
+): EventCursor {
   const [newest] = events.newest(key);
   let from = 0;
   let to = newest?.position ?? 0;

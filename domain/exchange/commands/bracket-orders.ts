@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import type { Bracket } from "../orders/brackets.ts";
-import { type CoverIds, CoverOrders } from "../trading/cover-orders.ts";
+import { type LegIds, LegPlacement } from "../trading/leg-placement.ts";
 import { type Decoder, RejectionCode, SelfTradePrevention, Side } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import type { OrderEntry, OrdersBehind } from "./order-entry.ts";
@@ -15,21 +15,21 @@ interface Exits {
   readonly takeProfitPriceTicks: number;
   readonly stopPriceTicks: number;
   readonly stopTriggerSide?: Side | undefined;
-  readonly ids: CoverIds;
+  readonly ids: LegIds;
 }
 
 /** Orders behind the entry of a bracket: one takes the profit, the other stops the loss. Cold. */
 export class BracketOrders implements OrdersBehind {
   takeProfitOrderId = 0;
   stopOrderId = 0;
-  private readonly covers: CoverOrders;
+  private readonly legs: LegPlacement;
 
   constructor(
     private readonly trading: Trading,
     entry: OrderEntry,
     private readonly exits: Exits,
   ) {
-    this.covers = new CoverOrders(trading, entry);
+    this.legs = new LegPlacement(trading, entry);
   }
 
   allow(message: Decoder<"PlaceOrder">, _lots: number, market: Market, context: Context): boolean {
@@ -66,7 +66,7 @@ export class BracketOrders implements OrdersBehind {
       bought: 0,
       sold: 0,
     };
-    this.covers.place(bracket, pool.openLots(slot), entryId, market, context, ids);
+    this.legs.place(bracket, pool.openLots(slot), entryId, market, context, ids);
     pool.terms.set(slot, "bracket", ENTRY);
     [, this.takeProfitOrderId, this.stopOrderId] = bracket.orderIds as [number, number, number];
   }

@@ -19,7 +19,7 @@ import type { InnerContext } from "./inner-context.ts";
 import { InnerOrders } from "./inner-orders.ts";
 import type { OrderChanges } from "./order-changes.ts";
 import { BracketOrders } from "./bracket-orders.ts";
-import { EXACT_COVER, WHOLE_QUOTES } from "../exchange-versions.ts";
+import { EXACT_BRACKET_LEGS, WHOLE_QUOTES } from "../exchange-versions.ts";
 import type { OrderEntry } from "./order-entry.ts";
 import { asQuote, isQuote } from "../orders/order-flags.ts";
 import { PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
@@ -157,7 +157,7 @@ export class JointOrders {
 
   /** Places an order and, behind it, two alternatives on the other side: all three, or none. */
   onPlaceBracket(command: Decoder<"PlaceBracket">, context: Context): void {
-    if (context.version < EXACT_COVER) return this.bracket2(command, context);
+    if (context.version < EXACT_BRACKET_LEGS) return this.bracket2(command, context);
     const {
       takeProfitPriceTicks,
       takeProfitClientOrderId,

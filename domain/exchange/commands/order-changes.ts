@@ -71,7 +71,7 @@ export class OrderChanges {
    * `OPEN_ORDERS_MAX`.
    */
   onCancelAllOrders(message: Decoder<"CancelAllOrders">, context: Context): void {
-    const { accounts, markets, worked } = this.trading;
+    const { accounts, markets, algoOrders } = this.trading;
     const { accountId } = message;
     const refusal = accounts.authorize(accountId, context.principalId, context.roles);
     if (refusal !== 0) return context.reject(refusal, accountId);
@@ -79,7 +79,7 @@ export class OrderChanges {
       return context.reject(RejectionCode.UnknownMarket, message.marketId);
     }
     const marketId = message.hasMarketId ? message.marketId : 0;
-    worked.endAll(accountId, marketId, context);
+    algoOrders.endAll(accountId, marketId, context);
     const orderCount = this.cancelOf(
       accountId,
       marketId,
@@ -106,8 +106,8 @@ export class OrderChanges {
    * @returns the number of cancelled orders
    */
   endAll(accountId: number, reason: CancelReason, context: Context, keepsProtection = false): number {
-    const { orders, worked } = this.trading;
-    worked.endAll(accountId, 0, context);
+    const { orders, algoOrders } = this.trading;
+    algoOrders.endAll(accountId, 0, context);
     const { pool } = orders;
     const protects = (slot: number): boolean => hasTerms(pool.flags(slot)) && pool.terms.protects(slot);
     const isMeant = (slot: number): boolean => !keepsProtection || !protects(slot);

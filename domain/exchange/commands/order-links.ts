@@ -2,7 +2,7 @@ import type { Context } from "../../contract/context.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import { type Decoder, OrderStatus, RejectionCode } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
-import { EXACT_COVER } from "../exchange-versions.ts";
+import { EXACT_BRACKET_LEGS } from "../exchange-versions.ts";
 import { hasTerms, statusOf, withTerms } from "../orders/order-flags.ts";
 import type { Trading } from "../trading/trading.ts";
 import { triggersOf } from "../markets/triggers.ts";
@@ -41,7 +41,11 @@ export class OrderLinks {
     if (message.hasAfterOrderId) {
       const slot = pool.find(message.afterOrderId);
       const record = -this.trading.orders.find(message.accountId, message.afterOrderId);
-      if (record > 0 && context.version >= EXACT_COVER && closed.records.market(record) === market.id) {
+      if (
+        record > 0 &&
+        context.version >= EXACT_BRACKET_LEGS &&
+        closed.records.market(record) === market.id
+      ) {
         this.bought = closed.records.executed(record);
         return this.bought > 0 || refuse(message.afterOrderId, context);
       }

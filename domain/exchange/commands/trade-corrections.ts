@@ -23,10 +23,10 @@ export class TradeCorrections {
     if (market === undefined) return context.reject(RejectionCode.UnknownMarket, marketId);
     const trade = trades.find(marketId, tradeId);
     if (trade === undefined) return context.reject(RejectionCode.UnknownTrade, tradeId);
-    const covers = this.coversOf(trade, market);
-    const held = covers.map((slot) => this.release(slot, trade, market));
+    const legs = this.legsOf(trade, market);
+    const held = legs.map((slot) => this.release(slot, trade, market));
     const poor = this.pay(paymentsFor(trade, market));
-    for (const [at, slot] of covers.entries()) this.holdAgain(slot, held[at], market);
+    for (const [at, slot] of legs.entries()) this.holdAgain(slot, held[at], market);
     if (poor !== undefined) return context.reject(RejectionCode.CannotBust, poor);
     trades.forget(marketId, tradeId);
     const { priceTicks, quantityLots } = trade;
@@ -49,11 +49,11 @@ export class TradeCorrections {
   }
 
   /** Lists the open orders that protect the quantity bought in the trade, because they may hold it. */
-  private coversOf({ makerOrderId, takerOrderId }: RecentTrade, { triggers }: Market): number[] {
+  private legsOf({ makerOrderId, takerOrderId }: RecentTrade, { triggers }: Market): number[] {
     const { pool } = this.trading.orders;
     const bought = [makerOrderId, takerOrderId].map((orderId) => {
       const bracket = pool.brackets.of(orderId);
-      return bracket?.orderIds[0] === orderId ? triggers!.coversOf(bracket) : [];
+      return bracket?.orderIds[0] === orderId ? triggers!.legsOf(bracket) : [];
     });
     return bought.flat().filter((slot) => pool.terms.parent(slot) === 0);
   }

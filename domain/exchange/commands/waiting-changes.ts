@@ -27,8 +27,8 @@ export function changeWaiting(
   const { terms } = pool;
   const [accountId, quantity] = [pool.account(slot), message.quantityLots];
   if (accounts.isSuspended(accountId)) return refuse(context, RejectionCode.AccountSuspended, accountId);
-  const isCover = terms.isCover(slot);
-  if (isCover) {
+  const isBracketLeg = terms.isBracketLeg(slot);
+  if (isBracketLeg) {
     // It protects exactly the lots that its entry has bought.
     if (quantity !== pool.quantity(slot)) {
       return refuse(context, RejectionCode.BadQuantity, pool.quantity(slot));
@@ -44,7 +44,7 @@ export function changeWaiting(
   const costPrice = price || triggerPrice;
   const notional = market.notionalOf(costPrice, quantity);
   const isAllowed =
-    (isCover || costPrice === 0 || allowNotional(notional, notional, market, context)) &&
+    (isBracketLeg || costPrice === 0 || allowNotional(notional, notional, market, context)) &&
     rules.allowPosition(accountId, pool.side(slot), quantity - pool.quantity(slot), market, context);
   if (!isAllowed) return false;
   // An order that is linked to another one holds its amount when its turn comes.
@@ -62,7 +62,7 @@ export function changeWaiting(
   if (message.hasTrailsFromPriceTicks) terms.set(slot, "trailsFrom", message.trailsFromPriceTicks);
   terms.set(slot, "waitsFrom", market.tradeId);
   triggers.add(slot);
-  const bracket = isCover ? pool.brackets.of(pool.idOf(slot)) : undefined;
+  const bracket = isBracketLeg ? pool.brackets.of(pool.idOf(slot)) : undefined;
   if (bracket !== undefined && terms.trigger(slot) > 0) bracket.stopPriceTicks = triggerPrice;
   settlement.keep(slot, market, settlement.needFor(slot, market, remaining));
   return true;

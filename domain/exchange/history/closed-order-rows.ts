@@ -1,6 +1,6 @@
-import { cursorOf, limitOf, type PageQuery, pagePlaceOf } from "../../contract/history-page.ts";
+import { cursorOf, limitOf, type PageQuery, pageCursorOf } from "../../contract/history-page.ts";
 import type { Context } from "../../contract/context.ts";
-import type { ChannelEvents, EventPlace, History, KeptEvent } from "../../contract/projection.ts";
+import type { ChannelEvents, EventCursor, History, KeptEvent } from "../../contract/projection.ts";
 import { type Decoder, decoders } from "../exchange-messages.ts";
 import { type FollowedOrder, followOrders } from "./followed-orders.ts";
 
@@ -52,14 +52,14 @@ export function readClosedOrders(
 ): ClosedOrderPage | undefined {
   const pageSize = limitOf(query, context);
   if (pageSize === undefined) return undefined;
-  const before = pagePlaceOf(history, query, context);
+  const before = pageCursorOf(history, query, context);
   if (before === "rejected") return undefined;
   const toUs = query.hasToUs ? query.toUs : Infinity;
   const fromUs = query.hasFromUs ? query.fromUs : 0;
   const closings: Closing[] = [];
   const unfinished = new Set<number>();
-  let begin: EventPlace | undefined;
-  let last: EventPlace | undefined;
+  let begin: EventCursor | undefined;
+  let last: EventCursor | undefined;
   let cursor: string | undefined;
   let read = 0;
   for (const event of events.newest(accountId, before)) {

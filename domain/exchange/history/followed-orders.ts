@@ -1,4 +1,4 @@
-import type { ChannelEvents, EventPlace, KeptEvent } from "../../contract/projection.ts";
+import type { ChannelEvents, EventCursor, KeptEvent } from "../../contract/projection.ts";
 import { pascal } from "../../contract/schema/names.ts";
 import { type CancelReason, decoders, type Message, OrderStatus } from "../exchange-messages.ts";
 import { evolve, isClosed, type LivingOrder, type OrderEvent } from "../order-life.ts";
@@ -55,7 +55,7 @@ export function followOrders(
   events: ChannelEvents,
   accountId: number,
   orderIds: readonly number[],
-  from: EventPlace,
+  from: EventCursor,
   eventsMax: number,
 ): FollowedOrder[] {
   const orders = new Map<number, Followed>(

@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { findPlace } from "../../contract/values/find-place.ts";
-import { cursorOf, limitOf, pagePlaceOf } from "../../contract/history-page.ts";
-import type { ChannelEvents, EventPlace, History } from "../../contract/projection.ts";
+import { cursorOf, limitOf, pageCursorOf } from "../../contract/history-page.ts";
+import type { ChannelEvents, EventCursor, History } from "../../contract/projection.ts";
 import type { Decoder } from "../exchange-history-messages.ts";
 import { decoders } from "../exchange-messages.ts";
 import { type FollowedOrder, followOrders } from "./followed-orders.ts";
@@ -29,19 +29,19 @@ export function readPlacedOrders(
 ): PlacedOrderPage | undefined {
   const pageSize = limitOf(query, context);
   if (pageSize === undefined) return undefined;
-  const place = pagePlaceOf(history, query, context);
+  const place = pageCursorOf(history, query, context);
   if (place === "rejected") return undefined;
   const { accountId, marketId, hasFromUs: isFromStart } = query;
   const fromUs = isFromStart ? query.fromUs : 0;
   const toUs = query.hasToUs ? query.toUs : Infinity;
-  const begin = (): EventPlace => findPlace(events, accountId, ({ timeUs }) => timeUs < fromUs);
+  const begin = (): EventCursor => findPlace(events, accountId, ({ timeUs }) => timeUs < fromUs);
   const read = isFromStart
     ? events.oldest(accountId, query.hasCursor ? place : begin())
     : events.newest(accountId, place);
 
   const orderIds: number[] = [];
-  let oldest: EventPlace | undefined;
-  let last: EventPlace | undefined;
+  let oldest: EventCursor | undefined;
+  let last: EventCursor | undefined;
   let cursor: string | undefined;
   let readCount = 0;
   for (const event of read) {

@@ -8,7 +8,7 @@ import { NO_BID, NO_OFFER } from "./price-ladder.ts";
 import { TriggerQueue } from "./trigger-queue.ts";
 
 /**
- * Reasons that end one of two cover orders and leave the other one open. Cover orders protect the quantity
+ * Reasons that end one of two bracket legs and leave the other one open. Bracket legs protect the quantity
  * that an entry has bought.
  */
 const FAILURES: readonly number[] = [
@@ -63,12 +63,12 @@ export class Triggers {
   readonly ended: number[] = [];
   readonly released: number[] = [];
   /**
-   * Cover orders, by slot, with the change of the quantity that they protect, in lots; 0 for an order whose
+   * Bracket legs, by slot, with the change of the quantity that they protect, in lots; 0 for an order whose
    * partner has ended.
    */
   readonly changed: Map<number, number> = new Map<number, number>();
-  /** Brackets that have a quantity to protect again, and no cover order. */
-  readonly uncovered: Set<Bracket> = new Set<Bracket>();
+  /** Brackets that have a quantity to protect again, and no bracket leg. */
+  readonly unprotected: Set<Bracket> = new Set<Bracket>();
 
   /** @param onWatching called when the first order begins to go by the book, and when the last one ends */
   constructor(pool: OrderPool, onWatching: () => void = () => undefined) {
@@ -90,8 +90,8 @@ export class Triggers {
   }
   /** True if linked orders have a change to follow. */
   get hasLinks(): boolean {
-    const { changed, ended, released, uncovered } = this;
-    return changed.size > 0 || uncovered.size > 0 || ended.length > 0 || released.length > 0;
+    const { changed, ended, released, unprotected } = this;
+    return changed.size > 0 || unprotected.size > 0 || ended.length > 0 || released.length > 0;
   }
   /** A waiting order; 0 if there is none. */
   get any(): number {
@@ -143,11 +143,11 @@ export class Triggers {
     this.setPrices();
   }
 
-  /** Handles a trade of an order with terms: its alternative ends, and its cover orders grow. */
+  /** Handles a trade of an order with terms: its alternative ends, and its bracket legs grow. */
   onTraded(slot: number, lots: number): void {
     const { terms } = this.pool;
     if (terms.isOfBracket(slot)) this.onExecuted(this.pool.idOf(slot), lots);
-    if (!terms.isCover(slot)) this.part(slot);
+    if (!terms.isBracketLeg(slot)) this.part(slot);
   }
 
   /**
@@ -161,16 +161,16 @@ export class Triggers {
     if (orderId === bracket.orderIds[0]) bracket.bought += lots;
     else bracket.sold += lots;
     const left = leftOf(bracket);
-    const covers = this.coversOf(bracket);
-    for (const slot of covers) {
+    const legs = this.legsOf(bracket);
+    for (const slot of legs) {
       // The order that sells has already lost these lots.
       if (lots < 0 || this.pool.idOf(slot) !== orderId) this.change(slot, left - before);
     }
-    if (covers.length === 0 && left > 0) this.uncovered.add(bracket);
+    if (legs.length === 0 && left > 0) this.unprotected.add(bracket);
   }
 
-  /** Lists the slots of a bracket's open cover orders. */
-  coversOf({ orderIds }: Bracket): number[] {
+  /** Lists the slots of a bracket's open bracket legs. */
+  legsOf({ orderIds }: Bracket): number[] {
     const slots = orderIds
       .slice(1)
       .slice(-2)
@@ -192,11 +192,11 @@ export class Triggers {
   onClosed(slot: number, isFilled: boolean, bought: number): void {
     const { pool } = this;
     const { terms } = pool;
-    if (terms.isCover(slot)) this.onCoverClosed(slot, isFilled);
+    if (terms.isBracketLeg(slot)) this.onLegClosed(slot, isFilled);
     else this.part(slot);
     if (!terms.isParent(slot)) return;
     for (const child of this.children.get(slot) ?? []) {
-      if (terms.isCover(child)) {
+      if (terms.isBracketLeg(child)) {
         if ((this.changed.get(child) ?? 0) === 0) this.ended.push(child); // Otherwise the order is released for the bought quantity.
       } else if (isFilled || (bought > 0 && pool.side(child) !== pool.side(slot))) {
         this.released.push(child);
@@ -205,12 +205,12 @@ export class Triggers {
     }
   }
 
-  /** Notes by how many lots the quantity that a cover order protects has changed. */
+  /** Notes by how many lots the quantity that a bracket leg protects has changed. */
   change(slot: number, lots: number): void {
     this.changed.set(slot, (this.changed.get(slot) ?? 0) + lots);
   }
 
-  /** Ends the entry of a bracket when a cover order ends the position, so that the entry buys no more. */
+  /** Ends the entry of a bracket when a bracket leg ends the position, so that the entry buys no more. */
   endEntry(slot: number): void {
     const bracket = this.brackets.of(this.pool.idOf(slot));
     const entry = bracket === undefined ? 0 : this.pool.find(bracket.orderIds[0]);
@@ -231,7 +231,7 @@ export class Triggers {
   }
 
   /**
-   * Separates a cover order that has nothing left to protect, or that cannot: the other one goes on alone.
+   * Separates a bracket leg that has nothing left to protect, or that cannot: the other one goes on alone.
    * Without another one, the entry ends.
    */
   leave(slot: number): void {
@@ -240,8 +240,8 @@ export class Triggers {
     else this.change(partner, 0);
   }
 
-  /** Handles the end of a cover order. If the client has ended it, the other one ends, too. */
-  private onCoverClosed(slot: number, isFilled: boolean): void {
+  /** Handles the end of a bracket leg. If the client has ended it, the other one ends, too. */
+  private onLegClosed(slot: number, isFilled: boolean): void {
     const { pool } = this;
     const bracket = this.brackets.of(pool.idOf(slot));
     if (bracket !== undefined && pool.price(slot) > 0) bracket.takeProfitPriceTicks = pool.price(slot);

@@ -5,7 +5,7 @@ import type { SelfTradePrevention, Side } from "../exchange-messages.ts";
 export const bracketFields = {
   accountId: number,
   marketId: number,
-  /** Side of the cover orders. */
+  /** Side of the bracket legs. */
   side: oneOf<Side>(),
   selfTradePrevention: oneOf<SelfTradePrevention>(),
   stopPriceTicks: number,
@@ -16,12 +16,12 @@ export const bracketFields = {
   /** Bought lots, without those of busted trades. */
   bought: number,
   sold: number,
-  /** Ids of the entry, then of all its cover orders, of which the last two may be open. */
+  /** Ids of the entry, then of all its bracket legs, of which the last two may be open. */
   orderIds: numbers("orderId", "ordersCount"),
 };
 
 /**
- * An entry and its cover orders, which protect the lots that it has bought: a limit order takes the profit,
+ * An entry and its bracket legs, which protect the lots that it has bought: a limit order takes the profit,
  * and a stop limits the loss.
  */
 export type Bracket = StateOf<typeof bracketFields>;

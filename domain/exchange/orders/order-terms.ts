@@ -21,7 +21,7 @@ export const termNames3: readonly TermName[] = [...termNames, ...laterNames];
 
 /** Values of `bracket`. */
 export const ENTRY = 1;
-export const COVER = 2;
+export const BRACKET_LEG = 2;
 
 /**
  * Terms of the few orders that have any, such as triggers and hidden lots. They have memory of their own,
@@ -82,17 +82,17 @@ export class OrderTerms {
   validFor(slot: number): number {
     return this.ints[(slot << 4) + 10];
   }
-  /** True if the order is the entry of a bracket, or one of its cover orders. */
+  /** True if the order is the entry of a bracket, or one of its bracket legs. */
   isOfBracket(slot: number): boolean {
     return this.ints[(slot << 4) + 11] !== 0;
   }
   /** True if the order protects the quantity that another one has bought. */
-  isCover(slot: number): boolean {
-    return this.ints[(slot << 4) + 11] === COVER;
+  isBracketLeg(slot: number): boolean {
+    return this.ints[(slot << 4) + 11] === BRACKET_LEG;
   }
   /** True for an order that protects a position: one with a trigger or a link, but not the entry of a bracket. */
   protects(slot: number): boolean {
-    if (this.isOfBracket(slot)) return this.isCover(slot);
+    if (this.isOfBracket(slot)) return this.isBracketLeg(slot);
     return this.trigger(slot) > 0 || this.partner(slot) !== 0 || this.parent(slot) !== 0;
   }
   /** Lower 32 bits of the market's last trade id when the order began to wait for its trigger. */

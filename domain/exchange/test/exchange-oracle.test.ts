@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { exchangeContract } from "../exchange-contract.ts";
 import { builtInRejections } from "../../contract/contract.ts";
 import { CancelReason, OrderType, SelfTradePrevention, TimeInForce, Validity } from "../exchange-messages.ts";
-import { workedOrderCommands, workedOrderRejections } from "../worked-orders/worked-order-messages.ts";
+import { algoOrderCommands, algoOrderRejections } from "../algo-orders/algo-order-messages.ts";
 import { CoverageCount } from "./coverage-count.ts";
 import { OracleRun } from "./exchange-oracle.ts";
 import { drawBusyCommand, drawCommand } from "./oracle-commands.ts";
@@ -58,7 +58,7 @@ test("the random commands cover all features", () => {
     "CancelAllAfter",
     "CancelOnDisconnect",
     "ConnectionLost",
-    ...Object.keys({ ...workedOrderCommands, ...workedOrderRejections }),
+    ...Object.keys({ ...algoOrderCommands, ...algoOrderRejections }),
   ];
   const reasonsNotDrawn = ["Refused", "NotRenewed", "Disconnected"];
   const byCluster: string[] = Object.keys(builtInRejections).filter((name) => name !== "Forbidden");

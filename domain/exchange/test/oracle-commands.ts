@@ -469,7 +469,7 @@ function drawAmendment(draw: Draw, order: NaiveOrder | undefined, now: number): 
     amendment["expiresAtUs"] = draw.once(20) ? now : now + 1 + draw.below(300);
   }
   if (order?.waiting === true ? draw.below(3) > 0 : draw.once(40)) {
-    if (order?.isCover === true && !draw.once(8)) amendment["quantityLots"] = order.quantity;
+    if (order?.isBracketLeg === true && !draw.once(8)) amendment["quantityLots"] = order.quantity;
     const isTrailing = order !== undefined && order.trailing > 0;
     if (isTrailing !== draw.once(10)) amendment["trailingTicks"] = draw.below(6);
     else amendment["triggerPriceTicks"] = drawPrice(draw, wide);

@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { CancelReason, encoders, Liquidity, OrderStatus, SelfTradePrevention } from "../exchange-messages.ts";
 import type { AccountTerms } from "../orders/account-terms.ts";
-import { EXACT_COVER, FILLS_IN_ANSWERS, PAGES_OF_ACCOUNTS } from "../exchange-versions.ts";
+import { EXACT_BRACKET_LEGS, FILLS_IN_ANSWERS, PAGES_OF_ACCOUNTS } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import type { MarketData } from "../output/market-data.ts";
 import { BUY } from "../markets/order-book.ts";
@@ -23,7 +23,7 @@ const noBid: number = NO_BID;
 const noOffer: number = NO_OFFER;
 const makerFee: number = MAKER_FEE;
 const takerFee: number = TAKER_FEE;
-const exactCover: number = EXACT_COVER;
+const exactBracketLegs: number = EXACT_BRACKET_LEGS;
 const { Maker, Taker } = Liquidity;
 const { Cancelled, Filled, PartlyFilled, Waiting } = OrderStatus;
 const { MatchLimit, SelfTrade } = CancelReason;
@@ -227,7 +227,7 @@ export class Matching {
     pool.setRemaining(slot, 0);
     if (status !== Cancelled) pool.setCloseReason(slot, 0);
     if (hasTerms(pool.flags(slot)) && market.triggers !== undefined) {
-      const bought = context.version >= exactCover ? pool.executed(slot) : 0;
+      const bought = context.version >= exactBracketLegs ? pool.executed(slot) : 0;
       market.triggers.onClosed(slot, status === Filled, bought);
     }
     pool.setFlags(slot, withStatus(pool.flags(slot), status));

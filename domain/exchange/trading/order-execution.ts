@@ -117,5 +117,5 @@ export function boundOf(side: number, { book, highestTrade, lowestTrade }: Marke
  * the next trade.
  */
 function isStanding(pool: OrderPool, slot: number): boolean {
-  return hasTerms(pool.flags(slot)) && pool.terms.isCover(slot) && pool.terms.trigger(slot) > 0;
+  return hasTerms(pool.flags(slot)) && pool.terms.isBracketLeg(slot) && pool.terms.trigger(slot) > 0;
 }

@@ -36,7 +36,7 @@ export type Refusals = Pick<Context, "reject" | "version"> & {
    * True for an order that ends a position. The position may have any size, so the market's bounds of the
    * notional do not apply.
    */
-  readonly isCover?: boolean;
+  readonly isBracketLeg?: boolean;
 };
 
 /**
@@ -319,7 +319,7 @@ export function isResting(timeInForce: TimeInForce): boolean {
 export function allowNotional(least: number, most: number, market: Market, refusals: Refusals): boolean {
   const { minimumNotional, maximumNotional } = market.rules;
   if (least >= minimumNotional && most <= maximumNotional) return true;
-  if (refusals.isCover === true) return true;
+  if (refusals.isBracketLeg === true) return true;
   const bound = least < minimumNotional ? minimumNotional : maximumNotional;
   return refuse(refusals, RejectionCode.BadNotional, bound);
 }

@@ -19,7 +19,7 @@ import { OrderRules } from "./order-rules.ts";
 import { Orders } from "../orders/orders.ts";
 import { Settlement } from "./settlement.ts";
 import { TriggeredOrders } from "./triggered-orders.ts";
-import { WorkedOrders } from "../worked-orders/worked-orders.ts";
+import { AlgoOrders } from "../algo-orders/algo-orders.ts";
 
 /** Parts of the exchange that all code for orders shares. */
 export class Trading {
@@ -31,7 +31,7 @@ export class Trading {
   /** Connections whose loss cancels the orders of an account, by account. */
   readonly connections: Map<number, Connection> = new Map<number, Connection>();
   readonly orders: Orders;
-  readonly worked: WorkedOrders;
+  readonly algoOrders: AlgoOrders;
   readonly rules: OrderRules;
   readonly settlement: Settlement;
   readonly events: OrderEvents;
@@ -49,7 +49,7 @@ export class Trading {
     const { memory } = accounts;
     this.orders = new Orders(limits, memory);
     const { pool } = this.orders;
-    this.worked = new WorkedOrders(pool, limits.workedOrdersMax);
+    this.algoOrders = new AlgoOrders(pool, limits.workedOrdersMax);
     this.markets = new Markets(limits, pool, memory);
     this.trades = new RecentTrades(pool, limits.tradesMax, memory);
     this.rules = new OrderRules(this.orders, limits, accounts, this.terms);

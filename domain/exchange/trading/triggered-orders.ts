@@ -8,7 +8,7 @@ import {
   TimeInForce,
 } from "../exchange-messages.ts";
 import { withoutFee } from "./conditional-rules.ts";
-import { Covers } from "./covers.ts";
+import { BracketLegs } from "./bracket-legs.ts";
 import { PHASED_TRIGGERS, STANDING_PRICE } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
 import { BUY } from "../markets/order-book.ts";
@@ -28,12 +28,12 @@ import type { Trading } from "./trading.ts";
  */
 export class TriggeredOrders {
   private readonly trading: Trading;
-  private readonly covers: Covers;
+  private readonly legs: BracketLegs;
   private readonly triggersGoOn = new encoders.TriggersGoOn();
 
   constructor(trading: Trading) {
     this.trading = trading;
-    this.covers = new Covers(trading);
+    this.legs = new BracketLegs(trading);
   }
 
   /**
@@ -59,20 +59,20 @@ export class TriggeredOrders {
 
   /**
    * Cancels orders whose alternative has traded, lets orders that waited for another one wait for their own
-   * trigger, and adjusts cover orders to the bought quantity.
+   * trigger, and adjusts bracket legs to the bought quantity.
    */
   private settleLinks(market: Market, context: Context): void {
     const { pool } = this.trading.orders;
     const triggers = market.triggers!;
-    const { changed, ended, released, uncovered } = triggers;
+    const { changed, ended, released, unprotected } = triggers;
     while (triggers.hasLinks) {
       for (const [slot, lots] of changed) {
         changed.delete(slot);
-        this.covers.follow(slot, lots, market, context);
+        this.legs.follow(slot, lots, market, context);
       }
-      for (const bracket of uncovered) {
-        uncovered.delete(bracket);
-        this.covers.protectAgain(bracket, market, context);
+      for (const bracket of unprotected) {
+        unprotected.delete(bracket);
+        this.legs.protectAgain(bracket, market, context);
       }
       for (let slot = ended.shift(); slot !== undefined; slot = ended.shift()) {
         if (pool.market(slot) === 0) continue; // The order was closed for another reason.
@@ -91,7 +91,7 @@ export class TriggeredOrders {
     const { pool } = orders;
     matching.withdraw(slot, market, context);
     if (pool.terms.trigger(slot) > 0) {
-      if (pool.terms.isCover(slot)) market.triggers!.endEntry(slot); // Otherwise the order would meet the entry in the book.
+      if (pool.terms.isBracketLeg(slot)) market.triggers!.endEntry(slot); // Otherwise the order would meet the entry in the book.
       market.triggers!.part(slot);
       this.settleLinks(market, context); // The alternative releases its hold.
     }
@@ -99,7 +99,7 @@ export class TriggeredOrders {
     pool.setFlags(slot, withStatus(pool.flags(slot), status));
     events.triggered(slot, context);
     status = OrderStatus.Cancelled;
-    const isOwned = !pool.terms.isCover(slot) || this.sellsWhatIsOwned(slot, market);
+    const isOwned = !pool.terms.isBracketLeg(slot) || this.sellsWhatIsOwned(slot, market);
     if (isOwned && this.isAllowed(slot, market, context) && this.holdsEnough(slot, market)) {
       status = execution.run(slot, market, rules.limit, context);
     } else {
@@ -108,7 +108,7 @@ export class TriggeredOrders {
     }
     if (status === OrderStatus.Waiting) {
       market.triggers!.goByTrades(slot, market.lastPrice);
-      this.covers.waitAgain(slot, market, context);
+      this.legs.waitAgain(slot, market, context);
     }
     if (status === OrderStatus.Filled || status === OrderStatus.Cancelled) {
       matching.close(slot, market, status, context);
@@ -116,7 +116,7 @@ export class TriggeredOrders {
   }
 
   /**
-   * Reduces a cover order to the lots that the account still owns, because another order may have sold some.
+   * Reduces a bracket leg to the lots that the account still owns, because another order may have sold some.
    * @returns false if there are none
    */
   private sellsWhatIsOwned(slot: number, { rules }: Market): boolean {
@@ -141,7 +141,7 @@ export class TriggeredOrders {
     const accountId = pool.account(slot);
     const side = pool.side(slot);
     const quantity = pool.remaining(slot);
-    const refusals = { version, reject: () => undefined, isCover: pool.terms.isCover(slot) };
+    const refusals = { version, reject: () => undefined, isBracketLeg: pool.terms.isBracketLeg(slot) };
     if (accounts.isSuspended(accountId)) return false;
     if (!rules.allowPosition(accountId, side, quantity, market, refusals)) return false;
     if (typeOf(flags) === OrderType.Limit) {

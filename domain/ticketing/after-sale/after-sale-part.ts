@@ -11,7 +11,7 @@ import {
 } from "../messages/ticketing-fields.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { buyers, organisers } from "../ticketing-roles.ts";
-import { WAYS_BACK } from "../ticketing-versions.ts";
+import { REFUND_METHODS } from "../ticketing-versions.ts";
 
 const ticketId = id("the ticket");
 const newShowId = u32("the show that the new seats are for");
@@ -22,15 +22,15 @@ const refundedAmount = u53("amount that the customer gets back", "minor units");
 const tickets = group(seatsPerHoldMax, "tickets of one account and show, in any order", { ticketId });
 
 const cardToken = since(
-  WAYS_BACK,
+  REFUND_METHODS,
   optional(ascii(40, "token of the customer's card at the payment service; absent without a card")),
 );
 const isByCard = since(
-  WAYS_BACK,
+  REFUND_METHODS,
   optional(bool("true if the customer pays at the window's card terminal; absent for cash")),
 );
 const paymentId = since(
-  WAYS_BACK,
+  REFUND_METHODS,
   optional(id("the requested payment: the tickets change when the payment service has the money")),
 );
 
@@ -59,7 +59,7 @@ export const afterSalePart = addedIn(2, {
         cardToken,
         isByCard,
         difference: since(
-          WAYS_BACK,
+          REFUND_METHODS,
           optional(
             i53("difference in price that the customer expects, below 0 for money back", "minor units"),
           ),
@@ -105,7 +105,7 @@ export const afterSalePart = addedIn(2, {
     },
     ExchangePrice: {
       id: 333,
-      since: WAYS_BACK,
+      since: REFUND_METHODS,
       doc: "Returns the difference in price if tickets were exchanged for these places now. The places may be taken.",
       roles: buyers,
       reply: "ExchangePriceDetails",
@@ -115,7 +115,7 @@ export const afterSalePart = addedIn(2, {
   replies: {
     ExchangePriceDetails: {
       id: 334,
-      since: WAYS_BACK,
+      since: REFUND_METHODS,
       doc: "The difference in price of an exchange.",
       fields: { paidAmount, refundedAmount },
     },

@@ -1,7 +1,7 @@
 import { key, list, number, StoredEntity, text } from "../../contract/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
 import type { PaymentsCopy } from "../payments/payment-book.ts";
-import { storedSeries } from "../series/series-desk.ts";
+import { storedSeries } from "../series/series-handlers.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { WIDER_STATE } from "../ticketing-versions.ts";
 

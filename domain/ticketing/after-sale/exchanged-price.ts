@@ -46,7 +46,7 @@ interface PriceParts {
 /**
  * Calculates what each ticket costs more at another place, below 0 if it costs less. Fees stay.
  *
- * @returns undefined if a ticket's price type has no price there: `office.change` has the reason
+ * @returns undefined if a ticket's price type has no price there: `change` has the reason
  */
 export function exchangedDifferences(
   { change, tickets }: PriceParts,

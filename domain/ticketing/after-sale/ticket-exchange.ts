@@ -17,18 +17,18 @@ import {
 } from "../ticketing-messages.ts";
 import { noPlaces, type Payment, type PaymentBook } from "../payments/payment-book.ts";
 import { type Charge, divide, rebook, type TicketCharges } from "../payments/ticket-charges.ts";
-import { WAYS_BACK } from "../ticketing-versions.ts";
+import { REFUND_METHODS } from "../ticketing-versions.ts";
 import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
-import type { MailDesk } from "../mails/mail-desk.ts";
+import type { EmailHandlers } from "../emails/email-handlers.ts";
 import type { PaymentRequests } from "../payments/payment-requests.ts";
 import type { TicketCosts } from "./ticket-costs.ts";
 import type { HoldChecks } from "../holds/hold-checks.ts";
-import type { HoldDesk } from "../holds/hold-desk.ts";
+import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
 import type { ReceiptBook } from "../books/receipt-book.ts";
 import type { TicketMoney } from "../payments/ticket-money.ts";
 import type { Permissions } from "../office/permissions.ts";
 import type { OfficeEvents } from "../office/office-events.ts";
-import type { WaitingListDesk } from "../fairness/waiting-list-desk.ts";
+import type { WaitingListHandlers } from "../fairness/waiting-list-handlers.ts";
 
 interface Parts {
   readonly accounts: Accounts;
@@ -42,11 +42,11 @@ interface Parts {
   readonly change: OfficeChange;
   readonly permissions: Permissions;
   readonly receipts: ReceiptBook;
-  readonly mailDesk: MailDesk;
+  readonly emailHandlers: EmailHandlers;
   readonly events: OfficeEvents;
   readonly checks: HoldChecks;
-  readonly holdDesk: HoldDesk;
-  readonly waitingListDesk: WaitingListDesk;
+  readonly holdLifecycle: HoldLifecycle;
+  readonly waitingListHandlers: WaitingListHandlers;
   readonly money: TicketMoney;
   readonly paymentRequests: PaymentRequests;
 }
@@ -58,7 +58,7 @@ interface Parts {
 export class TicketExchange {
   constructor(private readonly parts: Parts) {}
 
-  /** Charges of the exchanged tickets, and the way of the last additional payment. */
+  /** Charges of the exchanged tickets, and the method of the last additional payment. */
   private booked: readonly (readonly Charge[])[] = [];
   private source: Charge | undefined = undefined;
   /** Charges for the receipts, without fees: those of the old places, and those of the new ones. */
@@ -85,12 +85,12 @@ export class TicketExchange {
     this.release(selected);
     const code =
       this.check(selected, wanted, context) ||
-      (context.version >= WAYS_BACK
+      (context.version >= REFUND_METHODS
         ? this.pay(selected, wanted, this.sourceOf(selected, payment.isByCard), context, payment.difference)
         : this.settle(selected, wanted, context));
     if (code !== 0) {
       this.occupy(selected);
-      const isByCard = context.version >= WAYS_BACK && !checks.isForHouse;
+      const isByCard = context.version >= REFUND_METHODS && !checks.isForVenue;
       if (code === RejectionCode.InsufficientFunds && isByCard) {
         this.requestPayment(selected, wanted, payment.cardToken ?? "", context);
         return undefined;
@@ -120,7 +120,7 @@ export class TicketExchange {
     cardToken: string,
     context: Context,
   ): void {
-    const { change, checks, holdDesk, holds, payments, paymentRequests, events } = this.parts;
+    const { change, checks, holdLifecycle, holds, payments, paymentRequests, events } = this.parts;
     const amount = change.paidAmount;
     const underWay = payments.underWayForTicket(ticketIds[0], accountId);
     if (underWay !== undefined) return context.reject(RejectionCode.PaymentUnderWay, underWay);
@@ -130,7 +130,7 @@ export class TicketExchange {
     const free = seats.filter((seat) => !ticketIds.includes(show.owner[seat]));
     const isHeld = area !== noSection || free.length > 0;
     const count = ticketIds.length;
-    const slot = isHeld ? holdDesk.holdForExchange(show, accountId, area, free, count, context) : noSlot;
+    const slot = isHeld ? holdLifecycle.holdForExchange(show, accountId, area, free, count, context) : noSlot;
     const place = {
       ...noPlaces,
       holdId: isHeld ? holds.id[slot] : 0,
@@ -155,17 +155,17 @@ export class TicketExchange {
 
   /** Ends the hold of an exchange whose payment has an outcome. */
   giveUp({ exchangedIds, places }: Payment, context: Context): void {
-    const { holds, holdDesk, change, events } = this.parts;
+    const { holds, holdLifecycle, change, events } = this.parts;
     const slot = exchangedIds.length === 0 ? noSlot : holds.find(places[0].holdId);
     if (slot === noSlot || holds.status[slot] !== HoldStatus.Pending) return;
-    holdDesk.voidHold(slot, context);
+    holdLifecycle.voidHold(slot, context);
     events.seats(context);
     events.hold(change.slot, context);
   }
 
   /** Exchanges the tickets of a payment. @returns false if they or the new places are not available any more */
   carryOut({ exchangedIds, accountId, places }: Payment, charge: Charge, context: Context): boolean {
-    const { shows, tickets, checks, change, waitingListDesk } = this.parts;
+    const { shows, tickets, checks, change, waitingListHandlers } = this.parts;
     const [{ showId, area, seats, priceList }] = places;
     const show = shows.get(showId);
     const from = shows.get(tickets.showOf(exchangedIds[0]));
@@ -177,7 +177,7 @@ export class TicketExchange {
     if (show === undefined || from === undefined || !areThere) return false;
     const selected = { ticketIds: exchangedIds, accountId, show: from };
     const wanted = { show, area, seats: Int32Array.from(seats), priceList };
-    checks.isForHouse = true; // The customer's limits were checked at the request.
+    checks.isForVenue = true; // The customer's limits were checked at the request.
     this.release(selected);
     const code = this.check(selected, wanted, context) || this.pay(selected, wanted, charge, context);
     if (code !== 0) {
@@ -187,7 +187,7 @@ export class TicketExchange {
     change.paidAmount = charge.amount;
     this.publishFreed(selected, context);
     this.move(selected, wanted, context);
-    waitingListDesk.offerFreed(from, context);
+    waitingListHandlers.offerFreed(from, context);
     return true;
   }
 
@@ -199,7 +199,7 @@ export class TicketExchange {
       const at = tickets.rowOf(ticketId);
       if (page.seat[at] !== noSeat) show.freeSeats(Int32Array.of(page.seat[at]), 1);
       else {
-        show.areaSold[page.section[at]]--;
+        show.generalAdmissionSold[page.section[at]]--;
         show.sectionFree[page.section[at]]++;
       }
       if ((page.flags[at] & TicketFlag.ByOffice) === 0) show.countSeats(accountId, -1);
@@ -215,7 +215,7 @@ export class TicketExchange {
       const show = shows.get(page.showId[at])!;
       if (page.seat[at] !== noSeat) show.restoreSold(page.seat[at], ticketId);
       else {
-        show.areaSold[page.section[at]]++;
+        show.generalAdmissionSold[page.section[at]]++;
         show.sectionFree[page.section[at]]--;
       }
       if ((page.flags[at] & TicketFlag.ByOffice) === 0) show.countSeats(accountId, 1);
@@ -249,21 +249,25 @@ export class TicketExchange {
     return free < count ? change.refuse(RejectionCode.SoldOut, Math.max(0, free)) : 0;
   }
 
-  /** Finds the way by which a customer pays a higher price: from the account, or in cash or by card at the window. */
+  /**
+   * Finds the payment method by which a customer pays a higher price: from the account, or in cash or by card at the
+   * window.
+   */
   private sourceOf({ ticketIds, accountId, show }: SelectedTickets, isByCard?: boolean): Charge {
     const { accounts, checks, tickets } = this.parts;
-    const ways = ticketIds.map((id) => tickets.refundWayOf(id));
-    const isTerminal = isByCard ?? ways.every((way) => way === RefundWay.Terminal);
-    const hasAccount = ways.includes(RefundWay.Account) && accounts.freeOf(accountId, show.terms.assetId) > 0;
+    const methods = ticketIds.map((id) => tickets.refundMethodOf(id));
+    const isTerminal = isByCard ?? methods.every((way) => way === RefundWay.Terminal);
+    const hasAccount =
+      methods.includes(RefundWay.Account) && accounts.freeOf(accountId, show.terms.assetId) > 0;
     const atWindow = isTerminal ? RefundWay.Terminal : RefundWay.Cash;
-    const way = checks.isForHouse && !hasAccount ? atWindow : RefundWay.Account;
+    const way = checks.isForVenue && !hasAccount ? atWindow : RefundWay.Account;
     return { way, accountId, paymentId: 0, reference: "", amount: 0 };
   }
 
   /**
-   * Pays the difference between the old and the new prices, or pays it back by the ways of the earlier
+   * Pays the difference between the old and the new prices, or pays it back by the method of the earlier
    * payments. Fees stay.
-   * @param source way of an additional payment. With an amount, the difference must be the same.
+   * @param source method of an additional payment. With an amount, the difference must be the same.
    * @param expected difference that the customer expects; undefined if the customer takes any
    */
   private pay(
@@ -315,9 +319,9 @@ export class TicketExchange {
     change.paidAmount = difference;
     change.paidFee = 0;
     change.isPaidOutside =
-      checks.isForHouse &&
+      checks.isForVenue &&
       [RefundWay.Cash, RefundWay.Terminal].some((way) => {
-        return ticketIds.every((id) => tickets.refundWayOf(id) === way);
+        return ticketIds.every((id) => tickets.refundMethodOf(id) === way);
       });
     if (difference === 0) return 0;
     const holder = change.isPaidOutside ? EXTERNAL_ACCOUNT : accountId;
@@ -334,7 +338,7 @@ export class TicketExchange {
   private publishPayment(accountId: number, from: Show, show: Show, context: Context): void {
     const { change, events, receipts } = this.parts;
     const difference = change.paidAmount;
-    if (context.version >= WAYS_BACK) {
+    if (context.version >= REFUND_METHODS) {
       if (difference > 0) events.charged({ ...this.source!, amount: difference }, show, context);
       if (change.paidBack.length > 0) events.paidBack(show, context);
       const [before, after] = this.forReceipts;
@@ -362,7 +366,7 @@ export class TicketExchange {
   }
 
   private move(selected: SelectedTickets, wanted: WantedPlaces, context: Context): void {
-    const { change, tickets, offers, ticketCosts, charges, events, mailDesk } = this.parts;
+    const { change, tickets, offers, ticketCosts, charges, events, emailHandlers } = this.parts;
     const { show, area, seats } = wanted;
     for (const [nth, ticketId] of selected.ticketIds.entries()) {
       const page = tickets.pageOf(ticketId);
@@ -370,7 +374,7 @@ export class TicketExchange {
       const { price, priceList } = exchangedPrice(selected.show, page, at, wanted, nth, context);
       // The payment leaves memory together with its show.
       const isOther = page.showId[at] !== show.terms.id || page.price[at] !== price + page.fee[at];
-      if (context.version >= WAYS_BACK) charges.byTicket.set(ticketId, this.booked[nth]);
+      if (context.version >= REFUND_METHODS) charges.byTicket.set(ticketId, this.booked[nth]);
       else if (isOther && !change.isPaidOutside) tickets.notePaidByAccount(ticketId);
       offers.delete(ticketId); // The offer was for the old place.
       ticketCosts.exchange(ticketId, price + page.fee[at] - page.price[at]);
@@ -404,6 +408,6 @@ export class TicketExchange {
       new encoders.TicketHanded().publish(context).set({ ...handed, ...place });
       events.places(ticketId, 1, context);
     }
-    mailDesk.newCodes(selected.ticketIds, context);
+    emailHandlers.newCodes(selected.ticketIds, context);
   }
 }

@@ -45,7 +45,7 @@ export const invoiceLine = {
   taxAmount: u53("tax contained in the amount: the sum of that of each ticket", "minor units"),
 };
 
-/** Books part of the contract: receipts, invoices, and money that the house owes its guests. */
+/** Books part of the contract: receipts, invoices, and money that the venue owes its guests. */
 export const booksPart = addedIn(BOOKS, {
   enums: {
     PaymentWay: enumeration("u8", {

@@ -24,21 +24,21 @@ export class ReceiptBook {
 
   constructor(private readonly parts: Parts) {}
 
-  /** Issues the receipts of the purchase in `office.change`. */
+  /** Issues the receipts of the purchase in `change`. */
   purchase(context: Context): void {
     if (context.version < BOOKS) return;
     const { change, holds, tickets } = this.parts;
     const { slot, show, paidAmount, paidFee } = change;
     const first = holds.firstTicketId[slot];
     const paymentId = tickets.pageOf(first).paymentId[tickets.rowOf(first)];
-    const way = this.wayOf(tickets.refundWayOf(first), paymentId);
+    const way = this.paymentMethodOf(tickets.refundMethodOf(first), paymentId);
     const accountId = holds.accountId[slot];
     const tax = this.taxOfTickets(first, holds.count[slot], show);
     this.issue(show, accountId, way, paidAmount - paidFee, tax, false, 0, context);
     this.issueForFee(show, accountId, way, paidFee, false, context);
   }
 
-  /** Issues the receipts of the returned tickets in `office.change`, also if the house keeps the whole price. */
+  /** Issues the receipts of the returned tickets in `change`, also if the venue keeps the whole price. */
   returned(show: Show, context: Context): void {
     if (context.version < BOOKS) return;
     const { change, tickets } = this.parts;
@@ -60,13 +60,13 @@ export class ReceiptBook {
       change.paidBack.map(({ amount }, nth) => amount - fees[nth]!),
     );
     for (const [nth, { way, accountId, paymentId, amount }] of change.paidBack.entries()) {
-      const paidBy = this.wayOf(way, paymentId);
+      const paidBy = this.paymentMethodOf(way, paymentId);
       this.issue(show, accountId, paidBy, amount - fees[nth]!, taxes[nth]!, true, kept, context);
       this.issueForFee(show, accountId, paidBy, fees[nth]!, true, context);
       kept = 0;
     }
     const accountId = tickets.accountOf(change.refunded[0].ticketId);
-    this.issue(show, accountId, this.wayOf(change.refundWay, 0), 0, 0, true, kept, context);
+    this.issue(show, accountId, this.paymentMethodOf(change.refundMethod, 0), 0, 0, true, kept, context);
   }
 
   /**
@@ -85,15 +85,24 @@ export class ReceiptBook {
       all.map(({ amount }) => amount),
     );
     for (const [nth, { way, accountId, paymentId, amount }] of all.entries()) {
-      this.issue(show, accountId, this.wayOf(way, paymentId), amount, taxes[nth]!, isRefund, 0, context);
+      this.issue(
+        show,
+        accountId,
+        this.paymentMethodOf(way, paymentId),
+        amount,
+        taxes[nth]!,
+        isRefund,
+        0,
+        context,
+      );
     }
   }
 
   /**
-   * Issues the receipts of a refund that goes back in another way than that of its first receipt: one takes the
+   * Issues the receipts of a refund that goes back by another payment method than that of its first receipt: one takes the
    * money back, the other pays it out.
    */
-  wayChanged(
+  paymentMethodChanged(
     show: Show,
     accountId: number,
     amount: number,
@@ -123,7 +132,7 @@ export class ReceiptBook {
     return sum;
   }
 
-  private wayOf(way: RefundWay, paymentId: number): PaymentWay {
+  private paymentMethodOf(way: RefundWay, paymentId: number): PaymentWay {
     const isByTransfer = way === RefundWay.Card && this.parts.payments.isInvoice(paymentId);
     return isByTransfer ? PaymentWay.Transfer : (way as number as PaymentWay);
   }

@@ -15,13 +15,13 @@ export const contactKeptUs: number = 730 * 86_400_000_000;
 /** Most contacts. The office forgets the oldest one for a new one. */
 const contactsMax = 1_000_000;
 
-/** Names and mail addresses of customers, by account, in the order in which they were given. */
+/** Names and email addresses of customers, by account, in the order in which they were given. */
 export class Contacts {
   readonly byAccount: Map<number, Contact> = new Map();
 
   constructor(private readonly max: number = contactsMax) {}
 
-  /** Finds the accounts of a mail address, the newest last. Reads all contacts. */
+  /** Finds the accounts of an email address, the newest last. Reads all contacts. */
   accountsOf(mail: string): number[] {
     const wanted = mail.toLowerCase();
     return [...this.byAccount].flatMap(([accountId, contact]) =>

@@ -7,7 +7,7 @@ const accountId = u32("the customer's account");
 const name = utf8(100, "name of the customer; may be empty");
 const mail = utf8(254, "mail address of the customer; may be empty");
 
-/** Customers part of the contract: names and mail addresses of customers. */
+/** Customers part of the contract: names and email addresses of customers. */
 export const customersPart = addedIn(CONTACTS, {
   commands: {
     StoreContact: {

@@ -18,7 +18,7 @@ import {
   showsMaxAtFirst,
 } from "../ticketing-limits.ts";
 import { RejectionCode, SalePhase, SaleSwitch } from "../ticketing-messages.ts";
-import { LARGER_HOUSES, REOPENED_SALES, SHARES, TYPED_PRICES } from "../ticketing-versions.ts";
+import { LARGER_VENUES, REOPENED_SALES, SHARES, TYPED_PRICES } from "../ticketing-versions.ts";
 
 /**
  * Charts and shows, as operators set them up. `ChartBuilder` makes the charts. Methods return undefined on
@@ -50,7 +50,7 @@ export class Catalogue {
     const isTaken = this.shows.has(terms.id) || this.pastShowIds.has(terms.id);
     if (isTaken) return refuse(RejectionCode.ShowExists, terms.id);
     const showsMax =
-      version >= LARGER_HOUSES ? this.limits.showsMax : Math.min(this.limits.showsMax, showsMaxAtFirst);
+      version >= LARGER_VENUES ? this.limits.showsMax : Math.min(this.limits.showsMax, showsMaxAtFirst);
     const hasShare = version >= SHARES && (roles & Role.Operator) === 0;
     const hasRoom = hasShare
       ? mayAdd(this.shows.size, showsMax, () => this.showCountOf(terms))
@@ -97,7 +97,7 @@ export class Catalogue {
     );
     if (unknown !== undefined) return refuse(RejectionCode.UnknownAccount, unknown);
     const { holdDurationUs, extensionUs } = terms;
-    const durationMax = version >= LARGER_HOUSES ? holdDurationUsMax : holdDurationUsMaxAtFirst;
+    const durationMax = version >= LARGER_VENUES ? holdDurationUsMax : holdDurationUsMaxAtFirst;
     if (holdDurationUs < 1 || holdDurationUs > durationMax) {
       return refuse(RejectionCode.DurationOutOfRange, holdDurationUs);
     }

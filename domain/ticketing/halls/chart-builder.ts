@@ -10,7 +10,7 @@ import {
   categoriesMax,
   coordinateMax,
   idMax,
-  placesPerAreaMax,
+  generalAdmissionPlacesMax,
   seatsPerSectionMax,
   type TicketingLimits,
 } from "../ticketing-limits.ts";
@@ -61,7 +61,7 @@ export class ChartBuilder {
       if (capacity !== 0) return refuse(RejectionCode.CapacityOutOfRange, capacity);
     } else {
       if (!isCategory(category)) return refuse(RejectionCode.CategoryOutOfRange, category);
-      if (capacity < 1 || capacity > placesPerAreaMax) {
+      if (capacity < 1 || capacity > generalAdmissionPlacesMax) {
         return refuse(RejectionCode.CapacityOutOfRange, capacity);
       }
     }

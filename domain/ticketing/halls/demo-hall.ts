@@ -14,7 +14,7 @@ const rowNames = "ABCDEFGHJKLMNPQRSTUVWXYZ"; // Without I and O, which look like
 
 /**
  * Plan of a small theatre for demos, with 362 seats and 120 standing places. The stage is at the origin, and
- * the house is above it. The twelve rows of the stalls widen from 14 to 25 seats around an aisle in the
+ * the auditorium is above it. The twelve rows of the stalls widen from 14 to 25 seats around an aisle in the
  * middle; the first row begins with wheelchair places. The balcony has four straight rows with restricted
  * views at their ends. Two boxes are beside the stage.
  */
@@ -81,10 +81,10 @@ export function demoHall(options: {
       holdDurationUs: 120_000_000,
     },
   ];
-  const announced = shows.map((show, evening) => {
+  const announced = shows.map((show, day) => {
     const announcement = new encoders.CreateShow();
     if (startsAt === undefined) announcement.claim(buffer, 1).set({ ...terms, ...show });
-    else announcement.claim(buffer).set({ ...terms, ...show, startsAt: startsAt + evening * dayUs });
+    else announcement.claim(buffer).set({ ...terms, ...show, startsAt: startsAt + day * dayUs });
     return buffer.copy();
   });
   return [...chartCommands(demoHallPlan()), ...announced];

@@ -8,7 +8,7 @@ export interface HallPlan {
   readonly name: string;
   readonly focalX: number;
   readonly focalY: number;
-  readonly sections: readonly (SeatedSectionPlan | AreaPlan)[];
+  readonly sections: readonly (SeatedSectionPlan | GeneralAdmissionPlan)[];
 }
 
 export interface SeatedSectionPlan {
@@ -27,7 +27,7 @@ export interface RowPlan {
   readonly y?: number;
 }
 
-export interface AreaPlan {
+export interface GeneralAdmissionPlan {
   readonly name: string;
   readonly category: number;
   readonly capacity: number;

@@ -40,7 +40,7 @@ export class SeatingPlan {
   readonly isNoneApart: Uint8Array;
   /** Rows with wheelchair places. */
   readonly accessibleRows: Int32Array;
-  /** State of each seat without a hold: free, kept by the house, or blocked. */
+  /** State of each seat without a hold: free, kept by the venue, or blocked. */
   readonly restingState: Uint8Array;
   /** Squared distance of each seat to the focal point. It is an integer, so that sums are exact. */
   readonly distance: Float64Array;

@@ -76,8 +76,8 @@ export class Show {
   /** Free seats of each section, or free places of a general-admission area. */
   readonly sectionFree: Int32Array;
   /** Held and sold places of each general-admission area. */
-  readonly areaHeld: Int32Array;
-  readonly areaSold: Int32Array;
+  readonly generalAdmissionHeld: Int32Array;
+  readonly generalAdmissionSold: Int32Array;
   /**
    * Places of each general-admission area; those of the plan, unless a command has changed them for this
    * show.
@@ -114,8 +114,8 @@ export class Show {
     this.state = plan.restingState.slice();
     this.owner = plan.noOwners;
     this.nextSeat = plan.noNextSeats;
-    this.areaHeld = new Int32Array(plan.sectionCount);
-    this.areaSold = new Int32Array(plan.sectionCount);
+    this.generalAdmissionHeld = new Int32Array(plan.sectionCount);
+    this.generalAdmissionSold = new Int32Array(plan.sectionCount);
     this.sectionSequence = new Float64Array(plan.sectionCount);
     const { openHouse } = plan;
     this.rowLongestRun = openHouse?.rowLongestRun.slice() ?? new Int32Array(plan.rowCount);
@@ -177,7 +177,7 @@ export class Show {
 
   /**
    * Assigns the seats in `seats[0..count)` to a hold. They are in ascending order, and free or kept by the
-   * house.
+   * venue.
    */
   holdSeats(seats: Int32Array, count: number, holdId: number): void {
     for (let i = 0; i < count; i++) {
@@ -190,7 +190,7 @@ export class Show {
 
   /**
    * Frees the held or sold seats in `seats[0..count)`, which are in ascending order, or returns them to the
-   * house.
+   * venue.
    */
   freeSeats(seats: Int32Array, count: number): void {
     for (let i = 0; i < count; i++) {

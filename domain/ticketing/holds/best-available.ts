@@ -4,7 +4,7 @@ import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { SeatState, Together } from "../ticketing-messages.ts";
 
 /** Seats that a customer asks for. The object is mutable, so that one serves every command. */
-export interface SeatWish {
+export interface SeatRequest {
   count: number;
   /** Index of the section, or -1 for any. */
   section: number;
@@ -30,7 +30,7 @@ export class BestAvailable {
   readonly seats: Int32Array = new Int32Array(seatsPerHoldMax);
   private isApart!: Uint8Array;
   private show!: Show;
-  private wish!: SeatWish;
+  private request!: SeatRequest;
   /** Best block so far: its first seat and its sum of distances. */
   private blockFirst = noSeat;
   private blockSum = Infinity;
@@ -38,15 +38,15 @@ export class BestAvailable {
   private pieceRows = 0;
   private pieceSum = 0;
 
-  /** Searches for the seats. @returns true if `seats` has `wish.count` of them */
-  find(show: Show, wish: SeatWish): boolean {
-    if (this.findSideBySide(show, wish)) return true;
-    return wish.together === Together.Section && wish.count > 1 && this.findPieces();
+  /** Searches for the seats. @returns true if `seats` has `request.count` of them */
+  find(show: Show, request: SeatRequest): boolean {
+    if (this.findSideBySide(show, request)) return true;
+    return request.together === Together.Section && request.count > 1 && this.findPieces();
   }
 
-  private findSideBySide(show: Show, wish: SeatWish): boolean {
+  private findSideBySide(show: Show, request: SeatRequest): boolean {
     this.show = show;
-    this.wish = wish;
+    this.request = request;
     this.isApart = show.plan.isNoneApart;
     if (!this.findBlock(false) && !this.findBlock(true)) return false;
     this.takeBlock();
@@ -59,27 +59,27 @@ export class BestAvailable {
    *
    * @param isApart 1 for seats that the search skips and that do not count as neighbours
    */
-  findNearby(show: Show, wish: SeatWish, isApart: Uint8Array): boolean {
+  findNearby(show: Show, request: SeatRequest, isApart: Uint8Array): boolean {
     this.show = show;
-    this.wish = wish;
+    this.request = request;
     this.isApart = isApart;
     if (!this.findBlock(true)) return false;
     const nearest = this.blockFirst;
-    const { category } = wish;
-    wish.category = show.plan.category[nearest];
+    const { category } = request;
+    request.category = show.plan.category[nearest];
     if (!this.findBlock(false)) this.blockFirst = nearest;
-    wish.category = category;
+    request.category = category;
     this.takeBlock();
     return true;
   }
 
   private takeBlock(): void {
-    for (let i = 0; i < this.wish.count; i++) this.seats[i] = this.blockFirst + i;
+    for (let i = 0; i < this.request.count; i++) this.seats[i] = this.blockFirst + i;
   }
 
   private findBlock(mayLeaveSingle: boolean): boolean {
     const { plan, rowLongestRun, rowNearestFree } = this.show;
-    const { count, section } = this.wish;
+    const { count, section } = this.request;
     const rows = section < 0 ? plan.rowsByDistance : plan.sectionRowsByDistance;
     const end = section < 0 ? plan.rowCount : plan.sectionFirstRow[section + 1];
     this.blockFirst = noSeat;
@@ -146,13 +146,13 @@ export class BestAvailable {
   }
 
   private suits(seat: number): boolean {
-    return suits(this.show.plan, seat, this.wish);
+    return suits(this.show.plan, seat, this.request);
   }
 
   /** Tries each row as the first row of the party. */
   private findPieces(): boolean {
     const { plan } = this.show;
-    const { section } = this.wish;
+    const { section } = this.request;
     const firstRow = section < 0 ? 0 : plan.sectionFirstRow[section];
     const endRow = section < 0 ? plan.rowCount : plan.sectionFirstRow[section + 1];
     let bestRows = seatsPerHoldMax + 1;
@@ -173,7 +173,7 @@ export class BestAvailable {
    */
   private mayImprove(firstRow: number, bestRows: number, bestSum: number): boolean {
     const { plan, rowLongestRun, rowNearestFree } = this.show;
-    const { count } = this.wish;
+    const { count } = this.request;
     const endRow = plan.sectionFirstRow[plan.rowSection[firstRow] + 1];
     let nearest = Infinity;
     let places = 0;
@@ -190,7 +190,7 @@ export class BestAvailable {
   /** Takes one piece in each row, from `firstRow` on, until the party is complete. */
   private takePieces(firstRow: number): boolean {
     const { plan } = this.show;
-    const { count } = this.wish;
+    const { count } = this.request;
     const endRow = plan.sectionFirstRow[plan.rowSection[firstRow] + 1];
     let taken = 0;
     this.pieceSum = 0;

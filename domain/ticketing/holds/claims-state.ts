@@ -48,7 +48,7 @@ export const holdsPart: StatePart<TicketingState> = {
       const count = holds.count[slot];
       if (holds.byOffice[slot] === 0) show.countSeats(holds.accountId[slot], count);
       if (holds.area[slot] !== noSection) {
-        show.areaHeld[holds.area[slot]] += count;
+        show.generalAdmissionHeld[holds.area[slot]] += count;
         show.sectionFree[holds.area[slot]] -= count;
         continue;
       }
@@ -94,7 +94,7 @@ export const ticketsPart: StatePart<TicketingState> = {
       if ((page.flags[row] & TicketFlag.ByOffice) === 0) show.countSeats(page.accountId[row], 1);
       if (page.seat[row] !== noSeat) show.restoreSold(page.seat[row], id);
       else {
-        show.areaSold[section]++;
+        show.generalAdmissionSold[section]++;
         show.sectionFree[section]--;
       }
     }

@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { noSection, type OfficeChange } from "../office/office-change.ts";
-import { reseatGuests } from "../prices/guests.ts";
+import { reassignPriceTypes } from "../prices/price-types.ts";
 import { categoryOf, holdAmount } from "../prices/seat-price.ts";
 import { wheelchairsAmong } from "../seating/kept-seats.ts";
 import { isWithin, mergeAscending, sortAscending } from "./seat-lists.ts";
@@ -9,17 +9,17 @@ import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { PATIENCE } from "../ticketing-versions.ts";
 import type { HoldTable } from "./hold-table.ts";
-import type { HoldDesk } from "./hold-desk.ts";
+import type { HoldLifecycle } from "./hold-lifecycle.ts";
 import type { HoldChecks } from "./hold-checks.ts";
 
 interface Parts {
   readonly holds: HoldTable;
   readonly change: OfficeChange;
   readonly checks: HoldChecks;
-  readonly holdDesk: HoldDesk;
+  readonly holdLifecycle: HoldLifecycle;
 }
 
-/** Changes the seats, places and guests of pending holds. Methods answer as those of `HoldDesk` do. */
+/** Changes the seats, places and guests of pending holds. Methods answer as those of `HoldLifecycle` do. */
 export class HoldChanges {
   private readonly oldSeats: Int32Array = new Int32Array(seatsPerHoldMax);
 
@@ -28,14 +28,14 @@ export class HoldChanges {
   /** Exchanges the seats of a hold for others. The hold keeps its seats if the others are not available. */
   exchangeSeats(holdId: number, seats: Int32Array, count: number, context: Context): number {
     const { oldSeats } = this;
-    const { holdDesk: desk, holds, checks, change } = this.parts;
+    const { holdLifecycle, holds, checks, change } = this.parts;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
     if (holds.area[slot] !== noSection) return change.refuse(RejectionCode.NotExchangeable);
     const oldCount = show.listSeats(holds.firstSeat[slot], oldSeats);
     show.freeSeats(oldSeats, oldCount);
-    desk.countSeats(show, slot, -oldCount);
+    holdLifecycle.countSeats(show, slot, -oldCount);
     sortAscending(seats, count);
     const onlyGivesUp =
       context.version >= PATIENCE && count > 0 && isWithin(seats, count, oldSeats, oldCount);
@@ -52,17 +52,17 @@ export class HoldChanges {
       checks.patience(show, holds.accountId[slot], seats, count, context);
     if (refused !== 0) {
       show.holdSeats(oldSeats, oldCount, holdId);
-      desk.countSeats(show, slot, oldCount);
+      holdLifecycle.countSeats(show, slot, oldCount);
       return refused;
     }
     show.holdSeats(seats, count, holdId);
-    const isOther = desk.noteUnpaid(show, slot, oldSeats, oldCount, context);
+    const isOther = holdLifecycle.noteUnpaid(show, slot, oldSeats, oldCount, context);
     if (isOther && context.version >= PATIENCE) holds.placedAt[slot] = context.now;
     holds.firstSeat[slot] = seats[0];
     holds.count[slot] = count;
-    reseatGuests(show, holds, slot, oldSeats.subarray(0, oldCount));
-    desk.discount(show, slot, context);
-    desk.countSeats(show, slot, count);
+    reassignPriceTypes(show, holds, slot, oldSeats.subarray(0, oldCount));
+    holdLifecycle.discount(show, slot, context);
+    holdLifecycle.countSeats(show, slot, count);
     holds.amount[slot] = holdAmount(show, holds, slot);
     change.area = noSection;
     change.count = mergeAscending(oldSeats, oldCount, seats, count, change.seats);
@@ -83,7 +83,7 @@ export class HoldChanges {
 
   /** Changes the number of places in the same general-admission area. */
   exchangePlaces(holdId: number, count: number, context: Context): number {
-    const { holds, checks, change, holdDesk } = this.parts;
+    const { holds, checks, change, holdLifecycle } = this.parts;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -95,11 +95,11 @@ export class HoldChanges {
     if (refused !== 0) return refused;
     if (more > show.sectionFree[area]) return change.refuse(RejectionCode.SoldOut, show.sectionFree[area]);
     show.sectionFree[area] -= more;
-    show.areaHeld[area] += more;
-    holdDesk.countSeats(show, slot, -holds.count[slot]);
+    show.generalAdmissionHeld[area] += more;
+    holdLifecycle.countSeats(show, slot, -holds.count[slot]);
     holds.count[slot] = count;
-    holdDesk.discount(show, slot, context);
-    holdDesk.countSeats(show, slot, count);
+    holdLifecycle.discount(show, slot, context);
+    holdLifecycle.countSeats(show, slot, count);
     holds.amount[slot] = holdAmount(show, holds, slot);
     change.area = area;
     change.count = 0;

@@ -8,7 +8,7 @@ import { HoldStatus, RejectionCode, SalePhase, SeatState } from "../ticketing-me
 import { isOffice } from "../ticketing-roles.ts";
 import {
   DISCREET_REFUSALS,
-  LARGER_HOUSES,
+  LARGER_VENUES,
   OFFICE_AT_ANY_TIME,
   OWNERS_SELL,
   PATIENCE,
@@ -36,11 +36,11 @@ interface Parts {
  *
  * The office sells to others before and after the public sale. The limits of customers and the single-seat
  * rule do not apply to these sales. When clerks and operators buy for their own accounts, the usual rules
- * apply, except that operators may buy at any time. The account that a show pays is the house's. Hot path.
+ * apply, except that operators may buy at any time. The account that a show pays is the venue's. Hot path.
  */
 export class HoldChecks {
-  /** True if the caller of the current command sells for the house; `owner` sets the field. */
-  isForHouse = false;
+  /** True if the caller of the current command sells for the venue; `owner` sets the field. */
+  isForVenue = false;
   /** Account of the current command; `owner` sets the field. */
   private accountId = 0;
 
@@ -52,7 +52,7 @@ export class HoldChecks {
     const { principalId } = context;
     this.accountId = accountId;
     const isClerk = isOffice(context);
-    this.isForHouse = isClerk && accounts.ownerOf(accountId) !== principalId;
+    this.isForVenue = isClerk && accounts.ownerOf(accountId) !== principalId;
     const roles = isClerk ? context.roles | Role.Operator : context.roles;
     const code = accounts.authorize(accountId, principalId, roles);
     return code === 0 ? 0 : change.refuse(code, accountId);
@@ -74,22 +74,22 @@ export class HoldChecks {
    */
   customer(show: Show, accountId: number, count: number, context: Context): number {
     this.notePayee(show, accountId, context);
-    const { isForHouse } = this;
+    const { isForVenue } = this;
     const { change, accounts, proofs } = this.parts;
     if (accounts.isSuspended(accountId)) {
       return change.refuse(RejectionCode.AccountSuspended, accountId);
     }
     if (show.phase === SalePhase.Cancelled) return change.refuse(RejectionCode.ShowCancelled);
     const isAtAnyTime =
-      isForHouse || (context.version >= OFFICE_AT_ANY_TIME && (context.roles & Role.Operator) !== 0);
+      isForVenue || (context.version >= OFFICE_AT_ANY_TIME && (context.roles & Role.Operator) !== 0);
     const phaseCode = isAtAnyTime || this.isPresale(show, accountId) ? 0 : this.phase(show);
     if (phaseCode !== 0) return phaseCode;
-    if (!isForHouse && !proofs.isProved(accountId, show.terms.proofUs, context.now)) {
+    if (!isForVenue && !proofs.isProved(accountId, show.terms.proofUs, context.now)) {
       return change.refuse(RejectionCode.ProofNeeded);
     }
-    const countMax = context.version >= LARGER_HOUSES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
+    const countMax = context.version >= LARGER_VENUES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
     if (count < 1 || count > countMax) return change.refuse(RejectionCode.CountOutOfRange, count);
-    if (isForHouse) return 0;
+    if (isForVenue) return 0;
     const left = show.seatsLeftFor(accountId);
     return count > left ? change.refuse(RejectionCode.AccountLimit, left) : 0;
   }
@@ -98,7 +98,7 @@ export class HoldChecks {
   admission(show: Show, accountId: number, { now }: Context): number {
     const { queue } = show;
     const isIn =
-      queue === undefined || this.isForHouse || queue.admittedUntil(show.customerOf(accountId)) > now;
+      queue === undefined || this.isForVenue || queue.admittedUntil(show.customerOf(accountId)) > now;
     return isIn ? 0 : this.parts.change.refuse(RejectionCode.NotAdmitted);
   }
 
@@ -137,7 +137,7 @@ export class HoldChecks {
 
   /** Checks that the customer has not kept the seats for too long in holds without a purchase. */
   patience(show: Show, accountId: number, seats: Int32Array, count: number, context: Context): number {
-    if (this.isForHouse || context.version < PATIENCE) return 0;
+    if (this.isForVenue || context.version < PATIENCE) return 0;
     const until = show.unpaid.barredUntil(
       seats,
       count,
@@ -155,7 +155,7 @@ export class HoldChecks {
    */
   neighbours(show: Show, seats: Int32Array, count: number, wheelchairs: number, context: Context): number {
     const { change } = this.parts;
-    if (this.isForHouse) return 0;
+    if (this.isForVenue) return 0;
     const { isApart, isNoneApart } = show.plan;
     const kept = context.version >= WHEELCHAIR_PLACES ? keptSeat(show, seats, count, wheelchairs) : noSeat;
     if (kept !== noSeat) return change.refuse(RejectionCode.KeptForWheelchairs, kept);
@@ -205,15 +205,15 @@ export class HoldChecks {
   /** The window holds seats with the account that the show pays. In a small theatre its owner sits there. */
   private notePayee({ terms }: Show, accountId: number, context: Context): void {
     if (accountId !== terms.payeeAccountId || context.version < OWNERS_SELL) return;
-    if (isOffice(context)) this.isForHouse = true;
+    if (isOffice(context)) this.isForVenue = true;
   }
 
   /**
-   * True if the caller may hold a seat that the house keeps: the office, the customer of a hold for which the
+   * True if the caller may hold a seat that the venue keeps: the office, the customer of a hold for which the
    * office has reserved the seat, or a customer with a voucher for it.
    */
   private mayHaveHouseSeat(show: Show, seat: number, slot: number, context: Context): boolean {
-    if ((context.roles & Role.Operator) !== 0 || this.isForHouse) return true;
+    if ((context.roles & Role.Operator) !== 0 || this.isForVenue) return true;
     if (slot !== noSlot && this.parts.holds.noteOf(slot).houseSeats.includes(seat)) return true;
     const allocation = show.allocations.get(seat);
     if (allocation === undefined) return false;

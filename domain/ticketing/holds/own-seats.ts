@@ -1,5 +1,5 @@
 import type { HoldTable } from "./hold-table.ts";
-import { reseatGuests } from "../prices/guests.ts";
+import { reassignPriceTypes } from "../prices/price-types.ts";
 import { holdAmount } from "../prices/seat-price.ts";
 import type { Show } from "../halls/show.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
@@ -68,7 +68,7 @@ export class OwnSeats {
     let deadline = Infinity;
     for (const { slot, seats } of this.givers) {
       deadline = Math.min(deadline, holds.deadline[slot]);
-      if (holds.count[slot] > 0) reseatGuests(show, holds, slot, seats);
+      if (holds.count[slot] > 0) reassignPriceTypes(show, holds, slot, seats);
       holds.amount[slot] = holdAmount(show, holds, slot);
     }
     return deadline;

@@ -8,7 +8,7 @@ import { SeatState } from "../ticketing-messages.ts";
  * takes, one seat remains in any case, and the choice is allowed. In a longer run, the same number of seats
  * at its end would leave none alone.
  *
- * @param seats free seats in ascending order, in `seats[0..count)`; seats of the house do not count as
+ * @param seats free seats in ascending order, in `seats[0..count)`; seats of the venue do not count as
  * neighbours
  * @param isApart 1 for wheelchair places, which the rule ignores, also as neighbours
  * @returns the lowest seat that would be left alone without need, or `noSeat`
@@ -19,7 +19,7 @@ export function seatLeftAlone(show: Show, seats: Int32Array, count: number, isAp
   let i = 0;
   while (i < count) {
     if (!isNeighbour(state, isApart, seats[i])) {
-      i++; // A seat of the house does not count as a free neighbour.
+      i++; // A seat of the venue does not count as a free neighbour.
       continue;
     }
     let first = seats[i];

@@ -18,7 +18,7 @@ import { ALL_ALPHABETS } from "../ticketing-versions.ts";
 
 /** Builds a field for the name of a row or a seat on a ticket. */
 export const seatText = (doc: string): FixedText => unicodeSince(ALL_ALPHABETS, ascii(8, doc));
-/** Builds a field for the name of a price type: a kind of guest. */
+/** Builds a field for the name of a price type. */
 export const kindText = (doc: string): FixedText => unicodeSince(ALL_ALPHABETS, ascii(16, doc));
 /** Voucher code. */
 export const code = unicodeSince(

@@ -7,10 +7,10 @@ import { TicketTable } from "../tickets/ticket-table.ts";
 import { PaymentBook } from "../payments/payment-book.ts";
 import { TicketCosts } from "../after-sale/ticket-costs.ts";
 import { TicketCharges } from "../payments/ticket-charges.ts";
-import type { Series } from "../series/series-desk.ts";
+import type { Series } from "../series/series-handlers.ts";
 import { Proofs } from "../fairness/proofs.ts";
 import { Contacts } from "../customers/contacts.ts";
-import { MailBook } from "../mails/mail-book.ts";
+import { EmailBook } from "../emails/email-book.ts";
 import { OfficeChange } from "./office-change.ts";
 
 /** State of shows, holds and tickets: the tables that snapshots store, without the handlers that work on them. */
@@ -29,7 +29,7 @@ export class BoxOffice {
   readonly series: Map<number, Series> = new Map();
   readonly proofs: Proofs = new Proofs();
   readonly contacts: Contacts = new Contacts();
-  readonly mails: MailBook = new MailBook();
+  readonly emails: EmailBook = new EmailBook();
   /** Result of the last command, or the reason of its refusal. */
   readonly change: OfficeChange = new OfficeChange();
 

@@ -43,7 +43,7 @@ export class OfficeChange {
   isPaidOutside = false;
   /** Tickets of the last refund, with their prices. */
   readonly refunded: RefundedTicket[] = [];
-  refundWay: RefundWay = RefundWay.Account;
+  refundMethod: RefundWay = RefundWay.Account;
   /** Parts of the refund for earlier holders. */
   readonly refundShares: RefundShare[] = [];
   /** Amounts that customers got back, since version 3. */

@@ -6,7 +6,7 @@ import { nameSeat } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { type Encoder, encoders, type HoldStatus, RefundWay, type SeatState } from "../ticketing-messages.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
-import { GUEST_NAMES, NAMED_SEATS, PAYMENT_EVENTS, WAYS_BACK } from "../ticketing-versions.ts";
+import { GUEST_NAMES, NAMED_SEATS, PAYMENT_EVENTS, REFUND_METHODS } from "../ticketing-versions.ts";
 import type { HoldTable } from "../holds/hold-table.ts";
 import type { TicketTable } from "../tickets/ticket-table.ts";
 
@@ -22,7 +22,7 @@ export interface EventParts {
   readonly receipts: ReceiptBook;
 }
 
-/** Publishes the changes of a command from `office.change`. Hot path. */
+/** Publishes the changes of a command from `change`. Hot path. */
 export class OfficeEvents {
   private readonly saleChanged = new encoders.SaleChanged();
   private readonly seatsChanged = new encoders.SeatsChanged();
@@ -123,7 +123,7 @@ export class OfficeEvents {
       refunded.amount = amount;
       refunded.ticketCount = at - first;
     }
-    if (context.version >= WAYS_BACK) {
+    if (context.version >= REFUND_METHODS) {
       this.paidBack(show, context);
       return receipts.returned(show, context);
     }
@@ -134,7 +134,7 @@ export class OfficeEvents {
     for (const due of change.refundsDue) this.refundDue.publish(context).set(due);
   }
 
-  /** Publishes the amounts that customers got back, each with its way. */
+  /** Publishes the amounts that customers got back, each with its payment method. */
   paidBack(show: Show, context: Context): void {
     const { change } = this.parts;
     const { payeeAccountId, feeAccountId } = show.terms;

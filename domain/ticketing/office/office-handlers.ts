@@ -1,31 +1,31 @@
-import { AfterSaleDesk } from "../after-sale/after-sale-desk.ts";
+import { AfterSaleHandlers } from "../after-sale/after-sale-handlers.ts";
 import { TicketExchange } from "../after-sale/ticket-exchange.ts";
-import { InvoiceDesk } from "../books/invoice-desk.ts";
-import { OwedMoneyDesk } from "../books/owed-money-desk.ts";
+import { InvoiceHandlers } from "../books/invoice-handlers.ts";
+import { OwedMoneyHandlers } from "../books/owed-money-handlers.ts";
 import { ReceiptBook } from "../books/receipt-book.ts";
-import { ContactDesk } from "../customers/contact-desk.ts";
-import { DoorDesk } from "../door/door-desk.ts";
-import { QueueDesk } from "../fairness/queue-desk.ts";
-import { VoucherDesk } from "../fairness/voucher-desk.ts";
-import { WaitingListDesk } from "../fairness/waiting-list-desk.ts";
-import { ChartDesk } from "../halls/chart-desk.ts";
+import { ContactHandlers } from "../customers/contact-handlers.ts";
+import { DoorHandlers } from "../door/door-handlers.ts";
+import { QueueHandlers } from "../fairness/queue-handlers.ts";
+import { VoucherHandlers } from "../fairness/voucher-handlers.ts";
+import { WaitingListHandlers } from "../fairness/waiting-list-handlers.ts";
+import { ChartHandlers } from "../halls/chart-handlers.ts";
 import { HoldChanges } from "../holds/hold-changes.ts";
 import { HoldChecks } from "../holds/hold-checks.ts";
-import { HoldCounter } from "../holds/hold-counter.ts";
+import { HoldHandlers } from "../holds/hold-handlers.ts";
 import { HoldDeadlines } from "../holds/hold-deadlines.ts";
-import { HoldDesk } from "../holds/hold-desk.ts";
+import { HoldLifecycle } from "../holds/hold-lifecycle.ts";
 import { OutageWatch } from "../holds/outage-watch.ts";
-import { MailDesk } from "../mails/mail-desk.ts";
-import { MailedEvents } from "../mails/mailed-events.ts";
+import { EmailHandlers } from "../emails/email-handlers.ts";
+import { EmailingEvents } from "../emails/emailing-events.ts";
 import { Permissions } from "./permissions.ts";
-import { PaymentDesk } from "../payments/payment-desk.ts";
+import { PaymentHandlers } from "../payments/payment-handlers.ts";
 import { PaymentRequests } from "../payments/payment-requests.ts";
 import { TicketMoney } from "../payments/ticket-money.ts";
-import { SeriesDesk } from "../series/series-desk.ts";
-import { SubscriptionDesk } from "../series/subscription-desk.ts";
+import { SeriesHandlers } from "../series/series-handlers.ts";
+import { SubscriptionHandlers } from "../series/subscription-handlers.ts";
 import { Settlement } from "../shows/settlement.ts";
 import { ShowArchive } from "../shows/show-archive.ts";
-import { ShowDesk } from "../shows/show-desk.ts";
+import { ShowHandlers } from "../shows/show-handlers.ts";
 import { ShowRefunds } from "../shows/show-refunds.ts";
 import { ShowReport } from "../shows/show-report.ts";
 import { TakingsReport } from "../shows/takings-report.ts";
@@ -36,26 +36,26 @@ import type { BoxOffice } from "./box-office.ts";
 
 /** The objects that handle the messages of the ticket office. */
 export interface OfficeHandlers {
-  readonly chartDesk: ChartDesk;
-  readonly showDesk: ShowDesk;
+  readonly chartHandlers: ChartHandlers;
+  readonly showHandlers: ShowHandlers;
   readonly showArchive: ShowArchive;
-  readonly holdCounter: HoldCounter;
-  readonly doorDesk: DoorDesk;
-  readonly afterSaleDesk: AfterSaleDesk;
+  readonly holdHandlers: HoldHandlers;
+  readonly doorHandlers: DoorHandlers;
+  readonly afterSaleHandlers: AfterSaleHandlers;
   readonly ticketExchange: TicketExchange;
-  readonly queueDesk: QueueDesk;
-  readonly voucherDesk: VoucherDesk;
-  readonly waitingListDesk: WaitingListDesk;
-  readonly seriesDesk: SeriesDesk;
-  readonly subscriptionDesk: SubscriptionDesk;
+  readonly queueHandlers: QueueHandlers;
+  readonly voucherHandlers: VoucherHandlers;
+  readonly waitingListHandlers: WaitingListHandlers;
+  readonly seriesHandlers: SeriesHandlers;
+  readonly subscriptionHandlers: SubscriptionHandlers;
   readonly settlement: Settlement;
-  readonly paymentDesk: PaymentDesk;
+  readonly paymentHandlers: PaymentHandlers;
   readonly showReport: ShowReport;
   readonly takingsReport: TakingsReport;
-  readonly contactDesk: ContactDesk;
-  readonly mailDesk: MailDesk;
-  readonly invoiceDesk: InvoiceDesk;
-  readonly owedMoneyDesk: OwedMoneyDesk;
+  readonly contactHandlers: ContactHandlers;
+  readonly emailHandlers: EmailHandlers;
+  readonly invoiceHandlers: InvoiceHandlers;
+  readonly owedMoneyHandlers: OwedMoneyHandlers;
   readonly queries: TicketingQueries;
   readonly outageWatch: OutageWatch;
 }
@@ -63,29 +63,46 @@ export interface OfficeHandlers {
 /** Makes the handlers, and gives each the parts that it uses. Each uses only the state and those above it. */
 export function createHandlers(office: BoxOffice): OfficeHandlers {
   const { accounts, catalogue, limits, shows, holds, tickets, payments, guests } = office;
-  const { offers, ticketCosts, charges, series, proofs, contacts, mails, change } = office;
+  const { offers, ticketCosts, charges, series, proofs, contacts, emails, change } = office;
   const permissions = new Permissions(accounts, shows);
   const receipts = new ReceiptBook({ holds, tickets, payments, change });
-  const mailDesk = new MailDesk({ catalogue, shows, holds, tickets, contacts, mails, permissions });
-  const events = new MailedEvents({ holds, tickets, change, receipts, mailDesk });
+  const emailHandlers = new EmailHandlers({
+    catalogue,
+    shows,
+    holds,
+    tickets,
+    contacts,
+    emails,
+    permissions,
+  });
+  const events = new EmailingEvents({ holds, tickets, change, receipts, emailHandlers });
   const checks = new HoldChecks({ accounts, shows, holds, payments, proofs, change });
   const deadlines = new HoldDeadlines({ holds, payments });
   const outageWatch = new OutageWatch({ limits, holds, deadlines });
-  const holdDesk = new HoldDesk({ shows, holds, tickets, payments, change, checks, deadlines, outageWatch });
-  const holdChanges = new HoldChanges({ holds, change, checks, holdDesk });
-  const waitingListDesk = new WaitingListDesk({
+  const holdLifecycle = new HoldLifecycle({
+    shows,
+    holds,
+    tickets,
+    payments,
+    change,
+    checks,
+    deadlines,
+    outageWatch,
+  });
+  const holdChanges = new HoldChanges({ holds, change, checks, holdLifecycle });
+  const waitingListHandlers = new WaitingListHandlers({
     accounts,
     shows,
     holds,
     change,
     permissions,
-    mailDesk,
+    emailHandlers,
     events,
     checks,
     deadlines,
-    holdDesk,
+    holdLifecycle,
   });
-  const queueDesk = new QueueDesk({ shows, change, permissions, checks });
+  const queueHandlers = new QueueHandlers({ shows, change, permissions, checks });
   const till = new Till({ accounts, limits, holds, tickets, change, checks });
   const settlement = new Settlement({ accounts, shows, tickets, permissions, events });
   const money = new TicketMoney({ accounts, payments, change, settlement });
@@ -117,8 +134,15 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
     settlement,
   });
   const paymentRequests = new PaymentRequests({ holds, payments, change, checks });
-  const invoiceDesk = new InvoiceDesk({ holds, payments, change, events, holdDesk, paymentRequests });
-  const afterSaleDesk = new AfterSaleDesk({
+  const invoiceHandlers = new InvoiceHandlers({
+    holds,
+    payments,
+    change,
+    events,
+    holdLifecycle,
+    paymentRequests,
+  });
+  const afterSaleHandlers = new AfterSaleHandlers({
     accounts,
     shows,
     tickets,
@@ -129,7 +153,7 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
     change,
     permissions,
     receipts,
-    mailDesk,
+    emailHandlers,
     events,
     checks,
     money,
@@ -148,77 +172,93 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
     change,
     permissions,
     receipts,
-    mailDesk,
+    emailHandlers,
     events,
     checks,
-    holdDesk,
-    waitingListDesk,
+    holdLifecycle,
+    waitingListHandlers,
     money,
     paymentRequests,
   });
-  const paymentDesk = new PaymentDesk({
+  const paymentHandlers = new PaymentHandlers({
     holds,
     payments,
     guests,
     change,
     permissions,
-    mailDesk,
+    emailHandlers,
     events,
     checks,
     deadlines,
-    holdDesk,
+    holdLifecycle,
     till,
     paymentRequests,
-    afterSaleDesk,
+    afterSaleHandlers,
     ticketExchange,
   });
   return {
     showArchive,
-    afterSaleDesk,
+    afterSaleHandlers,
     ticketExchange,
-    queueDesk,
-    waitingListDesk,
+    queueHandlers,
+    waitingListHandlers,
     settlement,
-    paymentDesk,
-    mailDesk,
-    invoiceDesk,
+    paymentHandlers,
+    emailHandlers,
+    invoiceHandlers,
     outageWatch,
-    chartDesk: new ChartDesk({ catalogue }),
-    showDesk: new ShowDesk({
+    chartHandlers: new ChartHandlers({ catalogue }),
+    showHandlers: new ShowHandlers({
       catalogue,
       holds,
       change,
       permissions,
-      mailDesk,
+      emailHandlers,
       events,
       deadlines,
-      holdDesk,
-      queueDesk,
+      holdLifecycle,
+      queueHandlers,
       showRefunds,
       showArchive,
-      invoiceDesk,
+      invoiceHandlers,
     }),
-    holdCounter: new HoldCounter({
+    holdHandlers: new HoldHandlers({
       shows,
       holds,
       change,
-      mailDesk,
+      emailHandlers,
       events,
       outageWatch,
-      holdDesk,
+      holdLifecycle,
       holdChanges,
-      waitingListDesk,
+      waitingListHandlers,
       till,
       refunds,
     }),
-    doorDesk: new DoorDesk({ shows, tickets, guests, contacts, permissions }),
-    voucherDesk: new VoucherDesk({ shows, change, permissions, checks }),
-    seriesDesk: new SeriesDesk({ shows, series, permissions }),
-    subscriptionDesk: new SubscriptionDesk({ accounts, shows, holds, series, change, events, holdDesk }),
+    doorHandlers: new DoorHandlers({ shows, tickets, guests, contacts, permissions }),
+    voucherHandlers: new VoucherHandlers({ shows, change, permissions, checks }),
+    seriesHandlers: new SeriesHandlers({ shows, series, permissions }),
+    subscriptionHandlers: new SubscriptionHandlers({
+      accounts,
+      shows,
+      holds,
+      series,
+      change,
+      events,
+      holdLifecycle,
+    }),
     showReport: new ShowReport({ shows, tickets, charges, permissions }),
     takingsReport: new TakingsReport({ shows, tickets, charges, permissions }),
-    contactDesk: new ContactDesk({ tickets, guests, contacts, mails, permissions, events }),
-    owedMoneyDesk: new OwedMoneyDesk({ accounts, shows, tickets, payments, contacts, receipts, paymentDesk }),
+    contactHandlers: new ContactHandlers({ tickets, guests, contacts, emails, permissions, events }),
+    owedMoneyHandlers: new OwedMoneyHandlers({
+      accounts,
+      shows,
+      tickets,
+      payments,
+      contacts,
+      receipts,
+      paymentHandlers,
+    }),
     queries: new TicketingQueries({ catalogue, shows, holds, tickets, payments, permissions }),
   };
 }

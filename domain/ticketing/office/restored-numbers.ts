@@ -8,7 +8,7 @@ import type { TicketingState } from "./ticketing-state.ts";
 
 /** Continues all numbers of the office at the time of the restore; those that people read, in milliseconds. */
 export function numberAfterRestore(office: BoxOffice, context: Context): void {
-  const { holds, tickets, payments, mails } = office;
+  const { holds, tickets, payments, emails } = office;
   const timeMs = clockId(context, 1_000);
   const idBefore = holds.lastId - (holds.lastId % PARTITION_IDS);
   const lastId = idBefore + timeMs;
@@ -16,7 +16,7 @@ export function numberAfterRestore(office: BoxOffice, context: Context): void {
   tickets.lastId = Math.max(tickets.lastId, lastId);
   payments.lastPaymentId = Math.max(payments.lastPaymentId, lastId);
   payments.lastRefundId = Math.max(payments.lastRefundId, lastId);
-  mails.lastId = Math.max(mails.lastId, lastId);
+  emails.lastId = Math.max(emails.lastId, lastId);
   continueSeries(office, timeMs);
 }
 

@@ -14,7 +14,7 @@ interface HoldCheckParts {
  * Checks that the caller may buy the holds in one step: each is pending and named once, and subscriptions are
  * complete.
  *
- * @returns 0, or a `RejectionCode` with its value in `office.change`
+ * @returns 0, or a `RejectionCode` with its value in `change`
  */
 export function checkHolds(
   { checks, change, holds }: HoldCheckParts,

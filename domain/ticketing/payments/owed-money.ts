@@ -2,12 +2,12 @@ import { key, number, ownerKey, StoredEntity } from "../../contract/state/stored
 import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
 import { ASSETS_MAX } from "../../accounts/owed-money.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
-import { WAYS_BACK } from "../ticketing-versions.ts";
+import { REFUND_METHODS } from "../ticketing-versions.ts";
 
 /** Money on accounts that came back for tickets, and that clerks may therefore pay out. */
 export const owedPart: StatePart<TicketingState> = partOf(
   new StoredEntity("owed", { accountId: ownerKey(ASSETS_MAX), assetId: key, amount: number }),
   ({ office }) => office.accounts.owed.all(),
   ({ office }, { accountId, assetId, amount }) => office.accounts.owed.add(accountId, assetId, amount),
-  { since: WAYS_BACK },
+  { since: REFUND_METHODS },
 );

@@ -15,7 +15,7 @@ import {
 } from "../../contract/state/stored-entity.ts";
 import { PaymentStatus } from "../ticketing-messages.ts";
 import { NumberSeries } from "../books/number-series.ts";
-import { ALLOCATION_DISCOUNTS, BOOKS, WAYS_BACK } from "../ticketing-versions.ts";
+import { ALLOCATION_DISCOUNTS, BOOKS, REFUND_METHODS } from "../ticketing-versions.ts";
 
 /** Terms of a hold when its payment was requested. A late payment buys the same places on these terms. */
 const placesFields = {
@@ -71,9 +71,9 @@ const storedPayments = new StoredEntity("payment", {
   cardToken: text,
   places: list("holdCount", placesFields),
   /** Tickets whose exchange the payment is for; their new places are the only entry of `places`. */
-  exchangedIds: since(WAYS_BACK, numbers("exchangedTicket"), []),
+  exchangedIds: since(REFUND_METHODS, numbers("exchangedTicket"), []),
   /** Offered ticket that the payment is for; 0 for none. */
-  offeredId: since(WAYS_BACK, number, 0),
+  offeredId: since(REFUND_METHODS, number, 0),
   /** Number of the invoice that a school or group pays by bank transfer; 0 for a payment by card. */
   invoiceNumber: since(BOOKS, number, 0),
   /** Account among whose invoices the number counts. */

@@ -16,7 +16,7 @@ import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { accountId, holdId, showId } from "../messages/ticketing-fields.ts";
 import { buyers, office } from "../ticketing-roles.ts";
-import { WAYS_BACK } from "../ticketing-versions.ts";
+import { REFUND_METHODS } from "../ticketing-versions.ts";
 
 const paymentId = id("the payment");
 const refundId = id("the refund");
@@ -158,7 +158,7 @@ export const paymentsPart = addedIn(2, {
         status: enumOf("PaymentStatus", "state of the payment"),
         firstTicketId: optional(id("the first ticket that the payment has bought, if any")),
         isForTickets: since(
-          WAYS_BACK,
+          REFUND_METHODS,
           bool("true if the payment is for an exchange, or for a ticket that another customer offers"),
           false,
         ),

@@ -11,22 +11,22 @@ import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
 import type { TicketCosts } from "../after-sale/ticket-costs.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { RefundWay } from "../ticketing-messages.ts";
-import { WAYS_BACK } from "../ticketing-versions.ts";
+import { REFUND_METHODS } from "../ticketing-versions.ts";
 import type { TicketTable } from "../tickets/ticket-table.ts";
 import type { PaymentBook } from "./payment-book.ts";
 
 const chargeFields = {
-  /** Way by which the customer paid, and by which a refund goes back. */
+  /** Payment method by which the customer paid, and by which a refund goes back. */
   way: oneOf<RefundWay>(),
   /** Account of the customer that paid. */
   accountId: number,
-  /** Payment through a payment service, with the reference of its charge; 0 and empty for other ways. */
+  /** Payment through a payment service, with the reference of its charge; 0 and empty for other payment methods. */
   paymentId: number,
   reference: text,
   /** Amount in minor units. */
   amount: number,
 };
-/** Amount that a customer paid for a ticket in one way. */
+/** Amount that a customer paid for a ticket with one payment method. */
 export type Charge = Readonly<StateOf<typeof chargeFields>>;
 
 interface Books {
@@ -37,7 +37,7 @@ interface Books {
 
 /**
  * Charges of tickets, the earliest first. They add up to the price of the ticket. Each exchange for a dearer
- * place and each resale adds one, so that every holder gets its money back by the way of its payment.
+ * place and each resale adds one, so that every holder gets its money back by the method of its payment.
  */
 export class TicketCharges {
   /** Tickets with more than the charge that follows from their columns. */
@@ -78,7 +78,7 @@ export class TicketCharges {
     const { tickets, payments, ticketCosts } = this.books;
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
-    const way = tickets.refundWayOf(ticketId);
+    const way = tickets.refundMethodOf(ticketId);
     const paymentId = page.paymentId[at];
     const reference = payments.get(paymentId)?.reference ?? "";
     const charge = { way, accountId: page.accountId[at], paymentId, reference, amount: page.price[at] };
@@ -113,7 +113,7 @@ export function divide(
  * those that became dearer.
  *
  * @param charges charges of each ticket
- * @param source way by which the customer pays what is missing
+ * @param source payment method by which the customer pays what is missing
  */
 export function rebook(
   charges: readonly (readonly Charge[])[],
@@ -143,5 +143,5 @@ export const chargesPart: StatePart<TicketingState> = partOf(
   new StoredEntity("ticketCharges", { ticketId: key, charges: list("chargeCount", chargeFields) }),
   ({ office }) => Array.from(office.charges.byTicket, ([ticketId, charges]) => ({ ticketId, charges })),
   ({ office }, { ticketId, charges }) => office.charges.byTicket.set(ticketId, charges),
-  { since: WAYS_BACK },
+  { since: REFUND_METHODS },
 );

@@ -16,8 +16,8 @@ interface Parts {
 }
 
 /**
- * Moves money for tickets after their sale. Each amount goes back by the way of its payment. Methods return 0 on
- * success; otherwise they return a `RejectionCode`, explain it in `office.change`, and move nothing.
+ * Moves money for tickets after their sale. Each amount goes back by the method of its payment. Methods return 0 on
+ * success; otherwise they return a `RejectionCode`, explain it in `change`, and move nothing.
  */
 export class TicketMoney {
   constructor(private readonly parts: Parts) {}

@@ -1,4 +1,4 @@
-import type { SeatWish } from "../holds/best-available.ts";
+import type { SeatRequest } from "../holds/best-available.ts";
 import type { SeatingPlan } from "../halls/seating-plan.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { seatLeftAlone } from "../holds/single-seat-rule.ts";
@@ -25,12 +25,17 @@ interface Block {
  * @param length number of seats for the party, or for the part that stays with the wheelchairs
  * @returns the first seat, or `noSeat`
  */
-export function findAccessible(show: Show, wish: SeatWish, wheelchairs: number, length: number): number {
+export function findAccessible(
+  show: Show,
+  request: SeatRequest,
+  wheelchairs: number,
+  length: number,
+): number {
   let best: Block | undefined;
   for (const row of show.plan.accessibleRows) {
     if (show.rowLongestRun[row] < length) continue;
-    if (wish.section >= 0 && show.plan.rowSection[row] !== wish.section) continue;
-    for (const block of blocksOf(show, wish, row, wheelchairs, length)) {
+    if (request.section >= 0 && show.plan.rowSection[row] !== request.section) continue;
+    for (const block of blocksOf(show, request, row, wheelchairs, length)) {
       if (best === undefined || compare(block, best) < 0) best = block;
     }
   }
@@ -47,10 +52,16 @@ export function countAccessible({ attributes, category: categories }: SeatingPla
   return count;
 }
 
-function blocksOf(show: Show, wish: SeatWish, row: number, wheelchairs: number, length: number): Block[] {
+function blocksOf(
+  show: Show,
+  request: SeatRequest,
+  row: number,
+  wheelchairs: number,
+  length: number,
+): Block[] {
   const { state, plan } = show;
   const { attributes, besidePrevious, rowFirstSeat, distance } = plan;
-  const own = { ...wish, attributesAllowed: wish.attributesAllowed | apart };
+  const own = { ...request, attributesAllowed: request.attributesAllowed | apart };
   const blocks: Block[] = [];
   for (let first = rowFirstSeat[row]; first + length <= rowFirstSeat[row + 1]; first++) {
     const seats = Int32Array.from({ length }, (_, at) => first + at);

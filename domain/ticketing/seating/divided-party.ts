@@ -1,4 +1,4 @@
-import type { SeatWish } from "../holds/best-available.ts";
+import type { SeatRequest } from "../holds/best-available.ts";
 import type { ChartSeats } from "../halls/chart-seats.ts";
 import type { Show } from "../halls/show.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
@@ -39,12 +39,12 @@ export class DividedParty {
   private readonly lengths: Int32Array = new Int32Array(seatsPerHoldMax + 1);
 
   /** Searches for the seats. @param isApart 1 for seats that the search skips */
-  find(show: Show, wish: SeatWish, isApart: Uint8Array): boolean {
+  find(show: Show, request: SeatRequest, isApart: Uint8Array): boolean {
     let best: Found | undefined;
     for (let section = 0; section < show.plan.sectionCount; section++) {
-      if (wish.section >= 0 && wish.section !== section) continue;
-      if (show.sectionFree[section] < wish.count || show.plan.sectionCapacity[section] > 0) continue;
-      const found = this.findInSection(show, wish, section, isApart, best);
+      if (request.section >= 0 && request.section !== section) continue;
+      if (show.sectionFree[section] < request.count || show.plan.sectionCapacity[section] > 0) continue;
+      const found = this.findInSection(show, request, section, isApart, best);
       if (found !== undefined && (best === undefined || compare(found, best) < 0)) best = found;
     }
     if (best === undefined) return false;
@@ -54,22 +54,22 @@ export class DividedParty {
 
   private findInSection(
     show: Show,
-    wish: SeatWish,
+    request: SeatRequest,
     section: number,
     isApart: Uint8Array,
     best: Found | undefined,
   ): Found | undefined {
-    const runs = runsOf(show, wish, section, isApart);
+    const runs = runsOf(show, request, section, isApart);
     this.lengths.fill(0);
     for (const { length } of runs) this.lengths[length]++;
-    const division = this.divide(wish.count);
+    const division = this.divide(request.count);
     if (division === undefined) return undefined;
     if (best !== undefined && compareDivisions(division, best) > 0) return undefined;
     const isAsGood = best !== undefined && compareDivisions(division, best) === 0;
     let found = isAsGood ? best : undefined;
-    for (const within of this.fewestRows(runs, wish.count, division)) {
-      if (found !== undefined && isFarther(show, within, wish.count, found)) continue;
-      const seated = seat(show, within, wish.count, division);
+    for (const within of this.fewestRows(runs, request.count, division)) {
+      if (found !== undefined && isFarther(show, within, request.count, found)) continue;
+      const seated = seat(show, within, request.count, division);
       if (found === undefined || compare(seated, found) < 0) found = seated;
     }
     return found;
@@ -125,7 +125,7 @@ export class DividedParty {
   }
 }
 
-function runsOf(show: Show, wish: SeatWish, section: number, isApart: Uint8Array): Run[] {
+function runsOf(show: Show, request: SeatRequest, section: number, isApart: Uint8Array): Run[] {
   const { state, rowLongestRun, plan } = show;
   const runs: Run[] = [];
   for (let row = plan.sectionFirstRow[section]; row < plan.sectionFirstRow[section + 1]; row++) {
@@ -133,7 +133,8 @@ function runsOf(show: Show, wish: SeatWish, section: number, isApart: Uint8Array
     let length = 0;
     const end = plan.rowFirstSeat[row + 1];
     for (let at = plan.rowFirstSeat[row]; at <= end; at++) {
-      const isFree = at < end && state[at] === SeatState.Free && isApart[at] === 0 && suits(plan, at, wish);
+      const isFree =
+        at < end && state[at] === SeatState.Free && isApart[at] === 0 && suits(plan, at, request);
       const goesOn = isFree && length > 0 && plan.besidePrevious[at] === 1;
       if (!goesOn && length > 0) runs.push({ row, first: at - length, length });
       length = goesOn ? length + 1 : isFree ? 1 : 0;

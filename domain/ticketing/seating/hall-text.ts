@@ -1,5 +1,11 @@
 import { isAsciiText, isFixedUtf8Text } from "../../contract/values/text.ts";
-import type { AreaPlan, HallPlan, RowPlan, SeatPlan, SeatedSectionPlan } from "../halls/hall-plan.ts";
+import type {
+  GeneralAdmissionPlan,
+  HallPlan,
+  RowPlan,
+  SeatPlan,
+  SeatedSectionPlan,
+} from "../halls/hall-plan.ts";
 import { type Refusal, refuse } from "../office/refusal.ts";
 import { ticketingLimits } from "../ticketing-limits.ts";
 import { RejectionCode, SeatAttributes } from "../ticketing-messages.ts";
@@ -14,7 +20,7 @@ import { mentionsCategory, withKnownWords } from "./hall-words.ts";
 import { numberIn, readSectionLine } from "./section-line.ts";
 
 const ROW_NAME_BYTES = 8;
-/** Width of a seat in centimetres. The stage is at the origin, and the house is above it. */
+/** Width of a seat in centimetres. The stage is at the origin, and the auditorium is above it. */
 export const seatWidth = 55;
 export const aisleWidth = 65;
 const rowDepth = 90;
@@ -57,7 +63,7 @@ export function readHallText(
 }
 
 class HallReader {
-  readonly sections: (AreaPlan | SeatedSectionPlan)[] = [];
+  readonly sections: (GeneralAdmissionPlan | SeatedSectionPlan)[] = [];
   /** Line number of each section, from 0. */
   private readonly lines: number[] = [];
   private readonly version: number;

@@ -1,4 +1,4 @@
-import { BestAvailable, type SeatWish } from "../holds/best-available.ts";
+import { BestAvailable, type SeatRequest } from "../holds/best-available.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { SeatAttributes, SeatState, Together } from "../ticketing-messages.ts";
@@ -17,26 +17,26 @@ export class SeatFinder {
   private readonly sideBySide = new BestAvailable();
   private readonly divided = new DividedParty();
 
-  /** Searches for the seats. @returns true if `seats` has `wish.count` of them */
-  find(show: Show, wish: SeatWish, wheelchairs: number): boolean {
-    if (wheelchairs > 0) return this.findWithWheelchairs(show, wish, wheelchairs);
+  /** Searches for the seats. @returns true if `seats` has `request.count` of them */
+  find(show: Show, request: SeatRequest, wheelchairs: number): boolean {
+    if (wheelchairs > 0) return this.findWithWheelchairs(show, request, wheelchairs);
     const { plan, freeCount, apartFreeCount } = show;
-    const areOthersFree = freeCount - apartFreeCount >= wish.count;
-    return this.findOrdinary(show, wish, areOthersFree ? plan.isApart : plan.isNoneApart, 0);
+    const areOthersFree = freeCount - apartFreeCount >= request.count;
+    return this.findOrdinary(show, request, areOthersFree ? plan.isApart : plan.isNoneApart, 0);
   }
 
   /** Counts the free seats that fit the request, wherever they are. */
-  countFree(show: Show, wish: SeatWish): number {
+  countFree(show: Show, request: SeatRequest): number {
     const { plan } = show;
-    return this.count(show, wish, (seat) => suits(plan, seat, wish));
+    return this.count(show, request, (seat) => suits(plan, seat, request));
   }
 
-  countAccessible(show: Show, wish: SeatWish): number {
+  countAccessible(show: Show, request: SeatRequest): number {
     const { attributes } = show.plan;
-    return this.count(show, wish, (seat) => (attributes[seat] & SeatAttributes.Accessible) !== 0);
+    return this.count(show, request, (seat) => (attributes[seat] & SeatAttributes.Accessible) !== 0);
   }
 
-  private count(show: Show, { section }: SeatWish, isCounted: (seat: number) => boolean): number {
+  private count(show: Show, { section }: SeatRequest, isCounted: (seat: number) => boolean): number {
     let count = 0;
     for (let seat = 0; seat < show.plan.seatCount; seat++) {
       if (show.state[seat] !== SeatState.Free || !isCounted(seat)) continue;
@@ -46,11 +46,11 @@ export class SeatFinder {
   }
 
   /** @param at index in `seats` for the first seat found */
-  private findOrdinary(show: Show, wish: SeatWish, isApart: Uint8Array, at: number): boolean {
+  private findOrdinary(show: Show, request: SeatRequest, isApart: Uint8Array, at: number): boolean {
     const { sideBySide, divided } = this;
-    if (sideBySide.findNearby(show, wish, isApart)) this.take(sideBySide.seats, wish.count, at);
-    else if (wish.together === Together.Row || wish.count < 2) return false;
-    else if (divided.find(show, wish, isApart)) this.take(divided.seats, wish.count, at);
+    if (sideBySide.findNearby(show, request, isApart)) this.take(sideBySide.seats, request.count, at);
+    else if (request.together === Together.Row || request.count < 2) return false;
+    else if (divided.find(show, request, isApart)) this.take(divided.seats, request.count, at);
     else return false;
     return true;
   }
@@ -59,18 +59,18 @@ export class SeatFinder {
    * Finds seats for the whole party side by side. If there are none, the wheelchair users sit with as many
    * companions as possible, and the others elsewhere.
    */
-  private findWithWheelchairs(show: Show, wish: SeatWish, wheelchairs: number): boolean {
-    const { count } = wish;
+  private findWithWheelchairs(show: Show, request: SeatRequest, wheelchairs: number): boolean {
+    const { count } = request;
     const { isApart } = show.plan;
     for (let length = count; length >= wheelchairs; length--) {
-      const first = findAccessible(show, wish, wheelchairs, length);
+      const first = findAccessible(show, request, wheelchairs, length);
       if (first === noSeat) continue;
       for (let at = 0; at < length; at++) this.seats[at] = first + at;
       if (length === count) return true;
-      if (wish.together === Together.Row) return false;
+      if (request.together === Together.Row) return false;
       // The rest of the party gets seats that no wheelchair needs, so the two parts never overlap.
       if (this.seats.subarray(0, length).some((seat) => isApart[seat] === 0)) continue;
-      const others = { ...wish, count: count - length, section: show.sectionOf(first) };
+      const others = { ...request, count: count - length, section: show.sectionOf(first) };
       if (this.findOrdinary(show, others, isApart, length)) {
         this.seats.subarray(0, count).sort();
         return true;

@@ -46,7 +46,7 @@ export function answerFigures({ shows, holds, tickets }: FigureParts, context: C
   new encoders.OfficeFiguresDetails().reply(context).set(answer);
 }
 
-function countShow({ state, capacity, areaHeld, areaSold }: Show) {
+function countShow({ state, capacity, generalAdmissionHeld, generalAdmissionSold }: Show) {
   const seats = new Float64Array(SeatState.Blocked + 1);
   for (let seat = 0; seat < state.length; seat++) seats[state[seat]]++;
   let heldPlaces = 0;
@@ -54,10 +54,10 @@ function countShow({ state, capacity, areaHeld, areaSold }: Show) {
   let places = 0;
   let beyondCount = 0;
   for (let area = 0; area < capacity.length; area++) {
-    heldPlaces += areaHeld[area];
-    soldPlaces += areaSold[area];
+    heldPlaces += generalAdmissionHeld[area];
+    soldPlaces += generalAdmissionSold[area];
     places += capacity[area];
-    beyondCount += Math.max(0, areaHeld[area] + areaSold[area] - capacity[area]);
+    beyondCount += Math.max(0, generalAdmissionHeld[area] + generalAdmissionSold[area] - capacity[area]);
   }
   return {
     capacity: state.length + places,

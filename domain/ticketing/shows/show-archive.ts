@@ -1,9 +1,9 @@
 import type { Context } from "../../contract/context.ts";
-import { forgetGuest } from "../customers/contact-desk.ts";
-import { leaveSeries, type Series } from "../series/series-desk.ts";
+import { forgetGuest } from "../customers/contact-handlers.ts";
+import { leaveSeries, type Series } from "../series/series-handlers.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, SalePhase, TicketStatus } from "../ticketing-messages.ts";
-import { ARCHIVED_SHOWS, WAYS_BACK } from "../ticketing-versions.ts";
+import { ARCHIVED_SHOWS, REFUND_METHODS } from "../ticketing-versions.ts";
 import type { HoldTable } from "../holds/hold-table.ts";
 import type { TicketCharges } from "../payments/ticket-charges.ts";
 import type { Settlement } from "./settlement.ts";
@@ -44,7 +44,7 @@ interface Parts {
 }
 
 /**
- * Removes past shows from memory, with their tickets and payments. The history keeps them. So a house needs
+ * Removes past shows from memory, with their tickets and payments. The history keeps them. So a venue needs
  * only memory for the shows of some weeks, even after years.
  */
 export class ShowArchive {
@@ -90,7 +90,7 @@ export class ShowArchive {
   /** True if guests have yet to get their money back, for three years at most. */
   private isOwing({ phase, terms }: Show, { now, version }: Context): boolean {
     const isOld = Math.max(terms.startsAt, terms.onSaleAt) + owedUs <= now;
-    if (isOld || version < WAYS_BACK) return false;
+    if (isOld || version < REFUND_METHODS) return false;
     const { payments, tickets } = this.parts;
     const isValid = (id: number): boolean => tickets.statusOf(id) === TicketStatus.Valid;
     const isCancelled = phase === SalePhase.Cancelled;

@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { RefundWay, TicketStatus } from "../ticketing-messages.ts";
-import { WAYS_BACK } from "../ticketing-versions.ts";
+import { REFUND_METHODS } from "../ticketing-versions.ts";
 import type { TicketTable } from "../tickets/ticket-table.ts";
 import type { OfficeEvents } from "../office/office-events.ts";
 import type { TicketCharges } from "../payments/ticket-charges.ts";
@@ -38,7 +38,7 @@ export class ShowRefunds {
     const next = (ticketId: number): number => tickets.nextOf("showId", showId, ticketId);
     let id = next(this.doneUpTo.get(showId) ?? 0);
     for (; id !== 0 && valid.length <= stepMax; id = next(id)) {
-      const isAtWindow = context.version >= WAYS_BACK && this.isPaidAtWindow(id);
+      const isAtWindow = context.version >= REFUND_METHODS && this.isPaidAtWindow(id);
       if (tickets.statusOf(id) === TicketStatus.Valid && !isAtWindow) valid.push(id);
     }
     for (const ticketId of valid.slice(0, stepMax)) {

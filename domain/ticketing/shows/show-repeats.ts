@@ -8,24 +8,29 @@ import { type Message, RejectionCode } from "../ticketing-messages.ts";
 import { MOVED_SHOWS, REPEATED_SEATS } from "../ticketing-versions.ts";
 import { applyChanges, changesOf } from "./show-state.ts";
 
-type Wish = Pick<Message<"RepeatShow">, "dates" | "onSaleAt" | "name">;
+type PartyRequest = Pick<Message<"RepeatShow">, "dates" | "onSaleAt" | "name">;
 
 /** Announces a show on more dates, all or none. @returns the new shows, or the refusal */
-export function repeatShow(catalogue: Catalogue, show: Show, wish: Wish, context: Context): Show[] | Refusal {
-  if (wish.dates.length === 0) return refuse(RejectionCode.CountOutOfRange, 0);
+export function repeatShow(
+  catalogue: Catalogue,
+  show: Show,
+  request: PartyRequest,
+  context: Context,
+): Show[] | Refusal {
+  if (request.dates.length === 0) return refuse(RejectionCode.CountOutOfRange, 0);
   const { terms, plan } = show;
   const datesMax = Math.floor(repeatedSeatsMax / Math.max(1, plan.seatCount));
-  if (context.version >= REPEATED_SEATS && wish.dates.length > datesMax) {
+  if (context.version >= REPEATED_SEATS && request.dates.length > datesMax) {
     return refuse(RejectionCode.LimitReached, datesMax);
   }
   const [current, ...later] = pricesFrom(show, context.now);
   const changes = changesOf(show);
   const repeated: Show[] = [];
-  for (const { showId, startsAt } of wish.dates) {
+  for (const { showId, startsAt } of request.dates) {
     const hasEnd = terms.saleEndsAt !== 0 && terms.startsAt !== 0;
     const saleEndsAt = hasEnd ? Math.max(0, startsAt - (terms.startsAt - terms.saleEndsAt)) : 0;
-    const onSaleAt = wish.onSaleAt ?? Math.max(terms.onSaleAt, context.now);
-    const name = wish.name === "" ? terms.name : wish.name;
+    const onSaleAt = request.onSaleAt ?? Math.max(terms.onSaleAt, context.now);
+    const name = request.name === "" ? terms.name : request.name;
     const again = { ...terms, id: showId, name, startsAt, saleEndsAt, onSaleAt };
     const refusal = catalogue.createShow(again, plan.chart.id, current.listed, current.fee, context);
     if (refusal !== undefined) {

@@ -11,7 +11,7 @@ import {
 } from "../messages/ticketing-fields.ts";
 import { pricesPerListMax, seatsPerHoldMax } from "../ticketing-limits.ts";
 import { organisers } from "../ticketing-roles.ts";
-import { BOOKS, KEPT_AMOUNTS, WAYS_BACK } from "../ticketing-versions.ts";
+import { BOOKS, KEPT_AMOUNTS, REFUND_METHODS } from "../ticketing-versions.ts";
 
 const paidAmount = u53("revenue of valid tickets, and what the payee kept of refunded ones", "minor units");
 const taxAmount = u53("tax contained in the revenue, rounded half up for each ticket", "minor units");
@@ -29,10 +29,10 @@ const newerFigures = {
     optional(u53("part of the revenue that the payee kept of refunded tickets", "minor units")),
   ),
   owedCount: since(
-    WAYS_BACK,
+    REFUND_METHODS,
     optional(u32("number of tickets of cancelled shows whose guests have not got their money back yet")),
   ),
-  owedAmount: since(WAYS_BACK, optional(u53("price of these tickets", "minor units"))),
+  owedAmount: since(REFUND_METHODS, optional(u53("price of these tickets", "minor units"))),
 };
 
 /** Shows part of the contract: changes to announced shows, settlements and reports. */

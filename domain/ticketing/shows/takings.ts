@@ -46,7 +46,7 @@ export class Takings {
     this.feeAmount += fee;
     this.taxAmount += taxIn(price, terms.taxPpm);
     if (charges !== undefined) for (const { way, amount } of charges) this.addOutside(way, amount);
-    else this.addOutside(wayOf(page, at), price + fee);
+    else this.addOutside(paymentMethodOf(page, at), price + fee);
   }
 
   private addOutside(way: RefundWay, amount: number): void {
@@ -72,7 +72,7 @@ export function earnedWith(page: TicketPage, at: number): number {
   return Math.max(0, paid - page.fee[at]);
 }
 
-function wayOf({ flags, paymentId }: TicketPage, at: number): RefundWay {
+function paymentMethodOf({ flags, paymentId }: TicketPage, at: number): RefundWay {
   if ((flags[at] & TicketFlag.PaidOutside) === 0) return RefundWay.Account;
   const isByCard = paymentId[at] !== 0 || (flags[at] & TicketFlag.ByTerminal) !== 0;
   return isByCard ? RefundWay.Card : RefundWay.Cash;

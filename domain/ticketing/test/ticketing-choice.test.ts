@@ -12,7 +12,7 @@ import { noAccounts, plainTerms } from "./ticketing-naive-party.ts";
 
 /**
  * Builds a show from rows drawn as text: `.` free, `x` taken, `|` an aisle, `w` restricted view, `h` the
- * house's.
+ * venue's.
  */
 function draw(rows: string[], focalX = 0): Show {
   const chart = new Chart(1, "drawn", focalX, -1);

@@ -1,5 +1,5 @@
 import { SalePhase, SaleSwitch, SeatAttributes, SeatState } from "../ticketing-messages.ts";
-import type { SeatWish } from "../holds/best-available.ts";
+import type { SeatRequest } from "../holds/best-available.ts";
 import { NaiveHall, type NaiveSeat } from "./ticketing-naive.ts";
 import type { Caller, Message } from "./ticketing-host.ts";
 
@@ -86,7 +86,7 @@ export class NaiveBoxOffice {
     return refusal ?? this.place(show, accountId, seats, -1, 0);
   }
 
-  holdBestAvailable(showId: number, accountId: number, wish: SeatWish, caller: Caller): Message {
+  holdBestAvailable(showId: number, accountId: number, wish: SeatRequest, caller: Caller): Message {
     const show = this.shows.get(showId);
     if (show === undefined) return no("UnknownShow", showId);
     const refusal = this.customerRefusal(show, accountId, wish.count, caller) ?? this.roomRefusal();

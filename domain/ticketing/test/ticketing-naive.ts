@@ -1,5 +1,5 @@
 import { SeatState, Together } from "../ticketing-messages.ts";
-import type { SeatWish } from "../holds/best-available.ts";
+import type { SeatRequest } from "../holds/best-available.ts";
 
 /** A seat of the oracle: an object in an array, without any derived values. */
 export interface NaiveSeat {
@@ -17,8 +17,8 @@ export interface NaiveSeat {
 export class NaiveHall {
   constructor(readonly seats: NaiveSeat[]) {}
 
-  /** Returns the best seats for a wish in ascending order; undefined if there are none. */
-  best(wish: SeatWish): number[] | undefined {
+  /** Returns the best seats for a request in ascending order; undefined if there are none. */
+  best(wish: SeatRequest): number[] | undefined {
     const rows = this.rowsOf(wish.section);
     const blocks = rows.flatMap((row) => this.blocks(row, wish.count, wish));
     const block = blocks.sort((a, b) => this.compareBlocks(a, b))[0];
@@ -90,7 +90,7 @@ export class NaiveHall {
   }
 
   /** Lists all ways to seat `length` guests side by side in a row. */
-  private blocks(row: number, length: number, wish: SeatWish): number[][] {
+  private blocks(row: number, length: number, wish: SeatRequest): number[][] {
     const seats = this.seatsOfRow(row);
     return seats.flatMap((_, start) => {
       const block = seats.slice(start, start + length);
@@ -119,7 +119,7 @@ export class NaiveHall {
     return seats.reduce((sum, seat) => sum + this.seats[seat].distance, 0);
   }
 
-  private pieces(firstRow: number, wish: SeatWish): number[][] | undefined {
+  private pieces(firstRow: number, wish: SeatRequest): number[][] | undefined {
     const section = this.seatsOfRow(firstRow)[0].section;
     const pieces: number[][] = [];
     let remaining = wish.count;

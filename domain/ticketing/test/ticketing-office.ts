@@ -77,7 +77,7 @@ const attributesOf: Readonly<Record<string, number>> = {
 
 /**
  * Opens show 7 of version 2, or of another one, in a hall whose rows are drawn: `.` a seat, `w` a wheelchair's place, `c` its
- * companion's, `h` the house's, `|` an aisle. The stage is before seat 0. Standing room is for five.
+ * companion's, `h` the venue's, `|` an aisle. The stage is before seat 0. Standing room is for five.
  */
 export function drawn(rows: readonly string[], changes: object = {}, version = 2): BoxOfficeHost {
   const seated = rows.map((row, y) => ({
@@ -118,7 +118,7 @@ export const buy = (host: BoxOfficeHost, holdId: unknown, by = 2): Message[] =>
 export const release = (host: BoxOfficeHost, holdId: unknown, by = 2): Message[] =>
   host.send("ReleaseHold", { holdId }, customer(by));
 
-/** Draws the states of all seats: `.` free, `h` held, `s` sold, `o` the house's, `x` blocked. */
+/** Draws the states of all seats: `.` free, `h` held, `s` sold, `o` the venue's, `x` blocked. */
 export function drawing(host: BoxOfficeHost, section = 1): string {
   const [map] = host.send("SeatMap", { showSectionId: 7_000 + section });
   const runs = map.runs as { seatCount: number; state: number }[];

@@ -30,7 +30,7 @@ function seat(x: number, y: number, kind: string): SeatPlan {
 
 /**
  * Rows as text: `1` and `2` are categories, `|` is a seat of the first category after an aisle, `h` the
- * house's, `b` blocked, `w` accessible.
+ * venue's, `b` blocked, `w` accessible.
  */
 const drawnRows = [
   ["111|111", "w1111111", "22222"],

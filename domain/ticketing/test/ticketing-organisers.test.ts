@@ -5,7 +5,7 @@ import { buy, drawn, holdPlaces, holdSeats, reply, showTerms } from "./ticketing
 const dayUs = 86_400_000_000;
 const money = (host: BoxOfficeHost, accountId: number): number => host.ledger.freeOf(accountId, 1);
 
-/** Sells two seats for 2,000. Account 3 belongs to the organiser, and the house keeps a tenth. */
+/** Sells two seats for 2,000. Account 3 belongs to the organiser, and the venue keeps a tenth. */
 function sold(): BoxOfficeHost {
   const host = drawn(["......"], { startsAt: dayUs, organiserAccountId: 3, commissionPpm: 100_000 });
   buy(host, holdSeats(host, [0, 1])[0].holdId);
@@ -34,7 +34,7 @@ test("organisers run their shows, and settle them after they have begun", () => 
 
 test("a refund after the settlement is settled with the organiser", () => {
   const host = sold();
-  buy(host, holdPlaces(host, 5)[0].holdId); // The house then has money for refunds.
+  buy(host, holdPlaces(host, 5)[0].holdId); // The venue then has money for refunds.
   host.send("SettleShow", { showId: 7 });
   host.send("ReturnTickets", { tickets: [{ ticketId: 3 }] });
   expect(host.send("SettleShow", { showId: 7 })[0]).toMatchObject({ paidAmount: -360, settledAmount: 3_240 });

@@ -5,7 +5,7 @@ import { drawing, drawn, holdSeats, reply, showTerms } from "./ticketing-office.
 const evenings = [7, 8, 9];
 const dayUs = 86_400_000_000;
 
-/** Opens a subscription to three evenings with a discount of a tenth; a seat costs 1,000. */
+/** Opens a subscription to three performances with a discount of a tenth; a seat costs 1,000. */
 function season(changes: object = {}): BoxOfficeHost {
   const host = drawn(["......"], { startsAt: dayUs });
   for (const showId of [8, 9]) {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Role } from "../../contract/context.ts";
 import { chartCommands } from "../halls/hall-plan.ts";
-import { MailBook } from "../mails/mail-book.ts";
+import { EmailBook } from "../emails/email-book.ts";
 import type { TicketingLimits } from "../ticketing-limits.ts";
 import { SHARES } from "../ticketing-versions.ts";
 import { timesOf } from "../../contract/test/times-of.ts";
@@ -58,7 +58,7 @@ test("an organiser cannot take all shows, whichever accounts they name", () => {
 });
 
 test("an organiser's letters push out no emails about the shows of another", () => {
-  const mails = new MailBook();
+  const mails = new EmailBook();
   const write = (showId: number): void =>
     mails.addRound({ kind: "letter", showId, accountIds: [2], subject: "", text: "" }, 0, (id) => id);
   write(1);

@@ -152,8 +152,8 @@ test("a restored box office continues like one that was never stopped", () => {
     ];
     return [
       ...columns,
-      show.areaHeld,
-      show.areaSold,
+      show.generalAdmissionHeld,
+      show.generalAdmissionSold,
       show.sectionSequence,
       show.freeCount,
       show.customerSeats,

@@ -7,7 +7,7 @@ import { type Show, noSeat } from "../halls/show.ts";
 import { type Charge, sumOf, type TicketCharges } from "../payments/ticket-charges.ts";
 import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
 import { RefundWay, RejectionCode, SalePhase, TicketStatus } from "../ticketing-messages.ts";
-import { KEPT_AMOUNTS, LARGER_HOUSES, NO_REFUNDS_INSIDE, WAYS_BACK } from "../ticketing-versions.ts";
+import { KEPT_AMOUNTS, LARGER_VENUES, NO_REFUNDS_INSIDE, REFUND_METHODS } from "../ticketing-versions.ts";
 import { TicketFlag, ticketTime, type TicketTable } from "./ticket-table.ts";
 import type { Permissions } from "../office/permissions.ts";
 import type { TicketMoney } from "../payments/ticket-money.ts";
@@ -40,7 +40,7 @@ export class TicketRefunds {
   /** Refunds `count` tickets of one purchase, from `firstTicketId` on. */
   refundTickets(firstTicketId: number, count: number, context: Context): number {
     const { tickets, change, shows, permissions } = this.parts;
-    const countMax = context.version >= LARGER_HOUSES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
+    const countMax = context.version >= LARGER_VENUES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
     if (count < 1 || count > countMax) return change.refuse(RejectionCode.CountOutOfRange, count);
     const show = shows.get(tickets.showOf(firstTicketId));
     if (!permissions.maySell(show, context)) return change.refuse(RejectionCode.Forbidden);
@@ -62,7 +62,7 @@ export class TicketRefunds {
   }
 
   /**
-   * Takes back valid tickets at the wish of a customer. Those of a cancelled show are refunded in full, also
+   * Takes back valid tickets at the request of a customer. Those of a cancelled show are refunded in full, also
    * of guests that are inside.
    */
   return(ticketIds: readonly number[], keptAmount: number, context: Context): number {
@@ -72,7 +72,7 @@ export class TicketRefunds {
     if (inside !== undefined && !isCancelled && context.version >= NO_REFUNDS_INSIDE) {
       return change.refuse(RejectionCode.TicketUsed, inside);
     }
-    const isWhole = isCancelled && context.version >= WAYS_BACK;
+    const isWhole = isCancelled && context.version >= REFUND_METHODS;
     return this.refund(ticketIds, { keptAmount: isWhole ? 0 : keptAmount, isFeeRefunded: isWhole }, context);
   }
 
@@ -85,13 +85,13 @@ export class TicketRefunds {
     const [first] = ticketIds;
     const show = shows.get(tickets.showOf(first))!;
     const accountId = tickets.accountOf(first);
-    const way = tickets.refundWayOf(first);
-    const other = ticketIds.find((id) => tickets.refundWayOf(id) !== way);
+    const way = tickets.refundMethodOf(first);
+    const other = ticketIds.find((id) => tickets.refundMethodOf(id) !== way);
     if (other !== undefined) return change.refuse(RejectionCode.NotOnePurchase, other);
     change.refunded.length = 0;
     change.refundShares.length = 0;
-    change.refundWay = way;
-    if (context.version < WAYS_BACK) {
+    change.refundMethod = way;
+    if (context.version < REFUND_METHODS) {
       const code = this.refundAtFirst(ticketIds, terms);
       if (code !== 0) return code;
       this.takeBack(show, accountId, ticketIds, context);
@@ -122,7 +122,7 @@ export class TicketRefunds {
     const [first] = ticketIds;
     const { payeeAccountId, feeAccountId, assetId } = shows.get(tickets.showOf(first))!.terms;
     const accountId = tickets.accountOf(first);
-    const isPaidOutside = change.refundWay !== RefundWay.Account;
+    const isPaidOutside = change.refundMethod !== RefundWay.Account;
     change.paidFee = 0;
     change.paidAmount = 0;
     for (const ticketId of ticketIds) {
@@ -186,7 +186,7 @@ export class TicketRefunds {
       if (page.seat[at] !== noSeat) change.seats[change.count++] = page.seat[at];
       else {
         change.area = page.section[at];
-        show.areaSold[change.area]--;
+        show.generalAdmissionSold[change.area]--;
         show.sectionFree[change.area]++;
       }
     }

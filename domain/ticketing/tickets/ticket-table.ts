@@ -12,7 +12,7 @@ const ticketsPerPage = 8_192;
 export const TicketFlag = {
   /** Ticket of the office's sales, which does not count against the customer's limit. */
   ByOffice: 1,
-  /** Ticket whose holder is in the house. */
+  /** Ticket whose holder is in the venue. */
   Inside: 2,
   /** Ticket paid with money from outside, through a payment service or in cash. */
   PaidOutside: 4,
@@ -121,8 +121,8 @@ export class TicketTable {
     return this.pageOf(ticketId).flags[this.rowOf(ticketId)];
   }
 
-  /** Finds the way of a refund: money goes back to where it came from. */
-  refundWayOf(ticketId: number): RefundWay {
+  /** Finds the payment method of a refund: money goes back to where it came from. */
+  refundMethodOf(ticketId: number): RefundWay {
     const flags = this.flagsOf(ticketId);
     if ((flags & TicketFlag.PaidOutside) === 0) return RefundWay.Account;
     if ((flags & TicketFlag.ByTerminal) !== 0) return RefundWay.Terminal;
@@ -141,8 +141,8 @@ export class TicketTable {
     page.flags[at] &= ~(TicketFlag.PaidOutside | TicketFlag.ByTerminal);
   }
 
-  /** Notes the way of the payment that bought the ticket from its former holder. */
-  noteWay(ticketId: number, way: RefundWay, paymentId: number): void {
+  /** Notes the method of the payment that bought the ticket from its former holder. */
+  notePaymentMethod(ticketId: number, way: RefundWay, paymentId: number): void {
     const page = this.pageOf(ticketId);
     const at = this.rowOf(ticketId);
     page.paymentId[at] = paymentId;

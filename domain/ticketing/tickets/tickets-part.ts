@@ -24,7 +24,7 @@ import {
 } from "../messages/ticketing-fields.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { organisers } from "../ticketing-roles.ts";
-import { BOOKS, WAYS_BACK } from "../ticketing-versions.ts";
+import { BOOKS, REFUND_METHODS } from "../ticketing-versions.ts";
 
 /** Tickets part of the contract: purchased tickets and their refunds. */
 export const ticketsPart = {
@@ -79,7 +79,7 @@ export const ticketsPart = {
         ticketCount: u16("tickets"),
         way: since(2, optional(enumOf("RefundWay", "way of the refund"))),
         cashAmount: since(
-          WAYS_BACK,
+          REFUND_METHODS,
           optional(
             u53(
               "part of the amount that the window pays in cash, if the rest goes another way",

@@ -22,7 +22,7 @@ interface Parts {
 
 /**
  * Moves money for purchases. Methods return 0 on success. Otherwise they return a `RejectionCode`, possibly of the
- * accounts, explain it in `office.change`, and change nothing else. Hot path: no allocation.
+ * accounts, explain it in `change`, and change nothing else. Hot path: no allocation.
  */
 export class Till {
   private readonly holdEnds = new encoders.HoldEnds();
@@ -152,8 +152,8 @@ export class Till {
     }
     holds.end(slot, HoldStatus.Posted);
     if (area === noSection) return;
-    show.areaHeld[area] -= count;
-    show.areaSold[area] += count;
+    show.generalAdmissionHeld[area] -= count;
+    show.generalAdmissionSold[area] += count;
   }
 
   /** Sells a hold for money from outside: cash, or a payment through a payment service. */

@@ -2,7 +2,7 @@ import type { EventStretch, EventTaker } from "@lockstep/cluster/history/event-t
 import type { EventsDigest, PositionRange } from "@lockstep/cluster/history/events-digest";
 import { History } from "@lockstep/cluster/history/history";
 import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
-import type { EventPlace } from "@lockstep/domain/contract/projection";
+import type { EventCursor } from "@lockstep/domain/contract/projection";
 import { type Application, historyOf } from "../../application.ts";
 import { takeOver } from "./history-directory.ts";
 
@@ -25,8 +25,8 @@ export class KeptRows implements EventTaker {
     this.history = this.open(this.store);
   }
 
-  get place(): EventPlace {
-    return this.history.place;
+  get cursor(): EventCursor {
+    return this.history.cursor;
   }
 
   take(stretch: EventStretch): void {

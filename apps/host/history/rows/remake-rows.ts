@@ -58,7 +58,7 @@ export async function remakeRows(options: RemakeOptions): Promise<Remade> {
           return options.onProgress(history.position);
         },
       });
-    } while (machine?.halt === undefined && options.position() - history.place.position > NEAR && machine);
+    } while (machine?.halt === undefined && options.position() - history.cursor.position > NEAR && machine);
     schedule.stop();
     history.commit();
     await history.close();

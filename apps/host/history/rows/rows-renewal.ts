@@ -109,7 +109,7 @@ export class RowsRenewal {
       notice: (text) => notice(`checking the history: ${text}`),
     });
     await pause();
-    const range = { after: count.after, through: Math.min(through, count.place.position) };
+    const range = { after: count.after, through: Math.min(through, count.cursor.position) };
     const stored = await rows.digest(range, pause);
     if (history !== rows.history || history.completeSince > range.after) return; // The next start checks again.
     if (stored === undefined || stored.events >= count.events) return history.markContiguous();

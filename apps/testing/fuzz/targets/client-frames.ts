@@ -39,7 +39,7 @@ export function clientFrames(isProven: boolean): Target {
     decode: (input) => {
       let badRequests = 0;
       const ingress = new Ingress({
-        standing: LEADING,
+        nodeState: LEADING,
         builder,
         queries: { add: () => {}, whenPresent: () => {} },
         egress: { subscribe: () => false, checkAhead: () => {} },

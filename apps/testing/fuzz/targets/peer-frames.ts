@@ -26,7 +26,7 @@ import { ACCEPTED, type Target } from "../target.ts";
 const INTRODUCTION: Introduction = {
   incarnation: 1,
   diskId: 0,
-  founding: 0,
+  bootstrap: 0,
   given: { incarnation: 1, diskId: 0, index: 0 },
   membersIndex: 3,
   members: [

@@ -48,7 +48,7 @@ export class BootstrapTrouble {
       this.hasFounder = true;
       this.holdUpSome((one) => one.log.identity.incarnation === 0);
     }
-    if (!node.standing.isLeader) return;
+    if (!node.nodeState.isLeader) return;
     this.hasLeader = true;
     this.holdUpSome((one) => one.site !== node.nodeId);
   }

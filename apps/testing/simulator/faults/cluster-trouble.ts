@@ -174,7 +174,7 @@ export class ClusterTrouble {
     const { running, random } = this.world;
     const all = [...running.values()];
     if (all.length === 0) return undefined;
-    const leaders = all.filter(({ node }) => node.standing.isLeader);
+    const leaders = all.filter(({ node }) => node.nodeState.isLeader);
     return leaders.length > 0 && random.chance(0.4) ? random.pick(leaders) : random.pick(all);
   }
 
@@ -225,7 +225,7 @@ export class ClusterTrouble {
   /** Kills leaders just when members with shorter or different logs return. */
   private killLeaders(): void {
     if (this.isHoldingBreath) return;
-    const leaders = [...this.world.running.values()].filter(({ node }) => node.standing.isLeader);
+    const leaders = [...this.world.running.values()].filter(({ node }) => node.nodeState.isLeader);
     for (const { site } of leaders) this.act({ kind: "crash", at: site, salt: this.salt() });
   }
 
@@ -288,11 +288,11 @@ export class ClusterTrouble {
     const isCalm =
       all.length === disks.size &&
       all.every(({ process }) => !process.isPaused) &&
-      all.some(({ node }) => node.standing.isLeader) &&
+      all.some(({ node }) => node.nodeState.isLeader) &&
       all.every(({ site }) => all.every((other) => network.isReachable(site, other.site)));
     if (!isCalm || this.world.configuration.voters.length < 3 || !this.areAllWhole) return;
     const at = this.drawSite();
-    if (running.get(at)!.node.standing.isLeader) return;
+    if (running.get(at)!.node.nodeState.isLeader) return;
     this.act({ kind: "restore", at, salt: this.salt() });
     events.after(MS, () => {
       if (!this.isOver) this.act({ kind: "start", at });
@@ -316,7 +316,7 @@ export class ClusterTrouble {
       [...running.values()].some(({ node }) => node.members.changes["requests"].length > 0) ||
       [...running.values()].some(
         ({ node }) =>
-          node.standing.isLeader &&
+          node.nodeState.isLeader &&
           [...disks.keys()].some((nodeId) => node.members.membership.isLost(nodeId)),
       )
     );

@@ -97,7 +97,7 @@ export const NODE_MUTANTS: readonly NodeMutant[] = [
 /** Lets every node that considers itself the leader answer, and every follower claim to know everything. */
 function answerAtOnce(node: Node): void {
   node["queries"]["host"].readIndex = (request: number): void => {
-    node["queries"].onReadIndex(request, Math.max(1, node.standing.appliedIndex));
+    node["queries"].onReadIndex(request, Math.max(1, node.nodeState.appliedIndex));
   };
 }
 

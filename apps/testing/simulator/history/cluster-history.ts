@@ -110,13 +110,13 @@ export class ClusterHistory {
     if (raft.isLeader) this.lookAtLeader(running, seen);
     else seen.leads = undefined;
     if (raft.commitIndex !== seen.commitIndex) this.lookAtCommit(running, seen);
-    if (node.standing.appliedIndex !== seen.appliedIndex) this.lookAtMachine(running, seen);
+    if (node.nodeState.appliedIndex !== seen.appliedIndex) this.lookAtMachine(running, seen);
     seen.configuration = raft.configuration;
     const { machine } = node.applier;
     const { halt } = machine;
     const hasFailed = halt !== undefined && halt.kind !== "version";
     demand("no handler fails", !hasFailed, () => `node ${site}: ${halt!.text}`);
-    const inQuarantine = node.standing.quarantine?.text ?? node.standing.haltedReason;
+    const inQuarantine = node.nodeState.quarantine?.text ?? node.nodeState.haltedReason;
     demand(
       "nobody is in quarantine without cause",
       inQuarantine === undefined || !/^(QUARANTINED|HALTED)/.test(inQuarantine),
@@ -164,7 +164,7 @@ export class ClusterHistory {
     const { reference } = this;
     let expected: string | undefined;
     for (const { node, site } of running) {
-      if (node.standing.appliedIndex !== reference.appliedIndex) continue;
+      if (node.nodeState.appliedIndex !== reference.appliedIndex) continue;
       demand(
         "the configuration is that of the applied log",
         reference.appliedIndex === 0 || isSameConfiguration(node.raft.configuration, this.configuration),
@@ -175,7 +175,7 @@ export class ClusterHistory {
       demand(
         invariant,
         actual === expected,
-        () => `node ${site} has state ${actual} at ${node.standing.appliedIndex}, a replay has ${expected}`,
+        () => `node ${site} has state ${actual} at ${node.nodeState.appliedIndex}, a replay has ${expected}`,
       );
     }
   }
@@ -320,7 +320,7 @@ export class ClusterHistory {
   }
 
   private lookAtMachine({ node, site }: SimulatedNode, seen: Seen): void {
-    const { appliedIndex } = node.standing;
+    const { appliedIndex } = node.nodeState;
     demand(
       "applied is committed",
       appliedIndex <= this.committedIndex && appliedIndex >= seen.appliedIndex,

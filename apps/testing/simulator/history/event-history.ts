@@ -8,7 +8,7 @@ import {
   recordPosition,
   recordStep,
 } from "@lockstep/cluster/state-machine/tables/outputs";
-import type { EventListener, EventPlace } from "@lockstep/domain/contract/cluster-port";
+import type { EventListener, EventCursor } from "@lockstep/domain/contract/cluster-port";
 import { InvariantViolation } from "./violation.ts";
 
 interface PublishedEvent {
@@ -45,7 +45,7 @@ export class EventHistory {
   giveTo(taker: EventTaker, throughPosition: number = Infinity): void {
     for (const stretch of this.stretches) {
       const { position } = stretch.through!;
-      if (position > taker.place.position && position <= throughPosition) taker.take(stretch);
+      if (position > taker.cursor.position && position <= throughPosition) taker.take(stretch);
     }
   }
 
@@ -75,7 +75,7 @@ class EventCheck implements EventListener {
     );
   }
 
-  onResync(place: EventPlace): void {
+  onResync(place: EventCursor): void {
     const { published } = this;
     const isHeard = ({ position, step }: PublishedEvent): boolean =>
       position < place.position || (position === place.position && step <= place.step);

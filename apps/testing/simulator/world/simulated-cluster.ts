@@ -249,7 +249,7 @@ export class SimulatedCluster implements TroubledCluster {
     const expected = new SimulatedRows(history, this.published, this.stream(300), undefined).finish();
     for (const [nodeId, { node }] of this.running) {
       const rows = this.rows.get(nodeId)!.finish();
-      if (node.standing.appliedIndex !== this.committedIndex || rows.digest === expected.digest) continue;
+      if (node.nodeState.appliedIndex !== this.committedIndex || rows.digest === expected.digest) continue;
       throw new InvariantViolation(
         "rows have each event once",
         `node ${nodeId} has ${rows.rows} rows and ${rows.events} events, a replay has ${expected.rows} and ${expected.events}`,
@@ -267,7 +267,7 @@ export class SimulatedCluster implements TroubledCluster {
       const process = this.running.get(nodeId)?.process;
       process?.thawClocks();
       if (process?.isPaused === true) process.resume();
-      if (this.running.get(nodeId)?.node.standing.quarantine !== undefined) this.replace(nodeId);
+      if (this.running.get(nodeId)?.node.nodeState.quarantine !== undefined) this.replace(nodeId);
       this.start(nodeId);
     }
     for (const { process } of this.clients) if (process.isPaused) process.resume();
@@ -297,7 +297,7 @@ export class SimulatedCluster implements TroubledCluster {
       return;
     }
     const leader = [...this.running.values()].find(
-      ({ node, process }) => node.standing.isLeader && !process.isPaused,
+      ({ node, process }) => node.nodeState.isLeader && !process.isPaused,
     );
     const nobody = { send: () => {} } as unknown as ServedClient;
     leader?.process.happen(() => leader.node.admin.onRequest(nobody, 1, JSON.stringify(request)));
@@ -316,7 +316,7 @@ export class SimulatedCluster implements TroubledCluster {
   describe(): string {
     const nodes = [...this.running.values()].map(({ site, node }) => {
       const { raft } = node;
-      return `node ${site}: role ${raft.role}, term ${raft.term}, last ${raft.lastIndex}, commit ${raft.commitIndex}, applied ${node.standing.appliedIndex}`;
+      return `node ${site}: role ${raft.role}, term ${raft.term}, last ${raft.lastIndex}, commit ${raft.commitIndex}, applied ${node.nodeState.appliedIndex}`;
     });
     return nodes.join("; ");
   }
@@ -485,7 +485,7 @@ export class SimulatedCluster implements TroubledCluster {
     this.rows.get(nodeId)?.look();
     this.bootstrap.look(node);
     this.checkVersion([...voters, ...this.configuration.voters].map(memberOf));
-    if (node.node.standing.quarantine !== undefined) this.replaceSoon(node);
+    if (node.node.nodeState.quarantine !== undefined) this.replaceSoon(node);
     if (this.history.elections === elections) return;
     this.counts.elections++;
     this.trouble.onLeader();

@@ -1,6 +1,6 @@
 import type { PeerMember, PeerTransport } from "@lockstep/cluster/node/ports";
 import type { Message } from "@lockstep/cluster/raft/message";
-import type { TransferWord } from "@lockstep/cluster/snapshots/transfer/transfer-word";
+import type { TransferMessage } from "@lockstep/cluster/snapshots/transfer/transfer-messages";
 import type { TcpPeers } from "@lockstep/cluster/transport/peers/peer-tcp";
 import type { FaultCounts } from "../faults/cluster-faults.ts";
 import { MS, type SimulatedProcess } from "./simulated-process.ts";
@@ -59,7 +59,7 @@ export class UnreliablePeers implements PeerTransport {
   }
 
   /** Uses the real connections; a member that misses a message repeats its request. */
-  transfer(nodeId: number, word: TransferWord): void {
+  transfer(nodeId: number, word: TransferMessage): void {
     const { inner, random, conditions, counts } = this.options;
     const { messageLossRate } = conditions;
     const isLost = !conditions.isHealed() && messageLossRate > 0 && random.chance(messageLossRate);

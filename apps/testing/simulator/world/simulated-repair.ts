@@ -36,7 +36,7 @@ export class SimulatedRepair {
     const introduction: Introduction = {
       incarnation: damaged.identity.incarnation,
       diskId: 0,
-      founding: 0,
+      bootstrap: 0,
       given: { incarnation: 0, diskId: 0, index: 0 },
       membersIndex: 0,
       members: [],

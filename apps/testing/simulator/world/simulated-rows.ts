@@ -48,7 +48,7 @@ export class SimulatedRows {
     this.inFlight = undefined;
     this.rebuild = undefined;
     this.feed = new HistoryFeed(events);
-    this.feed.beginAfter(this.history.place);
+    this.feed.beginAfter(this.history.cursor);
   }
 
   /** Gives the history's thread a turn, by chance; it commits at times of its own. */
@@ -77,16 +77,16 @@ export class SimulatedRows {
     else {
       // The node has dropped the events from memory, so they come from the archive.
       this.published.giveTo(history, feed?.position);
-      feed?.beginAfter(history.place);
+      feed?.beginAfter(history.cursor);
     }
     return feed !== undefined;
   }
 
   private receive(sent: EventStretch): void {
     const { feed, history, mutant } = this;
-    const stretch = mutant?.overlooksGaps === true ? { ...sent, after: history.place } : sent;
-    if (continues(stretch, history.place)) history.take(stretch);
-    else feed?.beginAfter(history.place);
+    const stretch = mutant?.overlooksGaps === true ? { ...sent, after: history.cursor } : sent;
+    if (continues(stretch, history.cursor)) history.take(stretch);
+    else feed?.beginAfter(history.cursor);
   }
 
   private continueRebuild(): void {
@@ -101,7 +101,7 @@ export class SimulatedRows {
     } else {
       ({ store: this.store, history: this.history } = rebuild);
       this.rebuild = undefined;
-      this.feed?.beginAfter(this.history.place);
+      this.feed?.beginAfter(this.history.cursor);
     }
   }
 

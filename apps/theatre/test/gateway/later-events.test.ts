@@ -4,7 +4,7 @@ import { protocol } from "@lockstep/domain/contract/protocol";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { encoders, ticketingCodecs } from "@lockstep/domain/ticketing/ticketing-messages";
 import { Catalog } from "@lockstep/gateway/catalog";
-import type { ClusterPort, EventListener, EventPlace } from "@lockstep/gateway/cluster-port";
+import type { ClusterPort, EventListener, EventCursor } from "@lockstep/gateway/cluster-port";
 import { EventHub } from "@lockstep/gateway/events/event-hub";
 import { ChannelSubscription } from "@lockstep/gateway/websocket/channel-subscription";
 import type { ClientSocket } from "@lockstep/gateway/websocket/client-socket";
@@ -31,12 +31,12 @@ function publishPurchase(listener: EventListener): void {
 }
 
 /** @param from the subscriber missed the purchase; without it, the subscriber is there when it comes */
-function eventsHeard(channel: typeof allEvents, from?: EventPlace): string[] {
+function eventsHeard(channel: typeof allEvents, from?: EventCursor): string[] {
   const heard: string[] = [];
   const listeners = new Set<EventListener>();
   const port = {
     status: () => ({ appliedPosition: from === undefined ? 5 : 6 }),
-    subscribe: (_from: EventPlace, listener: EventListener) => {
+    subscribe: (_from: EventCursor, listener: EventListener) => {
       listeners.add(listener);
       return { close: () => listeners.delete(listener) };
     },
@@ -52,7 +52,7 @@ function eventsHeard(channel: typeof allEvents, from?: EventPlace): string[] {
     intervalMs: 0,
     hub: new EventHub(port, catalog, 10),
     socket: { sendText, isSlow: false } as unknown as ClientSocket,
-    fetchImage: (_channel, _key, position, onImage) => onImage({}, position),
+    fetchSnapshot: (_channel, _key, position, onSnapshot) => onSnapshot({}, position),
     onFailed: () => expect.unreachable("nothing can fail"),
   }).start();
   const [live, catchUp] = listeners;

@@ -2,7 +2,7 @@ import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { decoders, exchangeCodecs } from "@lockstep/domain/exchange/exchange-messages";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { expect, test, vi } from "vitest";
-import type { AnswerHandler } from "@lockstep/gateway/requests/answer-desk";
+import type { AnswerHandler } from "@lockstep/gateway/requests/pending-answers";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { Outcome } from "@lockstep/gateway/cluster-port";
 import type { Requests } from "@lockstep/gateway/requests/requests";

@@ -23,7 +23,7 @@ import { NaiveSizing } from "./naive-sizing.ts";
 import type { NaiveTrade } from "./naive-state.ts";
 import { Refusal } from "./refusal.ts";
 
-/** Waiting orders, and the cover orders of brackets among them. */
+/** Waiting orders, and the bracket legs of brackets among them. */
 export class NaiveBrackets extends NaiveSizing {
   protected enterWaiting(order: NaiveOrder, partner: NaiveOrder | undefined): NaiveReply {
     const market = this.markets[order.marketId - 1]!;
@@ -97,7 +97,7 @@ export class NaiveBrackets extends NaiveSizing {
       parent,
       validFor: undefined,
       visible: 0,
-      isCover: true,
+      isBracketLeg: true,
       asked: "",
     };
     const stop: NaiveOrder = {
@@ -115,7 +115,7 @@ export class NaiveBrackets extends NaiveSizing {
     if (!this.brackets.includes(bracket)) this.brackets.push(bracket);
   }
 
-  /** Changes the quantity that a cover order protects by a number of lots. */
+  /** Changes the quantity that a bracket leg protects by a number of lots. */
   protected follow(order: NaiveOrder, change: number, market: NaiveMarket): void {
     if (order.closed) return;
     const isPending = order.parent !== undefined;
@@ -164,7 +164,7 @@ export class NaiveBrackets extends NaiveSizing {
     this.setAside(order, market);
   }
 
-  /** Holds the lots of a cover order that waits alone, as far as the account has them. */
+  /** Holds the lots of a bracket leg that waits alone, as far as the account has them. */
   private setAside(order: NaiveOrder, market: NaiveMarket): void {
     if (order.partner !== undefined || order.due) return;
     const need = this.needAt(order, market, order.remaining);
@@ -184,7 +184,7 @@ export class NaiveBrackets extends NaiveSizing {
     if (leftOf(bracket) > 0 && !hasOrders && !isFull) this.placeCovers(bracket, leftOf(bracket), undefined);
   }
 
-  /** Reduces a cover order to the lots that the account still owns. @returns false if there are none */
+  /** Reduces a bracket leg to the lots that the account still owns. @returns false if there are none */
   protected sellsWhatIsOwned(order: NaiveOrder, { rules }: NaiveMarket): boolean {
     if (order.side === Side.Buy) return true;
     const owned = order.held + this.accounts[order.accountId]!.free[rules.baseAssetId]!;

@@ -37,8 +37,8 @@ export class NaiveMatching extends NaiveState {
   protected ended: NaiveOrder[] = [];
   protected released: NaiveOrder[] = [];
   /**
-   * Cover orders, with the change in lots of the quantity that they protect; and brackets that have no cover
-   * order any more.
+   * Bracket legs, with the change in lots of the quantity that they protect; and brackets that have no bracket
+   * leg any more.
    */
   protected readonly changed: Map<NaiveOrder, number> = new Map<NaiveOrder, number>();
   protected readonly uncovered: Set<NaiveBracket> = new Set<NaiveBracket>();
@@ -63,7 +63,7 @@ export class NaiveMatching extends NaiveState {
     if (order.remaining === 0) status = OrderStatus.Filled;
     else if (reason !== undefined) status = OrderStatus.Cancelled;
     const rest = status === OrderStatus.Open || status === OrderStatus.PartlyFilled;
-    order.waitsAgain = status === OrderStatus.Cancelled && order.isCover && order.trigger !== undefined;
+    order.waitsAgain = status === OrderStatus.Cancelled && order.isBracketLeg && order.trigger !== undefined;
     if (order.waitsAgain) return;
     order.first ??= {
       orderId: order.serial,
@@ -209,7 +209,7 @@ export class NaiveMatching extends NaiveState {
     this.trigger(market);
     for (const order of [maker, taker]) {
       if (order.bracket !== undefined) this.countIn(order.bracket, order.serial, quantity);
-      if (!order.isCover) this.part(order);
+      if (!order.isBracketLeg) this.part(order);
     }
     if (maker.remaining === 0) this.close(maker);
     else this.show(maker, quantity);
@@ -257,13 +257,13 @@ export class NaiveMatching extends NaiveState {
   /** Releases the hold, and remembers the order if it has a client order id. */
   protected close(order: NaiveOrder): void {
     this.withdraw(order);
-    if (order.isCover) this.endCover(order);
+    if (order.isBracketLeg) this.endCover(order);
     else this.part(order);
     const children = this.orders
       .filter((one) => one.waiting && one.parent === order)
       .sort((a, b) => a.priority - b.priority);
     for (const child of children) {
-      if (child.isCover) {
+      if (child.isBracketLeg) {
         if ((this.changed.get(child) ?? 0) === 0) this.ended.push(child);
         continue;
       }
@@ -299,7 +299,7 @@ export class NaiveMatching extends NaiveState {
     this.changed.set(cover, (this.changed.get(cover) ?? 0) + lots);
   }
 
-  /** Ends a cover order. If the client has cancelled it, all protection ends; otherwise only this order. */
+  /** Ends a bracket leg. If the client has cancelled it, all protection ends; otherwise only this order. */
   private endCover(order: NaiveOrder): void {
     const bracket = order.bracket!;
     if (order.type === OrderType.Limit) bracket.profitPrice = order.price;
@@ -310,7 +310,7 @@ export class NaiveMatching extends NaiveState {
     if (!hasFailed && reason !== CancelReason.Linked) bracket.isEnded = true;
   }
 
-  /** Separates a cover order from its partner, which continues alone. Without a partner, the entry ends. */
+  /** Separates a bracket leg from its partner, which continues alone. Without a partner, the entry ends. */
   protected leave(order: NaiveOrder): void {
     const { partner } = order;
     if (partner === undefined) return this.endEntry(order);

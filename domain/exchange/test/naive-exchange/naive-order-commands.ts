@@ -74,7 +74,7 @@ export class NaiveOrderCommands extends NaiveMarketCommands {
       endsAt: 0,
       visible: (fields["visibleLots"] as number | undefined) ?? 0,
       bracket: undefined,
-      isCover: false,
+      isBracketLeg: false,
       waitsAgain: false,
       asked,
       first: undefined,

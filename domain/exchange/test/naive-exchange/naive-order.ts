@@ -60,9 +60,9 @@ export interface NaiveOrder {
   shown: number;
   /** True if the order is a side of its account's quote. */
   isQuote: boolean;
-  /** Bracket of which the order is the entry or a cover order. */
+  /** Bracket of which the order is the entry or a bracket leg. */
   bracket: NaiveBracket | undefined;
-  isCover: boolean;
+  isBracketLeg: boolean;
   /** True for a stop that found too few buyers, and waits for the next trade. */
   waitsAgain: boolean;
   asked: string;
@@ -85,7 +85,7 @@ export const UNTOUCHED = {
   isQuote: false,
 };
 
-/** An entry and its cover orders in pairs of a take-profit order and a stop, the last pair at the end. */
+/** An entry and its bracket legs in pairs of a take-profit order and a stop, the last pair at the end. */
 export interface NaiveBracket {
   entry: NaiveOrder;
   covers: NaiveOrder[];

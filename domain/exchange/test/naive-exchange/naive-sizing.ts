@@ -55,7 +55,7 @@ export class NaiveSizing extends NaiveMatching {
     // The smallest notional applies to the whole order; lots that the book does not have count at the worst
     // price.
     const rest = notionalOf(market.rules, size.limit, order.remaining - size.lots);
-    if (!order.isCover) checkNotional(market.rules, size.cost + rest, size.cost);
+    if (!order.isBracketLeg) checkNotional(market.rules, size.cost + rest, size.cost);
     return size;
   }
 

@@ -88,7 +88,7 @@ export class NaiveWaiting extends NaiveBrackets {
       throw new Refusal("BadExpiry", this.now);
     }
     if (this.accounts[order.accountId]!.suspended) throw new Refusal("AccountSuspended", order.accountId);
-    if (!order.isCover) checkQuantity(rules, quantity);
+    if (!order.isBracketLeg) checkQuantity(rules, quantity);
     else if (quantity !== order.quantity) throw new Refusal("BadQuantity", order.quantity);
     const price = given("priceTicks") ?? order.price;
     const isPrice = order.type === OrderType.Limit && price >= 1 && price <= PRICE_MAX;
@@ -111,7 +111,7 @@ export class NaiveWaiting extends NaiveBrackets {
       if (isWrong) throw new Refusal("BadTrigger", lastPrice);
     }
     const costPrice = price || triggerPrice;
-    if (!order.isCover && costPrice > 0) checkNotional(rules, notionalOf(rules, costPrice, quantity));
+    if (!order.isBracketLeg && costPrice > 0) checkNotional(rules, notionalOf(rules, costPrice, quantity));
     this.checkPosition(order, market, quantity - order.quantity);
     const remaining = quantity - order.executed;
     const cost = notionalOf(rules, costPrice, remaining);
@@ -124,7 +124,7 @@ export class NaiveWaiting extends NaiveBrackets {
     }
     Object.assign(order, { price, quantity, remaining, triggerPrice, waitsFrom: market.trades });
     if (distance !== undefined) order.trailing = distance;
-    if (order.isCover && order.trigger !== undefined) order.bracket!.stopPrice = triggerPrice;
+    if (order.isBracketLeg && order.trigger !== undefined) order.bracket!.stopPrice = triggerPrice;
     moveExpiry(order, expiresAt);
     return {
       orderId: order.serial,
@@ -202,13 +202,13 @@ export class NaiveWaiting extends NaiveBrackets {
     order.open = false;
     order.due = false;
     if (order.trigger !== undefined) {
-      if (order.isCover) this.endEntry(order);
+      if (order.isBracketLeg) this.endEntry(order);
       this.part(order);
     }
     this.settleLinks(market);
     const { rules } = market;
     try {
-      if (order.isCover && !this.sellsWhatIsOwned(order, market)) throw new Refusal("Sold");
+      if (order.isBracketLeg && !this.sellsWhatIsOwned(order, market)) throw new Refusal("Sold");
       const account = this.accounts[order.accountId]!;
       if (account.suspended) throw new Refusal("AccountSuspended");
       this.checkPosition(order, market, order.remaining);
@@ -220,7 +220,7 @@ export class NaiveWaiting extends NaiveBrackets {
       };
       if (order.type === OrderType.Limit) {
         this.checkPrice(market, order.price);
-        if (!order.isCover) checkNotional(rules, size.cost);
+        if (!order.isBracketLeg) checkNotional(rules, size.cost);
         if (isResting(order)) this.checkResting(market, order, order.price);
       } else if (market.called) {
         size = this.sizeForAuction(order, market);

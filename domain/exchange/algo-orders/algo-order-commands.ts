@@ -1,0 +1,248 @@
+import type { Context } from "../../contract/context.ts";
+import { InnerOrders } from "../commands/inner-orders.ts";
+import type { OrderChanges } from "../commands/order-changes.ts";
+import type { OrderEntry } from "../commands/order-entry.ts";
+import {
+  CancelReason,
+  type Decoder,
+  encoders,
+  type Message,
+  OrderStatus,
+  OrderType,
+  RejectionCode,
+  SelfTradePrevention,
+  TimeInForce,
+} from "../exchange-messages.ts";
+import type { Market } from "../markets/market.ts";
+import { BUY } from "../markets/order-book.ts";
+import { refuse } from "../trading/order-rules.ts";
+import type { Trading } from "../trading/trading.ts";
+import { ALGO_ORDERS_OF_ACCOUNT_MAX } from "./algo-order-messages.ts";
+import type { AlgoOrder } from "./algo-orders.ts";
+
+const TWAP_PARTS_MAX = 1_000;
+const LADDER_PARTS_MAX = 100;
+const CHILD_INTERVAL_US_MIN = 1_000_000;
+const DURATION_US_MAX = 30 * 86_400_000_000;
+
+/**
+ * Divides algo orders into child orders. Each child order is an order of the account, for which all rules of the
+ * market hold. Timers in the log place the child orders of a TWAP, also when the client is gone. Cold.
+ */
+export class AlgoOrderCommands {
+  private readonly children: InnerOrders;
+
+  constructor(
+    private readonly trading: Trading,
+    entry: OrderEntry,
+    private readonly changes: OrderChanges,
+  ) {
+    this.children = new InnerOrders(entry);
+  }
+
+  onPlaceTwap(command: Decoder<"PlaceTwap">, context: Context): void {
+    const { priceTicks = 0, ...terms } = command.toObject();
+    const { durationUs, partCount } = terms;
+    if (!this.allow(command, TWAP_PARTS_MAX, context)) return;
+    if (command.hasPriceTicks && priceTicks === 0) return context.reject(RejectionCode.BadPrice, 0);
+    const shortestUs = partCount * CHILD_INTERVAL_US_MIN;
+    if (durationUs < shortestUs) return context.reject(RejectionCode.BadDuration, shortestUs);
+    if (durationUs > DURATION_US_MAX) return context.reject(RejectionCode.BadDuration, DURATION_US_MAX);
+    const order = newOrder({ ...terms, priceTicks, toPriceTicks: 0 }, context);
+    this.placeChild(order, context);
+    if (order.rejection !== 0) return context.reject(order.rejection, this.children.context.value);
+    this.begin(order, context);
+  }
+
+  onPartDue({ key: workedOrderId }: Decoder<"PartDue">, context: Context): void {
+    const { algoOrders } = this.trading;
+    const order = algoOrders.get(workedOrderId)!;
+    this.placeChild(order, context);
+    const isDelisted = order.rejection === RejectionCode.UnknownMarket;
+    if (isDelisted) algoOrders.end(order, context);
+    else algoOrders.goOn(order, context);
+  }
+
+  onPlaceLadder(command: Decoder<"PlaceLadder">, context: Context): void {
+    if (!this.allow(command, LADDER_PARTS_MAX, context)) return;
+    const order = newOrder({ ...command.toObject(), durationUs: 0 }, context);
+    const market = this.trading.markets.find(order.marketId);
+    if (market === undefined) return context.reject(RejectionCode.UnknownMarket, order.marketId);
+    if (!this.allowLadder(order, market, context)) return;
+    for (const { lots, priceTicks } of stepsOf(order)) {
+      const placed = this.place(order, lots, priceTicks, TimeInForce.GoodTillCancelled, context);
+      if (placed === undefined) break;
+      order.placedCount++;
+      if (placed.status === OrderStatus.Open || placed.status === OrderStatus.PartlyFilled) {
+        order.orderIds.push(placed.orderId);
+      }
+    }
+    if (order.placedCount === 0) return context.reject(order.rejection, this.children.context.value);
+    order.isCancelled = order.rejection !== 0;
+    if (order.isCancelled) this.cancelOrders(order, context);
+    this.begin(order, context);
+  }
+
+  onCancelWorkedOrder({ accountId, workedOrderId }: Decoder<"CancelWorkedOrder">, context: Context): void {
+    const { accounts, algoOrders } = this.trading;
+    const refusal = accounts.authorize(accountId, context.principalId, context.roles);
+    if (refusal !== 0) return context.reject(refusal, accountId);
+    const order = algoOrders.get(workedOrderId);
+    if (order?.accountId !== accountId) {
+      return context.reject(RejectionCode.UnknownWorkedOrder, workedOrderId);
+    }
+    if (algoOrders.stateOf(order).isOver) return context.reject(RejectionCode.WorkedOrderOver, workedOrderId);
+    this.cancelOrders(order, context);
+    algoOrders.end(order, context);
+    this.reply(order, context);
+  }
+
+  onWorkedOrders({ accountId }: Decoder<"WorkedOrders">, context: Context): void {
+    const { accounts, algoOrders } = this.trading;
+    const refusal = accounts.authorize(accountId, context.principalId, context.roles);
+    if (refusal !== 0) return context.reject(refusal, accountId);
+    const orders = algoOrders.of(accountId).toReversed();
+    new encoders.WorkedOrderList()
+      .reply(context)
+      .set({ accountId, orders: orders.map((order) => algoOrders.stateOf(order)) });
+  }
+
+  /** Checks what all algo orders have in common. */
+  private allow(
+    { accountId, partCount, quantityLots }: Decoder<"PlaceTwap"> | Decoder<"PlaceLadder">,
+    partsMax: number,
+    context: Context,
+  ): boolean {
+    const { accounts, algoOrders } = this.trading;
+    const refusal = accounts.authorize(accountId, context.principalId, context.roles);
+    if (refusal !== 0) return refuse(context, refusal, accountId);
+    const countMax = Math.min(partsMax, quantityLots);
+    if (partCount < 2 || partCount > countMax) return refuse(context, RejectionCode.BadParts, countMax);
+    if (algoOrders.makeRoom(accountId)) return true;
+    const ownMax = algoOrders.of(accountId).length >= ALGO_ORDERS_OF_ACCOUNT_MAX;
+    return refuse(
+      context,
+      RejectionCode.TooManyWorkedOrders,
+      ownMax ? ALGO_ORDERS_OF_ACCOUNT_MAX : algoOrders.max,
+    );
+  }
+
+  /** Checks that the account can pay for all orders of a ladder together, before the first one is placed. */
+  private allowLadder(order: AlgoOrder, market: Market, context: Context): boolean {
+    const { accounts, orders, rules, settlement } = this.trading;
+    const { accountId, partCount, side } = order;
+    market.followTrades(context.now);
+    let need = 0;
+    for (const { lots, priceTicks } of stepsOf(order)) {
+      if (!rules.allowQuantity(lots, market, context)) return false;
+      if (!rules.allowLimitOrder(priceTicks, lots, market, context)) return false;
+      need += settlement.needOf(accountId, market, side, rules.notional, rules.lots);
+    }
+    const { baseAssetId, openOrdersMax, quoteAssetId } = market.rules;
+    if (orders.openCountOf(accountId) + partCount > openOrdersMax) {
+      return refuse(context, RejectionCode.TooManyOpenOrders, openOrdersMax);
+    }
+    const free = accounts.freeOf(accountId, side === BUY ? quoteAssetId : baseAssetId);
+    return need <= free || refuse(context, RejectionCode.InsufficientFunds, free);
+  }
+
+  private begin(order: AlgoOrder, context: Context): void {
+    const { algoOrders } = this.trading;
+    order.workedOrderId = context.nextId();
+    algoOrders.add(order);
+    algoOrders.goOn(order, context);
+    this.reply(order, context);
+  }
+
+  /** Places the child order that is due now. All child orders that are left share the quantity that is left. */
+  private placeChild(order: AlgoOrder, context: Context): void {
+    const { beganAtUs, durationUs, executedLots, partCount, placedCount, priceTicks, quantityLots } = order;
+    // While the cluster had no leader, the turns of several child orders may have passed.
+    const passed = Math.floor(((context.now - beganAtUs) * partCount) / durationUs);
+    const child = Math.min(partCount - 1, Math.max(passed, placedCount));
+    const lots = Math.floor((quantityLots - executedLots) / (partCount - child));
+    order.placedCount = child + 1;
+    const placed = this.place(order, lots, priceTicks, TimeInForce.ImmediateOrCancel, context);
+    order.executedLots += placed?.executedLots ?? 0;
+  }
+
+  /**
+   * Places one order for the owner of the account, and notes its rejection.
+   * @param priceTicks 0 for a market order
+   */
+  private place(
+    order: AlgoOrder,
+    quantityLots: number,
+    priceTicks: number,
+    timeInForce: TimeInForce,
+    context: Context,
+  ): Decoder<"OrderPlaced"> | undefined {
+    const { accountId, marketId, side } = order;
+    const message: Message<"PlaceOrder"> = {
+      accountId,
+      marketId,
+      side,
+      type: priceTicks === 0 ? OrderType.Market : OrderType.Limit,
+      timeInForce,
+      selfTradePrevention: SelfTradePrevention.CancelNewest,
+      postOnly: false,
+      quantityLots,
+      ...(priceTicks === 0 ? {} : { priceTicks }),
+    };
+    const owner = this.trading.accounts.ownerOf(accountId);
+    const placed = this.children.place(message, context, undefined, owner);
+    order.rejection = this.children.context.rejection;
+    return placed;
+  }
+
+  /** Cancels the open orders of a ladder. */
+  private cancelOrders({ accountId, marketId, orderIds }: AlgoOrder, context: Context): void {
+    if (orderIds.length === 0) return;
+    const { markets, orders } = this.trading;
+    const ids = new Set(orderIds);
+    const isMeant = (slot: number): boolean => ids.has(orders.pool.idOf(slot));
+    this.changes.cancelOf(accountId, marketId, isMeant, CancelReason.Requested, context);
+    this.trading.finish(markets.find(marketId)!, context);
+  }
+
+  private reply(order: AlgoOrder, context: Context): void {
+    const { accountId } = order;
+    const state = this.trading.algoOrders.stateOf(order);
+    new encoders.WorkedOrderState().reply(context).set({ accountId, ...state });
+  }
+}
+
+type Terms = Pick<
+  AlgoOrder,
+  | "accountId"
+  | "marketId"
+  | "side"
+  | "quantityLots"
+  | "partCount"
+  | "priceTicks"
+  | "toPriceTicks"
+  | "durationUs"
+>;
+
+const newOrder = (terms: Terms, { now }: Context): AlgoOrder => ({
+  ...terms,
+  workedOrderId: 0,
+  placedCount: 0,
+  executedLots: 0,
+  rejection: 0,
+  isCancelled: false,
+  beganAtUs: now,
+  orderIds: [],
+});
+
+/** Lists the orders of a ladder, whose quantities differ by one lot at most. */
+function stepsOf({ partCount, priceTicks, quantityLots, toPriceTicks }: AlgoOrder): {
+  readonly lots: number;
+  readonly priceTicks: number;
+}[] {
+  const lotsUpTo = (count: number): number => Math.floor((quantityLots * count) / partCount);
+  return Array.from({ length: partCount }, (_, step) => ({
+    lots: lotsUpTo(step + 1) - lotsUpTo(step),
+    priceTicks: priceTicks + Math.round(((toPriceTicks - priceTicks) * step) / (partCount - 1)),
+  }));
+}

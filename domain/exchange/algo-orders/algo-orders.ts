@@ -1,0 +1,147 @@
+import type { Context } from "../../contract/context.ts";
+import {
+  flag,
+  key,
+  number,
+  numbers,
+  oneOf,
+  StoredEntity,
+  type StoredIn,
+} from "../../contract/state/stored-entity.ts";
+import { encoders, type Message, type Side } from "../exchange-messages.ts";
+import type { OrderPool } from "../orders/order-pool.ts";
+import { ALGO_ORDERS_OF_ACCOUNT_MAX } from "./algo-order-messages.ts";
+
+export const storedAlgoOrders = new StoredEntity("workedOrder", {
+  workedOrderId: key,
+  accountId: number,
+  marketId: number,
+  side: oneOf<Side>(),
+  quantityLots: number,
+  partCount: number,
+  placedCount: number,
+  /** 0 for a ladder. */
+  executedLots: number,
+  /** Code of the last child order's rejection; 0 for none. */
+  rejection: number,
+  isCancelled: flag,
+  /** 0 for market orders. */
+  priceTicks: number,
+  /** 0 for an order that is spread over time. */
+  toPriceTicks: number,
+  beganAtUs: number,
+  /** 0 for a ladder. */
+  durationUs: number,
+  /** Orders of a ladder that were open after its placement. */
+  orderIds: numbers("orderId", "ordersCount"),
+});
+export type AlgoOrder = StoredIn<typeof storedAlgoOrders>;
+
+/**
+ * Algo orders: parent orders that the exchange divides into child orders, over time (TWAP) with a timer for the next
+ * child, or over prices (a ladder). Cold.
+ */
+export class AlgoOrders {
+  private readonly orders = new Map<number, AlgoOrder>();
+  /** Orders of each account, the oldest first. */
+  private readonly byAccount = new Map<number, readonly AlgoOrder[]>();
+  private readonly partDue = new encoders.PartDue();
+
+  constructor(
+    private readonly pool: OrderPool,
+    readonly max: number,
+  ) {}
+
+  get count(): number {
+    return this.orders.size;
+  }
+
+  get(workedOrderId: number): AlgoOrder | undefined {
+    return this.orders.get(workedOrderId);
+  }
+
+  of(accountId: number): readonly AlgoOrder[] {
+    return this.byAccount.get(accountId) ?? [];
+  }
+
+  /** Lists copies by number, which is their order in time. */
+  all(): AlgoOrder[] {
+    return Array.from(this.orders.values(), (order) => ({ ...order }));
+  }
+
+  /** Makes room for one more order: it replaces the oldest one that has ended. @returns false if there is none */
+  makeRoom(accountId: number): boolean {
+    const isOver = (order: AlgoOrder): boolean => this.stateOf(order).isOver;
+    const own = this.of(accountId);
+    if (own.length >= ALGO_ORDERS_OF_ACCOUNT_MAX) return this.forget(own.find(isOver));
+    return this.count < this.max || this.forget([...this.orders.values()].find(isOver));
+  }
+
+  add(order: AlgoOrder): void {
+    this.orders.set(order.workedOrderId, order);
+    this.byAccount.set(order.accountId, [...this.of(order.accountId), order]);
+  }
+
+  /** Plans the next child order, if there is one, and publishes the progress. */
+  goOn(order: AlgoOrder, context: Context): void {
+    const { beganAtUs, durationUs, partCount, placedCount, workedOrderId } = order;
+    if (durationUs > 0 && !this.stateOf(order).isOver) {
+      const nextAtUs = beganAtUs + Math.ceil((durationUs * placedCount) / partCount);
+      this.partDue.schedule(context, nextAtUs, workedOrderId);
+    }
+    this.publish(order, context);
+  }
+
+  /** Lets no further child order follow. The caller cancels the open orders of a ladder. */
+  end(order: AlgoOrder, context: Context): void {
+    if (order.durationUs > 0) this.partDue.cancel(context, order.workedOrderId);
+    order.isCancelled = true;
+    this.publish(order, context);
+  }
+
+  /** Ends the orders of an account. @param marketId 0 for all markets */
+  endAll(accountId: number, marketId: number, context: Context): void {
+    for (const order of this.of(accountId)) {
+      const isMeant = marketId === 0 || order.marketId === marketId;
+      if (isMeant && !this.stateOf(order).isOver) this.end(order, context);
+    }
+  }
+
+  /** Returns the fields that clients see. */
+  stateOf(order: AlgoOrder): Omit<Message<"WorkedOrderState">, "accountId"> {
+    const { durationUs, executedLots, isCancelled, partCount, placedCount, priceTicks, toPriceTicks } = order;
+    const isLadder = durationUs === 0;
+    const leftLots = isLadder ? this.openLotsOf(order) : order.quantityLots - executedLots;
+    const isOver = isCancelled || leftLots === 0 || (!isLadder && placedCount === partCount);
+    return {
+      ...order,
+      isOver,
+      remainingLots: isOver ? 0 : leftLots,
+      executedLots: isLadder ? undefined : executedLots,
+      priceTicks: priceTicks || undefined,
+      toPriceTicks: toPriceTicks || undefined,
+      durationUs: durationUs || undefined,
+    };
+  }
+
+  private openLotsOf({ orderIds }: AlgoOrder): number {
+    const { pool } = this;
+    const slots = orderIds.map((orderId) => pool.find(orderId)).filter((slot) => slot !== 0);
+    return slots.reduce((sum, slot) => sum + pool.openLots(slot), 0);
+  }
+
+  private publish(order: AlgoOrder, context: Context): void {
+    const { accountId } = order;
+    new encoders.WorkedOrderChanged().publish(context).set({ accountId, ...this.stateOf(order) });
+  }
+
+  private forget(order: AlgoOrder | undefined): boolean {
+    if (order === undefined) return false;
+    const { accountId, workedOrderId } = order;
+    this.orders.delete(workedOrderId);
+    const others = this.of(accountId).filter((each) => each !== order);
+    if (others.length > 0) this.byAccount.set(accountId, others);
+    else this.byAccount.delete(accountId);
+    return true;
+  }
+}

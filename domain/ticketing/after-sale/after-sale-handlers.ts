@@ -1,0 +1,244 @@
+import { AccountsRejection, type Accounts } from "../../accounts/accounts.ts";
+import { invariant } from "../../contract/values/invariant.ts";
+import type { Context } from "../../contract/context.ts";
+import { cashIn, type OfficeChange } from "../office/office-change.ts";
+import { noPlaces, type Payment, type PaymentBook } from "../payments/payment-book.ts";
+import type { Charge, TicketCharges } from "../payments/ticket-charges.ts";
+import { type SeatName, seatNameOf } from "../seating/seat-names.ts";
+import { noSeat, type Show } from "../halls/show.ts";
+import { TicketFlag, ticketTime, type TicketTable } from "../tickets/ticket-table.ts";
+import { type Decoder, encoders, RefundWay, RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import { isOffice } from "../ticketing-roles.ts";
+import { RESALE_CAPS, REFUND_METHODS } from "../ticketing-versions.ts";
+import { quoteExchange } from "./exchange-quote.ts";
+import { selectTickets } from "./ticket-selection.ts";
+import type { EmailHandlers } from "../emails/email-handlers.ts";
+import type { PaymentRequests } from "../payments/payment-requests.ts";
+import type { TicketCosts } from "./ticket-costs.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { TicketRefunds } from "../tickets/ticket-refunds.ts";
+import type { ReceiptBook } from "../books/receipt-book.ts";
+import type { TicketMoney } from "../payments/ticket-money.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+
+const listMax = 100;
+
+interface Parts {
+  readonly accounts: Accounts;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly tickets: TicketTable;
+  readonly payments: PaymentBook;
+  readonly offers: Map<number, number>;
+  readonly ticketCosts: TicketCosts;
+  readonly charges: TicketCharges;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly receipts: ReceiptBook;
+  readonly emailHandlers: EmailHandlers;
+  readonly events: OfficeEvents;
+  readonly checks: HoldChecks;
+  readonly money: TicketMoney;
+  readonly refunds: TicketRefunds;
+  readonly paymentRequests: PaymentRequests;
+}
+
+/** Handles returned, given and resold tickets. Cold path. */
+export class AfterSaleHandlers {
+  constructor(private readonly parts: Parts) {}
+
+  /** Takes tickets back. @returns the show with the free places; undefined if the command was rejected */
+  return(command: Decoder<"ReturnTickets">, context: Context): Show | undefined {
+    const { keptAmount = 0, tickets } = command.toObject();
+    const selected = selectTickets(this.parts, tickets, false, context);
+    if (selected === undefined) return undefined;
+    const { refunds, change, events } = this.parts;
+    const code = refunds.return(selected.ticketIds, keptAmount, context);
+    if (code !== 0) {
+      context.reject(code, change.refusedValue);
+      return undefined;
+    }
+    const made = new encoders.RefundMade().reply(context);
+    made.ticketId = selected.ticketIds[0];
+    made.amount = change.paidAmount;
+    made.ticketCount = selected.ticketIds.length;
+    made.way = change.refundMethod;
+    const cashAmount = cashIn(change);
+    if (cashAmount !== undefined) made.cashAmount = cashAmount;
+    events.refund(context);
+    return selected.show;
+  }
+
+  onTransferTickets(command: Decoder<"TransferTickets">, context: Context): void {
+    const { toAccountId, tickets } = command.toObject();
+    const selected = selectTickets(this.parts, tickets, true, context);
+    if (selected === undefined) return;
+    const { accounts } = this.parts;
+    if (!accounts.hasAccount(toAccountId)) return context.reject(RejectionCode.UnknownAccount, toAccountId);
+    const used = selected.ticketIds.find((ticketId) => this.isUsed(ticketId));
+    if (used !== undefined) return context.reject(RejectionCode.TicketUsed, used);
+    const ticketCount = selected.ticketIds.length;
+    const { show, accountId } = selected;
+    const isOther = show.customerOf(accountId) !== show.customerOf(toAccountId);
+    const left = show.seatsLeftFor(toAccountId);
+    if (isOther && ticketCount > left && !isOffice(context)) {
+      return context.reject(RejectionCode.AccountLimit, left);
+    }
+    new encoders.TicketsMoved().reply(context).set({ accountId: toAccountId, ticketCount, amount: 0 });
+    for (const ticketId of selected.ticketIds) this.hand(ticketId, toAccountId, 0, context);
+  }
+
+  onOfferTicket({ ticketId, price }: Decoder<"OfferTicket">, context: Context): void {
+    const selected = selectTickets(this.parts, [{ ticketId }], true, context);
+    if (selected === undefined) return;
+    const { tickets, offers } = this.parts;
+    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
+    const paid = Math.max(0, page.price[at] - page.resaleDiscount[at]);
+    if (this.isUsed(ticketId)) return context.reject(RejectionCode.TicketUsed, ticketId);
+    if (price > paid) return context.reject(RejectionCode.PriceAboveCap, paid);
+    if (price === 0) offers.delete(ticketId);
+    else offers.set(ticketId, price);
+    new encoders.TicketOffered().reply(context).set({ ticketId, price });
+  }
+
+  /** Sells an offered ticket. The buyer pays the holder; the payee of the show keeps its money. */
+  onBuyOffer(command: Decoder<"BuyOffer">, context: Context): void {
+    const { ticketId, accountId, price, cardToken = "", isByCard = false } = command.toObject();
+    const { accounts, checks, change, shows, tickets, offers, events } = this.parts;
+    if (change.isRefused(checks.owner(accountId, context), context)) return;
+    const offered = offers.get(ticketId) ?? 0;
+    if (offered === 0 || offered !== price) return context.reject(RejectionCode.NotOffered, offered);
+    if (this.isUsed(ticketId)) return context.reject(RejectionCode.TicketUsed, ticketId);
+    const show = shows.get(tickets.showOf(ticketId))!;
+    const refused = checks.customer(show, accountId, 1, context);
+    if (refused !== 0 && refused !== RejectionCode.SaleClosed) {
+      return context.reject(refused, change.refusedValue);
+    }
+    const { assetId } = show.terms;
+    if (context.version >= REFUND_METHODS) {
+      const isCovered = accounts.freeOf(accountId, assetId) >= price;
+      if (!isCovered && !checks.isForVenue) {
+        return this.requestPayment(ticketId, show, { accountId, amount: price, cardToken }, context);
+      }
+      const atWindow = isByCard ? RefundWay.Terminal : RefundWay.Cash;
+      const way = isCovered ? RefundWay.Account : atWindow;
+      new encoders.TicketsMoved().reply(context).set({ accountId, ticketCount: 1, amount: price });
+      const charge = { way, accountId, paymentId: 0, reference: "", amount: price };
+      invariant(this.resell(ticketId, charge, context));
+      return;
+    }
+    const paid = accounts.transfer(accountId, tickets.accountOf(ticketId), assetId, price);
+    if (paid === AccountsRejection.InsufficientFunds) {
+      return context.reject(paid, accounts.freeOf(accountId, assetId));
+    }
+    if (paid !== 0) return context.reject(paid);
+    new encoders.TicketsMoved().reply(context).set({ accountId, ticketCount: 1, amount: price });
+    events.paidBetween(accountId, tickets.accountOf(ticketId), price, show, context);
+    tickets.notePaidByAccount(ticketId);
+    this.hand(ticketId, accountId, price, context);
+  }
+
+  /** Asks the payment service for the price of an offered ticket. The ticket moves when the money is there. */
+  private requestPayment(
+    ticketId: number,
+    { terms }: Show,
+    asked: Pick<Payment, "accountId" | "amount" | "cardToken">,
+    context: Context,
+  ): void {
+    const { payments, paymentRequests } = this.parts;
+    const { accountId, amount } = asked;
+    const underWay = payments.underWayForTicket(ticketId, accountId);
+    if (underWay !== undefined) return context.reject(RejectionCode.PaymentUnderWay, underWay);
+    const places = [{ ...noPlaces, showId: terms.id, amount }];
+    const payment = paymentRequests.add({ ...asked, assetId: terms.assetId, places, offeredId: ticketId });
+    const { paymentId } = payment;
+    new encoders.TicketsMoved().reply(context).set({ accountId, ticketCount: 0, amount: 0, paymentId });
+    paymentRequests.announce(payment, context);
+  }
+
+  /**
+   * Sells an offered ticket for the price that the customer of the charge pays. The holder gets the money by
+   * the method of its own card payment, or on its account. @returns false if the ticket is no longer for sale
+   */
+  resell(ticketId: number, charge: Charge, context: Context): boolean {
+    const { offers, tickets, shows, charges, money, events, receipts, emailHandlers } = this.parts;
+    const show = shows.get(tickets.showOf(ticketId));
+    const isOffered = offers.get(ticketId) === charge.amount && !this.isUsed(ticketId);
+    if (show === undefined || !isOffered || show.phase === SalePhase.Cancelled) return false;
+    if (money.collect(show, charge) !== 0) return false;
+    const sellerId = tickets.accountOf(ticketId);
+    const onAccount = { way: RefundWay.Account, accountId: sellerId, paymentId: 0, reference: "" };
+    const proceeds = charges.take(ticketId, charge.amount).map((part) => {
+      const isOwnCard = part.way === RefundWay.Card && part.accountId === sellerId;
+      return isOwnCard ? part : { ...part, ...onAccount };
+    });
+    invariant(money.payBack(show, proceeds, 0, context) === 0); // The payee has just received the money.
+    charges.add(ticketId, charge);
+    tickets.notePaymentMethod(ticketId, charge.way, charge.paymentId);
+    events.charged(charge, show, context);
+    events.paidBack(show, context);
+    receipts.changed(show, [proceeds], true, context);
+    receipts.changed(show, [[charge]], false, context);
+    this.hand(ticketId, charge.accountId, charge.amount, context);
+    emailHandlers.newCodes([ticketId], context);
+    return true;
+  }
+
+  onOffers({ showId }: Decoder<"Offers">, context: Context): void {
+    const { shows, tickets } = this.parts;
+    if (!shows.has(showId)) return context.reject(RejectionCode.UnknownShow, showId);
+    const ids = [...this.parts.offers.keys()]
+      .filter((id) => tickets.showOf(id) === showId)
+      .sort((a, b) => a - b);
+    new encoders.OfferList().reply(context).set({
+      showId,
+      offers: ids.slice(0, listMax).map((ticketId) => ({
+        ticketId,
+        price: this.parts.offers.get(ticketId)!,
+        ...this.placeOf(ticketId),
+      })),
+    });
+  }
+
+  onExchangePrice(query: Decoder<"ExchangePrice">, context: Context): void {
+    quoteExchange(this.parts, query, context);
+  }
+
+  /** Gives a ticket to another account. Its old codes are void. @param price 0 for a gift */
+  private hand(ticketId: number, toAccountId: number, price: number, context: Context): void {
+    const { shows, tickets, ticketCosts, charges, offers } = this.parts;
+    const page = tickets.pageOf(ticketId);
+    const at = tickets.rowOf(ticketId);
+    const show = shows.get(page.showId[at])!;
+    const fromAccountId = page.accountId[at];
+    if ((page.flags[at] & TicketFlag.ByOffice) === 0) {
+      show.countSeats(fromAccountId, -1);
+      show.countSeats(toAccountId, 1);
+    }
+    if (context.version >= REFUND_METHODS) charges.keep(ticketId);
+    else ticketCosts.handOver(ticketId, fromAccountId, price, page.price[at]);
+    page.accountId[at] = toAccountId;
+    tickets.replaceCode(ticketId, ticketTime(context));
+    show.vouchers.keep(show.customerOf(fromAccountId));
+    if (price > 0 && context.version >= RESALE_CAPS) page.resaleDiscount[at] = page.price[at] - price;
+    offers.delete(ticketId);
+    const event = { ticketId, showId: show.terms.id, ...this.placeOf(ticketId) };
+    new encoders.TicketHanded().publish(context).set({ ...event, accountId: fromAccountId, isGone: true });
+    new encoders.TicketHanded().publish(context).set({ ...event, accountId: toAccountId, isGone: false });
+  }
+
+  private isUsed(ticketId: number): boolean {
+    const { tickets } = this.parts;
+    return tickets.pageOf(ticketId).enteredAt[tickets.rowOf(ticketId)] !== 0;
+  }
+
+  private placeOf(ticketId: number): { sectionNumber: number; seat?: number } & Partial<SeatName> {
+    const { tickets, shows } = this.parts;
+    const page = tickets.pageOf(ticketId);
+    const at = tickets.rowOf(ticketId);
+    const sectionNumber = page.section[at] + 1;
+    const seat = page.seat[at];
+    if (seat === noSeat) return { sectionNumber };
+    return { sectionNumber, seat, ...seatNameOf(shows.get(page.showId[at])!.plan.chart, seat) };
+  }
+}

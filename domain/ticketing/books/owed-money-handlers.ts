@@ -1,0 +1,120 @@
+import type { Context } from "../../contract/context.ts";
+import type { DueRefund, PaymentBook } from "../payments/payment-book.ts";
+import { Takings } from "../shows/takings.ts";
+import { type Decoder, encoders, PaymentWay, RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import type { Accounts } from "../../accounts/accounts.ts";
+import type { Contacts } from "../customers/contacts.ts";
+import type { PaymentHandlers } from "../payments/payment-handlers.ts";
+import type { Show } from "../halls/show.ts";
+import type { ReceiptBook } from "./receipt-book.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+
+const listMax = 500;
+
+interface Parts {
+  readonly accounts: Accounts;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly tickets: TicketTable;
+  readonly payments: PaymentBook;
+  readonly contacts: Contacts;
+  readonly receipts: ReceiptBook;
+  readonly paymentHandlers: PaymentHandlers;
+}
+
+/** Lists the money that guests have not got back yet, and notes what the office has paid itself. Cold path. */
+export class OwedMoneyHandlers {
+  private readonly list = new encoders.OwedMoneyList();
+  private readonly noted = new encoders.RefundNoted();
+
+  constructor(private readonly parts: Parts) {}
+
+  onOwedMoney(_query: Decoder<"OwedMoney">, context: Context): void {
+    this.list.reply(context).set({
+      refunds: this.refunds(),
+      accounts: this.accounts(),
+      shows: this.shows(),
+    });
+  }
+
+  onPayRefund({ refundId, isByTransfer }: Decoder<"PayRefund">, context: Context): void {
+    const { payments, paymentHandlers, shows, receipts } = this.parts;
+    const due = payments.refunds.get(refundId);
+    // The payment service still pays the others, and the guest would get the money twice.
+    const isPayable = due !== undefined && (due.isForOffice || due.isRefused);
+    if (!isPayable) return context.reject(RejectionCode.UnknownPayment, refundId);
+    this.noted.reply(context).refundId = refundId;
+    const planned = this.paymentMethodOf(due);
+    const way = isByTransfer || planned === PaymentWay.Transfer ? PaymentWay.Transfer : PaymentWay.Cash;
+    const { accountId = 0, places = [] } = payments.get(due.paymentId) ?? {};
+    const show = shows.get(places[0]?.showId ?? 0);
+    if (show && way !== planned) {
+      receipts.paymentMethodChanged(show, accountId, due.amount, planned, way, context);
+    }
+    paymentHandlers.endRefund(due, way === PaymentWay.Cash ? "cash-back" : "money-back", context);
+  }
+
+  onReopenRefund({ refundId, paymentId, amount }: Decoder<"ReopenRefund">, context: Context): void {
+    const { payments, paymentHandlers } = this.parts;
+    const payment = payments.get(paymentId);
+    if (payment === undefined) return context.reject(RejectionCode.UnknownPayment, paymentId);
+    if (refundId > payments.lastRefundId) return context.reject(RejectionCode.UnknownPayment, refundId);
+    if (amount === 0) return context.reject(RejectionCode.AmountOutOfRange, amount);
+    this.noted.reply(context).refundId = refundId;
+    const due = payments.reopen(refundId, payment, amount);
+    if (due) paymentHandlers.noteEmail("refund-failed", due, context);
+  }
+
+  /** Lists the money that accounts got back for tickets, less what customers have used since. */
+  private accounts() {
+    const { accounts } = this.parts;
+    return accounts.owed
+      .all()
+      .map(({ accountId, assetId, amount }) => {
+        const left = Math.min(amount, accounts.freeOf(accountId, assetId));
+        return { accountId, assetId, amount: left, name: this.nameOf(accountId) };
+      })
+      .filter(({ amount }) => amount > 0)
+      .slice(0, listMax);
+  }
+
+  private refunds() {
+    const { payments } = this.parts;
+    return [...payments.refunds.values()].slice(0, listMax).map((due) => {
+      const { accountId = 0, assetId = 0, places = [] } = payments.get(due.paymentId) ?? {};
+      const showId = places[0]?.showId ?? 0;
+      return {
+        ...due,
+        accountId,
+        assetId,
+        showId,
+        way: this.paymentMethodOf(due),
+        name: this.nameOf(accountId),
+      };
+    });
+  }
+
+  /** Returns the payment method by which the customer paid, and by which a refund first goes back. */
+  private paymentMethodOf({ paymentId }: DueRefund): PaymentWay {
+    return this.parts.payments.isInvoice(paymentId) ? PaymentWay.Transfer : PaymentWay.Card;
+  }
+
+  private shows() {
+    const cancelled = [...this.parts.shows.values()].filter(({ phase }) => phase === SalePhase.Cancelled);
+    return cancelled
+      .map((show) => {
+        const { tickets } = this.parts;
+        const takings = new Takings();
+        for (const id of tickets.ofShow(show.terms.id)) {
+          takings.addTicket(show, tickets.pageOf(id), tickets.rowOf(id));
+        }
+        const { id: showId, assetId, name } = show.terms;
+        return { showId, assetId, name, amount: takings.owedAmount, ticketCount: takings.owedCount };
+      })
+      .filter(({ ticketCount }) => ticketCount > 0)
+      .slice(0, listMax);
+  }
+
+  private nameOf(accountId: number): string {
+    return this.parts.contacts.byAccount.get(accountId)?.name ?? "";
+  }
+}

@@ -1,0 +1,85 @@
+import type { Context } from "../../contract/context.ts";
+import { type Decoder, encoders } from "../ticketing-messages.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { EmailBook } from "../emails/email-book.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { Contacts } from "./contacts.ts";
+
+interface Parts {
+  readonly tickets: TicketTable;
+  readonly guests: Map<number, string>;
+  readonly contacts: Contacts;
+  readonly emails: EmailBook;
+  readonly permissions: Permissions;
+  readonly events: OfficeEvents;
+}
+
+/** Keeps the names and email addresses that customers give with a purchase. Cold path. */
+export class ContactHandlers {
+  private readonly stored = new encoders.ContactStored();
+  private readonly forgotten = new encoders.CustomerForgotten();
+  private readonly details = new encoders.ContactDetails();
+
+  constructor(private readonly parts: Parts) {}
+
+  onStoreContact(command: Decoder<"StoreContact">, context: Context): void {
+    const { permissions, contacts, events } = this.parts;
+    const { accountId, ...contact } = command.toObject();
+    const code = permissions.mayRead(accountId, context);
+    if (code !== 0) return context.reject(code, accountId);
+    const forgotten = contacts.store(accountId, contact, context.now);
+    this.stored.reply(context).accountId = accountId;
+    events.guest(accountId, undefined, contact.name, context);
+    for (const oldest of forgotten) events.guest(oldest, undefined, "", context);
+  }
+
+  onForgetCustomer({ mail }: Decoder<"ForgetCustomer">, context: Context): void {
+    const { contacts, emails, events } = this.parts;
+    const accountIds = contacts.accountsOf(mail);
+    for (const accountId of accountIds) {
+      contacts.byAccount.delete(accountId);
+      emails.languages.delete(accountId);
+      events.guest(accountId, undefined, "", context);
+    }
+    this.forgotten.reply(context).accountCount = accountIds.length;
+  }
+
+  onForgetGuest({ name }: Decoder<"ForgetGuest">, context: Context): void {
+    const { guests, tickets } = this.parts;
+    const wanted = comparable(name);
+    const holdIds = new Set(
+      [...guests].filter(([, guest]) => comparable(guest) === wanted).map(([holdId]) => holdId),
+    );
+    new encoders.GuestForgotten().reply(context).saleCount = holdIds.size;
+    for (let id = tickets.next(0); id !== 0 && holdIds.size > 0; id = tickets.next(id)) {
+      if (holdIds.delete(tickets.holdOf(id))) forgetGuest(this.parts, id, context);
+    }
+  }
+
+  onContact({ accountId }: Decoder<"Contact">, context: Context): void {
+    const { permissions, contacts } = this.parts;
+    const code = permissions.mayRead(accountId, context);
+    if (code !== 0) return context.reject(code, accountId);
+    const { name = "", mail = "" } = contacts.byAccount.get(accountId) ?? {};
+    this.details.reply(context).set({ accountId, name, mail });
+  }
+}
+
+interface GuestParts {
+  readonly tickets: TicketTable;
+  readonly guests: Map<number, string>;
+  readonly events: OfficeEvents;
+}
+
+/** Deletes the name that the window noted with the sale of a ticket, in the history too. */
+export function forgetGuest(
+  { guests, tickets, events }: GuestParts,
+  ticketId: number,
+  context: Context,
+): void {
+  const holdId = tickets.holdOf(ticketId);
+  if (guests.delete(holdId)) events.guest(tickets.accountOf(ticketId), holdId, "", context);
+}
+
+const comparable = (name: string): string => name.trim().replaceAll(/\s+/g, " ").toLowerCase();

@@ -1,0 +1,224 @@
+import {
+  key,
+  number,
+  numbers,
+  StoredEntity,
+  type StoredField,
+  type StoredIn,
+  text,
+  type Unchanged,
+} from "../../contract/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+import { Holdings } from "../../contract/values/shares.ts";
+import type { TicketingState } from "../office/ticketing-state.ts";
+import { EMAILS } from "../ticketing-versions.ts";
+import { type EmailKind, takenMax } from "./emails-part.ts";
+
+const storedEmails = new StoredEntity("mail", {
+  mailId: key,
+  kind: text as StoredField<EmailKind>,
+  accountId: number,
+  showId: number,
+  notedAt: number,
+  /** Time from which a sender may take the email. */
+  dueAt: number,
+  /** Number of times that a sender took it. */
+  takenCount: number,
+  /** First of the new tickets; 0 for emails about something else. */
+  firstTicketId: number,
+  ticketCount: number,
+  amount: number,
+  /** Time until which seats are held, or 0. */
+  deadline: number,
+  /** Round of an email to all guests, whose letter it is; 0 for other emails. */
+  letterId: number,
+});
+export type DueEmail = Unchanged<StoredIn<typeof storedEmails>>;
+type Reason = Pick<DueEmail, "kind" | "accountId" | "showId"> & Partial<DueEmail>;
+
+/** Email to all guests of a show. Its emails are made when a sender takes them. */
+const storedRounds = new StoredEntity("mailRound", {
+  letterId: key,
+  kind: text as StoredField<EmailKind>,
+  showId: number,
+  notedAt: number,
+  /** Number of accounts whose emails were made. */
+  madeCount: number,
+  accountIds: numbers("guest"),
+  /** Both are empty for emails whose text follows from the show. */
+  subject: text,
+  text,
+});
+type Round = Unchanged<StoredIn<typeof storedRounds>>;
+
+const storedFailures = new StoredEntity("undeliveredMail", {
+  mailId: key,
+  kind: text as StoredField<EmailKind>,
+  accountId: number,
+  showId: number,
+  failedAt: number,
+  reason: text,
+});
+type Undelivered = Unchanged<StoredIn<typeof storedFailures>>;
+
+const minute = 60_000_000;
+/** Time for which a sender that took an email has it alone. The gateway gives up an attempt earlier. */
+const takenUs = minute;
+const firstPauseUs = minute / 4;
+const longestPauseUs = 60 * minute;
+/** Time after which an email that no server took counts as undelivered. */
+const triedUs = 3 * 24 * 60 * minute;
+const undeliveredMax = 1_000;
+/** Most rounds in memory. A letter is forgotten with its round. */
+const roundsMax = 200;
+
+/**
+ * Emails to customers. An email is noted with the change that it is about, and forgotten when a sender has reported
+ * that it is sent. So no email is lost or sent twice when a sender or its node is killed between two emails.
+ */
+export class EmailBook {
+  lastId = 0;
+  /** Emails that were not sent yet, in the order of their ids. */
+  readonly due: Map<number, DueEmail> = new Map();
+  readonly rounds: Map<number, Round> = new Map();
+  readonly undelivered: Map<number, Undelivered> = new Map();
+  /** Languages of customers that have chosen one, by account. */
+  readonly languages: Map<number, string> = new Map();
+
+  /** @param waitingMax most emails that wait while no sender runs */
+  constructor(private readonly waitingMax: number = 100_000) {}
+
+  add(reason: Reason, now: number): void {
+    if (this.join(reason)) return;
+    const mailId = ++this.lastId;
+    const rest = { firstTicketId: 0, ticketCount: 0, amount: 0, deadline: 0, letterId: 0 };
+    this.due.set(mailId, { ...rest, notedAt: now, dueAt: now, takenCount: 0, ...reason, mailId });
+    if (this.due.size <= this.waitingMax) return;
+    const [oldest] = this.due.values();
+    this.fail(oldest, "too many mails were waiting", now);
+  }
+
+  /** @param senderOf returns the organiser of a show. Without room, the one with the most rounds loses its oldest */
+  addRound(
+    round: Pick<Round, "kind" | "showId" | "accountIds" | "subject" | "text">,
+    now: number,
+    senderOf: (showId: number) => number = () => 0,
+  ): void {
+    const letterId = ++this.lastId;
+    this.rounds.set(letterId, { ...round, letterId, notedAt: now, madeCount: 0 });
+    if (this.rounds.size <= roundsMax) return;
+    const rounds = [...this.rounds.values()];
+    const holdings = new Holdings();
+    for (const { showId } of rounds) holdings.add(senderOf(showId), 1);
+    const largest = holdings.largest();
+    this.rounds.delete(rounds.find(({ showId }) => senderOf(showId) === largest)!.letterId);
+  }
+
+  /** Number of emails that were not sent yet. */
+  get waitingCount(): number {
+    return [...this.rounds.values()].reduce(
+      (sum, { accountIds, madeCount }) => sum + accountIds.length - madeCount,
+      this.due.size,
+    );
+  }
+
+  isDue(now: number): boolean {
+    for (const { accountIds, madeCount } of this.rounds.values()) {
+      if (madeCount < accountIds.length) return true;
+    }
+    return this.findDue(now, 1).length > 0;
+  }
+
+  /** Gives the next emails to a sender. */
+  take(now: number): DueEmail[] {
+    if (this.findDue(now, takenMax).length < takenMax) this.makeEmails(now);
+    return this.findDue(now, takenMax).map((email) => {
+      const taken = { ...email, dueAt: now + takenUs, takenCount: email.takenCount + 1 };
+      this.due.set(email.mailId, taken);
+      return taken;
+    });
+  }
+
+  /** Tries an email again after a pause, which grows with the number of attempts. */
+  delay(email: DueEmail, reason: string, now: number): void {
+    if (now - email.notedAt > triedUs) return this.fail(email, reason, now);
+    const pauseUs = Math.min(firstPauseUs * (1 << Math.min(email.takenCount - 1, 8)), longestPauseUs);
+    this.due.set(email.mailId, { ...email, dueAt: now + pauseUs });
+  }
+
+  fail({ mailId, kind, accountId, showId }: DueEmail, reason: string, now: number): void {
+    this.due.delete(mailId);
+    this.undelivered.set(mailId, { mailId, kind, accountId, showId, failedAt: now, reason });
+    if (this.undelivered.size > undeliveredMax) this.undelivered.delete(Math.min(...this.undelivered.keys()));
+  }
+
+  /** Adds tickets of the same purchase, or money for the same show, to the newest email. */
+  private join({ kind, accountId, showId, firstTicketId = 0, ticketCount = 0, amount = 0 }: Reason): boolean {
+    const newest = this.due.get(this.lastId);
+    if (newest?.kind !== kind || newest.accountId !== accountId || newest.takenCount > 0) return false;
+    const isNext = firstTicketId > 0 && newest.firstTicketId + newest.ticketCount === firstTicketId;
+    if (!isNext && !(amount > 0 && newest.showId === showId)) return false;
+    const joined = { ticketCount: newest.ticketCount + ticketCount, amount: newest.amount + amount };
+    this.due.set(newest.mailId, { ...newest, ...joined });
+    return true;
+  }
+
+  private findDue(now: number, countMax: number): DueEmail[] {
+    const found: DueEmail[] = [];
+    for (const email of this.due.values()) {
+      if (found.length === countMax) break;
+      if (email.dueAt <= now) found.push(email);
+    }
+    return found;
+  }
+
+  /** Makes the next emails of a round. */
+  private makeEmails(now: number): void {
+    for (const round of this.rounds.values()) {
+      const { letterId, kind, showId, notedAt, accountIds, madeCount } = round;
+      const next = accountIds.slice(madeCount, madeCount + takenMax);
+      if (next.length === 0) continue;
+      const isLast = madeCount + next.length === accountIds.length;
+      // The letter is needed until its last email is sent; the list of its receivers is not.
+      const rest = isLast ? { accountIds: [], madeCount: 0 } : { madeCount: madeCount + next.length };
+      this.rounds.set(letterId, { ...round, ...rest });
+      for (const accountId of next) this.add({ kind, accountId, showId, letterId, notedAt }, now);
+      return;
+    }
+  }
+}
+
+export const emailParts: readonly StatePart<TicketingState>[] = [
+  partOf(
+    new StoredEntity("mailBook", { lastId: number }),
+    ({ office: { emails } }) => (emails.lastId === 0 ? [] : [{ lastId: emails.lastId }]),
+    ({ office }, { lastId }) => {
+      office.emails.lastId = lastId;
+    },
+    { since: EMAILS },
+  ),
+  partOf(
+    storedEmails,
+    ({ office }) => office.emails.due.values(),
+    ({ office }, email) => office.emails.due.set(email.mailId, email),
+    { since: EMAILS },
+  ),
+  partOf(
+    storedRounds,
+    ({ office }) => office.emails.rounds.values(),
+    ({ office }, round) => office.emails.rounds.set(round.letterId, round),
+    { since: EMAILS },
+  ),
+  partOf(
+    storedFailures,
+    ({ office }) => office.emails.undelivered.values(),
+    ({ office }, email) => office.emails.undelivered.set(email.mailId, email),
+    { since: EMAILS },
+  ),
+  partOf(
+    new StoredEntity("mailLanguage", { accountId: key, language: text }),
+    ({ office }) => Array.from(office.emails.languages, ([accountId, language]) => ({ accountId, language })),
+    ({ office }, { accountId, language }) => office.emails.languages.set(accountId, language),
+    { since: EMAILS },
+  ),
+];

@@ -1,0 +1,184 @@
+import type { Context } from "../../contract/context.ts";
+import type { Show } from "../halls/show.ts";
+import type { DueEmail, EmailBook } from "./email-book.ts";
+import type { EmailKind } from "./emails-part.ts";
+import { type Decoder, encoders, RejectionCode, TicketStatus } from "../ticketing-messages.ts";
+import { isOffice } from "../ticketing-roles.ts";
+import { SHARES } from "../ticketing-versions.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { Catalogue } from "../halls/catalogue.ts";
+import type { Contacts } from "../customers/contacts.ts";
+
+const listMax = 100;
+const languagesMax = 1_000_000;
+/** Accounts of one address whose tickets are sent again, the newest first: each browser of a guest has one. */
+const accountsOfEmailMax = 5;
+
+const again: EmailKind = "tickets-again";
+
+interface Parts {
+  readonly catalogue: Catalogue;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+  readonly contacts: Contacts;
+  readonly emails: EmailBook;
+  readonly permissions: Permissions;
+}
+
+/** Notes the emails that follow from changes, and gives them to the gateway that sends them. Cold path. */
+export class EmailHandlers {
+  constructor(private readonly parts: Parts) {}
+
+  onWriteToGuests(command: Decoder<"WriteToGuests">, context: Context): void {
+    const { showId, subject, text } = command.toObject();
+    const show = this.parts.permissions.findOwn(showId, context);
+    if (show === undefined) return;
+    if (subject.trim() === "" || text.trim() === "") return context.reject(RejectionCode.NameEmpty);
+    const guestCount = this.writeToAll("letter", show, context, { subject, text });
+    new encoders.GuestsWritten().reply(context).set({ showId, guestCount });
+  }
+
+  onSendTicketsAgain({ mail: address }: Decoder<"SendTicketsAgain">, context: Context): void {
+    const { contacts, emails } = this.parts;
+    const waiting = new Set(
+      [...emails.due.values()].filter(({ kind }) => kind === again).map(({ accountId }) => accountId),
+    );
+    for (const accountId of contacts.accountsOf(address).slice(-accountsOfEmailMax)) {
+      if (!waiting.has(accountId)) this.note(again, accountId, 0, context, {});
+    }
+    new encoders.TicketsRequested().reply(context).mail = address;
+  }
+
+  /** Notes an email to each customer with valid tickets. @returns their number */
+  writeToAll(
+    kind: EmailKind,
+    show: Show,
+    { now, version }: Context,
+    letter: { readonly subject: string; readonly text: string } = { subject: "", text: "" },
+  ): number {
+    const { catalogue, contacts, emails, tickets } = this.parts;
+    const showId = show.terms.id;
+    const accountIds = new Set<number>();
+    if (contacts.byAccount.size === 0) return 0;
+    for (let id = tickets.nextOf("showId", showId, 0); id !== 0; id = tickets.nextOf("showId", showId, id)) {
+      const accountId = tickets.accountOf(id);
+      if (tickets.statusOf(id) === TicketStatus.Valid && this.hasMail(accountId)) accountIds.add(accountId);
+    }
+    const senderOf = (id: number): number => {
+      const terms = catalogue.shows.get(id)?.terms;
+      return version < SHARES || terms === undefined ? 0 : catalogue.organiserOf(terms);
+    };
+    if (accountIds.size > 0) {
+      emails.addRound({ kind, showId, accountIds: [...accountIds], ...letter }, now, senderOf);
+    }
+    return accountIds.size;
+  }
+
+  /** Notes an email to a customer, provided that the customer has given an address. */
+  note(kind: EmailKind, accountId: number, showId: number, { now }: Context, facts: Partial<DueEmail>): void {
+    if (this.hasMail(accountId)) this.parts.emails.add({ kind, accountId, showId, ...facts }, now);
+  }
+
+  /** Notes an email with tickets of one account whose former codes are void: exchanged ones, or a resold one. */
+  newCodes(ticketIds: readonly number[], context: Context): void {
+    const { tickets } = this.parts;
+    for (const firstTicketId of [...ticketIds].sort((a, b) => a - b)) {
+      const ticket = { firstTicketId, ticketCount: 1 }; // The book joins consecutive ones.
+      this.note("tickets", tickets.accountOf(firstTicketId), tickets.showOf(firstTicketId), context, ticket);
+    }
+  }
+
+  /** Notes an email about seats that are held after the customer has left the page. */
+  seatsHeld(slot: number, context: Context): void {
+    const { accountId, showId, deadline } = this.parts.holds;
+    this.note("seats-held", accountId[slot], showId[slot], context, { deadline: deadline[slot] });
+  }
+
+  onChooseLanguage({ accountId, language }: Decoder<"ChooseLanguage">, context: Context): void {
+    const { permissions, emails } = this.parts;
+    const code = permissions.mayRead(accountId, context);
+    if (code !== 0) return context.reject(code, accountId);
+    const { languages } = emails;
+    if (languages.size >= languagesMax && !languages.has(accountId)) {
+      return context.reject(RejectionCode.LimitReached, languagesMax);
+    }
+    if (language === "") languages.delete(accountId);
+    else languages.set(accountId, language);
+    new encoders.LanguageChosen().reply(context).accountId = accountId;
+  }
+
+  onTakeMails(_command: Decoder<"TakeMails">, context: Context): void {
+    const { emails, contacts } = this.parts;
+    const taken = emails.take(context.now).flatMap((email) => {
+      const contact = contacts.byAccount.get(email.accountId);
+      const { mailId, kind, accountId, showId, notedAt, ticketCount, amount } = email;
+      const { firstTicketId, deadline, letterId } = email;
+      if (contact === undefined) {
+        emails.due.delete(mailId); // The office has deleted the customer's data.
+        return [];
+      }
+      return {
+        mailId,
+        kind,
+        accountId,
+        showId,
+        notedAt,
+        ticketCount,
+        amount,
+        ...(firstTicketId > 0 && { firstTicketId }),
+        ...(deadline > 0 && { deadline }),
+        ...(letterId > 0 && { letterId }),
+        name: contact.name,
+        mail: contact.mail,
+        language: emails.languages.get(accountId) ?? "",
+      };
+    });
+    new encoders.TakenMails().reply(context).set({ mails: taken });
+  }
+
+  onReportMail(command: Decoder<"ReportMail">, context: Context): void {
+    const { mailId, isSent, isRefused, reason } = command.toObject();
+    const { emails } = this.parts;
+    const email = emails.due.get(mailId); // Absent if it was reported before.
+    if (email !== undefined) {
+      if (isSent) emails.due.delete(mailId);
+      else if (isRefused) emails.fail(email, reason, context.now);
+      else emails.delay(email, reason, context.now);
+    }
+    new encoders.MailNoted().reply(context).mailId = mailId;
+  }
+
+  onMails(query: Decoder<"Mails">, context: Context): void {
+    const { showId } = query.toObject();
+    const { contacts, emails, shows, permissions } = this.parts;
+    const mayRead =
+      isOffice(context) || (showId !== undefined && permissions.mayRun(shows.get(showId), context));
+    if (!mayRead) return context.reject(RejectionCode.Forbidden);
+    const undelivered = [...emails.undelivered.values()]
+      .filter((email) => showId === undefined || email.showId === showId)
+      .toSorted((one, other) => other.failedAt - one.failedAt || other.mailId - one.mailId)
+      .slice(0, listMax)
+      .map((email) => {
+        const { name = "", mail: address = "" } = contacts.byAccount.get(email.accountId) ?? {};
+        return { ...email, name, mail: address };
+      });
+    const { waitingCount } = emails;
+    new encoders.MailList()
+      .reply(context)
+      .set({ isDue: emails.isDue(context.now), waitingCount, undelivered });
+  }
+
+  onLetter({ letterId }: Decoder<"Letter">, context: Context): void {
+    const round = this.parts.emails.rounds.get(letterId);
+    const { showId, subject, text } = round ?? { showId: 0, subject: "", text: "" };
+    new encoders.LetterDetails().reply(context).set({ showId, subject, text });
+  }
+
+  private hasMail(accountId: number): boolean {
+    const contact = this.parts.contacts.byAccount.get(accountId);
+    return contact !== undefined && contact.mail !== "";
+  }
+}

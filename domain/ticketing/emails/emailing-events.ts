@@ -1,0 +1,30 @@
+import type { Context } from "../../contract/context.ts";
+import { OfficeEvents, type EventParts } from "../office/office-events.ts";
+import type { EmailHandlers } from "./email-handlers.ts";
+
+interface Parts extends EventParts {
+  readonly emailHandlers: EmailHandlers;
+}
+
+/** Publishes the changes of a command, and notes the emails that follow from them. */
+export class EmailingEvents extends OfficeEvents {
+  constructor(protected override readonly parts: Parts) {
+    super(parts);
+  }
+
+  override purchase(context: Context): void {
+    super.purchase(context);
+    const { change, holds, emailHandlers } = this.parts;
+    const { slot } = change;
+    const tickets = { firstTicketId: holds.firstTicketId[slot], ticketCount: holds.count[slot] };
+    emailHandlers.note("tickets", holds.accountId[slot], holds.showId[slot], context, tickets);
+  }
+
+  override refund(context: Context): void {
+    super.refund(context);
+    const { change, tickets, emailHandlers } = this.parts;
+    if (change.isPaidOutside || change.paidAmount === 0) return; // A payment service reports when it has paid.
+    const accountId = tickets.accountOf(change.refunded[0].ticketId);
+    emailHandlers.note("money-back", accountId, change.show.terms.id, context, { amount: change.paidAmount });
+  }
+}

@@ -1,0 +1,152 @@
+import { ascii, bool, group, id, optional, u16, u32, u53, utf8, whenAbsent } from "../../contract/fields.ts";
+import { Role } from "../../contract/context.ts";
+import { addedIn } from "../messages/contract-part.ts";
+import { accountId, showId } from "../messages/ticketing-fields.ts";
+import { buyers, organisers } from "../ticketing-roles.ts";
+import { EMAILS } from "../ticketing-versions.ts";
+
+const mailId = id("the mail");
+const kind = ascii(
+  16,
+  "reason of the mail: tickets, tickets-again, seats-held, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote",
+);
+const subject = utf8(200, "subject of the mail");
+const text = utf8(8_000, "text of the mail; an empty line begins a paragraph");
+const reason = utf8(300, "reason why the mail was not delivered, as the mail server gives it");
+const language = ascii(20, "language of the customer, such as de; empty if unknown");
+const name = utf8(100, "name of the customer");
+const mail = utf8(254, "mail address of the customer");
+
+/** Reason of an email. */
+export type EmailKind =
+  | "tickets"
+  | "tickets-again"
+  | "seats-held"
+  | "show-moved"
+  | "show-cancelled"
+  | "money-back"
+  | "cash-back"
+  | "refund-failed"
+  | "letter";
+
+/** Most emails that a sender takes at a time. */
+export const takenMax = 20;
+
+/** Emails part of the contract: emails to customers that left an address, and their delivery. */
+export const emailsPart = addedIn(EMAILS, {
+  commands: {
+    WriteToGuests: {
+      id: 270,
+      doc: "Sends a mail to all customers with valid tickets for a show and a mail address.",
+      example: { showId: 21, subject: "Use the side entrance", text: "The front doors are being repaired." },
+      roles: organisers,
+      reply: "GuestsWritten",
+      fields: { showId, subject, text },
+    },
+    SendTicketsAgain: {
+      id: 280,
+      doc: "Sends a customer all valid tickets that were bought with a mail address, to that address. The reply is the same for an unknown address.",
+      example: { mail: "ann@example.org" },
+      roles: Role.Operator,
+      reply: "TicketsRequested",
+      fields: { mail },
+    },
+    TakeMails: {
+      id: 271,
+      doc: "Takes the next mails to send, so that no other sender gets them for a minute. Gateways of a public site send the command.",
+      roles: Role.Operator,
+      reply: "TakenMails",
+      fields: {},
+    },
+    ChooseLanguage: {
+      id: 269,
+      doc: "Chooses the language of the mails to a customer.",
+      example: { accountId: 1, language: "de" },
+      roles: buyers,
+      reply: "LanguageChosen",
+      fields: { accountId, language },
+    },
+    ReportMail: {
+      id: 272,
+      doc: "Reports the outcome of a mail. A delayed mail is due again later, after growing pauses, for three days.",
+      roles: Role.Operator,
+      reply: "MailNoted",
+      fields: {
+        mailId,
+        isSent: bool("true if the mail server has accepted the mail"),
+        isRefused: whenAbsent(false, bool("true if the mail can never be delivered")),
+        reason: whenAbsent("", reason),
+      },
+    },
+  },
+  queries: {
+    Mails: {
+      id: 273,
+      doc: "Lists mails that were not delivered, the newest first: of a show, or of all shows.",
+      roles: organisers,
+      reply: "MailList",
+      fields: { showId: optional(u32("the show; absent for all, which only the office may see")) },
+    },
+    Letter: {
+      id: 274,
+      doc: "Returns a mail of an organiser to the guests of a show.",
+      roles: Role.Operator,
+      reply: "LetterDetails",
+      fields: { letterId: id("the letter") },
+    },
+  },
+  replies: {
+    LanguageChosen: { id: 268, doc: "The language is stored.", fields: { accountId } },
+    TicketsRequested: {
+      id: 281,
+      doc: "Mails are due if customers have this address.",
+      fields: { mail },
+    },
+    GuestsWritten: {
+      id: 275,
+      doc: "The mails to the guests are due.",
+      fields: { showId, guestCount: u32("customers that get the mail") },
+    },
+    TakenMails: {
+      id: 276,
+      doc: "Mails to send now.",
+      fields: {
+        mails: group(takenMax, "the mails", {
+          mailId,
+          kind,
+          accountId,
+          showId,
+          notedAt: u53("cluster time of the mail's reason", "microseconds since 1970"),
+          firstTicketId: optional(id("the first of the new tickets")),
+          ticketCount: u16("new tickets; their ids are consecutive"),
+          amount: u53("money of a refund; 0 for other mails", "minor units"),
+          deadline: optional(u53("time until which the seats are held", "microseconds since 1970")),
+          letterId: optional(id("the organiser's letter")),
+          name,
+          mail,
+          language,
+        }),
+      },
+    },
+    MailNoted: { id: 277, doc: "The outcome is noted.", fields: { mailId } },
+    MailList: {
+      id: 278,
+      doc: "Mails that were not delivered, and those that wait.",
+      fields: {
+        isDue: bool("true if a mail can be sent now"),
+        waitingCount: u32("mails that were not sent yet"),
+        undelivered: group(100, "the mails", {
+          mailId,
+          kind,
+          accountId,
+          showId,
+          failedAt: u53("time of the last attempt", "microseconds since 1970"),
+          name,
+          mail,
+          reason,
+        }),
+      },
+    },
+    LetterDetails: { id: 279, doc: "A mail of an organiser to guests.", fields: { showId, subject, text } },
+  },
+});

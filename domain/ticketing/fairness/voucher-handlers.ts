@@ -1,0 +1,132 @@
+import { utf8Length } from "../../contract/values/text.ts";
+import type { Context } from "../../contract/context.ts";
+import type { Show } from "../halls/show.ts";
+import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
+import { LAPSED_VOUCHERS } from "../ticketing-versions.ts";
+import type { Voucher } from "./vouchers.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+
+const million = 1_000_000;
+const listMax = 500;
+
+interface Parts {
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly checks: HoldChecks;
+}
+
+/** Manages vouchers, which customers enter as codes. */
+export class VoucherHandlers {
+  constructor(private readonly parts: Parts) {}
+
+  onCreateVoucher(command: Decoder<"CreateVoucher">, context: Context): void {
+    const { showId, code: typed, discountPpm = 0, allocation = 0, ...terms } = command.toObject();
+    const show = this.parts.permissions.findOwn(showId, context);
+    if (show === undefined) return;
+    const code = plain(typed);
+    if (code === "") return context.reject(RejectionCode.UnknownVoucher);
+    const isTaken = show.vouchers.byCode.get(code)?.isWithdrawn === false;
+    if (isTaken) return context.reject(RejectionCode.VoucherExists);
+    if (discountPpm > million) return context.reject(RejectionCode.PriceOutOfRange, discountPpm);
+    show.vouchers.add({ ...terms, code, discountPpm, allocation, usedCount: 0, isWithdrawn: false });
+    new encoders.VoucherStored().reply(context).set({ showId, code });
+  }
+
+  onWithdrawVoucher({ showId, code }: Decoder<"WithdrawVoucher">, context: Context): void {
+    this.change(showId, code, { isWithdrawn: true }, context);
+  }
+
+  onLimitVoucher(command: Decoder<"LimitVoucher">, context: Context): void {
+    const { showId, code, usesMax, seatsMax } = command.toObject();
+    const limits = {
+      ...(usesMax === undefined ? {} : { usesMax }),
+      ...(seatsMax === undefined ? {} : { seatsMax }),
+    };
+    this.change(showId, code, limits, context);
+  }
+
+  onVouchers(query: Decoder<"Vouchers">, context: Context): void {
+    const { showId, afterCode = "" } = query.toObject();
+    const show = this.parts.permissions.findOwn(showId, context);
+    if (show === undefined) return;
+    const after = plain(afterCode);
+    const codes = [...show.vouchers.byCode.keys()].filter((code) => code > after).sort();
+    new encoders.VoucherList().reply(context).set({
+      showId,
+      isLast: codes.length <= listMax,
+      vouchers: codes.slice(0, listMax).map((code) => {
+        const { discountPpm, allocation, ...voucher } = show.vouchers.byCode.get(code)!;
+        return { ...voucher, discountPpm: discountPpm || undefined, allocation: allocation || undefined };
+      }),
+    });
+  }
+
+  /** Changes a voucher of a show that the caller runs. */
+  private change(showId: number, typed: string, changes: Partial<Voucher>, context: Context): void {
+    const show = this.parts.permissions.findOwn(showId, context);
+    if (show === undefined) return;
+    const voucher = show.vouchers.byCode.get(plain(typed));
+    if (voucher === undefined || voucher.isWithdrawn) return context.reject(RejectionCode.UnknownVoucher);
+    show.vouchers.byCode.set(voucher.code, { ...voucher, ...changes });
+    new encoders.VoucherStored().reply(context).set({ showId, code: voucher.code });
+  }
+
+  /** Applies a voucher to a customer. It replaces the customer's earlier voucher for the show. */
+  onUseVoucher({ showId, accountId, code: typed }: Decoder<"UseVoucher">, context: Context): void {
+    const { checks, shows, change } = this.parts;
+    if (change.isRefused(checks.owner(accountId, context), context)) return;
+    const show = shows.get(showId);
+    const voucher = show?.vouchers.byCode.get(plain(typed));
+    const isThere = voucher !== undefined && !voucher.isWithdrawn;
+    if (show === undefined || !isThere) return context.reject(RejectionCode.UnknownVoucher);
+    const { vouchers } = show;
+    const customerId = show.customerOf(accountId);
+    const isAgain = vouchers.codeOf.get(customerId) === voucher.code;
+    if (!isAgain) {
+      const missingCount = Math.max(0, voucher.usedCount + 1 - voucher.usesMax);
+      const lapsed = missingCount === 0 ? [] : lapsedUses(show, voucher.code, context.now);
+      if (lapsed.length < missingCount) return context.reject(RejectionCode.VoucherUsedUp, voucher.usesMax);
+      for (const other of lapsed.slice(0, missingCount)) vouchers.giveBack(other);
+      // The voucher that this one replaces has bought nothing.
+      if (vouchers.lapsesAt.has(customerId) && show.seatCountOf(accountId) === 0) {
+        vouchers.giveBack(customerId);
+      }
+      vouchers.byCode.set(voucher.code, { ...voucher, usedCount: voucher.usedCount + 1 - missingCount });
+      const lapsesAt =
+        Math.max(context.now, voucher.isPresale ? 0 : show.terms.onSaleAt) + show.terms.holdDurationUs;
+      if (context.version >= LAPSED_VOUCHERS) vouchers.lapsesAt.set(customerId, lapsesAt);
+    }
+    vouchers.codeOf.set(customerId, voucher.code);
+    const { seatsMax, isPresale, discountPpm, allocation } = voucher;
+    new encoders.VoucherUsed().reply(context).set({
+      showId,
+      accountId,
+      seatsMax,
+      isPresale,
+      discountPpm: discountPpm === 0 ? undefined : discountPpm,
+      allocation: allocation === 0 ? undefined : allocation,
+    });
+  }
+}
+
+/** Lists the customers that have entered a code, have had the time to use it, and have no seats; by their numbers. */
+function lapsedUses({ vouchers, customerSeats }: Show, code: string, now: number): number[] {
+  const lapsed: number[] = [];
+  for (const [customerId, lapsesAt] of vouchers.lapsesAt) {
+    const isIdle = lapsesAt <= now && !customerSeats.has(customerId);
+    if (isIdle && vouchers.codeOf.get(customerId) === code) lapsed.push(customerId);
+  }
+  return lapsed.sort((a, b) => a - b);
+}
+
+/** Ignores case and surrounding blanks. Letters whose capitals take more bytes stay small, so that the code fits its field. */
+function plain(code: string): string {
+  const capitals = Array.from(code.trim(), (letter) => {
+    const capital = letter.toUpperCase();
+    return utf8Length(capital) > utf8Length(letter) ? letter : capital;
+  });
+  return capitals.join("");
+}

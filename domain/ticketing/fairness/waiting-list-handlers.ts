@@ -1,0 +1,183 @@
+import type { Context } from "../../contract/context.ts";
+import { noSlot, type HoldTable } from "../holds/hold-table.ts";
+import type { Show } from "../halls/show.ts";
+import { countAccessible } from "../seating/accessible-seats.ts";
+import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
+import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import { UNPAID_SEATS_RETURN } from "../ticketing-versions.ts";
+import type { WaitingParty } from "./waiting-list.ts";
+import type { Accounts } from "../../accounts/accounts.ts";
+import type { EmailHandlers } from "../emails/email-handlers.ts";
+import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { HoldDeadlines } from "../holds/hold-deadlines.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+
+/** Shortest time for which an offer lasts, whatever the show's hold duration is. */
+const offerUs = 3_600_000_000;
+/** Most parties that get seats in one step, so that other commands do not wait. */
+const stepMax = 100;
+const stepUs = 10_000;
+
+interface Parts {
+  readonly accounts: Accounts;
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly emailHandlers: EmailHandlers;
+  readonly events: OfficeEvents;
+  readonly checks: HoldChecks;
+  readonly deadlines: HoldDeadlines;
+  readonly holdLifecycle: HoldLifecycle;
+}
+
+/**
+ * Manages waiting lists of sold-out shows. The box office offers free seats to the first party that fits,
+ * before other customers see them; parties stay together. An expired offer goes to the next party.
+ */
+export class WaitingListHandlers {
+  constructor(private readonly parts: Parts) {}
+
+  /**
+   * Adds a party to the waiting list. Only customers that may hold seats can join, because the box office may
+   * hold seats for them at once.
+   */
+  onJoinWaitingList(command: Decoder<"JoinWaitingList">, context: Context): void {
+    const { showId, accountId, seatCount, category = 0, wheelchairCount = 0 } = command.toObject();
+    const { checks, shows, change } = this.parts;
+    const show = shows.get(showId);
+    if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
+    const refused =
+      checks.owner(accountId, context) ||
+      checks.customer(show, accountId, seatCount, context) ||
+      checks.admission(show, accountId, context);
+    if (change.isRefused(refused, context)) return;
+    if (hasBegun(show, context)) return context.reject(RejectionCode.SaleClosed);
+    const isSold = category === 0 || show.tariff.lists[0].listed.some((price) => price.category === category);
+    if (!isSold) return context.reject(RejectionCode.CategoryOutOfRange, category);
+    if (wheelchairCount > seatCount) return context.reject(RejectionCode.CountOutOfRange, wheelchairCount);
+    const accessibleCount = wheelchairCount === 0 ? 0 : countAccessible(show.plan, category);
+    if (accessibleCount < wheelchairCount) {
+      return context.reject(RejectionCode.TooFewForWheelchairs, accessibleCount);
+    }
+    show.waiting.put({ accountId, seatCount, category, wheelchairCount });
+    const holds = this.offerSeats(show, context);
+    this.answer(show, accountId, holds.get(accountId), context);
+  }
+
+  onLeaveWaitingList({ showId, accountId }: Decoder<"LeaveWaitingList">, context: Context): void {
+    const show = this.find(showId, accountId, context);
+    if (show === undefined) return;
+    show.waiting.remove(accountId);
+    this.answer(show, accountId, undefined, context);
+  }
+
+  onWaitingList({ showId, accountId }: Decoder<"WaitingList">, context: Context): void {
+    const show = this.find(showId, accountId, context);
+    if (show !== undefined) this.answer(show, accountId, undefined, context);
+  }
+
+  /** Offers free seats to waiting parties first. @param show undefined if the command was rejected */
+  offerFreed(show: Show | undefined, context: Context): void {
+    if (show !== undefined && !show.waiting.isEmpty) this.offerSeats(show, context);
+  }
+
+  /** Holds free seats for waiting parties. @returns the new holds, by account */
+  private offerSeats(show: Show, context: Context): ReadonlyMap<number, number> {
+    const holds = new Map<number, number>();
+    if (show.phase !== SalePhase.OnSale || hasBegun(show, context)) return holds;
+    const { holdLifecycle } = this.parts;
+    for (const order of show.waiting.orders) {
+      const unmet = new UnmetRequests();
+      for (const party of order.values()) {
+        if (unmet.isAll) break;
+        if (unmet.has(party) || !this.mayHold(show, party)) continue;
+        if (holds.size === stepMax) {
+          new encoders.OffersGoOn().schedule(context, context.now + stepUs, show.terms.id);
+          return holds;
+        }
+        if (holdLifecycle.holdForParty(show, party, context) === noSlot) unmet.add(party);
+        else holds.set(party.accountId, this.offer(show, party, context));
+      }
+    }
+    return holds;
+  }
+
+  /** Publishes the offer for a party. @returns the hold */
+  private offer(show: Show, { accountId }: WaitingParty, context: Context): number {
+    const { holds, change, events, deadlines, emailHandlers } = this.parts;
+    const { slot } = change;
+    show.waiting.remove(accountId);
+    events.seats(context);
+    deadlines.keepUntil(slot, context.now + offerUs, context);
+    events.hold(slot, context);
+    const holdId = holds.id[slot];
+    const offer = { accountId, showId: show.terms.id, holdId, deadline: holds.deadline[slot] };
+    new encoders.SeatsOffered().publish(context).set(offer);
+    emailHandlers.seatsHeld(slot, context);
+    return holdId;
+  }
+
+  onOffersGoOn({ key }: Decoder<"OffersGoOn">, context: Context): void {
+    const show = this.parts.shows.get(key);
+    if (show !== undefined) this.offerSeats(show, context);
+  }
+
+  private mayHold(show: Show, { accountId, seatCount }: WaitingParty): boolean {
+    const { accounts, holds } = this.parts;
+    return seatCount <= show.seatsLeftFor(accountId) && !holds.isFull && !accounts.isSuspended(accountId);
+  }
+
+  private find(showId: number, accountId: number, context: Context): Show | undefined {
+    const { permissions, shows } = this.parts;
+    const code = permissions.mayRead(accountId, context);
+    const show = shows.get(showId);
+    if (code !== 0) context.reject(code, accountId);
+    else if (show === undefined) context.reject(RejectionCode.UnknownShow, showId);
+    return code === 0 ? show : undefined;
+  }
+
+  private answer(show: Show, accountId: number, holdId: number | undefined, context: Context): void {
+    const place = show.waiting.placeOf(accountId);
+    new encoders.WaitingListPlace().reply(context).set({ showId: show.terms.id, accountId, place, holdId });
+  }
+}
+
+/** True if the show has begun. The window then sells all free seats. */
+function hasBegun({ terms: { startsAt } }: Show, { now, version }: Context): boolean {
+  return version >= UNPAID_SEATS_RETURN && startsAt !== 0 && startsAt <= now;
+}
+
+/** Parties for which too few seats are free. Larger parties of the same kind need no search. */
+class UnmetRequests {
+  /** Size of the smallest party without seats, by category; category 0 stands for any. */
+  private readonly seatCounts = new Uint16Array(categoriesMax + 1).fill(seatsPerHoldMax + 1);
+  /**
+   * Parties with wheelchairs without seats. A smaller party can be harder to seat, so only equal parties are
+   * skipped.
+   */
+  private readonly withWheelchairs = new Set<string>();
+
+  /** True if there are no free seats at all. */
+  get isAll(): boolean {
+    return this.seatCounts[0] === 1;
+  }
+
+  has(party: WaitingParty): boolean {
+    const { seatCount, category, wheelchairCount } = party;
+    if (wheelchairCount > 0) return this.withWheelchairs.has(requestOf(party));
+    return seatCount >= this.seatCounts[0] || seatCount >= this.seatCounts[category];
+  }
+
+  add(party: WaitingParty): void {
+    if (party.wheelchairCount > 0) this.withWheelchairs.add(requestOf(party));
+    else this.seatCounts[party.category] = party.seatCount;
+  }
+}
+
+function requestOf({ seatCount, category, wheelchairCount }: WaitingParty): string {
+  return `${seatCount} ${category} ${wheelchairCount}`;
+}

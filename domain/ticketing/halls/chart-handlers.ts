@@ -1,0 +1,110 @@
+import { type Context, Role } from "../../contract/context.ts";
+import { mayAdd } from "../../contract/values/shares.ts";
+import { ChartBuilder } from "./chart-builder.ts";
+import type { Chart } from "./chart.ts";
+import type { Refusal } from "../office/refusal.ts";
+import { readHallText } from "../seating/hall-text.ts";
+import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
+import { ORGANISERS_HALLS, SHARES } from "../ticketing-versions.ts";
+import type { Catalogue } from "./catalogue.ts";
+
+/** Form of a zone's name. The rules of the zones change every year, so the log has only the name. */
+const isPlace = /^(UTC|[A-Z][A-Za-z]+(\/[A-Z][\w+-]*)+)$/;
+
+interface Parts {
+  readonly catalogue: Catalogue;
+}
+
+/** Handles the commands that build charts. Cold path. */
+export class ChartHandlers {
+  private readonly builder: ChartBuilder;
+
+  constructor(private readonly parts: Parts) {
+    this.builder = new ChartBuilder(parts.catalogue);
+  }
+
+  onCreateChart(command: Decoder<"CreateChart">, context: Context): void {
+    if (!this.allowNew(context)) return;
+    const { chartId, name, focalX, focalY } = command.toObject();
+    const refusal = this.builder.createChart(chartId, name, focalX, focalY);
+    this.answerNew(refusal, chartId, context);
+  }
+
+  onBuildChart(command: Decoder<"BuildChart">, context: Context): void {
+    if (!this.allowNew(context)) return;
+    const { chartId, name, plan } = command.toObject();
+    const sections = readHallText(plan, context.version);
+    const refusal = Array.isArray(sections)
+      ? this.builder.buildChart({ chartId, name, focalX: 0, focalY: 0, sections }, context)
+      : (sections as Refusal);
+    this.answerNew(refusal, chartId, context);
+  }
+
+  onAddSection(command: Decoder<"AddSection">, context: Context): void {
+    const { chartId, sectionNumber, sectionKind, category = 0, capacity = 0, name } = command.toObject();
+    if (!this.mayChange(chartId, context)) return context.reject(RejectionCode.Forbidden);
+    const section = { name, kind: sectionKind, category, capacity };
+    this.answer(this.builder.addSection(chartId, sectionNumber, section), chartId, context);
+  }
+
+  onAddSeats(command: Decoder<"AddSeats">, context: Context): void {
+    const { seats, ...place } = command.toObject();
+    if (!this.mayChange(place.chartId, context)) return context.reject(RejectionCode.Forbidden);
+    this.answer(this.builder.addSeats(place, seats, context), place.chartId, context);
+  }
+
+  onSealChart(command: Decoder<"SealChart">, context: Context): void {
+    const { chartId } = command;
+    if (!this.mayChange(chartId, context)) return context.reject(RejectionCode.Forbidden);
+    this.answer(this.builder.sealChart(chartId), chartId, context);
+  }
+
+  onSetTimeZone(command: Decoder<"SetTimeZone">, context: Context): void {
+    const { chartId, timeZone } = command.toObject();
+    if (!this.mayChange(chartId, context)) return context.reject(RejectionCode.Forbidden);
+    const chart = this.parts.catalogue.charts.get(chartId);
+    if (chart === undefined) return context.reject(RejectionCode.UnknownChart, chartId);
+    if (!isPlace.test(timeZone)) return context.reject(RejectionCode.BadTimeZone);
+    chart.timeZone = timeZone;
+    this.answer(undefined, chartId, context);
+  }
+
+  /** Rejects the command unless the caller may add a hall: an operator, or an organiser within its share. */
+  private allowNew(context: Context): boolean {
+    const { charts, limits } = this.parts.catalogue;
+    const countOwn = (): number =>
+      [...charts.values()].filter((chart) => chart.organiserId === context.principalId).length;
+    const hasRoom =
+      context.version < SHARES || isOperator(context) || mayAdd(charts.size, limits.chartsMax, countOwn);
+    if (!mayBuild(context)) context.reject(RejectionCode.Forbidden);
+    else if (!hasRoom) context.reject(RejectionCode.LimitReached, limits.chartsMax);
+    return mayBuild(context) && hasRoom;
+  }
+
+  /** True if the caller may change the hall: an operator or its organiser. Only operators learn that a hall does not exist. */
+  private mayChange(chartId: number, context: Context): boolean {
+    const chart = this.parts.catalogue.charts.get(chartId);
+    return isOperator(context) || (mayBuild(context) && chart?.organiserId === context.principalId);
+  }
+
+  private answerNew(refusal: Refusal | undefined, chartId: number, context: Context): void {
+    if (refusal === undefined && !isOperator(context)) {
+      this.parts.catalogue.charts.get(chartId)!.organiserId = context.principalId;
+    }
+    this.answer(refusal, chartId, context);
+  }
+
+  private answer(refusal: Refusal | undefined, chartId: number, context: Context): void {
+    if (refusal !== undefined) return context.reject(refusal.code, refusal.value);
+    const chart = this.parts.catalogue.charts.get(chartId) as Chart;
+    const changed = new encoders.ChartChanged().reply(context);
+    changed.chartId = chartId;
+    changed.seatCount = chart.seats.length;
+    changed.rowCount = chart.rows.length;
+    changed.sectionCount = chart.sections.length;
+    changed.isSealed = chart.sealed;
+  }
+}
+
+const isOperator = ({ roles }: Context): boolean => (roles & Role.Operator) !== 0;
+const mayBuild = (context: Context): boolean => isOperator(context) || context.version >= ORGANISERS_HALLS;

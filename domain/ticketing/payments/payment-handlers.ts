@@ -1,0 +1,294 @@
+import type { Context } from "../../contract/context.ts";
+import { noSlot, type HoldTable } from "../holds/hold-table.ts";
+import type { EmailKind } from "../emails/emails-part.ts";
+import {
+  type Decoder,
+  encoders,
+  HoldStatus,
+  PaymentOutcome,
+  PaymentStatus,
+  RefundWay,
+  RejectionCode,
+  SalePhase,
+} from "../ticketing-messages.ts";
+import { checkHolds } from "./held-together.ts";
+import { BOOKS } from "../ticketing-versions.ts";
+import { type DueRefund, isOpen, type Payment, type PaymentBook } from "./payment-book.ts";
+import type { EmailHandlers } from "../emails/email-handlers.ts";
+import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
+import type { PaymentRequests } from "./payment-requests.ts";
+import type { TicketExchange } from "../after-sale/ticket-exchange.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { HoldDeadlines } from "../holds/hold-deadlines.ts";
+import type { Till } from "../tickets/till.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { AfterSaleHandlers } from "../after-sale/after-sale-handlers.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+
+const listMax = 500;
+/**
+ * Shortest time for which an authorised payment keeps its seats, so that the payment service can capture the
+ * money.
+ */
+const captureUs = 600_000_000;
+
+interface Parts {
+  readonly holds: HoldTable;
+  readonly payments: PaymentBook;
+  readonly guests: Map<number, string>;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly emailHandlers: EmailHandlers;
+  readonly events: OfficeEvents;
+  readonly checks: HoldChecks;
+  readonly deadlines: HoldDeadlines;
+  readonly holdLifecycle: HoldLifecycle;
+  readonly till: Till;
+  readonly paymentRequests: PaymentRequests;
+  readonly afterSaleHandlers: AfterSaleHandlers;
+  readonly ticketExchange: TicketExchange;
+}
+
+/**
+ * Handles purchases of several holds, and purchases with money from outside.
+ *
+ * Money that a payment service has taken always leads to tickets or to a refund. It buys the seats of its
+ * holds. If a hold has ended, the payment buys the same places again at the same price, provided that all of
+ * them are still free; otherwise all the money is refunded. A second charge and a wrong amount are refunded,
+ * too.
+ */
+export class PaymentHandlers {
+  constructor(private readonly parts: Parts) {}
+
+  onBuyHolds(command: Decoder<"BuyHolds">, context: Context): void {
+    const { till, change, holds, events } = this.parts;
+    const holdIds = command.toObject().holds.map(({ holdId }) => holdId);
+    const code = checkHolds(this.parts, holdIds, context) || till.reserveAll(holdIds, context);
+    if (change.isRefused(code, context)) return;
+    const purchases = holdIds.map((holdId) => {
+      till.buyReserved(holdId, context);
+      events.purchase(context);
+      const slot = holds.find(holdId);
+      const firstTicketId = holds.firstTicketId[slot];
+      return { holdId, firstTicketId, ticketCount: holds.count[slot], amount: change.paidAmount };
+    });
+    const amount = purchases.reduce((sum, purchase) => sum + purchase.amount, 0);
+    new encoders.HoldsBought().reply(context).set({ amount, purchases });
+  }
+
+  onSellHold(command: Decoder<"SellHold">, context: Context): void {
+    const { holdId, isByCard = false, guestName, others } = command.toObject();
+    const holdIds = [holdId, ...others.map((other) => other.holdId)];
+    const { change, holds } = this.parts;
+    if (change.isRefused(checkHolds(this.parts, holdIds, context), context)) return;
+    let amount = 0;
+    let ticketCount = 0;
+    for (const sold of holdIds) {
+      const slot = holds.find(sold);
+      this.sell(slot, 0, isByCard, context);
+      this.nameGuest(slot, guestName, context);
+      amount += change.paidAmount;
+      ticketCount += holds.count[slot];
+    }
+    const firstTicketId = holds.firstTicketId[holds.find(holdId)];
+    new encoders.HoldBought().reply(context).set({ holdId, firstTicketId, amount, ticketCount });
+  }
+
+  onRequestPayment(command: Decoder<"RequestPayment">, context: Context): void {
+    const { holdId, cardToken = "", others } = command.toObject();
+    const { holds, paymentRequests } = this.parts;
+    const asked = paymentRequests.ask([holdId, ...others.map((other) => other.holdId)], context);
+    if (asked === undefined) return;
+    const payment = paymentRequests.add({ ...asked, cardToken });
+    const { paymentId, amount, places } = payment;
+    const deadline = Math.min(...places.map((place) => holds.deadline[holds.find(place.holdId)]));
+    new encoders.PaymentRequested().reply(context).set({ paymentId, holdId, amount, deadline });
+    paymentRequests.announce(payment, context);
+  }
+
+  onReportPayment(command: Decoder<"ReportPayment">, context: Context): void {
+    const { paymentId, outcome, reference, amount } = command.toObject();
+    const { payments, ticketExchange, paymentRequests } = this.parts;
+    const payment = payments.get(paymentId);
+    if (payment === undefined) return context.reject(RejectionCode.UnknownPayment, paymentId);
+    let settled = payment;
+    if (outcome === PaymentOutcome.Captured) {
+      settled = this.capture(payment, reference, amount ?? payment.amount, context);
+    } else if (isOpen(payment) && outcome === PaymentOutcome.Failed) {
+      settled = payments.change(payment, { status: PaymentStatus.Failed, reference });
+      ticketExchange.giveUp(payment, context);
+    } else if (payment.status === PaymentStatus.Requested) {
+      settled = this.authorise(payment, reference, context);
+    }
+    const { status, firstTicketId } = settled;
+    const answer = { paymentId, status };
+    new encoders.PaymentSettled()
+      .reply(context)
+      .set(firstTicketId === 0 ? answer : { ...answer, firstTicketId });
+    if (settled !== payment) paymentRequests.publish(settled, context);
+  }
+
+  onReportRefund({ refundId, isPaid }: Decoder<"ReportRefund">, context: Context): void {
+    const { refunds } = this.parts.payments;
+    const due = refunds.get(refundId);
+    if (due === undefined) return context.reject(RejectionCode.UnknownPayment, refundId);
+    new encoders.RefundNoted().reply(context).refundId = refundId;
+    if (due.isForOffice) return; // The report is older than the notice that the money has come back.
+    if (isPaid) return this.endRefund(due, "money-back", context);
+    if (context.version >= BOOKS) refunds.set(refundId, { ...due, isRefused: true });
+    new encoders.RefundDue().publish(context).set(due);
+  }
+
+  /** Removes a refund that the customer has got, and notes an email about it. */
+  endRefund(due: DueRefund, kind: EmailKind, context: Context): void {
+    this.parts.payments.refunds.delete(due.refundId);
+    this.noteEmail(kind, due, context);
+  }
+
+  /** Notes an email to the customer of a refund. */
+  noteEmail(kind: EmailKind, { paymentId, amount }: DueRefund, context: Context): void {
+    const { emailHandlers, payments } = this.parts;
+    const payment = payments.get(paymentId);
+    const showId = payment?.places[0]?.showId ?? 0;
+    if (payment) emailHandlers.note(kind, payment.accountId, showId, context, { amount });
+  }
+
+  onPayment({ paymentId }: Decoder<"Payment">, context: Context): void {
+    const { payments, permissions } = this.parts;
+    const payment = payments.get(paymentId);
+    const mayRead = payment !== undefined && permissions.mayRead(payment.accountId, context) === 0;
+    if (!mayRead) return context.reject(RejectionCode.UnknownPayment, paymentId);
+    const { accountId, assetId, amount, status, firstTicketId, places, exchangedIds, offeredId } = payment;
+    const isForTickets = exchangedIds.length > 0 || offeredId !== 0;
+    const answer = { paymentId, accountId, assetId, amount, status, isForTickets, holds: places };
+    new encoders.PaymentDetails()
+      .reply(context)
+      .set(firstTicketId === 0 ? answer : { ...answer, firstTicketId });
+  }
+
+  onDuePayments(_query: Decoder<"DuePayments">, context: Context): void {
+    const { open, refunds } = this.parts.payments;
+    // The office takes bank transfers and pays them back itself.
+    new encoders.DuePaymentList().reply(context).set({
+      payments: firstOf(open.values(), ({ invoiceNumber }) => invoiceNumber === 0),
+      refunds: firstOf(refunds.values(), ({ isForOffice }) => !isForOffice),
+    });
+  }
+
+  private authorise(payment: Payment, reference: string, context: Context): Payment {
+    const { holds, payments, deadlines, events } = this.parts;
+    const authorised = payments.change(payment, { status: PaymentStatus.Authorised, reference });
+    for (const { holdId } of payment.places) {
+      const slot = holds.find(holdId);
+      if (slot === noSlot || holds.status[slot] !== HoldStatus.Pending) continue;
+      deadlines.keepUntil(slot, context.now + captureUs, context);
+      events.hold(slot, context);
+    }
+    return authorised;
+  }
+
+  private capture(payment: Payment, reference: string, taken: number, context: Context): Payment {
+    const { payments, holds } = this.parts;
+    const { paymentId } = payment;
+    const wasCaptured = payment.status === PaymentStatus.Bought || payment.status === PaymentStatus.Refunded;
+    if (wasCaptured && payment.reference === reference) return payment; // A repeated report.
+    if (wasCaptured) {
+      this.giveBack(paymentId, taken, reference, context); // A second charge.
+      return payment;
+    }
+    if (payment.exchangedIds.length > 0 || payment.offeredId !== 0) {
+      return this.changeTickets(payment, reference, taken, context);
+    }
+    const slots = taken === payment.amount ? this.takePlaces(payment, context) : undefined;
+    if (slots === undefined) {
+      this.giveBack(paymentId, taken, reference, context);
+      return payments.change(payment, { status: PaymentStatus.Refunded, reference });
+    }
+    for (const slot of slots) {
+      this.sell(slot, paymentId, false, context);
+      this.nameGuest(slot, nameIn(payment.recipient), context);
+    }
+    const firstTicketId = holds.firstTicketId[slots[0]];
+    return payments.change(payment, { status: PaymentStatus.Bought, reference, firstTicketId });
+  }
+
+  /** Exchanges or resells the tickets that the payment is for, or returns the money. */
+  private changeTickets(payment: Payment, reference: string, taken: number, context: Context): Payment {
+    const { afterSaleHandlers, payments, ticketExchange } = this.parts;
+    const { paymentId, accountId, amount, offeredId, exchangedIds } = payment;
+    const charge = { way: RefundWay.Card, accountId, paymentId, reference, amount };
+    ticketExchange.giveUp(payment, context);
+    const isDone =
+      taken === amount &&
+      (offeredId === 0
+        ? ticketExchange.carryOut(payment, charge, context)
+        : afterSaleHandlers.resell(offeredId, charge, context));
+    const status = isDone ? PaymentStatus.Bought : PaymentStatus.Refunded;
+    if (!isDone) this.giveBack(paymentId, taken, reference, context);
+    const firstTicketId = isDone ? offeredId || exchangedIds[0] : 0;
+    return payments.change(payment, { status, reference, firstTicketId });
+  }
+
+  /**
+   * Holds all places of a payment. @returns the slots of the pending holds; undefined if a place is not
+   * available
+   */
+  private takePlaces({ accountId, places }: Payment, context: Context): number[] | undefined {
+    const { holds, holdLifecycle } = this.parts;
+    const slots: number[] = [];
+    const heldAgain: number[] = [];
+    for (const place of places) {
+      const pending = holds.find(place.holdId);
+      const isPending = pending !== noSlot && holds.status[pending] === HoldStatus.Pending;
+      const isCancelled = isPending && holds.showAt(pending).phase === SalePhase.Cancelled;
+      if (isPending && !isCancelled && holds.amount[pending] === place.amount) {
+        slots.push(pending);
+        continue;
+      }
+      const slot = isPending ? noSlot : holdLifecycle.holdAgain(accountId, place, context);
+      if (slot === noSlot) {
+        for (const again of heldAgain) holdLifecycle.voidHold(again, context);
+        return undefined;
+      }
+      slots.push(slot);
+      heldAgain.push(slot);
+    }
+    return slots;
+  }
+
+  private sell(slot: number, paymentId: number, isByTerminal: boolean, context: Context): void {
+    const { till, events } = this.parts;
+    till.sellOutside(slot, paymentId, isByTerminal, context);
+    events.purchase(context);
+  }
+
+  /** Notes the name by which the window finds the tickets of a sold hold. @param name may be empty */
+  private nameGuest(slot: number, name: string, context: Context): void {
+    if (name === "") return;
+    const { guests, holds, events } = this.parts;
+    guests.set(holds.id[slot], name);
+    events.guest(holds.accountId[slot], holds.id[slot], name, context);
+  }
+
+  private giveBack(paymentId: number, amount: number, reference: string, context: Context): void {
+    const due = this.parts.payments.giveBack(paymentId, amount, reference);
+    if (!due.isForOffice) new encoders.RefundDue().publish(context).set(due);
+  }
+}
+
+/** Returns the first line of an invoice's recipient, as far as a guest's name of 100 bytes has room for it. */
+function nameIn(recipient: string): string {
+  const letters = Array.from(recipient.trim().split("\n", 1)[0]);
+  const isPlain = letters.every((letter) => letter < "\u0800"); // These letters have two bytes at most.
+  return letters.slice(0, isPlain ? 50 : 25).join("");
+}
+
+function firstOf<Entry>(entries: Iterable<Entry>, isWanted: (entry: Entry) => boolean): Entry[] {
+  const first: Entry[] = [];
+  for (const entry of entries) {
+    if (first.length === listMax) break;
+    if (isWanted(entry)) first.push(entry);
+  }
+  return first;
+}

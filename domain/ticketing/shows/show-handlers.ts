@@ -1,0 +1,330 @@
+import { type Context, Role } from "../../contract/context.ts";
+import { checkFee, listPrices } from "../prices/listed-prices.ts";
+import { PriceList, priceListsMax } from "../prices/tariff.ts";
+import type { Refusal } from "../office/refusal.ts";
+import type { Show, ShowTerms } from "../halls/show.ts";
+import { readSeatNames } from "../seating/seat-names.ts";
+import { listed } from "../ticketing-queries.ts";
+import { generalAdmissionPlacesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
+import {
+  type Decoder,
+  encoders,
+  RejectionCode,
+  SalePhase,
+  SeatState,
+  SeatUse,
+} from "../ticketing-messages.ts";
+import { ShowRefunds } from "./show-refunds.ts";
+import { repeatShow } from "./show-repeats.ts";
+import { LIMITS_BY_CUSTOMER, MOVED_SHOWS, PLANNED_ENDS } from "../ticketing-versions.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
+import type { EmailHandlers } from "../emails/email-handlers.ts";
+import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { Catalogue } from "../halls/catalogue.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
+import type { HoldDeadlines } from "../holds/hold-deadlines.ts";
+import type { InvoiceHandlers } from "../books/invoice-handlers.ts";
+import type { ShowArchive } from "./show-archive.ts";
+import type { QueueHandlers } from "../fairness/queue-handlers.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+
+const stateOf: Readonly<Record<SeatUse, SeatState>> = {
+  [SeatUse.Everyone]: SeatState.Free,
+  [SeatUse.House]: SeatState.House,
+  [SeatUse.Nobody]: SeatState.Blocked,
+};
+
+/** Values of terms that operators omit. */
+const absentTerms = {
+  startsAt: 0,
+  saleEndsAt: 0,
+  taxPpm: 0,
+  payLaterUs: 0,
+  proofUs: 0,
+  commissionPpm: 0,
+};
+
+/** Most holds of a cancelled show that end in one step. */
+const holdsPerStep = 200;
+const stepUs = 10_000;
+
+function withoutAbsent<Given extends object>(
+  given: Given,
+): { [Name in keyof Given]: Exclude<Given[Name], undefined> } {
+  return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)) as never;
+}
+
+/** True if the planned end of the sale has passed. */
+function isOver({ saleEndsAt }: Show["terms"], { now }: Context): boolean {
+  return saleEndsAt !== 0 && saleEndsAt <= now;
+}
+
+/** Keeps the time between the end of the sale and the show, unless the command sets an end. */
+function movedEnd(before: ShowTerms, given: Partial<ShowTerms>, { now }: Context): Partial<ShowTerms> {
+  const { startsAt = before.startsAt, saleEndsAt } = given;
+  const isMoved = startsAt !== before.startsAt && startsAt !== 0 && before.startsAt !== 0;
+  if (!isMoved || saleEndsAt !== undefined || before.saleEndsAt === 0) return {};
+  const end = before.saleEndsAt + startsAt - before.startsAt;
+  return { saleEndsAt: Math.max(end, Math.min(now, startsAt)) };
+}
+
+function refuseIn(context: Context): (code: number, value?: number) => undefined {
+  return (code, value) => {
+    context.reject(code, value);
+  };
+}
+
+interface Parts {
+  readonly catalogue: Catalogue;
+  readonly holds: HoldTable;
+  readonly change: OfficeChange;
+  readonly permissions: Permissions;
+  readonly emailHandlers: EmailHandlers;
+  readonly events: OfficeEvents;
+  readonly deadlines: HoldDeadlines;
+  readonly holdLifecycle: HoldLifecycle;
+  readonly queueHandlers: QueueHandlers;
+  readonly showRefunds: ShowRefunds;
+  readonly showArchive: ShowArchive;
+  readonly invoiceHandlers: InvoiceHandlers;
+}
+
+/** Announces and changes shows. Cold path. */
+export class ShowHandlers {
+  constructor(private readonly parts: Parts) {}
+
+  onCreateShow(command: Decoder<"CreateShow">, context: Context): void {
+    const { permissions, showArchive, catalogue } = this.parts;
+    const { showId, chartId, prices, feeAmount = 0, feePpm = 0, ...given } = command.toObject();
+    const { payeeAccountId, feeAccountId = payeeAccountId, organiserAccountId = payeeAccountId } = given;
+    const accountIds = { feeAccountId, organiserAccountId };
+    const limitsByAccount = given.limitsByAccount ?? context.version < LIMITS_BY_CUSTOMER;
+    const terms = { ...absentTerms, ...withoutAbsent(given), ...accountIds, limitsByAccount, id: showId };
+    const isOwn = (context.roles & Role.Operator) !== 0 || permissions.isOwn(payeeAccountId, context);
+    if (!isOwn) return context.reject(RejectionCode.NotOwner, payeeAccountId);
+    const fee = { amount: feeAmount, ppm: feePpm };
+    showArchive.makeRoom(context);
+    const refusal = catalogue.createShow(terms, chartId, prices, fee, context);
+    this.answer(refusal, showId, context);
+    if (refusal === undefined) this.setTimers(catalogue.shows.get(showId)!, context);
+  }
+
+  onRepeatShow(command: Decoder<"RepeatShow">, context: Context): void {
+    const { showArchive, catalogue, events } = this.parts;
+    const request = command.toObject();
+    const show = this.find(request.showId, context);
+    if (show === undefined) return;
+    for (let date = 0; date < request.dates.length; date++) showArchive.makeRoom(context);
+    const repeated = repeatShow(catalogue, show, request, context);
+    if (!Array.isArray(repeated)) return context.reject(repeated.code, repeated.value);
+    new encoders.ShowList().reply(context).set({ isLast: true, shows: repeated.map(listed) });
+    for (const one of repeated) {
+      events.sale(one, context);
+      this.setTimers(one, context);
+    }
+  }
+
+  /** Changes the phase of a sale. @returns the show, whose seats may have become free during a pause */
+  changeSale({ showId, sale }: Decoder<"ChangeSale">, context: Context): Show | undefined {
+    const { catalogue, showArchive } = this.parts;
+    const show = this.find(showId, context);
+    if (show === undefined) return undefined;
+    this.answer(catalogue.changeSale(showId, sale, context), showId, context);
+    showArchive.plan(show, context);
+    return show;
+  }
+
+  /** Changes the terms of a show. @returns the show, whose sale may continue */
+  change(command: Decoder<"ChangeShow">, context: Context): Show | undefined {
+    const { showId, name, ...given } = command.toObject();
+    const show = this.find(showId, context);
+    if (show === undefined) return undefined;
+    const before = show.terms;
+    const moved = context.version >= MOVED_SHOWS ? movedEnd(before, withoutAbsent(given), context) : {};
+    const terms = { ...before, ...withoutAbsent(given), ...moved, ...(name === "" ? {} : { name }) };
+    const refusal = this.parts.catalogue.checkTerms(terms, context, show.terms);
+    if (refusal === undefined) {
+      const hasEnded = show.phase === SalePhase.Closed && isOver(show.terms, context);
+      show.terms = terms;
+      if (hasEnded && !isOver(terms, context)) show.phase = SalePhase.OnSale;
+      const isWaiting = context.now < terms.onSaleAt;
+      if (show.phase === SalePhase.OnSale && isWaiting) show.phase = SalePhase.Announced;
+      if (show.phase === SalePhase.Announced && !isWaiting) show.phase = SalePhase.OnSale;
+      this.setTimers(show, context);
+    }
+    this.answer(refusal, showId, context);
+    if (refusal === undefined && context.version >= MOVED_SHOWS) this.moveAlong(show, before, context);
+    return show;
+  }
+
+  /** Moves holds, later prices and the draw of the waiting room along with the show. */
+  private moveAlong(show: Show, before: ShowTerms, context: Context): void {
+    const { deadlines, events, queueHandlers } = this.parts;
+    const { startsAt, onSaleAt } = show.terms;
+    if (startsAt !== before.startsAt) {
+      const changed = deadlines.moveDeadlines(show, before.startsAt, context);
+      for (const slot of changed) events.hold(slot, context);
+      const hasDates = startsAt !== 0 && before.startsAt !== 0;
+      if (hasDates) show.tariff.move(startsAt - before.startsAt, context.now);
+    }
+    const hasTimes = onSaleAt !== 0 && before.onSaleAt !== 0;
+    if (hasTimes) queueHandlers.moveDraw(show, onSaleAt - before.onSaleAt, context);
+  }
+
+  onChangePrices(command: Decoder<"ChangePrices">, context: Context): void {
+    const { showId, fromUs = context.now, feeAmount, feePpm, prices } = command.toObject();
+    const show = this.find(showId, context);
+    if (show === undefined) return;
+    const { lists } = show.tariff;
+    const { fee } = lists[show.tariff.at(context.now)];
+    const listed = listPrices(show.plan.chart, prices, context.version);
+    if (!Array.isArray(listed)) return this.answer(listed as Refusal, showId, context);
+    if (lists.length === priceListsMax) return context.reject(RejectionCode.LimitReached, priceListsMax);
+    const changed = { amount: feeAmount ?? fee.amount, ppm: feePpm ?? fee.ppm };
+    const refused = checkFee(changed);
+    if (refused !== undefined) return this.answer(refused, showId, context);
+    lists.push(new PriceList(Math.max(fromUs, context.now), listed, changed));
+    this.answer(undefined, showId, context);
+  }
+
+  /**
+   * Changes the capacity of a general-admission area. @returns the show, which may have more free places; undefined if the
+   * command was rejected
+   */
+  changeCapacity(
+    { showId, sectionNumber, capacity }: Decoder<"ChangeCapacity">,
+    context: Context,
+  ): Show | undefined {
+    const refuse = refuseIn(context);
+    const show = this.find(showId, context);
+    if (show === undefined) return undefined;
+    const area = sectionNumber - 1;
+    if (!(show.plan.sectionCapacity[area] > 0)) {
+      return refuse(RejectionCode.UnknownSection, sectionNumber);
+    }
+    const taken = show.generalAdmissionHeld[area] + show.generalAdmissionSold[area];
+    if (capacity < taken) return refuse(RejectionCode.SeatsInUse, taken);
+    if (capacity > generalAdmissionPlacesMax) return refuse(RejectionCode.CapacityOutOfRange, capacity);
+    show.changeCapacity(area, capacity);
+    const { change, events } = this.parts;
+    change.show = show;
+    change.area = area;
+    change.count = 0;
+    this.answer(undefined, showId, context);
+    events.seats(context);
+    return show;
+  }
+
+  assignSeats(command: Decoder<"AssignSeats">, context: Context): Show | undefined {
+    const refuse = refuseIn(context);
+    const { showId, seatUse, allocation = 0, seats: given, seatNames } = command.toObject();
+    const show = this.find(showId, context);
+    if (show === undefined) return undefined;
+    const { change, events } = this.parts;
+    const seats = given.map(({ seat }) => seat);
+    const unread = readSeatNames(show.plan.chart, seatNames, seats, change, context.version);
+    if (unread !== 0) return refuse(unread, change.refusedValue);
+    seats.sort((a, b) => a - b);
+    if (seats.length > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, seats.length);
+    if (seats.length === 0) return refuse(RejectionCode.NoSeats);
+    const unknown = seats.find((seat) => seat >= show.plan.seatCount);
+    if (unknown !== undefined) return refuse(RejectionCode.UnknownSeat, unknown);
+    const repeated = seats.find((seat, at) => seats[at - 1] === seat);
+    if (repeated !== undefined) return refuse(RejectionCode.SeatRepeated, repeated);
+    const inUse = seats.find((seat) => show.owner[seat] !== 0);
+    if (inUse !== undefined) return refuse(RejectionCode.SeatsInUse, inUse);
+    show.assignSeats(Int32Array.from(seats), stateOf[seatUse], allocation);
+    this.changed(show, seats);
+    this.answer(undefined, showId, context);
+    events.seats(context);
+    return show;
+  }
+
+  /**
+   * Cancels a show and stops its sale. Holds end and tickets are refunded in small steps, so that other
+   * commands do not wait.
+   */
+  onCancelShow({ showId }: Decoder<"CancelShow">, context: Context): void {
+    const { emailHandlers, invoiceHandlers, showArchive } = this.parts;
+    const show = this.find(showId, context);
+    if (show === undefined) return;
+    show.phase = SalePhase.Cancelled;
+    emailHandlers.writeToAll("show-cancelled", show, context);
+    if (context.version >= MOVED_SHOWS) show.waiting.clear();
+    this.answer(undefined, showId, context);
+    invoiceHandlers.cancelOfShow(showId, context);
+    this.goOnCancelling(show, context);
+    showArchive.plan(show, context);
+  }
+
+  onRefundsGoOn({ key }: Decoder<"RefundsGoOn">, context: Context): void {
+    const show = this.parts.catalogue.shows.get(key);
+    if (show !== undefined) this.goOnCancelling(show, context);
+  }
+
+  onSaleBegins({ key }: Decoder<"SaleBegins">, context: Context): void {
+    const { catalogue, events } = this.parts;
+    const show = catalogue.shows.get(key);
+    if (show === undefined || show.phase !== SalePhase.Announced) return; // The sale was paused or closed before it began.
+    show.phase = SalePhase.OnSale;
+    events.sale(show, context);
+  }
+
+  onSaleEnds({ key }: Decoder<"SaleEnds">, context: Context): void {
+    const { catalogue, events, showArchive } = this.parts;
+    const show = catalogue.shows.get(key);
+    if (show === undefined || show.phase >= SalePhase.Closed) return;
+    show.phase = SalePhase.Closed;
+    events.sale(show, context);
+    showArchive.plan(show, context);
+  }
+
+  private goOnCancelling(show: Show, context: Context): void {
+    const { holds, holdLifecycle, change, events, showRefunds } = this.parts;
+    const slots = holds.pendingOf("showId", show.terms.id, holdsPerStep);
+    for (const slot of slots) {
+      holdLifecycle.voidHold(slot, context);
+      events.seats(context);
+      events.hold(change.slot, context);
+    }
+    const isNext = slots.length < holdsPerStep;
+    const nextAt = isNext ? showRefunds.refundSome(show, context) : context.now + stepUs;
+    if (nextAt !== undefined) new encoders.RefundsGoOn().schedule(context, nextAt, show.terms.id);
+  }
+
+  private setTimers(show: Show, context: Context): void {
+    const { id, onSaleAt, saleEndsAt } = show.terms;
+    this.parts.showArchive.plan(show, context);
+    if (context.now < onSaleAt) new encoders.SaleBegins().schedule(context, onSaleAt, id);
+    if (context.version < PLANNED_ENDS) return;
+    if (saleEndsAt === 0) new encoders.SaleEnds().cancel(context, id);
+    else new encoders.SaleEnds().schedule(context, saleEndsAt, id);
+  }
+
+  /** Finds a show that the caller may run and that is not cancelled; otherwise rejects the command. */
+  private find(showId: number, context: Context): Show | undefined {
+    const show = this.parts.permissions.findOwn(showId, context);
+    if (show?.phase !== SalePhase.Cancelled) return show;
+    context.reject(RejectionCode.ShowCancelled, showId);
+    return undefined;
+  }
+
+  private changed(show: Show, seats: readonly number[]): void {
+    const { change } = this.parts;
+    change.show = show;
+    change.seats.set(seats);
+    change.count = seats.length;
+    change.area = -1;
+  }
+
+  private answer(refusal: Refusal | undefined, showId: number, context: Context): void {
+    const { catalogue, events } = this.parts;
+    if (refusal !== undefined) return context.reject(refusal.code, refusal.value);
+    const show = catalogue.shows.get(showId)!;
+    const changed = new encoders.ShowChanged().reply(context);
+    changed.showId = showId;
+    changed.phase = show.phase;
+    events.sale(show, context);
+  }
+}

@@ -1,0 +1,108 @@
+import { Role } from "@lockstep/domain/contract/context";
+import type { AnswerHandler } from "../requests/pending-answers.ts";
+import type { Principal } from "../access/authenticator.ts";
+import type { Catalog, ChannelEntry, RequestEntry } from "../catalog.ts";
+import { Outcome } from "../cluster-port.ts";
+import { Problem } from "../problem.ts";
+import { outcomeProblem, type ReadOptions } from "../requests/requests.ts";
+import type { FetchSnapshot } from "./channel-subscription.ts";
+import type { SubscriptionRequest } from "./json-message.ts";
+
+/**
+ * Finds a channel, and checks that the principal may listen to this key of it. For a private channel with a snapshot the
+ * service itself decides, when it gets the query for the snapshot.
+ *
+ * @throws Problem
+ */
+export function channelOf(
+  catalog: Catalog,
+  { channel: path, key, allEvents }: SubscriptionRequest,
+  principal: Principal,
+): ChannelEntry {
+  const channel = allEvents ? catalog.channel(path) : catalog.channelOfFirstEvents(path);
+  if (channel === undefined) {
+    throw new Problem(
+      "UNKNOWN_CHANNEL",
+      `There is no channel ${JSON.stringify(path.slice(0, 100))}; there are: ${catalog.channelPaths.join(", ")}.`,
+    );
+  }
+  if (channel.key === undefined && key !== "") {
+    throw new Problem("INVALID_PARAMETER", `Channel ${path} is one stream; it takes no key.`);
+  }
+  if (channel.key !== undefined && key === "") {
+    throw new Problem(
+      "INVALID_PARAMETER",
+      `Channel ${path} is a stream per ${channel.key}; name one as key.`,
+    );
+  }
+  if (!channel.accepts(key)) {
+    const shown = JSON.stringify(key.slice(0, 60));
+    throw new Problem("INVALID_PARAMETER", `No event of ${path} can have the ${channel.key} ${shown}.`);
+  }
+  if (channel.isPrivate && channel.image === undefined && !mayListen(key, principal)) {
+    throw new Problem("FORBIDDEN", `Channel ${path} ${key} is for its owner and for operators.`);
+  }
+  return channel;
+}
+
+/**
+ * Sends the channel's snapshot query. For a channel without one, it sends a query that knows its keys: a subscription to
+ * the trades of a market that does not exist is refused, instead of being silent for ever.
+ *
+ * @param query sends a query as the subscriber, so that the service refuses other principals' data
+ */
+export function fetchSnapshot(
+  catalog: Catalog,
+  query: (message: Uint8Array, read: ReadOptions, handler: AnswerHandler) => void,
+): FetchSnapshot {
+  return (channel, key, minPosition, onSnapshot, onProblem) => {
+    const image = channel.image ?? snapshotOfKey(catalog, channel);
+    if (image === undefined) {
+      onSnapshot({}, minPosition);
+      return;
+    }
+    let message: Uint8Array;
+    try {
+      message = image.encodeParameters(channel.key === undefined ? {} : { [channel.key]: key });
+    } catch (error) {
+      onProblem(
+        new Problem("INVALID_PARAMETER", `key ${JSON.stringify(key)}: ${(error as Error).message}`).body(),
+      );
+      return;
+    }
+    query(
+      message,
+      { consistency: "local", minPosition },
+      {
+        onAnswer(outcome, bytes, position) {
+          if (outcome !== Outcome.Replied) {
+            onProblem(outcomeProblem(outcome, bytes, "query", false).body());
+            return;
+          }
+          const answer = catalog.answer(bytes);
+          if (answer.kind === "reply") onSnapshot(answer.body, position);
+          else onProblem(answer.problem);
+        },
+      },
+    );
+  };
+}
+
+/**
+ * Finds the snapshot of another channel of the service that has the same key: `exchange.book` knows the markets of
+ * `exchange.trades`.
+ */
+function snapshotOfKey(catalog: Catalog, { schemaId, key }: ChannelEntry): RequestEntry | undefined {
+  const others = catalog.channelPaths.map((path) => catalog.channel(path)!);
+  return others.find(
+    (other) =>
+      other.schemaId === schemaId && other.key === key && !other.isPrivate && other.image !== undefined,
+  )?.image;
+}
+
+function mayListen(key: string, principal: Principal): boolean {
+  const { limits } = principal;
+  // Such a channel belongs to a principal, and has events of all its accounts.
+  if (limits !== undefined && (!limits.may("read") || limits.accounts.size > 0)) return false;
+  return key === String(principal.principalId) || (principal.roles & Role.Operator) !== 0;
+}
