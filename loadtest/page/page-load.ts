@@ -1,4 +1,4 @@
-import { launchChromium } from "./chromium.ts";
+import { launchChromium } from "@lockstep/test-kit/processes/chromium";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { startCluster } from "../bench/cluster-processes.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";

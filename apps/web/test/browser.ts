@@ -1,6 +1,6 @@
-import type { Browser, Page } from "playwright-core";
+import type { Browser, Locator, Page } from "playwright-core";
 import { onTestFailed } from "vitest";
-import { hasChromium, launchChromium } from "../../../loadtest/page/chromium.ts";
+import { hasChromium, launchChromium } from "@lockstep/test-kit/processes/chromium";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { makeDirectory, Program } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
@@ -9,10 +9,8 @@ import { buildPage } from "../page-build.ts";
 export const hasBrowser: boolean = hasChromium;
 if (!hasBrowser) console.log("SKIPPED: tests of the page need Chromium, apt-get install chromium");
 
-const EXCHANGE = "apps/exchange/dist/main.js";
-
 /** Name that browsers do not treat as this machine. */
-const OTHER_HOST = "exchange.test";
+const OTHER_HOST = "elsewhere.test";
 
 type PageOptions = Parameters<Browser["newPage"]>[0] & {
   /** Difference of the browser's clock from the right time. */
@@ -33,13 +31,14 @@ export class PageInBrowser {
     private readonly browser: Browser,
   ) {}
 
-  static async start(args: readonly string[] = [], script: string = EXCHANGE): Promise<PageInBrowser> {
+  /** @param script the application's compiled `main.js`, from the repository's root */
+  static async start(script: string, args: readonly string[] = []): Promise<PageInBrowser> {
     await buildPage();
     const [gateway, client, peer] = await firstOfFreePorts(3, 3);
     const ports = ["--port", `${gateway}`, "--client-port", `${client}`, "--peer-port", `${peer}`];
     const program = new Program(script, ["--data", makeDirectory(), ...ports, ...args]);
     const isUp = (): boolean => program.stdout.includes("Ctrl-C") || program.child.exitCode !== null;
-    await until(isUp, "the exchange is ready");
+    await until(isUp, "the application is ready");
     return new PageInBrowser(
       `http://127.0.0.1:${gateway}`,
       await launchChromium(`--host-resolver-rules=MAP ${OTHER_HOST} 127.0.0.1`),
@@ -72,6 +71,17 @@ export class PageInBrowser {
     await this.browser.close();
     if (this.errors.length > 0) throw new Error(this.errors.join("\n"));
   }
+}
+
+/** Moves the focus with the keyboard, as users without a mouse do. */
+export async function tabTo(page: Page, target: Locator): Promise<void> {
+  await target.waitFor();
+  const focused = target.and(page.locator(":focus"));
+  for (let presses = 0; presses < 200; presses++) {
+    await page.keyboard.press("Tab");
+    if ((await focused.count()) > 0) return;
+  }
+  throw new Error("the tab key never came there");
 }
 
 /** Runs in the page before its scripts. */

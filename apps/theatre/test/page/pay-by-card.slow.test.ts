@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type ApiKey, demoData } from "../../../host/test/public-node.ts";
 import { STRIPE_KEY, TestStripeServer } from "../stripe-server.ts";
 import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
-import { application } from "@lockstep/exchange/application";
+import { application } from "../../application.ts";
 
 const WEBHOOK_SECRET = "whsec_test";
 
@@ -27,7 +27,7 @@ describe.skipIf(!hasBrowser)("the staff's page of a theatre that takes cards", (
       `--payments stripe@${stripe.url} --payments-key-file ${join(secrets, "key")}`,
       `--payments-webhook-file ${join(secrets, "webhook")}`,
     ];
-    theatre = await PageInBrowser.start(options.join(" ").split(" "));
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", options.join(" ").split(" "));
   });
   afterAll(async () => {
     await theatre.close();

@@ -12,7 +12,13 @@ const docs = join(import.meta.dirname, "../../../../docs");
 describe.skipIf(!hasBrowser)("an organiser with an empty folder", () => {
   let theatre: PageInBrowser;
   beforeAll(async () => {
-    theatre = await PageInBrowser.start(["--nodes", "1", "--no-demo", "--site", makeDirectory()]);
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", [
+      "--nodes",
+      "1",
+      "--no-demo",
+      "--site",
+      makeDirectory(),
+    ]);
   });
   afterAll(async () => {
     await theatre.close();

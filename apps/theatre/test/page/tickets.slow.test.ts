@@ -8,14 +8,14 @@ const SHOW_ID = 88;
 const SHOW = "A show with a queue";
 
 describe.skipIf(!hasBrowser)("tickets in a browser", () => {
-  let exchange: PageInBrowser;
+  let theatre: PageInBrowser;
   const ask = (path: string, body?: object): ReturnType<typeof request> => {
     const headers = { "x-lockstep-key": "dev", "content-type": "application/json" };
     const sent = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };
-    return request(`${exchange.url}/v1/ticketing/${path}`, { headers, ...sent });
+    return request(`${theatre.url}/v1/ticketing/${path}`, { headers, ...sent });
   };
   beforeAll(async () => {
-    exchange = await PageInBrowser.start(["--nodes", "1"]);
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", ["--nodes", "1"]);
     const {
       freeCount: _f,
       heldCount: _h,
@@ -30,12 +30,12 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     await ask("change-prices", { showId: SHOW_ID, prices });
   });
   afterAll(async () => {
-    await exchange.close();
+    await theatre.close();
     await stopProcesses();
   });
 
   test("queue, hold, pay, show the code, come in, and be refused the second time", async () => {
-    const page = await exchange.open("box-office", { hoursAhead: -5 }); // Deadlines follow the cluster's clock.
+    const page = await theatre.open("box-office", { hoursAhead: -5 }); // Deadlines follow the cluster's clock.
     await page.getByLabel("Show", { exact: true }).selectOption(SHOW);
     await page.getByRole("button", { name: "Join the queue" }).click();
     await page.getByText("It is your turn").waitFor();
@@ -72,7 +72,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     await ask("create-show", { ...show, prices: [{ category: 1, price: 3_000 }] });
     const { holdId } = (await ask("hold-seats", { showId: 90, accountId: 3, seatNames: "A1, A2" })).body;
     const { firstTicketId: ticketId } = (await ask("sell-hold", { holdId })).body;
-    const page = await exchange.open("box-office", { viewport: { width: 390, height: 844 } });
+    const page = await theatre.open("box-office", { viewport: { width: 390, height: 844 } });
     await page.getByLabel("Show", { exact: true }).selectOption("Chamber play");
     await page.getByRole("button", { name: "Best 2 together" }).click();
     await page.getByRole("button", { name: "Wait for 2 seats" }).click();
@@ -84,7 +84,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
   });
 
   test("a clerk sells for cash, and takes a ticket back", async () => {
-    const page = await exchange.open("office");
+    const page = await theatre.open("office");
     await page.getByRole("region", { name: "Window" }).getByLabel("Show").selectOption(SHOW);
     await page.getByRole("button", { name: "Find 2 places" }).click();
     await page.getByLabel("Guest", { exact: true }).fill("Ada");
@@ -107,7 +107,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
   });
 
   test("another show is announced with prices of its own, and its takings are counted", async () => {
-    const page = await exchange.open("theatre");
+    const page = await theatre.open("theatre");
     await page.getByRole("radio", { name: "New show" }).click();
     const form = page.getByRole("form", { name: "New show" });
     await form.getByLabel("Name of the show").fill("Late & <i>loud</i>");

@@ -1,11 +1,12 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { LockstepClient } from "@lockstep/trading/client";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
 
 describe.skipIf(!hasBrowser)("the operator's screen", () => {
   let exchange: PageInBrowser;
   beforeAll(async () => {
-    exchange = await PageInBrowser.start();
+    exchange = await PageInBrowser.start("apps/trading/dist/main.js");
   });
   afterAll(async () => {
     await exchange.close();
@@ -43,5 +44,19 @@ describe.skipIf(!hasBrowser)("the operator's screen", () => {
     const limited = actions.filter({ hasText: /Developer LimitApiKey/ });
     await limited.waitFor();
     expect(await limited.innerText()).toContain("10.0.0.0/8");
+  });
+
+  test("does not undo with the second click of a double click what the first did", async () => {
+    const client = new LockstepClient({ urls: [exchange.url], key: "dev" });
+    onTestFinished(() => client.close());
+    const page = await exchange.open("markets");
+    await page.getByRole("button", { name: "Halt BTC-USD" }).hover();
+    await page.mouse.down();
+    await page.mouse.up();
+    await page.getByRole("button", { name: "Resume BTC-USD" }).hover();
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    await page.waitForTimeout(500);
+    expect(await client.query("exchange.market", { marketId: 2 })).toMatchObject({ phase: "halted" });
   });
 });

@@ -6,7 +6,7 @@ import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
 describe.skipIf(!hasBrowser)("the page on another machine, over plain http", () => {
   let exchange: PageInBrowser;
   beforeAll(async () => {
-    exchange = await PageInBrowser.start();
+    exchange = await PageInBrowser.start("apps/trading/dist/main.js");
   });
   afterAll(async () => {
     await exchange.close(); // Fails with the page's errors.

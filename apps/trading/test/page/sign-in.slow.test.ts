@@ -7,8 +7,8 @@ import { until } from "@lockstep/test-kit/until";
 import Provider from "oidc-provider";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { violations } from "../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
+import { violations } from "../../../web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
 
 const ANN = "ann@example.org";
 const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
@@ -24,7 +24,13 @@ describe.skipIf(!hasBrowser)("people sign in on three nodes", () => {
     provider = createServer().listen(0, "127.0.0.1");
     await once(provider, "listening");
     issuer = `http://127.0.0.1:${(provider.address() as AddressInfo).port}`;
-    exchange = await PageInBrowser.start(["--no-demo", "--openid", issuer, "--openid-client", "lockstep"]);
+    exchange = await PageInBrowser.start("apps/trading/dist/main.js", [
+      "--no-demo",
+      "--openid",
+      issuer,
+      "--openid-client",
+      "lockstep",
+    ]);
     home = exchange.url.replace("127.0.0.1", "localhost");
     const openid = new Provider(issuer, {
       clients: [

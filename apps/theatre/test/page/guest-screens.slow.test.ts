@@ -1,11 +1,11 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { LockstepClient } from "../client/index.ts";
+import { LockstepClient } from "@lockstep/theatre/client";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { violations } from "../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
+import { violations } from "../../../web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true, locale: "en" };
 const [PLAY, OTHER, TINY, ARENA, RUSH, LATER, GONE] = [1, 2, 3, 4, 5, 6, 7];
@@ -20,10 +20,13 @@ describe.skipIf(!hasBrowser)("axe finds no violation, and the phone needs no sid
   beforeAll(async () => {
     const folder = makeDirectory();
     writeFileSync(join(folder, "site.json"), '{"name": "Old Town Theatre", "timeZone": "Europe/Berlin"}');
-    theatre = await PageInBrowser.start(
-      ["--nodes", "1", "--no-demo", "--site", folder],
-      "apps/theatre/dist/main.js",
-    );
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", [
+      "--nodes",
+      "1",
+      "--no-demo",
+      "--site",
+      folder,
+    ]);
     client = new LockstepClient({ urls: theatre.url, key: "dev" });
     await announceShows(client);
   });

@@ -5,14 +5,14 @@ import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/progr
 import { until } from "@lockstep/test-kit/until";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { violations } from "../../web/test/accessibility.ts";
-import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
-import { addCamera } from "./page/camera.ts";
-import { Language } from "../site/language.ts";
-import { de } from "../site/languages/de.ts";
-import { en } from "../site/languages/en.ts";
-import { fr } from "../site/languages/fr.ts";
-import { TestMailServer } from "../../host/test/mail-server.ts";
+import { violations } from "../../../web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { addCamera } from "./camera.ts";
+import { Language } from "../../site/language.ts";
+import { de } from "../../site/languages/de.ts";
+import { en } from "../../site/languages/en.ts";
+import { fr } from "../../site/languages/fr.ts";
+import { TestMailServer } from "../../../host/test/mail-server.ts";
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const SHOW = "A Midsummer Night's Dream";
@@ -35,7 +35,7 @@ describe.skipIf(!hasBrowser)("a theatre's site on three nodes", () => {
     writeFileSync(join(folder, "site.json"), '{"name": "Old Town Theatre", "timeZone": "Europe/Berlin"}');
     server = await TestMailServer.start();
     const mail = ["--mail", `smtp://127.0.0.1:${server.port}`, "--mail-from", "tickets@theatre.example"];
-    theatre = await PageInBrowser.start(["--site", folder, ...mail], "apps/theatre/dist/main.js");
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", ["--site", folder, ...mail]);
   });
   afterAll(async () => {
     await theatre.close();

@@ -1,8 +1,8 @@
-import { LockstepClient } from "@lockstep/gateway/client";
+import { LockstepClient } from "@lockstep/theatre/client";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
+import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
 
 /** Ways to press a button again without meaning to. */
 const SLIPS: Readonly<Record<string, (button: Locator, page: Page) => Promise<void>>> = {
@@ -20,36 +20,24 @@ const SLIPS: Readonly<Record<string, (button: Locator, page: Page) => Promise<vo
 };
 
 describe.skipIf(!hasBrowser)("a button that is pressed again by mistake", () => {
-  let exchange: PageInBrowser;
+  let theatre: PageInBrowser;
   let client: LockstepClient;
   beforeAll(async () => {
-    exchange = await PageInBrowser.start(["--nodes", "1"]);
-    client = new LockstepClient({ urls: [exchange.url], key: "dev" });
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", ["--nodes", "1"]);
+    client = new LockstepClient({ urls: [theatre.url], key: "dev" });
   });
   afterAll(async () => {
     client.close();
-    await exchange.close();
+    await theatre.close();
     await stopProcesses();
   });
 
   test.each(Object.entries(SLIPS))("leaves the question open after %s", async (_, slip) => {
-    const page = await exchange.open("theatre");
+    const page = await theatre.open("theatre");
     await page.getByText("Date and sale").click();
     await slip(page.getByRole("button", { name: "Cancel the show" }), page);
     await page.getByRole("button", { name: "Refund all tickets?", disabled: false }).waitFor();
     const { shows } = await client.query("ticketing.shows", {});
     expect(shows.map(({ phase }) => phase)).not.toContain("cancelled");
-  });
-
-  test("does not undo what the first click did", async () => {
-    const page = await exchange.open("markets");
-    await page.getByRole("button", { name: "Halt BTC-USD" }).hover();
-    await page.mouse.down();
-    await page.mouse.up();
-    await page.getByRole("button", { name: "Resume BTC-USD" }).hover();
-    await page.mouse.down({ clickCount: 2 });
-    await page.mouse.up({ clickCount: 2 });
-    await page.waitForTimeout(500);
-    expect(await client.query("exchange.market", { marketId: 2 })).toMatchObject({ phase: "halted" });
   });
 });

@@ -1,0 +1,52 @@
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { expectScreens, openAs, walkScreens } from "../../theatre/test/page/staff-screens.ts";
+import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
+
+describe.skipIf(!hasBrowser)("the staff's page of a theatre that shares its nodes with an exchange", () => {
+  let both: PageInBrowser;
+  beforeAll(async () => {
+    both = await PageInBrowser.start("apps/exchange/dist/main.js", [
+      "--nodes",
+      "1",
+      "--site",
+      makeDirectory(),
+    ]);
+  });
+  afterAll(async () => {
+    await both.close();
+    await stopProcesses();
+  });
+
+  test.each([
+    ["usher", ["Box office", "Cluster", "Door"]],
+    ["clerk", ["Box office", "Cluster", "Office", "Door"]],
+    ["organiser", ["Box office", "Cluster", "Theatre", "Office", "Door"]],
+  ])("shows nothing of trading to the role %s, even at its address", async (role, screens) => {
+    const page = await openAs(both, role, { screen: "trade" });
+    await expect.poll(() => page.title()).toMatch(/^Box office · /);
+    await walkScreens(page, screens);
+  });
+
+  test("shows nothing of trading to an usher's key without an account, whose roles it cannot ask for", async () => {
+    const page = await openAs(both, "usher", { screen: "time-machine", hasAccount: false });
+    await expect.poll(() => page.title()).toMatch(/^Box office · /);
+    await expectScreens(page, ["Box office", "Cluster", "Theatre", "Office", "Door"]);
+  });
+
+  test.each([true, false])("shows all screens to an operator (with an account: %s)", async (hasAccount) => {
+    const page = await openAs(both, "operator", { screen: "markets", hasAccount });
+    await page.getByRole("region", { name: "API keys" }).waitFor();
+    const forAll = ["Box office", "Trade", "Cluster", "Time machine"];
+    await expectScreens(page, [...forAll, "Theatre", "Office", "Door", "Markets"]);
+  });
+
+  test("shows a past hall to an operator, beside the order books", async () => {
+    const page = await both.open("time-machine", { address: `${both.url}/staff/` });
+    const state = page.getByRole("region", { name: "State at this position" });
+    await state.getByLabel("What to look at").selectOption("Hall of A Midsummer Night's Dream");
+    await state.locator(".plan-scroll").waitFor();
+    await state.getByLabel("What to look at").selectOption("Order book of BTC-USD");
+    await state.getByRole("list", { name: "Offers" }).waitFor();
+  });
+});

@@ -1,0 +1,54 @@
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { violations } from "../../../web/test/accessibility.ts";
+import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+import { expectNoForeignWords, expectScreens, openAs, walkScreens } from "./staff-screens.ts";
+
+describe.skipIf(!hasBrowser)("the staff of a theatre without an exchange", () => {
+  let theatre: PageInBrowser;
+  beforeAll(async () => {
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", [
+      "--nodes",
+      "1",
+      "--site",
+      makeDirectory(),
+    ]);
+  });
+  afterAll(async () => {
+    await theatre.close();
+    await stopProcesses();
+  });
+
+  test.each([
+    ["usher", ["Box office", "Cluster", "Door"]],
+    ["clerk", ["Box office", "Cluster", "Office", "Door"]],
+    ["organiser", ["Box office", "Cluster", "Theatre", "Office", "Door"]],
+    ["operator", ["Box office", "Cluster", "Theatre", "Office", "Door", "Keys"]],
+  ])("read no word of trading as %s on %j", async (role, screens) => {
+    await walkScreens(await openAs(theatre, role), screens);
+  });
+
+  test.each(["trade", "time-machine", "markets"])("find the box office at #%s", async (screen) => {
+    const page = await theatre.open(screen, { address: `${theatre.url}/staff/` });
+    await expectScreens(page, ["Box office", "Cluster", "Theatre", "Office", "Door", "Keys"]);
+    expect(await page.title()).toMatch(/^Box office · /);
+  });
+
+  test("read no word of trading on the money page", async () => {
+    const page = await theatre.open("", { address: `${theatre.url}/staff/money` });
+    await page.getByRole("heading", { level: 1 }).waitFor();
+    await expectNoForeignWords(page);
+  });
+
+  test("make an API key on a screen of its own, which lists that action", async () => {
+    const page = await theatre.open("keys", { address: `${theatre.url}/staff/` });
+    const keys = page.getByRole("region", { name: "API keys" });
+    await keys.getByLabel("From addresses").fill("10.0.0.0/8");
+    await keys.getByRole("button", { name: "Make a key" }).click();
+    await keys.getByText("read, buy and sell · from 10.0.0.0/8").waitFor();
+    await page.getByRole("status").getByText("The key is made.").waitFor();
+    await page.getByRole("region", { name: "Who did what" }).getByText("10.0.0.0/8").waitFor();
+    await expectNoForeignWords(page);
+    expect(await violations(page)).toEqual([]);
+  });
+});
