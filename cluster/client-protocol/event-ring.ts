@@ -108,12 +108,14 @@ export class EventRing {
 
   /** @returns a cursor to the first event after `eventCursor`; `undefined` when events between are gone */
   cursorAfter(eventCursor: EventCursor): RingCursor | undefined {
-    if (compareCursors(eventCursor.position, eventCursor.step, this.gonePosition, this.goneStep) < 0)
+    if (compareCursors(eventCursor.position, eventCursor.step, this.gonePosition, this.goneStep) < 0) {
       return undefined;
+    }
     for (let at = 0; at < this.chunks.length; at++) {
       const chunk = this.chunks[at];
-      if (compareCursors(chunk.lastPosition, chunk.lastStep, eventCursor.position, eventCursor.step) <= 0)
+      if (compareCursors(chunk.lastPosition, chunk.lastStep, eventCursor.position, eventCursor.step) <= 0) {
         continue;
+      }
       let offset = 0;
       while (
         offset < chunk.used && // The chunk's last cursor may be behind its last event.

@@ -121,10 +121,12 @@ function compare(show: Show, claims: Claims): string[] {
     const sold = claims.generalAdmissionSold[section];
     const free = fresh[section] - held - sold;
     if (capacity > 0 && held + sold > capacity) found.push(`section ${section + 1} is oversold`);
-    if (show.generalAdmissionHeld[section] !== held)
+    if (show.generalAdmissionHeld[section] !== held) {
       found.push(`section ${section + 1} has ${held} places held`);
-    if (show.generalAdmissionSold[section] !== sold)
+    }
+    if (show.generalAdmissionSold[section] !== sold) {
       found.push(`section ${section + 1} has ${sold} places sold`);
+    }
     if (show.sectionFree[section] !== free) found.push(`section ${section + 1} has ${free} free`);
   }
   for (let row = 0; row < plan.rowCount; row++) {

@@ -135,8 +135,9 @@ export class RecentEvents {
   #trim(): void {
     let needed: EventCursor | undefined;
     for (const { cursor } of this.#readers) {
-      if (cursor !== undefined && (needed === undefined || compareCursors(cursor, needed) < 0))
+      if (cursor !== undefined && (needed === undefined || compareCursors(cursor, needed) < 0)) {
         needed = cursor;
+      }
     }
     // A quarter at once, so that the next trim is not due with the next event.
     const kept = this.#count < this.#eventsMax ? this.#count : Math.floor(0.75 * this.#eventsMax);

@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import { ReceiptBook } from "../books/receipt-book.ts";
+import type { ReceiptBook } from "../books/receipt-book.ts";
 import { noSection, type OfficeChange } from "./office-change.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { nameSeat } from "../seating/seat-names.ts";

@@ -14,7 +14,7 @@ import {
   SeatState,
   SeatUse,
 } from "../ticketing-messages.ts";
-import { ShowRefunds } from "./show-refunds.ts";
+import type { ShowRefunds } from "./show-refunds.ts";
 import { repeatShow } from "./show-repeats.ts";
 import { LIMITS_BY_CUSTOMER, MOVED_SHOWS, PLANNED_ENDS } from "../ticketing-versions.ts";
 import type { HoldTable } from "../holds/hold-table.ts";
