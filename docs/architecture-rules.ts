@@ -2,7 +2,8 @@ import { parseSync, Visitor } from "oxc-parser";
 
 /**
  * The import table and the banned calls of docs/architecture.md, as data. `docs/architecture.test.ts`
- * holds every file against them; the first rule whose folder a file is in is the file's rule.
+ * holds every file against them; the first rule whose folder a file is in is the file's rule. The layers, which also
+ * cover `apps`, are in import-graph.ts.
  */
 interface ImportRule {
   readonly folder: string;
@@ -16,13 +17,7 @@ export const importRules: readonly ImportRule[] = [
   { folder: "cluster/", allowed: ["cluster/*", "domain/contract/*", "node:*", "lmdb", "@node-rs/crc32"] },
   {
     folder: "gateway/client/",
-    allowed: [
-      "gateway/client/*",
-      "domain/contract/*",
-      "domain/access/*",
-      "domain/accounts/*",
-      "domain/history/*",
-    ],
+    allowed: ["gateway/client/*", "domain/contract/*", "domain/access/*", "domain/accounts/*"],
   },
   {
     folder: "gateway/",
@@ -63,7 +58,6 @@ export const importRules: readonly ImportRule[] = [
       "ws",
     ],
   },
-  { folder: "apps/", allowed: ["*"] },
 ];
 
 /** Files that must be a function of the log: no clock, no chance, no I/O, nothing that outlives a call. */

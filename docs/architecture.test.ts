@@ -1,10 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { violations } from "./architecture-rules.ts";
+import { cyclesOf, layerViolation, readDependencies } from "./import-graph.ts";
 
 const skipped = /(^|\/)(node_modules|dist|test)\//;
 const files = ["domain", "cluster", "gateway", "loadtest", "apps"]
+  .filter(existsSync)
   .flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => `${folder}/${name}`),
   )
@@ -13,6 +15,43 @@ const files = ["domain", "cluster", "gateway", "loadtest", "apps"]
 test("every file keeps to the import table and calls nothing that is banned", () => {
   expect(files.length).toBeGreaterThan(5);
   expect(files.flatMap((file) => violations(file, readFileSync(file, "utf8")))).toEqual([]);
+});
+
+describe("layers", () => {
+  const dependencies = readDependencies();
+
+  test("no file, test, project or manifest uses a layer that a fork may delete without it", () => {
+    expect(dependencies.length).toBeGreaterThan(3_000);
+    expect(dependencies.flatMap((each) => layerViolation(each) ?? [])).toEqual([]);
+  });
+
+  test("no files import each other in a cycle, other than for types", () => {
+    expect(cyclesOf(dependencies)).toEqual([]);
+  });
+
+  test.each([
+    ["apps/host/application.ts", "apps/trading/feature.ts", false],
+    ["apps/testing/test/fuzz.test.ts", "domain/ticketing/ticketing-service.ts", false],
+    ["apps/testing/products.ts", "apps/examples/betting/application.ts", false],
+    ["domain/accounts/statement/statement.ts", "domain/exchange/exchange-contract.ts", false],
+    ["apps/theatre/page/screens.tsx", "apps/trading/client/index.ts", false],
+    ["apps/fix/acceptor.ts", "apps/binance/exchange.ts", false],
+    ["apps/trading/feature.ts", "apps/fix/feature.ts", false],
+    ["apps/trading/application.ts", "apps/exchange/application.ts", false],
+    ["apps/examples/betting/main.ts", "apps/trading/feature.ts", false],
+    ["apps/trading/application.ts", "apps/fix/feature.ts", true],
+    ["apps/fix/acceptor.ts", "domain/exchange/order-life.ts", true],
+    ["apps/theatre/feature.ts", "apps/host/feature.ts", true],
+    ["apps/exchange/application.ts", "apps/theatre/feature.ts", true],
+  ])("%s may use %s: %s", (from, to, isAllowed) => {
+    expect(layerViolation({ from, to }) === undefined).toBe(isAllowed);
+  });
+
+  test("a cycle is found through any number of files, unless one step is for types", () => {
+    const step = (from: string, to: string, isLoaded = true) => ({ from, to, isLoaded });
+    expect(cyclesOf([step("a", "b"), step("b", "c"), step("c", "a")])).toEqual(["a > b > c > a"]);
+    expect(cyclesOf([step("a", "b"), step("b", "c"), step("c", "a", false)])).toEqual([]);
+  });
 });
 
 test("every built file that a plain script imports has a source", () => {

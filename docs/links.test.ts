@@ -1,12 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { anchorsOf } from "../apps/host/fork/pages.ts";
 
-const pages = ["README.md", "CONTRIBUTING.md", "gateway/README.md", "loadtest/README.md"].concat(
-  readdirSync("docs", { recursive: true, encoding: "utf8" })
-    .filter((path) => path.endsWith(".md"))
-    .map((path) => join("docs", path)),
-);
+const pages = [".", "docs", "gateway", "loadtest", ...readdirSync("apps").map((name) => `apps/${name}`)]
+  .filter(existsSync)
+  .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
+  .filter((path) => path.endsWith(".md"));
 
 /** Links of all pages to files and headings, from the repository's root. */
 const links = pages.flatMap((page) =>
@@ -24,22 +24,11 @@ test("every link of a page to a file leads to one", () => {
   expect(broken).toEqual([]);
 });
 
-/** The anchors that a forge makes of a page's headings. */
-function anchorsOf(file: string): string[] {
-  const prose = readFileSync(file, "utf8").replaceAll(/^```[^]*?^```/gm, "");
-  return [...prose.matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
-    heading!
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N} _-]/gu, "")
-      .replaceAll(" ", "-"),
-  );
-}
-
 test("every link to a heading leads to one", () => {
   const toHeadings = links.filter(({ heading }) => heading !== undefined);
   expect(toHeadings.length).toBeGreaterThan(20);
   const broken = toHeadings
-    .filter(({ file, heading }) => !anchorsOf(file).includes(heading!))
+    .filter(({ file, heading }) => !anchorsOf(readFileSync(file, "utf8")).includes(heading!))
     .map(({ page, file, heading }) => `${page}: ${file}#${heading}`);
   expect(broken).toEqual([]);
 });

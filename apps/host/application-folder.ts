@@ -46,7 +46,7 @@ export async function loadApplication(name: string): Promise<Application> {
  * @throws UnknownApplicationError, NotCompiledError
  */
 export function compiledModule(name: string, module: "application" | "main"): string {
-  const isPackaged = packagedApplications.includes(name);
+  const isPackaged = packagedApplications.includes(name) && name !== projectName();
   const own = isPackaged ? join(PARTS, name) : applicationFolder(name);
   const file = module === "application" && !isPackaged ? applicationFile(own, name)! : module;
   const path = join(own, isPackaged ? "" : "dist", `${file}.js`);

@@ -68,7 +68,7 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   readonly features?: readonly Feature[];
   /** Options of its nodes, beside the host's. */
   readonly options?: readonly NodeOption[];
-  /** Its commands in the CLI, beside those that every application has. */
+  /** Commands in the CLI, beside those that every application has. */
   readonly commands?: readonly CommandGroup[];
   /** Kinds of things whose names and decimals requests may have, beside assets. */
   readonly units?: readonly Unit[];

@@ -38,12 +38,12 @@ export interface Feature {
   readonly site?: (directory: string) => Promise<GatewayPlugin>;
   /** Name of the folder in `apps` whose `page/screens.ts` has its screens for the web UI. */
   readonly screens?: string;
-  /** Its commands in the CLI. */
+  /** Commands in the CLI. */
   readonly commands?: CommandGroup;
   /** Kinds of things whose names and decimals its requests may have. */
   readonly units?: readonly Unit[];
   readonly mailer?: Application["mailer"];
-  /** Its part of the demo data. */
+  /** Adds to the demo data. */
   readonly demo?: FeatureDemo;
   /** First steps to try. The terminal shows those of the first feature that has some, or of the one with the site. */
   readonly firstSteps?: (at: FirstStepsAt) => readonly string[];
@@ -57,7 +57,7 @@ export interface Feature {
 
 /** State that the services of all features share. */
 export interface SharedState {
-  /** With one ledger, a single command moves both goods and money. */
+  /** One ledger, so that a single command moves both goods and money. */
   readonly ledger: Ledger;
   /** True if services should execute their most frequent commands in WebAssembly. */
   readonly isCompiled: boolean;

@@ -8,4 +8,5 @@ export const application: Application = defineApplication({
   description: "A ticket office.",
   module: import.meta.url,
   features: [accounts, email, theatre, access],
+  startCommand: "npm start -w apps/theatre",
 });

@@ -10,4 +10,5 @@ export const application: Application = defineApplication({
   description: "An exchange.",
   module: import.meta.url,
   features: [accounts, email, trading, access, binance, fix],
+  startCommand: "npm start -w apps/trading",
 });

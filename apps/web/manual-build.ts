@@ -9,6 +9,7 @@ const root = join(packageFolder, "../..");
 /** The README, which lists all others, and the pages themselves, from the repository's root. */
 const pages: ReadonlyMap<string, string> = new Map(
   ["README.md", "CONTRIBUTING.md", "gateway/README.md", "loadtest/README.md"]
+    .concat(readdirSync(join(root, "apps")).map((name) => `apps/${name}/README.md`))
     .filter((path) => existsSync(join(root, path))) // A fork may have deleted some.
     .concat(inDocs().filter((path) => path.endsWith(".md")))
     .map((path) => [path, nameOf(path)]),
@@ -40,11 +41,11 @@ function inDocs(): string[] {
 /** True for an image or an example of settings; pages and tests of the manual are none. */
 const isFile = (path: string): boolean => !/\.(md|ts)$/.test(path);
 
-/** The page's name in its address: `exchange` for `docs/exchange.md`, `gateway` for `gateway/README.md`. */
+/** The page's name in its address: `exchange` for `docs/exchange.md`, `apps-theatre` for `apps/theatre/README.md`. */
 function nameOf(path: string): string {
   if (path === "README.md") return "";
   const file = basename(path, ".md");
-  return (file === "README" ? basename(dirname(path)) : file).toLowerCase();
+  return (file === "README" ? dirname(path).replaceAll("/", "-") : file).toLowerCase();
 }
 
 function pageOf(path: string): ManualPage {

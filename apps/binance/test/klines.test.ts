@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { BinanceClient, type Json } from "./binance-client.ts";
-import { ALICE, BOB, type ExchangeInMemory, startExchangeInMemory } from "./exchange-in-memory.ts";
+import { ALICE, BOB, type ExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 const MINUTE_MS = 60_000;
 const START_MS = Date.UTC(2026, 0, 1, 12);
@@ -8,7 +9,7 @@ const START_MS = Date.UTC(2026, 0, 1, 12);
 let exchange: ExchangeInMemory;
 let client: BinanceClient;
 beforeAll(async () => {
-  exchange = await startExchangeInMemory();
+  exchange = await startBinanceInMemory();
   client = new BinanceClient(exchange.gateway, () => Math.floor(exchange.run.nowUs / 1_000));
   for (const [minute, price, takerSide] of [
     [0, "100", "BUY"],

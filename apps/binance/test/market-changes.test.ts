@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { BinanceClient, type Json } from "./binance-client.ts";
-import { ALICE, BOB, type ExchangeInMemory, OPERATOR, startExchangeInMemory } from "./exchange-in-memory.ts";
+import { ALICE, BOB, type ExchangeInMemory, OPERATOR } from "../../trading/test/exchange-in-memory.ts";
+import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;
 let client: BinanceClient;
 beforeAll(async () => {
-  exchange = await startExchangeInMemory();
+  exchange = await startBinanceInMemory();
   client = new BinanceClient(exchange.gateway, () => Math.floor(exchange.run.nowUs / 1_000));
 });
 afterAll(() => exchange.gateway.close());

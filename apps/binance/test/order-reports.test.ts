@@ -2,7 +2,8 @@ import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { TestClient } from "../../../gateway/test/websocket-client.ts";
 import { BinanceClient, formOf, type Json, sign } from "./binance-client.ts";
-import { ALICE, BOB, type ExchangeInMemory, startExchangeInMemory } from "./exchange-in-memory.ts";
+import { ALICE, BOB, type ExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;
 let client: BinanceClient;
@@ -12,7 +13,7 @@ let events: Json[] = [];
 const nowMs = (): number => Math.floor(exchange.run.nowUs / 1_000);
 
 beforeAll(async () => {
-  exchange = await startExchangeInMemory();
+  exchange = await startBinanceInMemory();
   client = new BinanceClient(exchange.gateway, nowMs);
   const url = (await exchange.gateway.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws");
   const webSocket = new WebSocket(`${url}/ws-api/v3`);

@@ -5,12 +5,13 @@ import { Problem } from "@lockstep/gateway/problem";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { TableOfKeys } from "../../../gateway/test/test-gateway.ts";
 import { type Answer, BinanceClient } from "./binance-client.ts";
-import { ALICE, type ExchangeInMemory, startExchangeInMemory } from "./exchange-in-memory.ts";
+import { ALICE, type ExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;
 let client: BinanceClient;
 beforeAll(async () => {
-  exchange = await startExchangeInMemory();
+  exchange = await startBinanceInMemory();
   client = new BinanceClient(exchange.gateway, () => exchange.run.nowUs / 1_000);
 });
 afterAll(() => exchange.gateway.close());

@@ -4,12 +4,13 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { DEVELOPMENT_KEY } from "../../../gateway/test/test-gateway.ts";
 import { binancePlugin } from "../binance-plugin.ts";
 import { type Answer, BinanceClient, formOf, type Json, sign } from "./binance-client.ts";
-import { ALICE, BOB, type ExchangeInMemory, startExchangeInMemory } from "./exchange-in-memory.ts";
+import { ALICE, BOB, type ExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;
 let client: BinanceClient;
 beforeAll(async () => {
-  exchange = await startExchangeInMemory();
+  exchange = await startBinanceInMemory();
   client = new BinanceClient(exchange.gateway, () => Math.floor(exchange.run.nowUs / 1_000));
 });
 afterAll(() => exchange.gateway.close());
@@ -64,7 +65,7 @@ test("an account has a bound of open orders in a market", async () => {
 });
 
 test("in a log of the first version there are no order lists, and market orders of any size", async () => {
-  const { gateway, run } = await startExchangeInMemory(1);
+  const { gateway, run } = await startBinanceInMemory(1);
   const old = new BinanceClient(gateway, () => Math.floor(run.nowUs / 1_000));
   const [symbol] = (await old.get("exchangeInfo")).body.symbols;
   expect(symbol).toMatchObject({ ocoAllowed: false, otoAllowed: false, allowTrailingStop: false });

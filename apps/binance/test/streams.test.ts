@@ -3,14 +3,15 @@ import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { TestClient } from "../../../gateway/test/websocket-client.ts";
 import { type ApiKey, BinanceClient, formOf, type Json, sign } from "./binance-client.ts";
-import { ALICE, BOB, type ExchangeInMemory, startExchangeInMemory } from "./exchange-in-memory.ts";
+import { ALICE, BOB, type ExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;
 let client: BinanceClient;
 let url: string;
 const open: TestClient[] = [];
 beforeAll(async () => {
-  exchange = await startExchangeInMemory();
+  exchange = await startBinanceInMemory();
   client = new BinanceClient(exchange.gateway, nowMs);
   url = (await exchange.gateway.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws");
 });

@@ -1,4 +1,4 @@
-import { application } from "@lockstep/exchange/application";
+import { application } from "@lockstep/test-kit/application";
 import { fingerprintsOf } from "@lockstep/host/application";
 import { expect, test } from "vitest";
 import { editionWarnings, healthOf, type NodeReport, statusText } from "../connection/cluster-status.ts";
@@ -20,7 +20,7 @@ function report(nodeId: number, editions: typeof contracts): NodeReport {
 }
 
 test("every contract has an edition of its own", () => {
-  expect(new Set(contracts.map(({ fingerprint }) => fingerprint)).size).toBe(4);
+  expect(new Set(contracts.map(({ fingerprint }) => fingerprint)).size).toBe(application.protocols.length);
   for (const { fingerprint } of contracts) expect(fingerprint).toMatch(/^[0-9a-f]{16}$/);
 });
 

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { application } from "@lockstep/exchange/application";
+import { application } from "@lockstep/test-kit/application";
 import { Command } from "commander";
 import { expect, test } from "vitest";
 import { addCommands as addLogCommands } from "../commands/log/log-commands.ts";

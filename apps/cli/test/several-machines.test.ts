@@ -1,6 +1,6 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
-import { application } from "@lockstep/exchange/application";
+import { application } from "@lockstep/test-kit/application";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { Command } from "commander";
 import { expect, test, vi } from "vitest";
@@ -11,7 +11,7 @@ import { NamedCluster } from "../connection/named-cluster.ts";
 test("init makes what the nodes share, and prints how they start", async () => {
   const data = join(makeDirectory(), "data");
   const program = new Command();
-  addInitCommand(program, new NamedCluster(application, () => [{ data }]));
+  addInitCommand(program, new NamedCluster({ ...application, startCommand: "npm start" }, () => [{ data }]));
   const log = vi.spyOn(console, "log").mockReturnValue();
   await program.parseAsync(["init"], { from: "user" });
   const text = String(log.mock.lastCall![0]);

@@ -1,5 +1,5 @@
 import type { Entity } from "@lockstep/cluster/time-travel/entity";
-import { application } from "@lockstep/exchange/application";
+import { application } from "@lockstep/test-kit/application";
 import { shellWord } from "@lockstep/host/options/command-lines";
 import { expect, test } from "vitest";
 import { withoutDefaults } from "../connection/running-node.ts";

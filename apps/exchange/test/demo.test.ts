@@ -4,14 +4,14 @@ import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import { accepted } from "@lockstep/host/cluster-channel";
 import { afterEach, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
-import { MachineChannel } from "./machine-channel.ts";
+import { MachineChannel } from "../../host/test/machine-channel.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
 const person = { roles: 0, subject: "" };
 
 test("a new log is filled, once", async () => {
-  const channel = new MachineChannel();
+  const channel = new MachineChannel(application);
   expect(await application.demo!.isThere(channel)).toBe(false);
   await application.demo!.fill(channel, START_US);
   expect(await application.demo!.isThere(channel)).toBe(true);
@@ -22,13 +22,13 @@ test.each<[string, (channel: MachineChannel) => Promise<{ template: string }>]>(
   ["an operator", (channel) => new AccessClient(channel).createPrincipal({ ...person, principalId: 1, name: "Ann" })], // prettier-ignore
   ["a trader", (channel) => new AccessClient(channel).createPrincipal({ ...person, principalId: 7, name: "Bob" })], // prettier-ignore
 ])("a log with %s of its own is left alone", async (_what, make) => {
-  const channel = new MachineChannel();
+  const channel = new MachineChannel(application);
   accepted(await make(channel));
   expect(await application.demo!.isThere(channel)).toBe(true);
 });
 
 test("a demo that was cut off goes on, and says so when it no longer can", async () => {
-  const channel = new MachineChannel();
+  const channel = new MachineChannel(application);
   const developer = { ...person, principalId: 1, name: "Developer" };
   accepted(await new AccessClient(channel).createPrincipal(developer));
   expect(await application.demo!.isThere(channel)).toBe(false);

@@ -14,12 +14,12 @@ import { TicketingClient, Together } from "@lockstep/domain/ticketing/ticketing-
 import { expect, test } from "vitest";
 import { accepted } from "@lockstep/host/cluster-channel";
 import { application } from "../application.ts";
-import { MachineChannel, newMachine } from "./machine-channel.ts";
+import { MachineChannel, newMachine } from "../../host/test/machine-channel.ts";
 import { fieldsOf } from "./saved-state.ts";
 
 /** Creates a state with something of every kind: the demo, and actions of its visitors. */
 async function busyMachine(): Promise<StateMachine> {
-  const channel = new MachineChannel();
+  const channel = new MachineChannel(application);
   await application.demo!.fill(channel, START_US);
   const exchange = new ExchangeClient(channel);
   const order: Message<"PlaceOrder"> = {
@@ -81,7 +81,7 @@ const KINDS = [
 ];
 
 function hashWith(saved: readonly StateSection[]): string {
-  const machine = newMachine();
+  const machine = newMachine(application);
   machine.load(saved);
   return machine.stateHash();
 }

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createGateway } from "@lockstep/gateway/gateway";
 import { expect, test } from "vitest";
-import { OPERATOR, startExchangeInMemory } from "../../binance/test/exchange-in-memory.ts";
+import { OPERATOR, startExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
 import { Acceptor } from "../acceptor.ts";
 import { playDefinition } from "./quickfix/definition-player.ts";
 

@@ -3,7 +3,7 @@ import {
   type ExchangeInMemory,
   OPERATOR,
   startExchangeInMemory,
-} from "../../binance/test/exchange-in-memory.ts";
+} from "../../trading/test/exchange-in-memory.ts";
 import { DEVELOPMENT_KEY } from "../../../gateway/test/test-gateway.ts";
 import { Acceptor, type AcceptorOptions } from "../acceptor.ts";
 import { writeTime } from "../codec/fix-time.ts";

@@ -1,12 +1,16 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import { packagedApplications, repositoryRoot } from "../application-folder.ts";
-import { sampleFiles } from "./samples.ts";
+import { repositoryRoot } from "../application-folder.ts";
+import { allSamples, sampleFiles } from "./samples.ts";
 import { checkSpelling, NameError } from "./template.ts";
 
 /** Tools whose versions the project takes over: this package is compiled and tested with them. */
 const TOOLS = ["@types/node", "typescript", "vitest"];
 const SCHEMA_ID = 100;
+const WITHOUT_PEERS = {
+  path: ".npmrc",
+  text: "# Leaves out Lockstep's libraries for card payments, PDF and Wallet passes. Delete this file if you add the ticket office.\nomit=peer\n",
+};
 
 /** The fields of a `package.json` that are read here. */
 interface Manifest {
@@ -25,8 +29,10 @@ interface Manifest {
  */
 export function writeProject(folder: string, name: string, like: string): string[] {
   checkSpelling(name);
-  const files = sampleFiles(like, name);
-  if (packagedApplications.includes(name)) throw new NameError(`${name} is an application in the package`);
+  const files = [
+    ...sampleFiles(like, name),
+    ...(allSamples()[like].needsPeers === true ? [] : [WITHOUT_PEERS]),
+  ];
   if (existsSync(folder) && readdirSync(folder).length > 0) {
     throw new NameError(`${relative("", folder)} exists already: choose another name or folder`);
   }

@@ -41,7 +41,7 @@ export interface UnitList<Thing> {
   named(name: string | number): Thing;
 }
 
-/** What is known of a unit when a field is read or written. */
+/** The things of a unit, for reading or writing one field. */
 export interface Scope<Thing = unknown> {
   readonly list: UnitList<Thing>;
   /** Thing that the message is about; undefined if it names none. */

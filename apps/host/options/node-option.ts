@@ -3,7 +3,7 @@ import type { NodeOptions } from "./options.ts";
 
 /** A command line option of nodes. A feature declares the value's type by adding a member to `NodeOptions`. */
 export interface NodeOption {
-  /** As commander takes them: `--port <port>`. */
+  /** Flags in commander's syntax: `--port <port>`. */
   readonly flags: string;
   readonly help: string;
   /** @throws Error that says what the option takes */

@@ -1,20 +1,17 @@
-import { posix } from "node:path";
 import { type Alias, REFERENCE } from "./aliases.ts";
 import { isPlace } from "./move-table.ts";
+import { relativeImport } from "./surface.ts";
 
 /**
  * Writes an alias as a module of the package.
- * @param fileOf returns the file, without its extension, that has the code of a present module
+ * @param file path of the alias among the modules, without its extension
  */
 export function aliasSources(
-  { module, successors, exports, used }: Alias,
-  fileOf: (module: string) => string,
+  { successors, exports, used }: Alias,
+  file: string,
   isValue: (module: string, name: string) => boolean,
 ): { readonly code: string; readonly types: string } {
-  const from = (target: string): string => {
-    const path = posix.relative(posix.dirname(module), `${fileOf(target)}.js`);
-    return `from "${path.startsWith(".") ? path : `./${path}`}";`;
-  };
+  const from = (target: string): string => `from "${relativeImport(file, target)}";`;
   const locals = [...used.keys()];
   const code = successors.slice(0, 1).map((successor) => `export * ${from(successor)}`);
   const types = [...code];

@@ -50,8 +50,12 @@ export function planAliases(released: Surface, present: Surface, moves: Moves): 
     }
     if (lost.length > 0) problems.push(`no row for ${module}#{${lost.join(", ")}}`);
     else if (successors.length + exports.size === 0) problems.push(`no row for ${module}`);
-    if (successors[0] === module && exports.size === 0) continue;
-    aliases.push({ module, successors, exports, used: placesUsed(table, exports.values(), problems) });
+    const used = placesUsed(table, exports.values(), problems);
+    for (const [name, found] of exports) {
+      if (referencesOf(found).some(([reference]) => !used.has(reference))) exports.delete(name);
+    }
+    if ((successors[0] ?? module) === module && exports.size === 0) continue;
+    aliases.push({ module, successors, exports, used });
   }
   return {
     aliases,
@@ -60,16 +64,17 @@ export function planAliases(released: Surface, present: Surface, moves: Moves): 
   };
 }
 
+function referencesOf(found: Place | Definition): RegExpExecArray[] {
+  return isPlace(found) ? [] : [...[...(found.value ?? []), found.type ?? ""].join("\n").matchAll(REFERENCE)];
+}
+
 function placesUsed(
   table: MoveTable,
   exports: Iterable<Place | Definition>,
   problems: string[],
 ): Map<string, Place> {
-  const texts = [...exports].flatMap((each) =>
-    isPlace(each) ? [] : [...(each.value ?? []), each.type ?? ""],
-  );
   const used = new Map<string, Place>();
-  for (const [reference, module, isUnexported, name] of texts.join("\n").matchAll(REFERENCE)) {
+  for (const [reference, module, isUnexported, name] of [...exports].flatMap(referencesOf)) {
     if (used.has(reference)) continue;
     const modules = isUnexported === "" ? undefined : table.modulesOf(module);
     const found = Array.isArray(modules)

@@ -1,46 +1,45 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
 import { repositoryRoot } from "../application-folder.ts";
-import { samples } from "../create/samples.ts";
-import { templateFiles } from "../create/template.ts";
 import { aliasSources } from "./alias-sources.ts";
 import { type Alias, planAliases, unexportedPlaces } from "./aliases.ts";
 import { movedModules } from "./moved-modules.ts";
 import { modulesOf, type Part, partsOf, SCOPE } from "./parts.ts";
+import { publicModules } from "./public-modules.ts";
 import { releasedSurface } from "./releases.ts";
-import { importedModule, readSurface } from "./surface.ts";
+import { sampleSources } from "./sample-sources.ts";
+import { importedModule, readSurface, relativeImport } from "./surface.ts";
 
 /**
- * Build step of `npm pack`: puts the compiled parts of the clone into `dist`, as one package. Imports of
- * `@lockstep/domain/…` become `lockstep/domain/…`, and the modules and exports of earlier releases get aliases.
+ * Build step of `npm pack`: puts the compiled parts of the clone into `dist`, as one package. Users import from
+ * `dist/public`, which has a short file for each public module and for each module of an earlier release.
  */
 const output = join(repositoryRoot, "dist");
+const PUBLIC = "public";
 const { name } = JSON.parse(readFileSync(join(repositoryRoot, "package.json"), "utf8")) as { name: string };
 const ownImports = (text: string): string => text.replaceAll(SCOPE, `${name}/`);
 
 const present = readSurface(repositoryRoot);
-const { aliases, problems } = planAliases(releasedSurface(), present, movedModules);
-if (problems.length > 0) throw new Error(`apps/host/packaging/moved-modules.ts: ${problems.join("\n")}`);
+const released = releasedSurface();
+// A test reports what has vanished without a row; a fork may have deleted it on purpose.
+const { aliases } = planAliases(released, present, movedModules);
 const unexported = unexportedPlaces(aliases);
-/** Present modules whose names an alias takes, to add former exports. Their code is in a file with this ending. */
-const extended = new Set(aliases.map(({ module }) => module).filter((module) => present.has(module)));
-const OWN = ".own";
-const fileOf = (module: string): string => (extended.has(module) ? module + OWN : module);
 
 rmSync(output, { recursive: true, force: true });
 for (const part of partsOf(repositoryRoot)) copyCompiled(part);
+for (const module of [...released.keys(), ...publicModules]) writePublic(module);
 aliases.forEach(writeAlias);
 cpSync(join(repositoryRoot, "apps/web/dist/page"), join(output, "web/page"), { recursive: true });
-for (const [name, { example }] of Object.entries(samples)) copySample(example, join(output, "samples", name));
+copySamples(join(output, "samples"));
 copyExamples(join(repositoryRoot, "apps/examples"), join(output, "examples"));
 
 /** Copies the compiled output of existing sources; output of deleted sources is left out. */
 function copyCompiled(part: Part): void {
   for (const path of modulesOf(part)) {
     const module = `${part.name}/${path}`;
-    const [compiled, to] = [join(part.folder, "dist", path), join(output, fileOf(module))];
+    const [compiled, to] = [join(part.folder, "dist", path), join(output, module)];
     const read = (extension: string): string =>
-      ownImports(importsOfOwnCode(module, readFileSync(compiled + extension, "utf8")));
+      ownImports(withRelativeImports(module, readFileSync(compiled + extension, "utf8")));
     const added = unexported
       .filter((place) => place.module === module)
       .map(({ name }) => `export { ${name} };\n`);
@@ -51,23 +50,37 @@ function copyCompiled(part: Part): void {
   }
 }
 
-/** Lets a module import the code of others, and never an alias: what an alias imports could close a cycle. */
-function importsOfOwnCode(module: string, text: string): string {
-  return text.replaceAll(/(?<=\b(?:from |import |import\()")[^"\n]+(?=")/g, (specifier) =>
-    extended.has(importedModule(module, specifier))
-      ? specifier.replace(/(\.[jt]s)?$/, `${OWN}$1`)
-      : specifier,
+/** Lets a module import and augment others directly, because the package's name leads only to public ones. */
+function withRelativeImports(module: string, text: string): string {
+  const statements =
+    /(?<=(?:^(?:import|export|declare module|\})\b[^\n"`]*|\bimport\()")@lockstep\/[^"\n]+(?=")/gm;
+  return text.replaceAll(statements, (specifier) =>
+    relativeImport(module, importedModule(module, specifier)),
   );
 }
 
+function writePublic(module: string): void {
+  const own = importedModule("", SCOPE + module);
+  // A fork has no client of both businesses, but one of its own.
+  const clients = [...present.keys()].filter((each) => each.endsWith("/client/index"));
+  const targets = present.has(own) ? [own] : own === "client/index" ? clients : [];
+  if (targets.length === 0) return;
+  const lines = targets.map((target) => {
+    const from = `from "${relativeImport(`${PUBLIC}/${module}`, target)}";\n`;
+    return `export * ${from}${present.get(target)!.has("default") ? `export { default } ${from}` : ""}`;
+  });
+  for (const extension of [".js", ".d.ts"]) write(join(output, PUBLIC, module + extension), lines.join(""));
+}
+
 function writeAlias(alias: Alias): void {
+  const file = `${PUBLIC}/${alias.module}`;
   const { code, types } = aliasSources(
     alias,
-    fileOf,
+    file,
     (module, name) => present.get(module)?.get(name) === "value",
   );
-  write(join(output, `${alias.module}.js`), code);
-  write(join(output, `${alias.module}.d.ts`), types);
+  write(join(output, `${file}.js`), code);
+  write(join(output, `${file}.d.ts`), types);
 }
 
 /** Adds the source text to a source map, because the package has no sources. */
@@ -80,15 +93,16 @@ function sourceMap(path: string, source: string): string {
   });
 }
 
-/** Writes a sample of `npx lockstep create`: an application, with a project's files around it. */
-function copySample(example: string, to: string): void {
-  const application = templateFiles(join(repositoryRoot, "apps/examples", example));
-  const project = templateFiles(join(repositoryRoot, "apps/host/create/project"));
-  const isOfClone = (path: string): boolean => /^(package|tsconfig)\.json$/.test(path);
-  for (const { path, text } of project) write(join(to, path), text);
-  for (const { path, text } of application) {
-    if (!isOfClone(path)) write(join(to, path), ownImports(text)); // A service in one file has a README of its own.
+/** Writes the samples of `npx lockstep create`, and the list of the products' starters among them. */
+function copySamples(to: string): void {
+  const all = sampleSources(repositoryRoot);
+  for (const { like, files } of all) {
+    for (const { path, text } of files) write(join(to, like, path), ownImports(text));
   }
+  const starters = all.flatMap(({ like, starter }) =>
+    starter === undefined ? [] : [[like, starter] as const],
+  );
+  write(join(to, "starters.json"), JSON.stringify(Object.fromEntries(starters)));
 }
 
 /** Copies the examples as sources, for reading and copying: the manual takes its snippets from them. */

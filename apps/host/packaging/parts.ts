@@ -13,7 +13,7 @@ const PARTITIONS = "apps/partitions";
 
 /** Sources that only a clone uses, those of the web UI, which are in its bundle, and the core's AssemblyScript. */
 const OF_CLONE =
-  /^page\/|(^|\/)(dist|node_modules|test|assembly|example|packaging|fuzz|torture|plays|processes)\/|(vite\.config|build-page|page-build|page-sources|manual-build|markdown)\.ts$/;
+  /^page\/|(^|\/)(dist|node_modules|test|assembly|example|starter|fork|packaging|fuzz|torture|plays|processes)\/|^pack\.ts$|(vite\.config|build-page|page-build|page-sources|manual-build|markdown)\.ts$/;
 
 /** A package of the clone that becomes a part of the published package. */
 export interface Part {
@@ -53,7 +53,7 @@ export function modulesOf({ folder }: Part): string[] {
 }
 
 /** Returns the folders of the clone's packages. */
-function workspacesOf(root: string): string[] {
+export function workspacesOf(root: string): string[] {
   const folders = manifestOf(root).workspaces!.flatMap((pattern) => {
     const parent = join(root, pattern.replace(/\/\*$/, ""));
     return pattern.endsWith("/*") ? readdirSync(parent).map((name) => join(parent, name)) : [parent];

@@ -54,6 +54,12 @@ export function importedModule(importer: string, specifier: string): string {
   return posix.join(posix.dirname(importer), specifier).replace(/\.[jt]s$/, "");
 }
 
+/** Returns the specifier by which one compiled module imports another. */
+export function relativeImport(importer: string, module: string): string {
+  const path = posix.relative(posix.dirname(importer), `${module}.js`);
+  return path.startsWith(".") ? path : `./${path}`;
+}
+
 /** Writes a line for each module: its name, its values, and behind a bar its types. */
 export function writeSurface(surface: Surface): string {
   const lines = [...surface].map(([module, exports]) => {

@@ -7,7 +7,6 @@ import { auctionCodecs } from "@lockstep/auction/auction-messages";
 import type { Contract } from "@lockstep/domain/contract/contract";
 import { u32 } from "@lockstep/domain/contract/fields";
 import { protocol } from "@lockstep/domain/contract/protocol";
-import { application as exchange } from "@lockstep/exchange/application";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import type { Application } from "../application.ts";
 import { checkContracts, EDITIONS_FILE } from "../versions/contract-editions.ts";
@@ -80,19 +79,6 @@ test("a directory of which only a fingerprint is known is refused without naming
   const contracts = [{ schemaId: auctionContract.schemaId, fingerprint: "0123456789abcdef" }];
   writeFileSync(join(data, "node-1", "builds.jsonl"), `${JSON.stringify({ ...note, contracts })}\n`);
   expect(() => checkContracts(data, auction)).toThrow("the build that wrote it did not note the fields");
-});
-
-test("the exchange starts on directories of which released builds noted the fingerprints", () => {
-  mkdirSync(join(data, "node-1"));
-  const contracts = [
-    { schemaId: 1, fingerprint: "212016ff109cf178" },
-    { schemaId: 2, fingerprint: "57aeaedb80e6c99b" },
-    { schemaId: 3, fingerprint: "15b296a2a7ad5812" },
-    { schemaId: 4, fingerprint: "c5b3af9a570bc5f7" },
-  ];
-  const note = { commit: "cd98dec2fd53", version: 1, node: "v20", contracts, afterIndex: 0, startedAt: "" };
-  writeFileSync(join(data, "node-1", "builds.jsonl"), `${JSON.stringify(note)}\n`);
-  expect(() => checkContracts(data, exchange)).not.toThrow();
 });
 
 test("messages that were not generated anew are refused, with the field", () => {

@@ -4,7 +4,6 @@ import { parseLogAddress } from "../jetstream/log-address.ts";
 import { localMembers, membersText, parseMembers } from "../options/members.ts";
 import { parseOptions, type ParsedOptions } from "../options/options.ts";
 import { parseOrigins } from "../options/origins.ts";
-import { parsePaymentService } from "@lockstep/theatre/payments/payment-service";
 import { parseProxies } from "../options/proxies.ts";
 
 const application: Application = {
@@ -205,12 +204,4 @@ test("sites whose pages may call are named as browsers name them, and reach ever
   expect(() => parseOrigins("*")).toThrow("list the sites");
   expect(() => parseOrigins("localhost:5173")).toThrow("write https://shop.example or http://localhost:5173");
   expect(() => parseOrigins("https://shop.example/checkout")).toThrow("write https://shop.example for");
-});
-
-test("a payment service is Stripe, or a test server on this machine, which gets no key through a network", () => {
-  expect(parsePaymentService("stripe")).toEqual({ name: "stripe" });
-  expect(parsePaymentService("stripe@http://127.0.0.1:12111").testServer!.port).toBe("12111");
-  for (const text of ["paypal", "stripe@http://stripe.example", "stripe@127.0.0.1:12111", ""]) {
-    expect(() => parsePaymentService(text)).toThrow("it takes stripe, or for tests a server on this machine");
-  }
 });

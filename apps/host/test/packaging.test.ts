@@ -1,17 +1,52 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { repositoryRoot } from "../application-folder.ts";
+import { librariesOf } from "../packaging/libraries.ts";
 import { partsOf } from "../packaging/parts.ts";
+import { publicModules } from "../packaging/public-modules.ts";
+import { sampleSources } from "../packaging/sample-sources.ts";
+import { importedModule, sourcesOf } from "../packaging/surface.ts";
+
+const read = (path: string): string => readFileSync(join(repositoryRoot, path), "utf8");
 
 test("the package depends on what its parts depend on, in the same versions", () => {
-  const parts = partsOf(repositoryRoot);
-  expect(parts.map(({ name }) => name)).toEqual(
-    expect.arrayContaining(["cli", "client", "domain", "host", "partitions", "test-kit"]),
+  expect(partsOf(repositoryRoot).map(({ name }) => name)).toEqual(
+    expect.arrayContaining(["cli", "domain", "host", "test-kit"]),
   );
-  const needed = Object.fromEntries(parts.flatMap(({ libraries }) => Object.entries(libraries)));
-  const { dependencies } = JSON.parse(readFileSync(join(repositoryRoot, "package.json"), "utf8")) as {
-    dependencies: Record<string, string>;
-  };
-  expect(dependencies).toEqual(needed);
+  const { dependencies, peerDependencies } = JSON.parse(read("package.json")) as Record<string, object>;
+  expect({ dependencies, peerDependencies: peerDependencies ?? {} }).toEqual(librariesOf(repositoryRoot));
+});
+
+test("the framework needs no payment, PDF or wallet library", () => {
+  const names = Object.keys(librariesOf(repositoryRoot).dependencies);
+  expect(names).toContain("fastify");
+  expect(names.filter((name) => /stripe|pdf|passkit|font/.test(name))).toEqual([]);
+});
+
+test("the manual lists the public modules, and each of them exists", () => {
+  const table = read("docs/packages.md").split("\n## Modules\n")[1].split("\n#")[0];
+  const listed = [...table.matchAll(/^\| (`lockstep\/.*?) \|/gm)].flatMap(([, cell]) =>
+    [...cell.matchAll(/`lockstep\/([^`]+)`/g)].map(([, name]) => name),
+  );
+  expect(listed.toSorted()).toEqual(publicModules.toSorted());
+  const sources = sourcesOf(repositoryRoot);
+  const folderOf = (name: string): string => name.split("/", name.startsWith("domain/") ? 2 : 1).join("/");
+  const isKept = (name: string): boolean =>
+    ["", "apps"].some((parent) =>
+      existsSync(join(repositoryRoot, parent, folderOf(name).replace("test-kit", "testing"))),
+    );
+  const missing = publicModules.filter(
+    (name) => isKept(name) && !sources.has(importedModule("", `@lockstep/${name}`)),
+  );
+  expect(missing).toEqual([]);
+});
+
+test("the samples of lockstep create import only public modules", () => {
+  const texts = sampleSources(repositoryRoot).flatMap(({ files }) => files.map(({ text }) => text));
+  const imported = new Set(
+    [...texts.join("\n").matchAll(/from "@lockstep\/([^"]+)"/g)].map(([, name]) => name),
+  );
+  expect(imported.size).toBeGreaterThan(5);
+  expect([...imported].filter((name) => !publicModules.includes(name))).toEqual([]);
 });

@@ -1,10 +1,13 @@
 import { resolve } from "node:path";
 import { application as auction } from "@lockstep/auction/application";
 import { application as betting } from "@lockstep/betting/application";
-import { application as exchange } from "@lockstep/exchange/application";
 import { application as template } from "@lockstep/template/application";
 import { expect, test } from "vitest";
+import { DEFAULT_APPLICATION } from "../application-folder.ts";
 import { type Ready, readyText } from "../local-cluster/ready.ts";
+
+/** Stands for the application of `npm start`, whichever a fork has kept. */
+const usual = { ...auction, name: DEFAULT_APPLICATION, dataDirectory: "data" };
 
 const ready = (nodeId: number, firstPort: number, developmentKey: string | undefined = "dev"): Ready => ({
   nodeId,
@@ -19,9 +22,9 @@ test("what to try names the application, unless it is the one that tools mean by
   const nodes = [ready(1, 8_080), ready(2, 8_080), ready(3, 8_080)];
   const inAuction = readyText(auction, nodes, { data: "data/auction" });
   expect(inAuction).toContain("  npm run lockstep -- --app auction status\n");
-  const inExchange = readyText(exchange, nodes, { data: "data" });
-  expect(inExchange).toContain("  npm run lockstep -- status\n");
-  expect(inAuction + inExchange).not.toContain("export");
+  const inUsual = readyText(usual, nodes, { data: "data" });
+  expect(inUsual).toContain("  npm run lockstep -- status\n");
+  expect(inAuction + inUsual).not.toContain("export");
 });
 
 test("without steps of its own an application shows its first command and query", () => {
@@ -37,7 +40,7 @@ test("an application's own commands come before those of the package", () => {
 });
 
 test("the first address is the page's", () => {
-  const text = readyText(exchange, [ready(1, 8_080)], { data: "data" });
+  const text = readyText(usual, [ready(1, 8_080)], { data: "data" });
   expect(/http:\S+/.exec(text)?.[0]).toBe("http://127.0.0.1:8080/");
 });
 
@@ -49,15 +52,7 @@ test("in another directory the tools are told which cluster is meant, in words t
   );
 });
 
-test("a theatre begins on the page of its organisers", () => {
-  const text = readyText(exchange, [ready(1, 8_080)], { data: "data", site: "my-theatre" });
-  expect(text).toContain("Try:\n  http://127.0.0.1:8080/staff/#theatre in a browser: build the hall");
-  expect(text).not.toContain("BTC-USD");
-});
-
 test("in production the first thing to do is to make a key", () => {
   const node = { ...ready(1, 8_080), developmentKey: undefined };
-  expect(readyText(exchange, [node], { data: "data" })).toContain(
-    "Try:\n  npm run lockstep -- create-key 1\n",
-  );
+  expect(readyText(usual, [node], { data: "data" })).toContain("Try:\n  npm run lockstep -- create-key 1\n");
 });

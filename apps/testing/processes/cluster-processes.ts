@@ -27,9 +27,9 @@ const ASK_LONG_MS_MAX = 30_000;
 export interface ClusterOptions {
   /** Data directory of all nodes; by default a new one, which `stopProcesses` removes. */
   readonly data?: string;
-  /** By default the application with accounts and access only. */
+  /** Default: the application with accounts and access only. */
   readonly application?: Application;
-  /** By default the application's `main.js`. */
+  /** Default: the application's `main.js`. */
   readonly program?: NodeProgram;
   /** Starts with the application's demo data. */
   readonly demo?: boolean;

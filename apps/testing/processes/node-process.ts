@@ -6,7 +6,7 @@ import { command, type NodeAnswer, query, request } from "./node-request.ts";
 import { type Ended, lockstep, makeDirectory, Program } from "./program.ts";
 
 export interface StartOptions {
-  /** By default the application with accounts and access only. */
+  /** Default: the application with accounts and access only. */
   readonly application?: Application | undefined;
   /** Data directory; a new one by default. */
   readonly data?: string;

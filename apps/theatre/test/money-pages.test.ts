@@ -136,11 +136,10 @@ test("the month has each receipt by the house's clock, and totals by tax rate an
     tickets: [{ ticketId: firstTicketId }],
     keptAmount: 500,
   });
-  const { receipts } = await vi.waitFor(
-    () => client.query("ticketing.receipts", { accountId: house }),
-    PATIENCE,
-  );
-  const { issuedAtUs } = receipts.find(({ way }) => way === "transfer")!;
+  const issuedAtUs = await vi.waitFor(async () => {
+    const { receipts } = await client.query("ticketing.receipts", { accountId: house });
+    return receipts.find(({ way }) => way === "transfer")!.issuedAtUs;
+  }, PATIENCE);
   const inTokyo = new Date(issuedAtUs / 1_000 + 9 * HOUR_MS).toISOString().slice(0, 16).replace("T", " ");
   const month = inTokyo.slice(0, 7);
   const download = (): Promise<LightMyRequestResponse> =>

@@ -4,8 +4,10 @@ import { createInterface } from "node:readline/promises";
 import { fileURLToPath } from "node:url";
 import { compiledModule, isInstalled, usualApplication } from "@lockstep/host/application-folder";
 import { writeProject } from "@lockstep/host/create/new-project";
-import { samples, USUAL_SAMPLE } from "@lockstep/host/create/samples";
+import { allSamples, USUAL_SAMPLE } from "@lockstep/host/create/samples";
 import type { Command } from "commander";
+
+const samples = allSamples();
 
 /** Adds the commands that start a cluster or create a project. */
 export function addCommands(program: Command): void {
@@ -23,7 +25,7 @@ export function addCommands(program: Command): void {
     });
   program
     .command("create")
-    .description("create a project that runs at once: a service, its test and its page")
+    .description("create a project that runs at once: an application, its test and its page")
     .argument("<name>", "name of its folder, in lower case, with hyphens between words, such as coffee-shop")
     .option("--like <sample>", `sample that the project begins as: ${Object.keys(samples).join(", ")}`)
     .action(create);
@@ -42,7 +44,7 @@ async function create(name: string, options: { readonly like?: string }): Promis
   if (!isInstalled) throw new Error(`in a clone, use: npm run create -- ${name}`);
   const like = options.like ?? (await askedSample());
   const files = writeProject(resolve(name), name, like);
-  console.log(`${name}/ has a working service, like ${like}: ${samples[like]!.doc}.\n`);
+  console.log(`${name}/ has a working application, like ${like}: ${samples[like]!.doc}.\n`);
   for (const file of files) console.log(`  ${file}`);
   console.log("\nInstalling its packages …");
   for (const step of [

@@ -2,7 +2,7 @@ import { START_US } from "@lockstep/cluster/test/state-machine-batches";
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import { accepted } from "@lockstep/host/cluster-channel";
 import { expect, test } from "vitest";
-import { MachineChannel } from "../../../exchange/test/machine-channel.ts";
+import { MachineChannel } from "../../../host/test/machine-channel.ts";
 import { application } from "../application.ts";
 import { BettingClient, Side } from "../betting-messages.ts";
 import { demo } from "../demo.ts";

@@ -1,57 +1,16 @@
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { repositoryRoot } from "../application-folder.ts";
-import { aliasSources, workspaceAliases } from "../packaging/alias-sources.ts";
-import { planAliases, unexportedPlaces } from "../packaging/aliases.ts";
+import { aliasSources } from "../packaging/alias-sources.ts";
+import { planAliases } from "../packaging/aliases.ts";
 import { value } from "../packaging/derived-exports.ts";
 import type { Moves } from "../packaging/move-table.ts";
-import { movedModules } from "../packaging/moved-modules.ts";
-import { partsOf } from "../packaging/parts.ts";
-import { releasedSurface } from "../packaging/releases.ts";
-import { parseSurfaces, readSurface, sourcesOf } from "../packaging/surface.ts";
-
-describe("this build", () => {
-  const { aliases, problems } = planAliases(releasedSurface(), readSurface(repositoryRoot), movedModules);
-
-  test("has every module and export of every release, or a row for it in packaging/moved-modules.ts", () => {
-    expect(problems).toEqual([]);
-  });
-
-  test("still declares the functions that only aliases export", () => {
-    const sources = sourcesOf(repositoryRoot);
-    const missing = unexportedPlaces(aliases).filter(
-      ({ module, name }) =>
-        !new RegExp(`^function ${name}\\(`, "m").test(readFileSync(sources.get(module)!, "utf8")),
-    );
-    expect(missing).toEqual([]);
-  });
-
-  const workspaces = partsOf(repositoryRoot).filter(({ folder }) => existsSync(join(folder, "package.json")));
-  test.each(workspaces)(
-    "lets a clone import the former modules of $name; npm run generate writes that",
-    async ({ name, folder }) => {
-      const path = join(folder, "package.json");
-      const manifest = JSON.parse(readFileSync(path, "utf8")) as { exports?: Record<string, unknown> };
-      const own = Object.entries(manifest.exports ?? {}).filter(([key]) => /^\.$|\*|^\.\/client$/.test(key));
-      if (own.some(([key]) => key === "./*")) {
-        manifest.exports = { ...Object.fromEntries(own), ...workspaceAliases(name, aliases) };
-      }
-      await expect(`${JSON.stringify(manifest, undefined, 2)}\n`).toMatchFileSnapshot(path);
-    },
-  );
-});
+import { parseSurfaces } from "../packaging/surface.ts";
 
 describe("the table of moves", () => {
   /** Returns the code of each alias, and the problems. A line of a surface is a module with its exports. */
   function plan(released: string, present: string, moves: Moves): Record<string, unknown> {
     const { aliases, problems } = planAliases(parseSurfaces([released]), parseSurfaces([present]), moves);
     const codes = aliases.map((alias) => {
-      const { code } = aliasSources(
-        alias,
-        (module) => module,
-        () => true,
-      );
+      const { code } = aliasSources(alias, alias.module, () => true);
       return [alias.module, code.split("\n").slice(0, -2)];
     });
     return { ...Object.fromEntries(codes), problems };
@@ -98,6 +57,13 @@ describe("the table of moves", () => {
         "export const y = $0 + 1;",
       ],
       problems: [],
+    });
+  });
+
+  test("leaves out an export whose definition needs a module that a fork has deleted", () => {
+    const moves = { "a/one#y": value("<<b/gone#z>>", "number") };
+    expect(plan("a/one x y", "a/one x", moves)).toEqual({
+      problems: ["no row for b/gone#z, which a definition names"],
     });
   });
 

@@ -1,8 +1,8 @@
 import type { Context, Service } from "@lockstep/domain/contract/context";
 import { Role } from "@lockstep/domain/contract/context";
-import { ReferenceData } from "@lockstep/trading/markets/reference-data";
-import { application } from "@lockstep/trading/application";
+import { application } from "../application.ts";
 import { createGateway, type Gateway, type GatewayOptions } from "@lockstep/gateway/gateway";
+import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { MachineRun } from "@lockstep/test-kit/machine/machine-run";
 import type { Step } from "@lockstep/test-kit/step";
@@ -10,7 +10,6 @@ import { Vocabulary } from "@lockstep/test-kit/drawing/vocabulary";
 import { pino } from "pino";
 import { MemoryCluster } from "../../../gateway/test/memory-cluster.ts";
 import { DEVELOPMENT_KEY, TableOfKeys } from "../../../gateway/test/test-gateway.ts";
-import { binancePlugin } from "../binance-plugin.ts";
 
 export const OPERATOR = { principalId: 1, roles: Role.Operator };
 /** Principals with a key and an account each; the development key belongs to the operator. */
@@ -26,10 +25,13 @@ export interface ExchangeInMemory {
 }
 
 /**
- * Starts the exchange's services and its history on a state machine in memory, behind a gateway with Binance's API. The
+ * Starts the exchange's services and its history on a state machine in memory, behind a gateway. The
  * market BTC-USD counts in dollars and hundredths of a bitcoin; Alice and Bob have accounts 2 and 3.
  */
-export async function startExchangeInMemory(activeVersion = 2): Promise<ExchangeInMemory> {
+export async function startExchangeInMemory(
+  activeVersion = 2,
+  plugins: readonly GatewayPlugin[] = [],
+): Promise<ExchangeInMemory> {
   const protocols = allProtocolsOf(application);
   const run = new MachineRun({ ...application, activeVersion }, new Vocabulary(protocols));
   const cluster = new MemoryCluster(...protocols.map(({ contract }) => serviceOn(run, contract.schemaId)));
@@ -44,7 +46,7 @@ export async function startExchangeInMemory(activeVersion = 2): Promise<Exchange
     secretBox: keys.box,
     developmentKeys: [{ key: DEVELOPMENT_KEY, ...OPERATOR }],
     logger: pino({ level: "silent" }),
-    plugins: [binancePlugin((behind) => new ReferenceData(behind))],
+    plugins,
     now: () => run.nowUs / 1_000,
   };
   const gateway = await createGateway(options);

@@ -2,12 +2,12 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { commands, TOOL } from "../../cli/test/first-steps-page.ts";
-import { repositoryRoot } from "../application-folder.ts";
-import { planAliases } from "../packaging/aliases.ts";
-import { movedModules } from "../packaging/moved-modules.ts";
-import { releasedSurface } from "../packaging/releases.ts";
-import { readSurface } from "../packaging/surface.ts";
-import { WorkFolder } from "./work-folder.ts";
+import { repositoryRoot } from "@lockstep/host/application-folder";
+import { planAliases } from "@lockstep/host/packaging/aliases";
+import { movedModules } from "@lockstep/host/packaging/moved-modules";
+import { releasedSurface } from "@lockstep/host/packaging/releases";
+import { readSurface } from "@lockstep/host/packaging/surface";
+import { WorkFolder } from "../../host/test/work-folder.ts";
 
 // What a newcomer does in the first minutes, with the packed packages. CI runs it for every commit, so nothing skips.
 

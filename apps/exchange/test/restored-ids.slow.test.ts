@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { LockstepClient } from "../client/index.ts";
+import { LockstepClient } from "@lockstep/trading/client";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
 import { paymentsIn, referenceOf } from "@lockstep/theatre/payments/bank/transfer-reference";
-import { application } from "../application.ts";
+import { application } from "@lockstep/trading/application";
 
 afterEach(stopProcesses);
 

@@ -3,13 +3,12 @@ import { encodeOpenSession } from "@lockstep/cluster/state-machine/system-messag
 import { BatchMaker, CLUSTER_ID, framesOf } from "@lockstep/cluster/test/state-machine-batches";
 import { Role } from "@lockstep/domain/contract/context";
 import type { ClientChannel } from "@lockstep/domain/contract/service";
-import type { Application } from "@lockstep/host/application";
-import { application as exchange } from "../application.ts";
+import type { Application } from "../application.ts";
 
 const ROLES = Role.Trader | Role.MarketMaker | Role.Operator | Role.Viewer | Role.Gateway;
 const CALLER = { principalId: 1, roles: ROLES };
 
-export function newMachine(application: Application = exchange): StateMachine {
+export function newMachine(application: Application): StateMachine {
   return new StateMachine({ services: () => application.services(), seed: 1, clusterId: CLUSTER_ID });
 }
 
@@ -20,7 +19,7 @@ export class MachineChannel implements ClientChannel {
   private lastCorrelationId = 0;
   private readonly sessionId = 1;
 
-  constructor(private readonly application: Application = exchange) {
+  constructor(private readonly application: Application) {
     this.machine = newMachine(application);
     const nonce = new Uint8Array(16).fill(7);
     const open = encodeOpenSession({ nonce, ...CALLER, timeoutMs: 60_000, replyRingBytes: 0, flags: 0 });

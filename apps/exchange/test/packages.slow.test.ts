@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { WorkFolder } from "./work-folder.ts";
+import { WorkFolder } from "../../host/test/work-folder.ts";
 
 const KEY = { "x-lockstep-key": "dev" };
 const LOCKSTEP = "node_modules/lockstep/dist/cli/main.js";

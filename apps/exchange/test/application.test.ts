@@ -1,0 +1,88 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { limits } from "@lockstep/cluster/limits";
+import { exchangeLimits } from "@lockstep/domain/exchange/exchange-limits";
+import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
+import type { Application } from "@lockstep/host/application";
+import { withImpliedFeatures } from "@lockstep/host/features/implied-features";
+import { readyText } from "@lockstep/host/local-cluster/ready";
+import { parseOptions } from "@lockstep/host/options/options";
+import { checkContracts } from "@lockstep/host/versions/contract-editions";
+import { makeDirectory } from "@lockstep/test-kit/processes/program";
+import { expect, test } from "vitest";
+import { application } from "../application.ts";
+
+test("services and projections have the order of the released builds, which is part of their data", () => {
+  expect(application.protocols.map(({ contract }) => contract.name)).toEqual([
+    "accounts",
+    "exchange",
+    "ticketing",
+    "access",
+  ]);
+  expect(application.services().map(({ schemaId }) => schemaId)).toEqual([1, 2, 3, 4]);
+  expect(application.projections!.map(({ name }) => name)).toEqual([
+    "exchange-history",
+    "statement",
+    "positions",
+    "ticketing-history",
+  ]);
+});
+
+test("a hand-written application for an earlier release keeps the options and units that the host gave it", async () => {
+  const { name, description, module, protocols, site } = application;
+  const earlier: Application = {
+    name,
+    description,
+    module,
+    protocols,
+    site: site!,
+    servesFix: true,
+    services: () => [],
+  };
+  const completed = await withImpliedFeatures(earlier);
+  const line = "--nodes 1 --fix-port 9878 --payments stripe --public-url https://tickets.example";
+  expect(parseOptions(completed, ["node", "main.js", ...line.split(" ")]).options).toMatchObject({
+    fixPort: 9878,
+    payments: "stripe",
+  });
+  expect(completed.units!.map((unit) => unit.name)).toEqual(["market"]);
+});
+
+test("the exchange starts on directories of which released builds noted the fingerprints", () => {
+  const data = makeDirectory();
+  mkdirSync(join(data, "node-1"));
+  const contracts = [
+    { schemaId: 1, fingerprint: "212016ff109cf178" },
+    { schemaId: 2, fingerprint: "57aeaedb80e6c99b" },
+    { schemaId: 3, fingerprint: "15b296a2a7ad5812" },
+    { schemaId: 4, fingerprint: "c5b3af9a570bc5f7" },
+  ];
+  const note = { commit: "cd98dec2fd53", version: 1, node: "v20", contracts, afterIndex: 0, startedAt: "" };
+  writeFileSync(join(data, "node-1", "builds.jsonl"), `${JSON.stringify(note)}\n`);
+  expect(() => checkContracts(data, application)).not.toThrow();
+});
+
+test("a theatre begins on the page of its organisers", () => {
+  const text = readyText(
+    application,
+    [
+      {
+        nodeId: 1,
+        url: "http://127.0.0.1:8080",
+        nativeAddress: "",
+        developmentKey: "dev",
+        position: 0,
+        halted: undefined,
+      },
+    ],
+    { data: "data", site: "my-theatre" },
+  );
+  expect(text).toContain("Try:\n  http://127.0.0.1:8080/staff/#theatre in a browser: build the hall");
+  expect(text).not.toContain("BTC-USD");
+});
+
+test("exchange and ticket office leave room for a timer: without it not even a cancel would be taken", () => {
+  const { datedOrdersMax, marketsMax } = exchangeLimits;
+  const { holdsMax, showsMax } = ticketingLimits;
+  expect(datedOrdersMax + marketsMax + holdsMax + showsMax).toBeLessThan(limits.timersMax);
+});

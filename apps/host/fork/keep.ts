@@ -1,0 +1,89 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { layers, type Product, products } from "./layers.ts";
+import { pruneManifests, pruneReferences } from "./manifests.ts";
+import { withIntroduction, withoutDeadLinks, withoutDeadRows, withoutSection } from "./pages.ts";
+
+/**
+ * Deletes all other layers from a clone, and every reference to them. A second run changes nothing.
+ *
+ * @param name of one of the `products`
+ * @returns the folders that it deleted
+ * @throws CodedError PRODUCT_GONE, UNCOMMITTED before anything is changed
+ */
+export function keep(root: string, name: string): string[] {
+  const product = products[name];
+  if (!existsSync(join(root, product.application))) {
+    throw new CodedError(
+      "PRODUCT_GONE",
+      `this clone no longer has ${product.application}, so it cannot keep ${name}`,
+    );
+  }
+  const others = layers.filter((layer) => !product.layers.includes(layer.name));
+  const folders = others.flatMap((layer) => layer.folders).filter((folder) => existsSync(join(root, folder)));
+  const docs = others.flatMap((layer) => layer.docs).map((page) => `docs/${page}`.split("#"));
+  const paths = [...folders, ...docs.flatMap(([page, heading]) => (heading === undefined ? page : []))];
+  refuseUncommitted(root, paths);
+
+  const compiled = folders.map((folder) => join(dirname(folder), "dist", basename(folder)));
+  const page = "apps/web/dist/page"; // It has the screens of all products.
+  for (const path of [...paths, ...compiled, page])
+    rmSync(join(root, path), { recursive: true, force: true });
+  for (const [path, heading] of docs) {
+    if (heading !== undefined) rewrite(join(root, path), (text) => withoutSection(text, heading));
+  }
+  const files = git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard")
+    .split("\0")
+    .filter((path) => path !== "" && existsSync(join(root, path)));
+  pruneReferences(root, files);
+  const former = pruneManifests(root, product);
+  rewritePages(root, files, product, former);
+  return folders;
+}
+
+/** Git can bring back only what it knows. */
+function refuseUncommitted(root: string, paths: readonly string[]): void {
+  // Staged files are safe, such as those of a release that `git read-tree` has just brought.
+  const changed = git(root, "ls-files", "--modified", "--others", "--exclude-standard", "--", ...paths)
+    .split("\n")
+    .filter((path) => path !== "" && existsSync(join(root, path)));
+  if (changed.length === 0) return;
+  throw new CodedError(
+    "UNCOMMITTED",
+    `these files would be deleted, and have changes that git does not know: commit or move them first\n  ${changed.join("\n  ")}`,
+  );
+}
+
+/** @param former folder of the application that `npm start` ran before */
+function rewritePages(root: string, files: readonly string[], product: Product, former: string): void {
+  const exists = (path: string): boolean => existsSync(join(root, path));
+  const read = (path: string): string | undefined =>
+    exists(path) ? (path.endsWith(".md") ? readFileSync(join(root, path), "utf8") : "") : undefined;
+  if (former !== product.application) {
+    rewrite(join(root, "README.md"), (text) =>
+      withIntroduction(withoutDeadRows(text, exists), product.readme, read(product.readme)!),
+    );
+  }
+  for (const path of files.filter((each) => each.endsWith(".md") || each.startsWith("docs/deploy/"))) {
+    rewrite(join(root, path), (text) => {
+      const started = text.replaceAll(`${former}/dist/`, `${product.application}/dist/`);
+      return path.endsWith(".md") ? withoutDeadLinks(started, path, read) : started;
+    });
+  }
+}
+
+function rewrite(path: string, change: (text: string) => string): void {
+  if (existsSync(path)) writeFileSync(path, change(readFileSync(path, "utf8")));
+}
+
+/** @throws CodedError NO_REPOSITORY */
+function git(root: string, ...args: readonly string[]): string {
+  try {
+    return execFileSync("git", args, { cwd: root, encoding: "utf8", stdio: "pipe", maxBuffer: 2 ** 26 });
+  } catch (cause) {
+    const advice = "keep deletes files, so it needs a git repository that has them: git init && git add -A";
+    throw new CodedError("NO_REPOSITORY", advice, { cause });
+  }
+}

@@ -1,0 +1,66 @@
+/** A group of folders that a fork keeps or deletes as a whole. */
+export interface Layer {
+  readonly name: string;
+  readonly folders: readonly string[];
+  /** Layers that it may import, beside the framework. */
+  readonly uses: readonly string[];
+  /** Pages and pictures in `docs`; `page.md#Heading` is a section of a shared page. */
+  readonly docs: readonly string[];
+}
+
+export const FRAMEWORK = "framework";
+
+/**
+ * The layers above the framework, which is everything else. The architecture test holds all imports against this table,
+ * and `npm run keep` deletes by it.
+ */
+export const layers: readonly Layer[] = [
+  {
+    name: "trading",
+    folders: ["domain/exchange", "apps/trading"],
+    uses: [],
+    docs: ["exchange.md", "markets.md", "trade.png", "limits.md#Exchange"],
+  },
+  {
+    name: "theatre",
+    folders: ["domain/ticketing", "apps/theatre"],
+    uses: [],
+    docs: [
+      ...["theatre.md", "ticketing.md", "tickets.md", "payments.md", "mails.md", "limits.md#Ticket office"],
+      ...["codes", "drawing", "hall", "new-show", "site"].map((name) => `theatre-${name}.png`),
+    ],
+  },
+  { name: "binance", folders: ["apps/binance"], uses: ["trading"], docs: ["bots.md"] },
+  { name: "fix", folders: ["apps/fix"], uses: ["trading"], docs: ["fix.md"] },
+  {
+    name: "demo",
+    folders: ["apps/exchange", "apps/partitions", "apps/client", "loadtest"],
+    uses: ["trading", "theatre", "binance", "fix"],
+    docs: ["first-steps.md", "partitions.md"],
+  },
+];
+
+/** A part of Lockstep to which a fork can be reduced. */
+export interface Product {
+  /** Layers above the framework. */
+  readonly layers: readonly string[];
+  /** Folder of the application that `npm start` then runs. */
+  readonly application: string;
+  /** Page that becomes the beginning of the fork's README. */
+  readonly readme: string;
+}
+
+export const products: Readonly<Record<string, Product>> = {
+  trading: {
+    layers: ["trading", "binance", "fix"],
+    application: "apps/trading",
+    readme: "apps/trading/README.md",
+  },
+  theatre: { layers: ["theatre"], application: "apps/theatre", readme: "apps/theatre/README.md" },
+  [FRAMEWORK]: { layers: [], application: "apps/examples/counter", readme: "apps/host/README.md" },
+};
+
+/** @param path relative to the repository, with forward slashes. @returns undefined for a path of the framework */
+export function layerOf(path: string): Layer | undefined {
+  return layers.find(({ folders }) => folders.some((folder) => `${path}/`.startsWith(`${folder}/`)));
+}

@@ -1,0 +1,79 @@
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { librariesOf } from "../packaging/libraries.ts";
+import { SCOPE, workspacesOf } from "../packaging/parts.ts";
+import type { Product } from "./layers.ts";
+
+type Versions = Record<string, string>;
+
+/** The members of a `package.json` that a fork changes. */
+interface Manifest {
+  name: string;
+  workspaces: string[];
+  files: string[];
+  config: { application: string };
+  scripts: Record<string, string>;
+  dependencies?: Versions;
+  peerDependencies?: Versions;
+  devDependencies?: Versions;
+}
+
+/** Removes the references to TypeScript projects that no longer exist. The files may have comments. */
+export function pruneReferences(root: string, files: readonly string[]): void {
+  for (const file of files.filter((path) => /(^|\/)tsconfig[\w.]*\.json$/.test(path))) {
+    const path = join(root, file);
+    const text = readFileSync(path, "utf8");
+    const pruned = text.replace(/(?<="references": )\[[^\]]*\]/, (list) => {
+      const references = JSON.parse(list) as { path: string }[];
+      const left = references.filter((reference) => existsSync(join(dirname(path), reference.path)));
+      return left.length === references.length ? list : JSON.stringify(left);
+    });
+    if (pruned !== text) writeFileSync(path, pruned);
+  }
+}
+
+/**
+ * Removes the workspaces, dependencies and scripts of folders that no longer exist, and points the other scripts at the
+ * product.
+ *
+ * @returns the folder of the application that `npm start` ran before
+ */
+export function pruneManifests(root: string, { application }: Product): string {
+  const exists = (path: string): boolean => existsSync(join(root, path));
+  let former = "";
+  change(root, (manifest) => {
+    former = /(\S+)\/dist\/main\.js$/.exec(manifest.scripts["start"])?.[1] ?? application;
+    manifest.config.application = basename(application);
+    manifest.workspaces = manifest.workspaces.filter((pattern) => exists(pattern.replace(/\/\*$/, "")));
+    manifest.files = manifest.files.filter((path) => !path.endsWith("/README.md") || exists(path));
+    const scripts = Object.entries(manifest.scripts).map(([name, line]) => {
+      // `apps/partitions` is compiled with the demo application, which may start it.
+      return [name, line.replaceAll(former, application).replaceAll("apps/partitions", application)] as const;
+    });
+    const isRunnable = (line: string): boolean =>
+      [...line.matchAll(/(?<= )(?:apps\/[\w-]+|loadtest)\b/g)].every(([folder]) => exists(folder));
+    manifest.scripts = Object.fromEntries(scripts.filter(([, line]) => isRunnable(line)));
+  });
+  const folders = workspacesOf(root);
+  const names = new Set(folders.map((folder) => read(folder).name));
+  for (const folder of folders) {
+    change(folder, ({ dependencies = {}, devDependencies = {} }) => {
+      for (const versions of [dependencies, devDependencies]) {
+        for (const name of Object.keys(versions)) {
+          if (name.startsWith(SCOPE) && !names.has(name)) delete versions[name];
+        }
+      }
+    });
+  }
+  change(root, (manifest) => Object.assign(manifest, librariesOf(root)));
+  return former;
+}
+
+const read = (folder: string): Manifest =>
+  JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Manifest;
+
+function change(folder: string, edit: (manifest: Manifest) => unknown): void {
+  const manifest = read(folder);
+  edit(manifest);
+  writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest, undefined, 2)}\n`);
+}

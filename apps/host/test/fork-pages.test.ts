@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { withIntroduction, withoutDeadLinks, withoutDeadRows, withoutSection } from "../fork/pages.ts";
+
+const PAGES: Readonly<Record<string, string>> = { "docs/keys.md": "# Keys\n\n## Roles\n", "docs/a.png": "" };
+
+test("a link to a deleted page or heading becomes text, and a deleted picture goes", () => {
+  const text =
+    "[a](keys.md#roles) [b](keys.md#gone) [c](fix.md) ![d](a.png) ![e](b.png) [f](https://example.org/x)";
+  expect(withoutDeadLinks(text, "docs/page.md", (path) => PAGES[path])).toBe(
+    "[a](keys.md#roles) b c ![d](a.png)  [f](https://example.org/x)",
+  );
+});
+
+test("the README loses rows about deleted things, and tables that have no row left", () => {
+  const kept = "| run | |\n|--|--|\n| Keys? | [Keys](docs/keys.md), [FIX](docs/fix.md) |\n";
+  const text = `| trade | |\n|--|--|\n| FIX? | [FIX](docs/fix.md) |\n\n${kept}| \`apps/exchange\` | both |\n`;
+  expect(withoutDeadRows(text, (path) => path in PAGES)).toBe(kept);
+});
+
+test("a product's README begins the repository's, with links from the root", () => {
+  const own = "# Exchange\n\n[Orders](../../docs/exchange.md#oco)\n";
+  expect(withIntroduction("# Lockstep\n\nBoth.\n\n## Write a service\n", "apps/trading/README.md", own)).toBe(
+    "# Exchange\n\n[Orders](docs/exchange.md#oco)\n\n## Write a service\n",
+  );
+  expect(withIntroduction("# Our own\n", "apps/trading/README.md", own)).toBe("# Our own\n");
+});
+
+test("a section goes with its subsections", () => {
+  expect(withoutSection("# A\n## B\n### C\n## D\n", "B")).toBe("# A\n## D\n");
+});

@@ -1,0 +1,10 @@
+import { access, accounts, defineApplication, email } from "@lockstep/host/features";
+import { theatre } from "@lockstep/theatre/feature";
+
+export const application = defineApplication({
+  name: "starter",
+  description: "A ticket office.",
+  module: import.meta.url,
+  // The order is part of the stored data: add your own features at the end.
+  features: [accounts, email, theatre, access],
+});

@@ -1,0 +1,7 @@
+import { exchangeLimits } from "@lockstep/domain/exchange/exchange-limits";
+import { expect, test } from "vitest";
+import { documentedLimits } from "../../../docs/documented-limits.ts";
+
+test("the limits in the manual are those of the code", () => {
+  expect(exchangeLimits).toMatchObject(documentedLimits("Exchange"));
+});
