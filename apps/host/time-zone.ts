@@ -4,7 +4,7 @@ import { nearestNames } from "./forms/nearest-names.ts";
 
 /**
  * A zone of the IANA data base. Its rules come with a package, because governments change them every year and Node.js
- * has only those of its own build date.
+ * has only those of its own build date. They are the only rules on a server: give `Intl` the `wallMs` and the zone UTC.
  */
 export class TimeZone {
   readonly name: string;
@@ -17,6 +17,11 @@ export class TimeZone {
   static named(name: string): TimeZone | undefined {
     const zone = rules().zone(name);
     return zone === null ? undefined : new TimeZone(zone);
+  }
+
+  /** Returns the zone with that name, or this machine's if no name is given; UTC if the rules lack it. */
+  static namedOrLocal(name?: string): TimeZone {
+    return TimeZone.named(name || Intl.DateTimeFormat().resolvedOptions().timeZone) ?? TimeZone.named("UTC")!;
   }
 
   /** Lists the names of zones that a misspelt one may stand for, nearest first. */
@@ -32,6 +37,23 @@ export class TimeZone {
   /** Minutes east of Greenwich. */
   offsetAt(epochMs: number): number {
     return -Math.round(this.zone.utcOffset(epochMs));
+  }
+
+  /** Returns the instant at which a clock in UTC shows what the zone's clocks show at `epochMs`. */
+  wallMs(epochMs: number): number {
+    return epochMs + this.offsetAt(epochMs) * 60_000;
+  }
+
+  /** Formats day and time for tables: `2027-03-02 19:30`. */
+  textAt(epochMs: number): string {
+    return new Date(this.wallMs(epochMs)).toISOString().slice(0, 16).replace("T", " ");
+  }
+
+  /** Formats the offset: `-05:00`. */
+  offsetTextAt(epochMs: number): string {
+    const offset = this.offsetAt(epochMs);
+    const digits = [Math.floor(Math.abs(offset) / 60), Math.abs(offset) % 60];
+    return (offset < 0 ? "-" : "+") + digits.map((each) => String(each).padStart(2, "0")).join(":");
   }
 
   /**

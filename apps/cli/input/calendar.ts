@@ -135,7 +135,7 @@ export function resolveInstant(
 export function notesOfZone(name: string, atUs: number): string[] {
   const zone = zoneNamed(name);
   if (!zone.isBareOffsetAt(atUs / 1_000)) return [];
-  const offset = offsetText(zone.offsetAt(atUs / 1_000));
+  const offset = zone.offsetTextAt(atUs / 1_000);
   return [`${name} is ${offset} all year; if clocks change there, use the zone of a place: America/New_York`];
 }
 
@@ -254,7 +254,7 @@ function resolve(
   const isSkipped = real.length === 0;
   const possible = isSkipped ? both : real;
   const [earlier, later] = [Math.min(...possible), Math.max(...possible)];
-  const inZone = (ms: number): string => spoken(ms, zone.offsetAt(ms));
+  const inZone = (ms: number): string => zone.textAt(ms).replace(" ", "T") + zone.offsetTextAt(ms);
   if (exactMs !== undefined && real.includes(exactMs)) {
     return { ms: exactMs, text: inZone(exactMs), notes: [] };
   }
@@ -277,18 +277,6 @@ const DAY_MS = 86_400_000;
 /** @param offset Z, +01:00, +0100 or +01. @returns milliseconds since 1970 */
 function instantAt(wall: Temporal.PlainDateTime, offset: string): number {
   return Temporal.Instant.from(`${wall.toString()}${offset.toUpperCase()}`).epochMilliseconds;
-}
-
-/** Formats an instant as clocks show it that many minutes east of Greenwich. */
-function spoken(ms: number, offset: number): string {
-  const wall = Temporal.Instant.fromEpochMilliseconds(ms + offset * MINUTE_MS).toZonedDateTimeISO("UTC");
-  return wall.toPlainDateTime().toString({ smallestUnit: "minute" }) + offsetText(offset);
-}
-
-/** Formats an offset: `-05:00`. */
-function offsetText(offset: number): string {
-  const [hours, minutes] = [Math.floor(Math.abs(offset) / 60), Math.abs(offset) % 60];
-  return `${offset < 0 ? "-" : "+"}${String(hours).padStart(2, "0")}:${String(minutes).padStart(2, "0")}`;
 }
 
 /** A time of day, or a date alone, which is its midnight; an offset, and a zone in brackets, may follow. */

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { librariesOf } from "../packaging/libraries.ts";
-import { SCOPE, workspacesOf } from "../packaging/parts.ts";
+import { librariesOf, SCOPE, workspacesOf } from "../packaging/parts.ts";
 import type { Product } from "./layers.ts";
 
 type Versions = Record<string, string>;
@@ -46,9 +45,10 @@ export function pruneManifests(root: string, { application }: Product): string {
     manifest.config.application = basename(application);
     manifest.workspaces = manifest.workspaces.filter((pattern) => exists(pattern.replace(/\/\*$/, "")));
     manifest.files = manifest.files.filter((path) => !path.endsWith("/README.md") || exists(path));
+    // `apps/partitions` is compiled with the demo application, which may start it.
+    const started = new RegExp(`(${former}|apps/partitions)(?= |/dist)`, "g");
     const scripts = Object.entries(manifest.scripts).map(([name, line]) => {
-      // `apps/partitions` is compiled with the demo application, which may start it.
-      return [name, line.replaceAll(former, application).replaceAll("apps/partitions", application)] as const;
+      return [name, line.replaceAll(started, application)] as const;
     });
     const isRunnable = (line: string): boolean =>
       [...line.matchAll(/(?<= )(?:apps\/[\w-]+|loadtest)\b/g)].every(([folder]) => exists(folder));

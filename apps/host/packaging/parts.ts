@@ -22,12 +22,15 @@ export interface Part {
   readonly folder: string;
   /** External packages that it needs, with their versions. */
   readonly libraries: Readonly<Record<string, string>>;
+  /** Its peer dependencies: large libraries, such as Stripe's, that a project without this part may omit. */
+  readonly peers: Readonly<Record<string, string>>;
 }
 
 interface Manifest {
   readonly name: string;
   readonly workspaces?: readonly string[];
   readonly dependencies?: Readonly<Record<string, string>>;
+  readonly peerDependencies?: Readonly<Record<string, string>>;
 }
 
 /** @param root of the clone, or of the files of a commit */
@@ -35,11 +38,11 @@ export function partsOf(root: string): Part[] {
   const parts = workspacesOf(root)
     .filter((folder) => !OF_CLONE_ONLY.test(relative(root, folder).replaceAll(sep, "/")))
     .map((folder): Part => {
-      const { name, dependencies = {} } = manifestOf(folder);
+      const { name, dependencies = {}, peerDependencies: peers = {} } = manifestOf(folder);
       const libraries = Object.entries(dependencies).filter(([each]) => !each.startsWith(SCOPE));
-      return { name: name.slice(SCOPE.length), folder, libraries: Object.fromEntries(libraries) };
+      return { name: name.slice(SCOPE.length), folder, libraries: Object.fromEntries(libraries), peers };
     });
-  const partitions = { name: "partitions", folder: join(root, PARTITIONS), libraries: {} };
+  const partitions = { name: "partitions", folder: join(root, PARTITIONS), libraries: {}, peers: {} };
   return existsSync(partitions.folder) ? [...parts, partitions] : parts;
 }
 
@@ -63,4 +66,19 @@ export function workspacesOf(root: string): string[] {
 
 function manifestOf(folder: string): Manifest {
   return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Manifest;
+}
+
+/** Lists the libraries of all parts, as the package's own `package.json` must have them. */
+export function librariesOf(root: string): {
+  readonly dependencies: Part["libraries"];
+  readonly peerDependencies: Part["peers"];
+} {
+  const parts = partsOf(root);
+  const joined = (kind: "libraries" | "peers"): Part["libraries"] =>
+    Object.fromEntries(
+      parts
+        .flatMap((part) => Object.entries(part[kind]))
+        .toSorted(([one], [other]) => (one < other ? -1 : 1)),
+    );
+  return { dependencies: joined("libraries"), peerDependencies: joined("peers") };
 }

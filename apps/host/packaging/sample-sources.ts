@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Sample, samples } from "../create/samples.ts";
 import { type TemplateFile, templateFiles } from "../create/template.ts";
-import { librariesOf } from "./libraries.ts";
 import { partsOf } from "./parts.ts";
 
 /** A sample of `npx lockstep create`: an application, with a project's files around it. */
@@ -25,12 +24,11 @@ export function sampleSources(root: string): SampleSource[] {
     ...project, // A sample may replace the README.
     ...templateFiles(folder).filter(({ path }) => !/^(package|tsconfig)\.json$/.test(path)),
   ];
-  const { peerDependencies } = librariesOf(root);
-  const starters = partsOf(root).flatMap(({ name, folder, libraries }): SampleSource[] => {
+  const starters = partsOf(root).flatMap(({ name, folder, peers }): SampleSource[] => {
     if (name === "partitions") return []; // It is no package.
     const { starter } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as StarterManifest;
     if (starter === undefined) return [];
-    const needsPeers = Object.keys(libraries).some((library) => library in peerDependencies);
+    const needsPeers = Object.keys(peers).length > 0;
     const sample = { example: "starter", doc: starter.doc, needsPeers };
     return [{ like: starter.like, files: filesOf(join(folder, "starter")), starter: sample }];
   });

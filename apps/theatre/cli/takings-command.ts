@@ -7,6 +7,7 @@ import {
   writeAmount,
 } from "../client/index.ts";
 import { csvTable } from "@lockstep/gateway/http/csv";
+import { TimeZone } from "@lockstep/host/time-zone";
 import type { Command } from "commander";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { momentOf } from "@lockstep/cli/input/moment-option";
@@ -81,6 +82,7 @@ async function rowOf(
     ]);
     const asset = assets.find(({ assetId }) => assetId === terms.assetId)!;
     const { timeZone } = await client.query("ticketing.chart", { chartId: terms.chartId });
+    const zone = TimeZone.namedOrLocal(timeZone);
     const amounts = Object.entries(AMOUNTS).map(([column, field]) => [
       column,
       writeAmount(asset, report[field]),
@@ -88,8 +90,8 @@ async function rowOf(
     const row = {
       id: showId,
       show: name,
-      begins: startsAt === undefined ? "" : hallTime(startsAt, timeZone),
-      [OFFSET]: startsAt === undefined ? "" : offsetAt(startsAt, timeZone),
+      begins: startsAt === undefined ? "" : zone.textAt(startsAt / 1_000),
+      [OFFSET]: startsAt === undefined ? "" : `UTC${zone.offsetTextAt(startsAt / 1_000)}`,
       tickets: report.sales.reduce((sum, { ticketCount }) => sum + ticketCount, 0),
       ...(Object.fromEntries(amounts) as Record<string, string>),
       currency: asset.code,
@@ -101,17 +103,4 @@ async function rowOf(
     if (error instanceof LockstepError && error.code === "FORBIDDEN") return [];
     throw error;
   }
-}
-
-/** Formats the beginning of a show by the clock of its hall, or of this machine if the hall has no time zone. */
-function hallTime(timeUs: number, timeZone: string | undefined): string {
-  const parts = { dateStyle: "short", timeStyle: "short" } as const; // Swedish dates are 2027-03-01 19:30.
-  return new Intl.DateTimeFormat("sv-SE", timeZone ? { ...parts, timeZone } : parts).format(timeUs / 1_000);
-}
-
-/** Formats the zone of `hallTime`: `UTC+02:00`. */
-function offsetAt(timeUs: number, timeZone: string | undefined): string {
-  const format = new Intl.DateTimeFormat("en", { timeZoneName: "longOffset", ...(timeZone && { timeZone }) });
-  const name = format.formatToParts(timeUs / 1_000).find(({ type }) => type === "timeZoneName")!;
-  return name.value.replace("GMT", "UTC");
 }

@@ -61,11 +61,7 @@ function zoneComponent(name: string, entries: readonly CalendarEntry[]): string 
   const zone = TimeZone.named(name);
   const entry = entries.find(({ timeZone }) => timeZone === name);
   if (zone === undefined || entry === undefined) return null;
-  const minutes = zone.offsetAt(entry.startsAt / 1_000);
-  const digits = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60].map((one) =>
-    String(one).padStart(2, "0"),
-  );
-  const offset = `${minutes < 0 ? "-" : "+"}${digits.join("")}`;
+  const offset = zone.offsetTextAt(entry.startsAt / 1_000).replace(":", "");
   return [
     "BEGIN:VTIMEZONE",
     `TZID:${name}`,

@@ -1,3 +1,5 @@
+import { TimeZone } from "@lockstep/host/time-zone";
+import Negotiator from "negotiator";
 import { en as mailTexts } from "../emails/texts/en.ts";
 import { en as afterSaleTexts } from "./after-sale/texts/en.ts";
 import { en } from "./languages/en.ts";
@@ -6,6 +8,9 @@ type EnglishTexts = typeof en & typeof afterSaleTexts & typeof mailTexts;
 export type Texts = { readonly [Key in keyof EnglishTexts]: string };
 
 const ENGLISH: Texts = { ...en, ...afterSaleTexts, ...mailTexts };
+
+/** Order of Unicode CLDR. */
+const PLURAL_CATEGORIES = ["zero", "one", "two", "few", "many", "other"] as const;
 
 /** Asset of prices: a currency by its ISO code, or any other name. */
 interface Currency {
@@ -20,6 +25,7 @@ export class Language {
   readonly name: string;
   readonly #texts: Partial<Texts>;
   readonly #forms: Intl.PluralRules;
+  readonly #categories: readonly string[];
 
   /** @param texts a missing text appears in English */
   constructor(code: string, texts: Partial<Texts>) {
@@ -27,13 +33,21 @@ export class Language {
     this.name = texts.language ?? code;
     this.#texts = texts;
     this.#forms = new Intl.PluralRules(code);
+    const { pluralCategories } = this.#forms.resolvedOptions();
+    this.#categories = PLURAL_CATEGORIES.filter((category) => pluralCategories.includes(category));
   }
 
   /** Returns a text with its values: `{count}` stands for the value `count`, which also chooses between forms. */
   say(key: keyof Texts, values: Readonly<Record<string, string | number>> = {}): string {
-    const [one = "", several = one] = (this.#texts[key] ?? ENGLISH[key]).split(" | ");
-    const form = this.#forms.select(Number(values["count"] ?? 1)) === "one" ? one : several;
+    const forms = (this.#texts[key] ?? ENGLISH[key]).split(" | ");
+    const form = this.#formFor(Number(values["count"] ?? 1), forms);
     return form.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(values[name] ?? ""));
+  }
+
+  /** Two forms are singular and plural; more follow the plural categories of the language, and the last serves the rest. */
+  #formFor(count: number, forms: readonly string[]): string {
+    const categories = forms.length > 2 ? this.#categories : ["one"];
+    return forms[categories.indexOf(this.#forms.select(count))] ?? forms.at(-1)!;
   }
 
   /** @param minorUnits amount in the smallest unit, such as cents */
@@ -46,7 +60,7 @@ export class Language {
 
   /** Such as `Tuesday, 2 March 2027 at 19:30`. */
   moment(timeUs: number, timeZone: string): string {
-    return this.#date({ dateStyle: "full", timeStyle: "short", timeZone }, timeUs);
+    return this.#date({ dateStyle: "full", timeStyle: "short" }, timeUs, timeZone);
   }
 
   /** Such as `7%`. @param ppm millionths */
@@ -58,23 +72,24 @@ export class Language {
 
   /** Such as `2 March 2027`. */
   day(timeUs: number, timeZone: string): string {
-    return this.#date({ dateStyle: "long", timeZone }, timeUs);
+    return this.#date({ dateStyle: "long" }, timeUs, timeZone);
   }
 
   /** Such as `19:30`. */
   time(timeUs: number, timeZone: string): string {
-    return this.#date({ timeStyle: "short", timeZone }, timeUs);
+    return this.#date({ timeStyle: "short" }, timeUs, timeZone);
   }
 
   /** Such as `March 2027`. */
   month(timeUs: number, timeZone: string): string {
-    return this.#date({ month: "long", year: "numeric", timeZone }, timeUs);
+    return this.#date({ month: "long", year: "numeric" }, timeUs, timeZone);
   }
 
-  #date(options: Intl.DateTimeFormatOptions, timeUs: number): string {
+  #date(options: Intl.DateTimeFormatOptions, timeUs: number, timeZone: string): string {
     // Most theatres that set English without a region are in Europe.
     const locale = this.code === "en" ? "en-GB" : this.code;
-    return new Intl.DateTimeFormat(locale, options).format(timeUs / 1_000);
+    const wallMs = TimeZone.namedOrLocal(timeZone).wallMs(timeUs / 1_000);
+    return new Intl.DateTimeFormat(locale, { ...options, timeZone: "UTC" }).format(wallMs);
   }
 }
 
@@ -88,11 +103,7 @@ export function chooseLanguage(
   languages: ReadonlyMap<string, Language>,
   accepted: string,
 ): Language | undefined {
-  const wishes = accepted.split(",").map((wish) => {
-    const [code = "", weight = "1"] = wish.trim().split(/;\s*q=/);
-    return { code, weight: Number(weight) };
-  });
-  for (const { code } of wishes.toSorted((one, other) => other.weight - one.weight)) {
+  for (const code of new Negotiator({ headers: { "accept-language": accepted } }).languages()) {
     const found = languages.get(code) ?? languages.get(code.split("-")[0]!);
     if (found !== undefined) return found;
   }

@@ -8,16 +8,17 @@ interface TimeRange {
 
 /** Clock of the house, by which its days and months begin. */
 export class HouseClock {
-  readonly #clock: WallClock;
+  readonly #timeZone: string;
+  readonly #clock: WallClock = { offsetUs: (timeUs) => this.#zone.offsetAt(timeUs / 1_000) * 60_000_000 };
 
   /** @param timeZone such as `Europe/Berlin` */
   constructor(timeZone: string) {
-    let zone: TimeZone | undefined;
-    const offsetUs = (timeUs: number): number => {
-      zone ??= TimeZone.named(timeZone); // At the first use, so that a node starts without the rules of all zones.
-      return (zone?.offsetAt(timeUs / 1_000) ?? 0) * 60_000_000;
-    };
-    this.#clock = { offsetUs };
+    this.#timeZone = timeZone;
+  }
+
+  /** Loads the rules at the first use, so that a node starts without them. */
+  get #zone(): TimeZone {
+    return TimeZone.namedOrLocal(this.#timeZone);
   }
 
   /** @param month such as `2027-03` */
@@ -36,9 +37,6 @@ export class HouseClock {
 
   /** Day and time for tables: `2027-03-02 19:30`. */
   text(timeUs: number): string {
-    return new Date((timeUs + this.#clock.offsetUs(timeUs)) / 1_000)
-      .toISOString()
-      .slice(0, 16)
-      .replace("T", " ");
+    return this.#zone.textAt(timeUs / 1_000);
   }
 }

@@ -5,7 +5,8 @@ import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { expect, test } from "vitest";
 import { type House, readHouse } from "../site/house.ts";
 import { html } from "@lockstep/host/pages/html";
-import type { Language } from "../site/language.ts";
+import { TimeZone } from "@lockstep/host/time-zone";
+import { chooseLanguage, type Language } from "../site/language.ts";
 import { type Letterhead, ticketDocument } from "../documents/ticket-document.ts";
 
 /** Reads a house whose folder has these files. */
@@ -98,6 +99,45 @@ test("amounts and numbers of people are written as in each language", () => {
     "2 Plätze frei",
   ]);
   expect(languageIn(house, "fr").say("freePlaces", { count: 0 })).toBe("0 place libre");
+});
+
+test("a language with more plural forms than two has them all", () => {
+  const house = houseOf({
+    "languages/pl.json": '{"pickedSeats": "{count} miejsce | {count} miejsca | {count} miejsc"}',
+  });
+  expect([1, 3, 5, 22].map((count) => languageIn(house, "pl").say("pickedSeats", { count }))).toEqual([
+    "1 miejsce",
+    "3 miejsca",
+    "5 miejsc",
+    "22 miejsca",
+  ]);
+});
+
+test.each([
+  ["de-AT,en;q=0.5", "de"],
+  ["en;q=0.5, fr ; q=0.8", "fr"],
+  ["de;q=0,es;q=0.1", "es"],
+  ["*", undefined],
+  ["", undefined],
+])("a browser that accepts %j gets the language %s", (accepted, code) => {
+  expect(chooseLanguage(houseOf({}).languages, accepted)?.code).toBe(code);
+});
+
+test("times on the site follow the packaged time-zone rules, not those of Node.js", () => {
+  const english = languageIn(houseOf({}), "en");
+  const summerMs = Date.UTC(2031, 6, 1, 17, 30);
+  for (const name of [
+    "Europe/Berlin",
+    "America/Vancouver",
+    "America/Asuncion",
+    "Asia/Almaty",
+    "Africa/Casablanca",
+  ]) {
+    for (const ms of [summerMs, summerMs + 182 * 86_400_000]) {
+      expect(english.time(ms * 1_000, name)).toBe(TimeZone.named(name)!.textAt(ms).slice(11));
+    }
+  }
+  expect(english.time(summerMs * 1_000, "Europe/Berlin")).toBe("19:30");
 });
 
 test("text in a page stays text", () => {

@@ -1,6 +1,6 @@
 /**
  * Texts of the theatre's site in English. Other languages have the same keys. A text with ` | ` has a form for one and a
- * form for several, chosen by `{count}`.
+ * form for several, chosen by `{count}`; a language such as Polish may give one for each of its plural categories.
  */
 export const en = {
   language: "English",

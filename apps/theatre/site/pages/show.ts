@@ -295,8 +295,6 @@ function eventOf({ house, origin }: Visit, evening: Evening): object {
 
 /** Writes a time in the clock of a place, with its distance from Greenwich: `2027-03-02T19:30:00+01:00`. */
 function isoOf(timeUs: number, timeZone: string): string {
-  const minutes = TimeZone.named(timeZone)!.offsetAt(timeUs / 1_000);
-  const local = new Date(timeUs / 1_000 + minutes * 60_000).toISOString().slice(0, 19);
-  const [hours, rest] = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60];
-  return `${local}${minutes < 0 ? "-" : "+"}${String(hours).padStart(2, "0")}:${String(rest).padStart(2, "0")}`;
+  const zone = TimeZone.namedOrLocal(timeZone);
+  return new Date(zone.wallMs(timeUs / 1_000)).toISOString().slice(0, 19) + zone.offsetTextAt(timeUs / 1_000);
 }
