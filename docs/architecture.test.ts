@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { layerOf } from "../apps/host/fork/layers.ts";
 import { violations } from "./architecture-rules.ts";
 import { cyclesOf, layerViolation, readDependencies } from "./import-graph.ts";
 
@@ -131,13 +132,16 @@ test("allowed code has no violations", () => {
 test("the way of a command passes at most 18 files, which have the functions that the manual names", () => {
   const manual = readFileSync("docs/architecture.md", "utf8");
   const rows = [...manual.matchAll(/^\| \d? ?\| `(\S+\.ts)` \| (.*) \|$/gm)];
-  const missing = rows.flatMap(([, file, there]) => {
-    const source = readFileSync(file!, "utf8");
-    const names = [...there!.matchAll(/`(\w+)`/g)].map(([, name]) => name);
-    return names
-      .filter((name) => !new RegExp(`\\b${name}\\(`).test(source))
-      .map((name) => `${file}: ${name}`);
-  });
+  const isKept = (file: string): boolean => layerOf(file)?.folders.some(existsSync) ?? true;
+  const missing = rows
+    .filter(([, file]) => isKept(file))
+    .flatMap(([, file, there]) => {
+      const source = readFileSync(file!, "utf8");
+      const names = [...there!.matchAll(/`(\w+)`/g)].map(([, name]) => name);
+      return names
+        .filter((name) => !new RegExp(`\\b${name}\\(`).test(source))
+        .map((name) => `${file}: ${name}`);
+    });
   expect(missing).toEqual([]);
   expect(rows.length).toBeGreaterThan(10);
   expect(rows.length).toBeLessThanOrEqual(18);

@@ -16,7 +16,7 @@ import type { CommandGroup, Feature } from "./feature.ts";
 import type { Unit } from "./forms/units.ts";
 import type { NodeOption } from "./options/node-option.ts";
 import type { NodeOptions } from "./options/options.ts";
-import type { Mailer } from "./sign-in/mail-routes.ts";
+import type { Mailer } from "./sign-in/email-routes.ts";
 import { isOfPackage } from "./versions/package-contracts.ts";
 import { TimeZone } from "./time-zone.ts";
 

@@ -12,7 +12,7 @@ import { openSecretBox } from "./files/key-file.ts";
 import { refuseWhileMisconfigured } from "./misconfigured-node.ts";
 import type { NodeOptions } from "./options/options.ts";
 import { ownFirst } from "./versions/package-contracts.ts";
-import type { Mailer } from "./sign-in/mail-routes.ts";
+import type { Mailer } from "./sign-in/email-routes.ts";
 import { providerOf } from "./sign-in/provider-options.ts";
 import { signInPlugin } from "./sign-in/sign-in-plugin.ts";
 import { pastRoutes } from "./time-machine/past-routes.ts";
@@ -26,7 +26,7 @@ declare module "fastify" {
     secretFor: (purpose: string) => Uint8Array;
     /** Options of this node's start. */
     nodeOptions: NodeOptions;
-    /** Sends mails; undefined for an application without a mailer. */
+    /** Sends emails; undefined for an application without a mailer. */
     mailer: Mailer | undefined;
   }
 }

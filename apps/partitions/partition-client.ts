@@ -9,7 +9,7 @@ import {
   Outcome,
   type QueryOptions,
 } from "@lockstep/domain/contract/cluster-port";
-import { askVouched, type VouchedAnswer } from "@lockstep/host/history/vouched-queries";
+import { forwardQuery, type ForwardedAnswer } from "@lockstep/host/history/forwarded-queries";
 import type { LinkOption } from "@lockstep/host/options/links";
 import { application } from "./application.ts";
 
@@ -59,11 +59,11 @@ export class PartitionClient extends ClusterClient {
     caller: Caller,
     message: Uint8Array,
     options: QueryOptions,
-  ): Promise<VouchedAnswer | undefined> {
-    let behind: VouchedAnswer | undefined;
+  ): Promise<ForwardedAnswer | undefined> {
+    let behind: ForwardedAnswer | undefined;
     if (this.#gatewayUrls.length === 0) await this.#findGateways();
     for (const url of this.#gatewayUrls) {
-      const answer = await askVouched(url, this.#secret, caller, message, options).catch(() => undefined);
+      const answer = await forwardQuery(url, this.#secret, caller, message, options).catch(() => undefined);
       if (answer?.outcome === Outcome.Replied) return answer;
       if (answer?.outcome === Outcome.HistoryBehind) behind ??= answer;
       this.#gatewayUrls = [...this.#gatewayUrls.filter((other) => other !== url), url];

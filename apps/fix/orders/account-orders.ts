@@ -13,9 +13,9 @@ import { OrderLists } from "./order-lists.ts";
 import { OrderReports } from "./order-reports.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import { placeQuote } from "./quote-entry.ts";
-import type { TradingDesk } from "./trading-desk.ts";
-import { WORKED_PREFIX, WorkedOrders } from "./worked-orders.ts";
-import { PART_TERMS } from "./worked-terms.ts";
+import type { AccountSession } from "./account-session.ts";
+import { ALGO_PREFIX, AlgoOrders } from "./algo-orders.ts";
+import { CHILD_TERMS } from "./algo-terms.ts";
 
 export interface AccountOrdersOptions {
   readonly client: LockstepClient;
@@ -34,57 +34,58 @@ export interface AccountOrdersOptions {
 export class AccountOrders {
   /** Handlers by message type. */
   readonly handlers: Readonly<Record<string, Handler>>;
-  readonly #desk: TradingDesk;
+  readonly #account: AccountSession;
   readonly #events: AccountEvents;
-  readonly #worked: WorkedOrders;
+  readonly #algos: AlgoOrders;
 
   constructor({ events, markets, onFailed, place, ...shared }: AccountOrdersOptions) {
     const { client, accountId, outbox, nowMs } = shared;
     const ids = new ClientIds(client, accountId, place);
     const parts = { ...shared, ids, lists: new OrderLists(outbox, nowMs), pending: new PendingRequests() };
-    const desk = { ...parts, reports: new OrderReports({ ...parts, events, markets }) };
-    const worked = new WorkedOrders(desk, onFailed);
-    this.#desk = desk;
+    const account = { ...parts, reports: new OrderReports({ ...parts, events, markets }) };
+    const algos = new AlgoOrders(account, onFailed);
+    this.#account = account;
     this.#events = events;
-    this.#worked = worked;
+    this.#algos = algos;
     const change: Handler = (request, known) =>
-      worked.isMeant(request.message, Tag.OrigClOrdID)
-        ? worked.change(request)
-        : changeOrder(desk, request, known);
+      algos.isMeant(request.message, Tag.OrigClOrdID)
+        ? algos.change(request)
+        : changeOrder(account, request, known);
     this.handlers = {
       D: (request, known) =>
-        hasParts(request.message) ? worked.place(request, known) : placeOrder(desk, request, known),
+        isAlgoOrder(request.message) ? algos.place(request, known) : placeOrder(account, request, known),
       F: change,
       G: change,
       H: (request) =>
-        worked.isMeant(request.message, Tag.ClOrdID) ? worked.tellState(request) : tellState(desk, request),
-      q: (request, known) => cancelAll(desk, request, known),
-      S: (request, known) => placeQuote(desk, request, known),
-      ...new ListEntry(desk).handlers,
+        algos.isMeant(request.message, Tag.ClOrdID) ? algos.tellState(request) : tellState(account, request),
+      q: (request, known) => cancelAll(account, request, known),
+      S: (request, known) => placeQuote(account, request, known),
+      ...new ListEntry(account).handlers,
     };
   }
 
   /** Takes an order's report that another gateway has recorded. */
   restore(report: FixMessage, isOpen: boolean, market: Market | undefined): void {
-    if (!report.get(Tag.OrderID)!.startsWith(WORKED_PREFIX)) {
-      this.#desk.reports.restore(report, isOpen, market);
-    } else if (market !== undefined) this.#worked.restore(report, isOpen, market);
+    if (!report.get(Tag.OrderID)!.startsWith(ALGO_PREFIX)) {
+      this.#account.reports.restore(report, isOpen, market);
+    } else if (market !== undefined) this.#algos.restore(report, isOpen, market);
   }
 
   /** Begins to report. */
   start(): void {
-    this.#desk.reports.start();
-    this.#worked.follow();
+    this.#account.reports.start();
+    this.#algos.follow();
   }
 
   /** Ends requests whose events are overdue. Call it at least once a second. */
   tick(): void {
-    this.#desk.pending.sweep(performance.now(), this.#events.lastEventMs);
+    this.#account.pending.sweep(performance.now(), this.#events.lastEventMs);
   }
 
   close(): void {
-    for (const part of [this.#events, this.#desk.ids, this.#worked]) part.close();
+    for (const part of [this.#events, this.#account.ids, this.#algos]) part.close();
   }
 }
 
-const hasParts = ({ fields }: FixMessage): boolean => fields.some((field) => PART_TERMS.includes(field[0]));
+const isAlgoOrder = ({ fields }: FixMessage): boolean =>
+  fields.some((field) => CHILD_TERMS.includes(field[0]));

@@ -3,7 +3,7 @@ import type { FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";
 import { unlessUnanswered } from "./refusals.ts";
-import { WORKED_PREFIX } from "./worked-orders.ts";
+import { ALGO_PREFIX } from "./algo-orders.ts";
 
 /** Report of an order from an earlier connection of the session. */
 export interface KeptOrderReport {
@@ -27,7 +27,7 @@ export async function marketsOfReports(
   for (const [orderId, { report, isOpen }] of lastReports) {
     const candidates = await directory.withSymbol(report.get(Tag.Symbol));
     if (candidates.length <= 1) markets.set(orderId, candidates[0]);
-    else if (isOpen || report.get(Tag.ListID) !== undefined || orderId.startsWith(WORKED_PREFIX)) {
+    else if (isOpen || report.get(Tag.ListID) !== undefined || orderId.startsWith(ALGO_PREFIX)) {
       const marketId = await marketIdOf(client, Number(report.get(Tag.Account)), orderId);
       markets.set(
         orderId,
@@ -43,9 +43,9 @@ async function marketIdOf(
   accountId: number,
   orderId: string,
 ): Promise<number | undefined> {
-  if (!orderId.startsWith(WORKED_PREFIX)) {
+  if (!orderId.startsWith(ALGO_PREFIX)) {
     return (await client.query("exchange.order", { accountId, orderId }).catch(unlessUnanswered))?.marketId;
   }
   const { orders } = await client.query("exchange.worked-orders", { accountId });
-  return orders.find(({ workedOrderId }) => WORKED_PREFIX + workedOrderId === orderId)?.marketId;
+  return orders.find(({ workedOrderId }) => ALGO_PREFIX + workedOrderId === orderId)?.marketId;
 }

@@ -13,7 +13,7 @@ import {
   UNSUPPORTED,
 } from "./order-terms.ts";
 import { refusalOf } from "./refusals.ts";
-import type { TradingDesk } from "./trading-desk.ts";
+import type { AccountSession } from "./account-session.ts";
 
 const ONE_CANCELS_THE_OTHER = "1";
 const UNKNOWN_ID = "1";
@@ -22,10 +22,10 @@ const UNKNOWN_ID = "1";
 export class ListEntry {
   /** Handlers by message type. */
   readonly handlers: Readonly<Record<string, Handler>>;
-  readonly #desk: TradingDesk;
+  readonly #account: AccountSession;
 
-  constructor(desk: TradingDesk) {
-    this.#desk = desk;
+  constructor(account: AccountSession) {
+    this.#account = account;
     this.handlers = {
       E: (request, markets) => this.#place(request, markets),
       K: (request) => this.#cancel(request),
@@ -35,7 +35,7 @@ export class ListEntry {
 
   /** Places a list. The first reports of all its orders answer the request. */
   async #place(request: Request, markets: Markets): Promise<void> {
-    const { ids, lists, nowMs, outbox, pending } = this.#desk;
+    const { ids, lists, nowMs, outbox, pending } = this.#account;
     const { message } = request;
     const listId = message.get(Tag.ListID)!;
     const orders = ordersIn(message);
@@ -80,7 +80,7 @@ export class ListEntry {
 
   /** @throws OrderRefusal */
   #check(message: FixMessage, orders: readonly Fields[]): void {
-    const { accountId, ids, lists, nowMs } = this.#desk;
+    const { accountId, ids, lists, nowMs } = this.#account;
     checkAge(message, nowMs());
     if (Number(message.get(Tag.TotNoOrders)) !== orders.length) {
       throw new OrderRefusal(UNSUPPORTED, "a list is one message: TotNoOrders is the number of its orders");
@@ -110,7 +110,7 @@ export class ListEntry {
 
   /** Places all orders of a list. @param onTaken called for each order that the exchange has taken */
   async #send(message: FixMessage, orders: readonly Terms[], onTaken: (nth: number) => void): Promise<void> {
-    const { client, accountId, session } = this.#desk;
+    const { client, accountId, session } = this.#account;
     const idempotencyKey = keyOf(session, message);
     const isAlternative = message.get(Tag.ContingencyType) === ONE_CANCELS_THE_OTHER;
     if (orders.length === 3) {
@@ -140,7 +140,7 @@ export class ListEntry {
   }
 
   async #cancel(request: Request): Promise<void> {
-    const { lists } = this.#desk;
+    const { lists } = this.#account;
     const listId = request.message.get(Tag.ListID)!;
     await request.turn(); // The list may still be under way.
     const open = lists.isKnown(listId) ? lists.openOrders(listId) : [];
@@ -150,12 +150,12 @@ export class ListEntry {
 
   /** Cancels an order, unless it is closed: the end of one order may have ended the others. */
   async #cancelOrder(order: OrderReference): Promise<void> {
-    const { client, accountId } = this.#desk;
+    const { client, accountId } = this.#account;
     await client.command("exchange.cancel-order", { accountId, ...order }).catch(refusalOf);
   }
 
   #tellState(message: FixMessage): void {
-    const { lists, outbox } = this.#desk;
+    const { lists, outbox } = this.#account;
     const listId = message.get(Tag.ListID)!;
     if (lists.isKnown(listId)) return lists.tell(listId);
     outbox.send(

@@ -14,18 +14,22 @@ import {
 } from "./order-terms.ts";
 import { refusalOf, unlessUnanswered } from "./refusals.ts";
 import { type ReportedOrder, STATUS } from "./reported-order.ts";
-import type { TradingDesk } from "./trading-desk.ts";
+import type { AccountSession } from "./account-session.ts";
 
 /** Carries out an OrderCancelRequest or OrderCancelReplaceRequest. The report of its event answers it. */
-export async function changeOrder(desk: TradingDesk, request: Request, markets: Markets): Promise<void> {
-  const { accountId, ids, pending, reports } = desk;
+export async function changeOrder(
+  account: AccountSession,
+  request: Request,
+  markets: Markets,
+): Promise<void> {
+  const { accountId, ids, pending, reports } = account;
   const { message } = request;
   const [clientId, originalId] = [message.get(Tag.ClOrdID)!, message.get(Tag.OrigClOrdID)!];
   if (message.is(Tag.PossDupFlag) && ids.orderIdOf(clientId) !== undefined) return request.answer();
   let order: OrderReference | undefined;
   let isPending = false;
   try {
-    order = referenceOf(desk, message, originalId);
+    order = referenceOf(account, message, originalId);
     if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is a request ${clientId} already`);
     checkAccount(message, accountId);
     const market = markets.market(message.get(Tag.Symbol)!);
@@ -37,7 +41,7 @@ export async function changeOrder(desk: TradingDesk, request: Request, markets: 
       if (open !== undefined) checkUnchanged(message, open);
       changes = readChanges(message, market);
     }
-    const sending = send(desk, message, order, changes);
+    const sending = send(account, message, order, changes);
     const isDone = sending.then(
       () => true,
       () => false,
@@ -59,18 +63,18 @@ export async function changeOrder(desk: TradingDesk, request: Request, markets: 
     request.answer(() => {
       const known = closed ?? reports.open(order?.orderId ?? ids.orderIdOf(originalId));
       const state = known && { orderId: known.orderId, status: STATUS[known.status] };
-      refuseChange(desk, message, refusal, isClosed, state);
+      refuseChange(account, message, refusal, isClosed, state);
     });
   }
 }
 
 async function send(
-  desk: TradingDesk,
+  account: AccountSession,
   message: FixMessage,
   order: OrderReference,
   changes: Changes | undefined,
 ): Promise<void> {
-  const { client, accountId, session } = desk;
+  const { client, accountId, session } = account;
   const key = { idempotencyKey: keyOf(session, message) };
   const command = (named: OrderReference): Promise<unknown> =>
     changes === undefined

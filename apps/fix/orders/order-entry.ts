@@ -13,23 +13,23 @@ import {
   UNSUPPORTED,
 } from "./order-terms.ts";
 import { refusalOf, unlessUnanswered } from "./refusals.ts";
-import type { TradingDesk } from "./trading-desk.ts";
+import type { AccountSession } from "./account-session.ts";
 
 const UNKNOWN_SYMBOL = 1;
 
 /** Carries out a NewOrderSingle. The report of the order's first event answers it. */
-export async function placeOrder(desk: TradingDesk, request: Request, markets: Markets): Promise<void> {
-  const { client, accountId, ids, nowMs, pending, reports, session } = desk;
+export async function placeOrder(account: AccountSession, request: Request, markets: Markets): Promise<void> {
+  const { client, accountId, ids, nowMs, pending, reports, session } = account;
   const { message } = request;
   const clientId = message.get(Tag.ClOrdID)!;
   const isRepeated = message.is(Tag.PossDupFlag);
   if (isRepeated && ids.orderIdOf(clientId) !== undefined) return request.answer(); // Another gateway has reported it.
-  if (message.is(Tag.PossResend) && ids.isKnown(clientId)) return tellState(desk, request);
+  if (message.is(Tag.PossResend) && ids.isKnown(clientId)) return tellState(account, request);
   let isPending = false;
   try {
     if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is an order ${clientId} already`);
     if (isStale(message, nowMs())) {
-      const placed = await reports.present(referenceOf(desk, message, clientId)).catch(unlessUnanswered);
+      const placed = await reports.present(referenceOf(account, message, clientId)).catch(unlessUnanswered);
       if (placed !== undefined) return request.answer(); // Its events are reported.
     }
     checkAge(message, nowMs());
@@ -39,7 +39,7 @@ export async function placeOrder(desk: TradingDesk, request: Request, markets: M
     const onEnd = (isReported: boolean): void => {
       // The exchange repeats its first answer for an order that it has, and publishes no event.
       if (isReported || isRepeated) request.answer();
-      else tellState(desk, request).catch(() => request.answer());
+      else tellState(account, request).catch(() => request.answer());
     };
     pending.add({ clientId, terms, onEnd });
     isPending = true;
@@ -52,19 +52,19 @@ export async function placeOrder(desk: TradingDesk, request: Request, markets: M
   } catch (error) {
     const refusal = refusalOf(error);
     if (isPending) pending.remove(clientId);
-    refuse(desk, request, refusal);
+    refuse(account, request, refusal);
   }
 }
 
 /** Answers an OrderStatusRequest with the state that the requests before it have left. */
-export async function tellState(desk: TradingDesk, request: Request): Promise<void> {
-  const { accountId, reports } = desk;
+export async function tellState(account: AccountSession, request: Request): Promise<void> {
+  const { accountId, reports } = account;
   const { message } = request;
   const clientId = message.get(Tag.ClOrdID)!;
   await request.turn();
   try {
     checkAccount(message, accountId);
-    const reference = referenceOf(desk, message, clientId);
+    const reference = referenceOf(account, message, clientId);
     const order = reports.open(reference.orderId) ?? (await reports.present(reference, clientId));
     if (order === undefined) throw new OrderRefusal(UNKNOWN_SYMBOL, "the order's market was delisted");
     request.answer(() =>
@@ -74,13 +74,13 @@ export async function tellState(desk: TradingDesk, request: Request): Promise<vo
       ),
     );
   } catch (error) {
-    refuse(desk, request, refusalOf(error), "I");
+    refuse(account, request, refusalOf(error), "I");
   }
 }
 
 /** Carries out an OrderMassCancelRequest. Each order gets a report of its own, too. */
-export async function cancelAll(desk: TradingDesk, request: Request, markets: Markets): Promise<void> {
-  const { client, accountId, outbox, nowMs, session } = desk;
+export async function cancelAll(account: AccountSession, request: Request, markets: Markets): Promise<void> {
+  const { client, accountId, outbox, nowMs, session } = account;
   const { message } = request;
   const type = message.get(Tag.MassCancelRequestType)!;
   const symbol = message.get(Tag.Symbol);
@@ -112,7 +112,7 @@ export async function cancelAll(desk: TradingDesk, request: Request, markets: Ma
 
 /** Names the order that a client means, also by the id of a replacement that is under way. @throws OrderRefusal */
 export function referenceOf(
-  { ids, pending }: TradingDesk,
+  { ids, pending }: AccountSession,
   message: FixMessage,
   clientId: string,
 ): OrderReference {

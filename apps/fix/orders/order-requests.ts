@@ -4,7 +4,7 @@ import { Tag } from "../dictionary/fields.ts";
 import type { Request } from "../session/answers.ts";
 import { DUPLICATE, OrderRefusal, UNKNOWN_ORDER, UNSUPPORTED } from "./order-terms.ts";
 import type { Refusal } from "./refusals.ts";
-import type { TradingDesk } from "./trading-desk.ts";
+import type { AccountSession } from "./account-session.ts";
 
 const STALE = 8;
 /** Age up to which an order may be sent again: the cluster knows the first answer for ten minutes. */
@@ -44,7 +44,12 @@ export function checkAccount(fields: Fields, accountId: number): void {
 }
 
 /** Answers a request with the refusal of its order. @param type value of ExecType */
-export function refuse({ nowMs, outbox }: TradingDesk, request: Request, refusal: Refusal, type = "8"): void {
+export function refuse(
+  { nowMs, outbox }: AccountSession,
+  request: Request,
+  refusal: Refusal,
+  type = "8",
+): void {
   const { message } = request;
   const id = String(message.sequence);
   request.answer(() => outbox.send("8", refusalFields(message, refusal, { id, type, timeMs: nowMs() }), {}));
@@ -59,7 +64,7 @@ const CHANGE_REASONS: Readonly<Record<number, string>> = { [UNKNOWN_ORDER]: "1",
  * @param order with its OrdStatus; undefined if it is unknown
  */
 export function refuseChange(
-  { accountId, nowMs, outbox }: TradingDesk,
+  { accountId, nowMs, outbox }: AccountSession,
   message: FixMessage,
   { reason, text }: Refusal,
   isTooLate: boolean,

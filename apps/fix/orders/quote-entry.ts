@@ -8,7 +8,7 @@ import type { Request } from "../session/answers.ts";
 import { checkAccount, checkAge, keyOf } from "./order-requests.ts";
 import { OrderRefusal, readLots, readTicks, UNSUPPORTED } from "./order-terms.ts";
 import { refusalOf } from "./refusals.ts";
-import type { TradingDesk } from "./trading-desk.ts";
+import type { AccountSession } from "./account-session.ts";
 
 const REJECTIONS: ReadonlyMap<number, string> = new Map(
   Object.entries({ ...accountsRejections, ...exchangeRejections }).map(([name, { code }]) => [
@@ -18,8 +18,8 @@ const REJECTIONS: ReadonlyMap<number, string> = new Map(
 );
 
 /** Carries out a Quote: a bid and an offer in place of the account's last ones. Each side gets the reports of an order. */
-export async function placeQuote(desk: TradingDesk, request: Request, markets: Markets): Promise<void> {
-  const { client, accountId, nowMs, outbox, session } = desk;
+export async function placeQuote(account: AccountSession, request: Request, markets: Markets): Promise<void> {
+  const { client, accountId, nowMs, outbox, session } = account;
   const { message } = request;
   const faults: string[] = [];
   try {

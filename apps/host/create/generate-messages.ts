@@ -51,7 +51,9 @@ const isGenerated = (path: string): boolean =>
 /** @throws ContractFileError for a file that was written by hand */
 function checkGenerated(path: string): void {
   if (!existsSync(path) || isGenerated(path)) return;
-  throw new ContractFileError(`${path} was not generated, and would be lost: choose another name for --types`);
+  throw new ContractFileError(
+    `${path} was not generated, and would be lost: choose another name for --types`,
+  );
 }
 
 /** Without a check of types: those of the messages are still to come. */

@@ -48,7 +48,7 @@ export function changedAnswers(application: Application, past: Capture): Changed
     if (change === undefined || ++count > DESCRIBED_MAX) return;
     const { batch, messageOffset } = commandAt(past, position);
     const command = withDates(decodedMessageAt(batch.view, messageOffset, protocols), protocols);
-    changed.push(`command ${position}, ${inWords(command)}, ${change}`);
+    changed.push(`command ${position}, ${commandText(command)}, ${change}`);
   };
   replay({
     log: past.log,
@@ -112,8 +112,8 @@ function result(reply: DecodedMessage): string {
   return `refused (${code}${value === undefined ? "" : `, ${value}`})`;
 }
 
-const listed = (events: readonly DecodedMessage[]): string => events.map(inWords).join(", ") || "nothing";
+const listed = (events: readonly DecodedMessage[]): string => events.map(commandText).join(", ") || "nothing";
 
-function inWords({ name, fields }: DecodedMessage): string {
+function commandText({ name, fields }: DecodedMessage): string {
   return Object.keys(fields).length === 0 ? name : `${name} ${JSON.stringify(fields)}`;
 }

@@ -1,6 +1,6 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
-export interface MailAddress {
+export interface EmailAddress {
   /** Name of the person or house; may have any letters, commas and quotes. */
   readonly name?: string | undefined;
   /** `ann@example.org`. */
@@ -16,37 +16,37 @@ export interface Attachment {
   readonly cid?: string | undefined;
 }
 
-export interface Mail {
-  readonly to: string | MailAddress;
+export interface Email {
+  readonly to: string | EmailAddress;
   /** Name of the sender; absent for that of the mailer. */
   readonly sender?: string | undefined;
   readonly subject: string;
   readonly text: string;
-  /** Absent for a mail that is only text. */
+  /** Absent for an email that is only text. */
   readonly html?: string | undefined;
   readonly attachments?: readonly Attachment[] | undefined;
   /**
-   * Identifies the mail: letters, digits, `.` and `-`. Mail programs recognise a repeated mail by it. Absent for a random
+   * Identifies the mail: letters, digits, `.` and `-`. Email clients recognise a repeated email by it. Absent for a random
    * one.
    */
   readonly id?: string | undefined;
 }
 
-/** Sends mails of the house to one person each. */
+/** Sends emails of the venue to one person each. */
 export interface Mailer {
-  /** Mail address of the sender. */
+  /** Email address of the sender. */
   readonly from: string;
   /**
-   * Settled when the mail server has accepted the mail.
+   * Settled when the mail server has accepted the email.
    *
-   * @throws MailRefusedError if this mail can never be delivered; other errors are passing, and a later attempt may succeed
+   * @throws MailRefusedError if this email can never be delivered; other errors are passing, and a later attempt may succeed
    */
-  send(mail: Mail): Promise<void>;
+  send(mail: Email): Promise<void>;
   close(): void;
 }
 
-/** A mail with a wrong address, or one that the server refuses for good. */
-export class MailRefusedError extends CodedError {
+/** An email with a wrong address, or one that the server refuses for good. */
+export class EmailRefusedError extends CodedError {
   constructor(reason: string, options?: ErrorOptions) {
     super("MAIL_REFUSED", reason, options);
   }
@@ -56,7 +56,7 @@ const ADDRESS_CHARACTERS_MAX = 254;
 const MAILBOX_CHARACTERS_MAX = 64;
 
 /**
- * Returns the reason why a text is not the mail address of one person; undefined if it is one. Letters of all languages
+ * Returns the reason why a text is not the email address of one person; undefined if it is one. Letters of all languages
  * are allowed. Characters by which a server would read several addresses, or another header, are not.
  */
 export function addressProblem(address: string): string | undefined {

@@ -5,7 +5,7 @@ import { Role } from "@lockstep/domain/contract/context";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { type Html, html } from "../pages/html.ts";
 import { sendPage, staffOnly } from "../pages/staff-pages.ts";
-import { Outbox, type StoredMail } from "./outbox.ts";
+import { Outbox, type StoredEmail } from "./outbox.ts";
 
 interface OutboxRoute {
   readonly Params: { readonly name: string; readonly nth: string };
@@ -30,7 +30,7 @@ export const outboxPlugin: GatewayPlugin = sharedPlugin(async (app) => {
 /**
  * Shows an operator the features' reports about emails, and the emails in the outbox.
  *
- * @param outbox undefined if a mail server sends the mails
+ * @param outbox undefined if a mail server sends the emails
  */
 export function outboxRoutes(outbox: Outbox | undefined, sections: readonly EmailSection[]): GatewayPlugin {
   return async (app) => {
@@ -99,11 +99,11 @@ function listOf(outbox: Outbox): Html {
 }
 
 export const timeText = (ms: number): string => new Date(ms).toLocaleString("en-GB");
-const receiverOf = ({ to }: StoredMail): string =>
+const receiverOf = ({ to }: StoredEmail): string =>
   typeof to === "string" ? to : `${to.name ?? ""} <${to.address}>`.trim();
 
-/** Puts the pictures of a mail into its HTML, as mail programs do. */
-function withPictures({ html: text = "", attachments }: StoredMail): string {
+/** Puts the pictures of an email into its HTML, as email clients do. */
+function withPictures({ html: text = "", attachments }: StoredEmail): string {
   return attachments.reduce(
     (shown, { cid, contentType, content }) =>
       cid === undefined ? shown : shown.replaceAll(`cid:${cid}`, `data:${contentType};base64,${content}`),

@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { addressProblem, type Attachment, type Mail, type Mailer, MailRefusedError } from "./mailer.ts";
+import { addressProblem, type Attachment, type Email, type Mailer, EmailRefusedError } from "./mailer.ts";
 
-/** A mail in the outbox. */
-export interface StoredMail extends Mail {
+/** An email in the outbox. */
+export interface StoredEmail extends Email {
   readonly sentMs: number;
   readonly attachments: readonly (Omit<Attachment, "content"> & {
     /** Bytes in Base64. */
@@ -12,10 +12,10 @@ export interface StoredMail extends Mail {
   })[];
 }
 
-const MAILS_MAX = 500;
+const EMAILS_MAX = 500;
 const NAME = /^[\w.-]+\.json$/;
 
-/** Directory that keeps mails in place of a mail server, for trying the site out. All nodes on this machine share it. */
+/** Directory that keeps emails in place of a mail server, for trying the site out. All nodes on this machine share it. */
 export class Outbox implements Mailer {
   readonly from: string = "tickets@theatre.example";
   readonly #directory: string;
@@ -24,10 +24,10 @@ export class Outbox implements Mailer {
     this.#directory = directory;
   }
 
-  send(mail: Mail): Promise<void> {
+  send(mail: Email): Promise<void> {
     const problem = addressProblem(typeof mail.to === "string" ? mail.to : mail.to.address);
-    if (problem !== undefined) return Promise.reject(new MailRefusedError(problem));
-    const stored: StoredMail = {
+    if (problem !== undefined) return Promise.reject(new EmailRefusedError(problem));
+    const stored: StoredEmail = {
       ...mail,
       sentMs: Date.now(),
       attachments: (mail.attachments ?? []).map((attachment) => ({
@@ -40,11 +40,11 @@ export class Outbox implements Mailer {
     const path = join(this.#directory, name);
     writeFileSync(`${path}.tmp`, JSON.stringify(stored));
     renameSync(`${path}.tmp`, `${path}.json`);
-    for (const old of this.names().slice(MAILS_MAX)) rmSync(join(this.#directory, old), { force: true });
+    for (const old of this.names().slice(EMAILS_MAX)) rmSync(join(this.#directory, old), { force: true });
     return Promise.resolve();
   }
 
-  /** Names of the mails, the newest first. */
+  /** Names of the emails, the newest first. */
   names(): string[] {
     if (!existsSync(this.#directory)) return [];
     return readdirSync(this.#directory)
@@ -53,10 +53,10 @@ export class Outbox implements Mailer {
       .toReversed();
   }
 
-  read(name: string): StoredMail | undefined {
+  read(name: string): StoredEmail | undefined {
     const path = join(this.#directory, name);
     if (!NAME.test(name) || !existsSync(path)) return undefined;
-    return JSON.parse(readFileSync(path, "utf8")) as StoredMail;
+    return JSON.parse(readFileSync(path, "utf8")) as StoredEmail;
   }
 
   close(): void {}

@@ -1,6 +1,6 @@
 import { type MailServer } from "../options/mail-server.ts";
 import { createTransport } from "nodemailer";
-import { addressProblem, type Mail, type MailAddress, type Mailer, MailRefusedError } from "./mailer.ts";
+import { addressProblem, type Email, type EmailAddress, type Mailer, EmailRefusedError } from "./mailer.ts";
 
 /** Longest silence of a mail server. */
 const SILENCE_MS = 20_000;
@@ -11,26 +11,26 @@ interface SmtpError extends Error {
   /** SMTP command that the server refused. */
   readonly command?: string;
   readonly response?: string;
-  /** True if the server refuses the same mail again. */
+  /** True if the server refuses the same email again. */
   readonly permanent?: boolean;
 }
 
-/** Sends mails by a mail server. */
+/** Sends emails by a mail server. */
 export class SmtpMailer implements Mailer {
   readonly from: string;
-  readonly #from: MailAddress;
+  readonly #from: EmailAddress;
   readonly #transport: ReturnType<typeof connect>;
 
-  constructor(server: MailServer, from: MailAddress) {
+  constructor(server: MailServer, from: EmailAddress) {
     this.from = from.address;
     this.#from = from;
     this.#transport = connect(server);
   }
 
-  async send(mail: Mail): Promise<void> {
+  async send(mail: Email): Promise<void> {
     const to = typeof mail.to === "string" ? { address: mail.to } : mail.to;
     const problem = addressProblem(to.address);
-    if (problem !== undefined) throw new MailRefusedError(problem);
+    if (problem !== undefined) throw new EmailRefusedError(problem);
     const { sender = this.#from.name, subject, text, html, attachments = [], id } = mail;
     const [, domain] = this.from.split("@");
     try {
@@ -46,13 +46,13 @@ export class SmtpMailer implements Mailer {
           ...(cid === undefined ? {} : { cid, contentDisposition: "inline" as const }),
         })),
         ...(id === undefined ? {} : { messageId: `<${id}@${domain}>` }),
-        headers: { "Auto-Submitted": "auto-generated" }, // Holiday replies are not sent to the house.
+        headers: { "Auto-Submitted": "auto-generated" }, // Holiday replies are not sent to the venue.
       });
     } catch (error) {
       const { permanent, command = "", response, message } = error as SmtpError;
-      // Other commands fail for every mail, such as a login with a wrong password: the operator can mend that.
+      // Other commands fail for every email, such as a login with a wrong password: the operator can mend that.
       const isForGood = permanent === true && /^(RCPT TO|DATA)/.test(command);
-      throw isForGood ? new MailRefusedError(response ?? message, { cause: error }) : error;
+      throw isForGood ? new EmailRefusedError(response ?? message, { cause: error }) : error;
     }
   }
 
@@ -79,7 +79,7 @@ function connect({ host, port, isTls, user, password }: MailServer) {
   });
 }
 
-const named = ({ name = "", address }: MailAddress): { name: string; address: string } => ({
+const named = ({ name = "", address }: EmailAddress): { name: string; address: string } => ({
   name: onOneLine(name),
   address,
 });

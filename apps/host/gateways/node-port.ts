@@ -14,7 +14,7 @@ import type { PastEvents } from "@lockstep/gateway/events/past-events";
 import type { Application } from "../application.ts";
 import { isRejection, rememberedBy } from "../history/history-port.ts";
 import { pagesOf, readPages } from "../history/past-pages.ts";
-import { askVouched } from "../history/vouched-queries.ts";
+import { forwardQuery } from "../history/forwarded-queries.ts";
 import type { GatewaySettings } from "./messages.ts";
 
 const TEMPLATES = 65_536;
@@ -91,7 +91,7 @@ export class NodePort extends ClusterClient implements Partial<PastEvents> {
     listener: AnswerListener,
     tag: number,
   ): Promise<void> {
-    const asked = askVouched(this.#nodeUrl, this.#secret, caller, message, options);
+    const asked = forwardQuery(this.#nodeUrl, this.#secret, caller, message, options);
     const answer = await asked.catch(() => undefined);
     if (answer === undefined) listener.onAnswer(tag, Outcome.Unknown, NOTHING, 0);
     else listener.onAnswer(tag, answer.outcome, answer.bytes, answer.position);

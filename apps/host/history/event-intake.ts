@@ -4,7 +4,7 @@ import { continues } from "@lockstep/cluster/history/stretch-events";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { type Application, compiled } from "../application.ts";
 import { replayableOf } from "../versions/service-versions.ts";
-import type { FromTaker, ToTaker } from "./thread-words.ts";
+import type { FromTaker, ToTaker } from "./thread-messages.ts";
 
 export interface EventIntakeOptions {
   /** The node's directory. */

@@ -3,7 +3,7 @@ import { Worker } from "node:worker_threads";
 import { compiledBeside } from "@lockstep/cluster/compiled-beside";
 import type { HistoryFeed } from "@lockstep/cluster/history/history-feed";
 import type { Logger } from "@lockstep/cluster/node/ports";
-import type { FromTaker, StartData, TakerThreadData, ToTaker } from "./thread-words.ts";
+import type { FromTaker, StartData, TakerThreadData, ToTaker } from "./thread-messages.ts";
 
 /** Interval at which new events are looked for. */
 const LOOK_INTERVAL_MS = 10;

@@ -5,7 +5,7 @@ import { checkMember, FOR_MEMBERS } from "./rows/member-proof.ts";
 import { DIGEST_PATH } from "./member-digests.ts";
 import type { NodeHistory } from "./node-history.ts";
 import { pastPages } from "./past-pages.ts";
-import { vouchedQueries } from "./vouched-queries.ts";
+import { forwardedQueries } from "./forwarded-queries.ts";
 import { addGauges } from "@lockstep/gateway/metrics/gauges";
 import type {} from "@lockstep/gateway/metrics/metrics"; // app.metrics
 
@@ -28,7 +28,7 @@ export function historyPlugin(history: NodeHistory, secretPath: string): Gateway
         () => history.completeSince,
       ],
     });
-    await app.register(vouchedQueries(secretPath));
+    await app.register(forwardedQueries(secretPath));
     await app.register(pastPages(history, secretPath));
     app.get<{ Querystring: { projections?: string; completeSince?: string } }>(
       HISTORY_PATH,

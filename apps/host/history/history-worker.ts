@@ -5,10 +5,10 @@ import { CommitSchedule } from "./rows/commit-schedule.ts";
 import { EventIntake } from "./event-intake.ts";
 import { historyDirectories, projectionsLackingIn, projectionsNote } from "./rows/history-directory.ts";
 import { KeptRows } from "./rows/kept-rows.ts";
-import { Pace } from "./rows/pace.ts";
-import { Room } from "./rows/room.ts";
+import { Throttle } from "./rows/throttle.ts";
+import { DiskQuota } from "./rows/disk-quota.ts";
 import { RowsRenewal } from "./rows/rows-renewal.ts";
-import type { FromHistory, HistoryThreadData, PastPage, StartData, ToHistory } from "./thread-words.ts";
+import type { FromHistory, HistoryThreadData, PastPage, StartData, ToHistory } from "./thread-messages.ts";
 
 /** Main module of the thread that keeps a node's history: it turns events into rows and answers queries from them. */
 const data = workerData as StartData<HistoryThreadData>;
@@ -26,9 +26,9 @@ const { answering, making } = historyDirectories(directory, application);
 const rows = new KeptRows(directory, answering, application, notice);
 /** Awaited after every other wait, before rows are used, so that work in progress does not continue after a stop. */
 const goOn = (): Promise<void> | undefined => (isStopping ? FOR_EVER : undefined);
-const room = new Room({ ...data, rows, notice, goOn });
+const room = new DiskQuota({ ...data, rows, notice, goOn });
 const schedule = new CommitSchedule(commit, () => rows.history.gatheredBytes);
-const pace = new Pace(() => data.end[0]!);
+const throttle = new Throttle(() => data.end[0]!);
 const intake = new EventIntake({
   directory,
   application,
@@ -38,7 +38,7 @@ const intake = new EventIntake({
     await goOn();
     schedule.changed(waiting.size > 0);
     await room.make();
-    await pace.keep(rows.history.cursor.position, () => waiting.size > 0);
+    await throttle.keep(rows.history.cursor.position, () => waiting.size > 0);
     await goOn();
   },
   onGap: () => renewal.bridgeGap(),

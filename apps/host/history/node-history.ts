@@ -11,7 +11,7 @@ import { EventThread } from "./event-thread.ts";
 import { HistoryComparison } from "./history-comparison.ts";
 import { DIGEST_MS_MAX, digestOfMember } from "./member-digests.ts";
 import { projectionsNote, removeCopies } from "./rows/history-directory.ts";
-import type { FromHistory, HistoryThreadData, PastPage, RowsState, ToHistory } from "./thread-words.ts";
+import type { FromHistory, HistoryThreadData, PastPage, RowsState, ToHistory } from "./thread-messages.ts";
 
 export interface NodeHistoryOptions extends Pick<
   HistoryThreadData,

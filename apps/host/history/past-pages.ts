@@ -6,7 +6,7 @@ import type { PastListener } from "@lockstep/gateway/events/past-events";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { NodeHistory } from "./node-history.ts";
 import { checkMember, FOR_MEMBERS, MEMBER_HEADER, memberProof } from "./rows/member-proof.ts";
-import type { PastPage } from "./thread-words.ts";
+import type { PastPage } from "./thread-messages.ts";
 
 const PATH = "/v1/cluster/past";
 /** Longest wait for a history that is far behind. */

@@ -7,7 +7,7 @@ import { Catalog } from "@lockstep/gateway/catalog";
 import type { EventCursor } from "@lockstep/domain/contract/projection";
 import type { Application } from "../application.ts";
 import { EventIntake } from "../history/event-intake.ts";
-import type { FromTaker, TakerThreadData, ToTaker } from "../history/thread-words.ts";
+import type { FromTaker, TakerThreadData, ToTaker } from "../history/thread-messages.ts";
 import { EventPublisher } from "./event-publisher.ts";
 import { JetStream } from "./jet-stream.ts";
 import { parseStreamAddress } from "./stream-address.ts";

@@ -2,8 +2,8 @@ import type { FastifyRequest } from "fastify";
 import { originsOf } from "../options/origins.ts";
 
 /**
- * Finds the address of the nodes' pages, for links in mails and at the provider. A client can name any host in its
- * request, so only known ones count: otherwise a mail of the house could lead to another site.
+ * Finds the address of the nodes' pages, for links in emails and at the provider. A client can name any host in its
+ * request, so only known ones count: otherwise an email of the venue could lead to another site.
  */
 export class PageAddress {
   readonly #publicUrl: string | undefined;

@@ -1,7 +1,7 @@
 import type { NodeOptions } from "../options/options.ts";
 import { secretOf } from "../options/secret.ts";
 
-/** Client of the house's OpenID Connect provider. */
+/** Client of the venue's OpenID Connect provider. */
 export interface ProviderOptions {
   /** `https://login.theatre.example`. */
   readonly issuer: string;

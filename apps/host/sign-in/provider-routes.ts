@@ -14,7 +14,7 @@ const VISIT_S = 600;
 const CALLBACK = "/v1/session/provider/callback";
 
 /**
- * Sign-in at the house's provider: `GET /v1/session/provider?page=/staff/` leads there, and the provider leads back.
+ * Sign-in at the venue's provider: `GET /v1/session/provider?page=/staff/` leads there, and the provider leads back.
  * Authorization code with PKCE, state and nonce. All three follow from the name of the session that the visit can begin,
  * and from a secret of the cluster, so that the browser may come back to another node.
  */

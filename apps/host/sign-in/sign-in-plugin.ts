@@ -1,7 +1,7 @@
 import type {} from "@lockstep/gateway/access/authentication-plugin"; // app.browserSessions
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type {} from "../node-plugin.ts"; // app.secretFor
-import { type Mailer, mailRoutes } from "./mail-routes.ts";
+import { type Mailer, emailRoutes } from "./email-routes.ts";
 import { PageAddress } from "./page-address.ts";
 import { passkeyRoutes } from "./passkey-routes.ts";
 import type { ProviderOptions } from "./provider-options.ts";
@@ -9,11 +9,11 @@ import { providerRoutes } from "./provider-routes.ts";
 import { sessionRoutes } from "./session-routes.ts";
 
 export interface SignInOptions {
-  /** Name of the application, for mails and passkeys. */
+  /** Name of the application, for emails and passkeys. */
   readonly title: string;
-  /** Undefined if the nodes send no mails. */
+  /** Undefined if the nodes send no emails. */
   readonly mailer?: Mailer | undefined;
-  /** Undefined if the house has no OpenID Connect provider. */
+  /** Undefined if the venue has no OpenID Connect provider. */
   readonly provider?: ProviderOptions | undefined;
   /** Address of the pages that people type, such as `https://tickets.example`; undefined for those of the nodes. */
   readonly publicUrl?: string | undefined;
@@ -24,7 +24,7 @@ export interface SignInOptions {
 }
 
 /**
- * People sign in: by a code in a mail, by passkey, or at the house's provider. Each way proves an identity, and ends in
+ * People sign in: by a code in an email, by passkey, or at the venue's provider. Each way proves an identity, and ends in
  * the same browser session. The log knows whose identity it is, and which roles the person has.
  */
 export function signInPlugin({
@@ -41,7 +41,7 @@ export function signInPlugin({
     const address = new PageAddress(publicUrl, nodeUrls);
     const providerName = provider && new URL(provider.issuer).host;
     sessionRoutes(app, sessions, { mail: mailer !== undefined, passkey: true, provider: providerName });
-    if (mailer !== undefined) mailRoutes(app, sessions, { mailer, title, address, page });
+    if (mailer !== undefined) emailRoutes(app, sessions, { mailer, title, address, page });
     passkeyRoutes(app, sessions, title);
     if (provider !== undefined) providerRoutes(app, sessions, provider, address);
   };

@@ -5,7 +5,7 @@ import type { EventCursor } from "@lockstep/domain/contract/projection";
 import { expect, test } from "vitest";
 import type { Application } from "../application.ts";
 import { EventIntake } from "../history/event-intake.ts";
-import type { FromTaker } from "../history/thread-words.ts";
+import type { FromTaker } from "../history/thread-messages.ts";
 
 const at = (position: number): EventCursor => ({ position, step: LAST_STEP });
 const stretchOf = (after: number, through: number): EventStretch => ({

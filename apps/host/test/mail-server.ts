@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { SMTPServer } from "smtp-server";
 
-export interface ReceivedMail {
+export interface ReceivedEmail {
   readonly from: string;
   readonly to: readonly string[];
   /** Headers and content, as they arrived. */
@@ -11,10 +11,10 @@ export interface ReceivedMail {
 
 /** Mail server for tests. It refuses the mailbox `gone`, and takes the password `p@ss:word`. */
 export class TestMailServer {
-  readonly received: ReceivedMail[] = [];
-  /** Number of mails that clients have tried to send. */
+  readonly received: ReceivedEmail[] = [];
+  /** Number of emails that clients have tried to send. */
   attemptCount = 0;
-  /** True to refuse every mail for the moment. */
+  /** True to refuse every email for the moment. */
   isBusy = false;
   readonly #server: SMTPServer;
 

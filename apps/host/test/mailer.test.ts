@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { addressProblem } from "../email/mailer.ts";
 import { openMailer } from "../email/open-mailer.ts";
 import { Outbox } from "../email/outbox.ts";
-import { type ReceivedMail, TestMailServer } from "./mail-server.ts";
+import { type ReceivedEmail, TestMailServer } from "./mail-server.ts";
 
 let server: TestMailServer;
 beforeEach(async () => {
@@ -23,7 +23,7 @@ test("a mail reaches its one receiver, whatever is in the name and the subject",
   });
   mailer.close();
   expect(server.received).toHaveLength(1);
-  const [{ from, to, text }] = server.received as [ReceivedMail];
+  const [{ from, to, text }] = server.received as [ReceivedEmail];
   expect({ from, to }).toEqual({ from: "tickets@theatre.example", to: ["ann@example.org"] });
   expect(text).toContain("Subject: Karten Bcc: eve@example.org\r\n");
   expect(text).toContain("Message-ID: <tickets-17@theatre.example>\r\n");

@@ -17,7 +17,7 @@ const ANN = "ann@example.org";
 const HOST = "localhost:8080";
 const secretBox = new SecretBox(new Uint8Array(32).fill(9));
 
-/** Mails that the gateways have sent. */
+/** Emails that the gateways have sent. */
 let mails: { readonly to: string; readonly text: string }[];
 let cluster: MemoryCluster;
 let gateways: Gateway[];
@@ -86,7 +86,7 @@ class Browser {
     return { status: answer.statusCode, body: answer.body === "" ? {} : answer.json() };
   }
 
-  /** Asks for a code, and returns the code and the link of the mail. */
+  /** Asks for a code, and returns the code and the link of the email. */
   async askForCode(mail = ANN, headers = {}): Promise<{ code: string; link: string | undefined }> {
     const sent = mails.length;
     expect(await this.ask("POST", "/v1/session/code", { mail, page: "/staff/" }, headers)).toEqual({

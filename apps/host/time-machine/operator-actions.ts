@@ -3,7 +3,7 @@ import { batchAt, indexOf, type Past, positionsOf } from "@lockstep/cluster/time
 import { Role } from "@lockstep/domain/contract/context";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
 import { decodedMessageAt } from "../decoded-message.ts";
-import type { OperatorAction, OperatorActions } from "./past-words.ts";
+import type { OperatorAction, OperatorActions } from "./past-messages.ts";
 
 const ACTIONS_MAX = 50;
 /** Most commands that one question reads; the answer then tells where to continue. */

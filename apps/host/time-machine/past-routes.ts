@@ -7,7 +7,7 @@ import { READ_PARAMETERS } from "@lockstep/gateway/requests/request-options";
 import type { Application } from "../application.ts";
 import { shellWord, toolCommandOf } from "../options/command-lines.ts";
 import type { NodeOptions } from "../options/options.ts";
-import type { PastAnswer } from "./past-words.ts";
+import type { PastAnswer } from "./past-messages.ts";
 import { reached } from "./reached.ts";
 import { TimeMachine } from "./time-machine.ts";
 

@@ -23,7 +23,7 @@ import type { Application } from "../application.ts";
 import { replayableOf } from "../versions/service-versions.ts";
 import { type DecodedMessage, decodedMessageAt } from "../decoded-message.ts";
 import { operatorActions } from "./operator-actions.ts";
-import type { OperatorActions, PastMoment, PastRange, PastRequest, PastChange } from "./past-words.ts";
+import type { OperatorActions, PastMoment, PastRange, PastRequest, PastChange } from "./past-messages.ts";
 
 /** Distance up to which replaying from the current state is cheaper than loading a snapshot. */
 const FORWARD_MAX = 100_000;

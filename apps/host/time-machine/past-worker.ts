@@ -1,7 +1,7 @@
 import { parentPort, workerData } from "node:worker_threads";
 import type { Application } from "../application.ts";
 import { PastStates } from "./past-states.ts";
-import type { PastAnswer, PastRequest, PastThreadData } from "./past-words.ts";
+import type { PastAnswer, PastRequest, PastThreadData } from "./past-messages.ts";
 
 /** Main module of the thread that answers questions about a node's past states, one after the other. */
 const { directory, application: module } = workerData as PastThreadData;

@@ -2,7 +2,7 @@ import { Worker } from "node:worker_threads";
 import { compiledBeside } from "@lockstep/cluster/compiled-beside";
 import { Problem } from "@lockstep/gateway/problem";
 import { type Application, servicesModuleOf } from "../application.ts";
-import type { PastAnswer, PastRequest, PastThreadData } from "./past-words.ts";
+import type { PastAnswer, PastRequest, PastThreadData } from "./past-messages.ts";
 
 const WAITING_MAX = 16;
 const ANSWER_MS_MAX = 30_000;

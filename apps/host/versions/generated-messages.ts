@@ -98,4 +98,3 @@ function valueOf(contract: Contract, field: FieldDefinition, nth: number): Json 
       return nth;
   }
 }
-

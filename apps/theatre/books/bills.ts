@@ -1,15 +1,15 @@
 import type { ticketing, ticketingHistory } from "../client/index.ts";
 import { referenceOf } from "../payments/bank/transfer-reference.ts";
-import type { House } from "../site/house.ts";
+import type { Venue } from "../site/venue.ts";
 import { type Html, html } from "@lockstep/host/pages/html";
 import type { Language, Texts } from "../site/language.ts";
 import type { Office } from "../site/office.ts";
-import type { Asset } from "../site/repertoire.ts";
+import type { Asset } from "../site/programme.ts";
 import { type NamedShow, showNames } from "./show-names.ts";
 
 export type Receipt = ticketingHistory.ReceiptPage["receipts"][number];
-/** Parts of a house that its bills show. */
-export type Issuer = Pick<House, "name" | "address" | "timeZone" | "invoiceTerms">;
+/** Parts of a venue that its bills show. */
+export type Issuer = Pick<Venue, "name" | "address" | "timeZone" | "invoiceTerms">;
 
 /** Amount on a bill, with the tax in it. */
 interface Line {
@@ -19,7 +19,7 @@ interface Line {
   readonly taxAmount: number;
 }
 
-const WAYS: Readonly<Record<ticketingHistory.PaymentWay, keyof Texts>> = {
+const PAYMENT_METHODS: Readonly<Record<ticketingHistory.PaymentWay, keyof Texts>> = {
   account: "wayAccount",
   cash: "wayCash",
   card: "wayCard",
@@ -30,12 +30,12 @@ const WAYS: Readonly<Record<ticketingHistory.PaymentWay, keyof Texts>> = {
 /** Writes receipts and invoices for print. Their amounts and their tax are those of the books. */
 export class Bills {
   readonly #office: Office;
-  readonly #house: Issuer;
+  readonly #venue: Issuer;
   readonly #language: Language;
 
-  constructor(office: Office, house: Issuer, language: Language) {
+  constructor(office: Office, venue: Issuer, language: Language) {
     this.#office = office;
-    this.#house = house;
+    this.#venue = venue;
     this.#language = language;
   }
 
@@ -59,7 +59,7 @@ export class Bills {
     };
     return this.#bill(
       language.say("invoiceTitle", { number: invoiceNumber }),
-      html`<p>${language.day(writtenAt, this.#house.timeZone)}</p>
+      html`<p>${language.day(writtenAt, this.#venue.timeZone)}</p>
         <p class="lines">${recipient}</p>
         ${this.#table(fee.amount === 0 ? lines : [...lines, fee], assetOf(assets, assetId))}
         ${this.#stateOf(invoice).map((text) => html`<p>${text}</p>`)}`,
@@ -82,7 +82,9 @@ export class Bills {
       const text = isFee ? `${language.say("serviceFee")} · ${item}` : item;
       return this.#bill(
         language.say("receiptTitle", { number: receiptNumber }),
-        html`<p>${language.moment(issuedAtUs, this.#house.timeZone)} · ${language.say(WAYS[way])}</p>
+        html`<p>
+            ${language.moment(issuedAtUs, this.#venue.timeZone)} · ${language.say(PAYMENT_METHODS[way])}
+          </p>
           ${this.#table([{ ...receipt, text }], asset)}
           ${keptAmount > 0 && html`<p>${language.say("receiptKept", { amount: language.money(keptAmount, asset) })}</p>`}`,
       );
@@ -90,7 +92,7 @@ export class Bills {
   }
 
   #bill(title: string, body: Html): Html {
-    const { name, address, invoiceTerms } = this.#house;
+    const { name, address, invoiceTerms } = this.#venue;
     return html`<article class="bill" lang="${this.#language.code}">
       <h2>${title}</h2>
       <p>${[name, address].filter(Boolean).join(", ")}</p>
@@ -134,10 +136,10 @@ export class Bills {
     }
     const transfer = language.say("invoiceTransfer", { reference: referenceOf(paymentId) });
     if (payBy === 0) return [transfer];
-    return [transfer, language.say("invoiceHeld", { time: language.moment(payBy, this.#house.timeZone) })];
+    return [transfer, language.say("invoiceHeld", { time: language.moment(payBy, this.#venue.timeZone) })];
   }
 
-  #titleOf({ name, startsAt, timeZone = this.#house.timeZone }: NamedShow): string {
+  #titleOf({ name, startsAt, timeZone = this.#venue.timeZone }: NamedShow): string {
     return startsAt === undefined ? name : `${name}, ${this.#language.moment(startsAt, timeZone)}`;
   }
 }

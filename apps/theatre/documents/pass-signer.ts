@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { folderError } from "../site/folder-error.ts";
 
-/** Certificate with which a house signs passes for Apple Wallet, and the picture that each pass needs. */
+/** Certificate with which a venue signs passes for Apple Wallet, and the picture that each pass needs. */
 export interface PassSigner {
   readonly certificates: { readonly signerCert: Buffer; readonly signerKey: Buffer; readonly wwdr: Buffer };
   readonly icon: Buffer;
@@ -13,7 +13,7 @@ export interface PassSigner {
 }
 
 /**
- * Reads the folder `wallet` of a house.
+ * Reads the folder `wallet` of a venue.
  *
  * @returns undefined if there is none
  * @throws CodedError SITE_FOLDER with the file that is missing or wrong

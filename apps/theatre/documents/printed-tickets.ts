@@ -1,5 +1,5 @@
-import type { House } from "../site/house.ts";
-import type { TicketsOfEvening } from "../site/guest-tickets.ts";
+import type { Venue } from "../site/venue.ts";
+import type { TicketsOfPerformance } from "../site/guest-tickets.ts";
 import type { Language } from "../site/language.ts";
 import type { Site } from "../site/site.ts";
 import { type CalendarEntry, calendarFile } from "./calendar-entry.ts";
@@ -9,56 +9,56 @@ import { type Letterhead, type PrintedTicket, ticketDocument } from "./ticket-do
 export function printTickets(
   site: Site,
   language: Language,
-  evenings: readonly TicketsOfEvening[],
+  performances: readonly TicketsOfPerformance[],
 ): Promise<Buffer> {
   return ticketDocument(
     letterheadOf(site, language),
-    evenings.flatMap((one) => printedOf(language, one)),
+    performances.flatMap((one) => printedOf(language, one)),
   );
 }
 
-/** Makes the file with a guest's tickets for Apple Wallet; undefined if the house has no certificate for it. */
+/** Makes the file with a guest's tickets for Apple Wallet; undefined if the venue has no certificate for it. */
 export async function passesOf(
   site: Site,
   language: Language,
-  evenings: readonly TicketsOfEvening[],
+  performances: readonly TicketsOfPerformance[],
 ): Promise<Buffer | undefined> {
-  const { passSigner } = site.house;
+  const { passSigner } = site.venue;
   if (passSigner === undefined) return undefined;
   const { walletPasses } = await import("./wallet-passes.ts");
-  const tickets = evenings.flatMap((one) => printedOf(language, one));
+  const tickets = performances.flatMap((one) => printedOf(language, one));
   return walletPasses(passSigner, letterheadOf(site, language), tickets);
 }
 
 /** Makes the calendar file of shows. A show without a date has no entry; `undefined` if none has one. */
 export function calendarOf(
-  { house, mailer, nowUs }: Site,
-  evenings: readonly Pick<TicketsOfEvening, "evening">[],
+  { venue, mailer, nowUs }: Site,
+  performances: readonly Pick<TicketsOfPerformance, "performance">[],
   url: string,
 ): string | undefined {
-  const entries = evenings.flatMap(({ evening: { show, hall, timeZone } }): CalendarEntry[] => {
+  const entries = performances.flatMap(({ performance: { show, hall, timeZone } }): CalendarEntry[] => {
     const { showId, name, startsAt, phase } = show;
     if (startsAt === undefined) return [];
-    const place = [hall.name, house.name, house.address].filter(Boolean).join(", ");
+    const place = [hall.name, venue.name, venue.address].filter(Boolean).join(", ");
     return [{ showId, name, place, startsAt, timeZone, isCancelled: phase === "cancelled", url }];
   });
   return entries.length === 0
     ? undefined
-    : calendarFile(entries, { name: house.name, email: mailer.from }, nowUs / 1_000);
+    : calendarFile(entries, { name: venue.name, email: mailer.from }, nowUs / 1_000);
 }
 
-function letterheadOf({ house }: Site, language: Language): Letterhead {
-  const { printedLogo, printedFont: font } = house;
-  return { ...house, logo: printedLogo?.path, font, terms: inLanguage(house.terms, language, house) };
+function letterheadOf({ venue }: Site, language: Language): Letterhead {
+  const { printedLogo, printedFont: font } = venue;
+  return { ...venue, logo: printedLogo?.path, font, terms: inLanguage(venue.terms, language, venue) };
 }
 
-/** Returns a setting's text in a language, or else in that of the house. */
-function inLanguage(text: House["terms"], { code }: Language, { language }: House): string | undefined {
+/** Returns a setting's text in a language, or else in that of the venue. */
+function inLanguage(text: Venue["terms"], { code }: Language, { language }: Venue): string | undefined {
   return typeof text === "object" ? (text[code] ?? text[language]) : text;
 }
 
-function printedOf(language: Language, { evening, tickets }: TicketsOfEvening): PrintedTicket[] {
-  const { show, hall, asset, timeZone } = evening;
+function printedOf(language: Language, { performance, tickets }: TicketsOfPerformance): PrintedTicket[] {
+  const { show, hall, asset, timeZone } = performance;
   const { startsAt, taxPpm = 0 } = show;
   return tickets.map(({ ticketId, place, price, feeAmount, taxAmount, kind, code }) => {
     const fee = language.say("feeIncluded", { amount: language.money(feeAmount, asset) });

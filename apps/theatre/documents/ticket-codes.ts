@@ -16,7 +16,7 @@ const SIGNATURE_BYTES = 64;
 const PKCS8 = Buffer.from("302e020100300506032b657004220420", "hex");
 
 /**
- * Codes of tickets, signed with Ed25519, so that a scanner without a connection can recognize the house's tickets:
+ * Codes of tickets, signed with Ed25519, so that a scanner without a connection can recognize the venue's tickets:
  *
  *      0 u8 format 1
  *      1 u32 show, little-endian like the others
@@ -50,7 +50,7 @@ export class TicketCodes {
 
   /**
    * @param typed by a camera, a person, or a hand scanner with another keyboard layout than the computer
-   * @returns undefined if this house has not signed the text
+   * @returns undefined if this venue has not signed the text
    */
   read(typed: string): CodedTicket | undefined {
     for (const code of scannedTexts(typed)) {

@@ -12,7 +12,7 @@ export interface PrintedTicket {
   readonly hall: string;
   /** Such as `Stalls A 12`. */
   readonly place: string;
-  /** Labels and values: price, kind of guest, tax. */
+  /** Labels and values: price, price type, tax. */
   readonly facts: readonly (readonly [label: string, value: string])[];
   /** Text of the QR code. */
   readonly code: string;
@@ -44,15 +44,15 @@ const CODE_SIZE = 190;
 const GREY = "#555555";
 
 /** Makes a PDF with a page of size A5 for each ticket. */
-export function ticketDocument(house: Letterhead, tickets: readonly PrintedTicket[]): Promise<Buffer> {
+export function ticketDocument(venue: Letterhead, tickets: readonly PrintedTicket[]): Promise<Buffer> {
   const document = new PDFDocument({
     size: "A5",
     margin: MARGIN,
     autoFirstPage: false,
-    info: { Title: tickets[0]?.show ?? house.name, Author: house.name },
+    info: { Title: tickets[0]?.show ?? venue.name, Author: venue.name },
   });
-  document.registerFont("regular", house.font ?? REGULAR).registerFont("bold", house.font ?? BOLD);
-  for (const ticket of tickets) drawTicket(document.addPage(), house, ticket);
+  document.registerFont("regular", venue.font ?? REGULAR).registerFont("bold", venue.font ?? BOLD);
+  for (const ticket of tickets) drawTicket(document.addPage(), venue, ticket);
   const chunks: Buffer[] = [];
   return new Promise((done, fail) => {
     document.on("data", (chunk: Buffer) => chunks.push(chunk));
@@ -62,13 +62,13 @@ export function ticketDocument(house: Letterhead, tickets: readonly PrintedTicke
   });
 }
 
-function drawTicket(document: PDFKit.PDFDocument, house: Letterhead, ticket: PrintedTicket): void {
+function drawTicket(document: PDFKit.PDFDocument, venue: Letterhead, ticket: PrintedTicket): void {
   const { show, when, hall, place, facts, code, ticketId } = ticket;
-  document.rect(0, 0, document.page.width, 8).fill(house.colour);
-  const headX = house.logo === undefined ? MARGIN : MARGIN + 56;
-  if (house.logo !== undefined) document.image(house.logo, MARGIN, 22, { fit: [48, 32] });
-  document.fillColor("#000000").font("bold").fontSize(11).text(house.name, headX, 26);
-  if (house.address !== undefined) document.font("regular").fontSize(8).fillColor(GREY).text(house.address);
+  document.rect(0, 0, document.page.width, 8).fill(venue.colour);
+  const headX = venue.logo === undefined ? MARGIN : MARGIN + 56;
+  if (venue.logo !== undefined) document.image(venue.logo, MARGIN, 22, { fit: [48, 32] });
+  document.fillColor("#000000").font("bold").fontSize(11).text(venue.name, headX, 26);
+  if (venue.address !== undefined) document.font("regular").fontSize(8).fillColor(GREY).text(venue.address);
 
   fitted(document, show, 20, 2).text(show, MARGIN, 72, { width: WIDTH });
   document
@@ -78,7 +78,7 @@ function drawTicket(document: PDFKit.PDFDocument, house: Letterhead, ticket: Pri
     .text(when, { width: WIDTH })
     .text(hall, { width: WIDTH });
   document.moveDown(0.6);
-  fitted(document, place, 16, 1).fillColor(house.colour).text(place, { width: WIDTH });
+  fitted(document, place, 16, 1).fillColor(venue.colour).text(place, { width: WIDTH });
   document.moveDown(0.4).fontSize(9);
   for (const [label, value] of facts) {
     const { y } = document;
@@ -90,10 +90,10 @@ function drawTicket(document: PDFKit.PDFDocument, house: Letterhead, ticket: Pri
   drawCode(document, code, (document.page.width - CODE_SIZE) / 2, codeY);
   document.font("regular").fontSize(8).fillColor(GREY);
   document.text(ticketId, MARGIN, codeY + CODE_SIZE + 4, { width: WIDTH, align: "center" });
-  if (house.terms === undefined) return;
+  if (venue.terms === undefined) return;
   const termsY = document.y + 8;
   const height = document.page.height - MARGIN - termsY;
-  document.fontSize(6.5).text(house.terms, MARGIN, termsY, { width: WIDTH, height, ellipsis: true });
+  document.fontSize(6.5).text(venue.terms, MARGIN, termsY, { width: WIDTH, height, ellipsis: true });
 }
 
 /** Chooses the largest font size with which a text takes at most so many lines. */

@@ -5,25 +5,25 @@ import type { Letterhead, PrintedTicket } from "./ticket-document.ts";
 /** Makes a file with a pass for each ticket. A phone adds all of them at once. */
 export function walletPasses(
   signer: PassSigner,
-  house: Letterhead,
+  venue: Letterhead,
   tickets: readonly PrintedTicket[],
 ): Buffer {
-  return PKPass.pack(...tickets.map((ticket) => passOf(signer, house, ticket))).getAsBuffer();
+  return PKPass.pack(...tickets.map((ticket) => passOf(signer, venue, ticket))).getAsBuffer();
 }
 
 function passOf(
   { certificates, icon, passTypeIdentifier, teamIdentifier }: PassSigner,
-  house: Letterhead,
+  venue: Letterhead,
   { show, when, hall, place, facts, code, ticketId, startsAt }: PrintedTicket,
 ): PKPass {
   const pass = new PKPass({ "icon.png": icon }, certificates, {
     passTypeIdentifier,
     teamIdentifier,
     serialNumber: ticketId,
-    organizationName: house.name,
+    organizationName: venue.name,
     description: `${show}, ${place}`,
-    logoText: house.name,
-    backgroundColor: colourOf(house.colour),
+    logoText: venue.name,
+    backgroundColor: colourOf(venue.colour),
     foregroundColor: "rgb(255, 255, 255)",
     labelColor: "rgb(255, 255, 255)",
   });
@@ -32,7 +32,7 @@ function passOf(
   pass.secondaryFields.push({ key: "place", value: place }, { key: "hall", value: hall });
   pass.auxiliaryFields.push({ key: "when", value: when });
   pass.backFields.push(...facts.map(([label, value], nth) => ({ key: `fact${nth}`, label, value })));
-  if (house.terms !== undefined) pass.backFields.push({ key: "terms", value: house.terms });
+  if (venue.terms !== undefined) pass.backFields.push({ key: "terms", value: venue.terms });
   pass.setBarcodes({ message: code, format: "PKBarcodeFormatQR", altText: ticketId });
   // The phone shows the pass on its locked screen at this time.
   if (startsAt !== undefined) pass.setRelevantDate(new Date(startsAt / 1_000));

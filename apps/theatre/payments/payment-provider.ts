@@ -26,7 +26,7 @@ export interface Refund {
   readonly amount: number;
 }
 
-/** A refund that the service had accepted, and whose money has come back to the house. */
+/** A refund that the service had accepted, and whose money has come back to the venue. */
 export type FailedRefund = Omit<Refund, "reference">;
 
 /**

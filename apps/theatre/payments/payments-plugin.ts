@@ -9,7 +9,7 @@ import { runPayments } from "./payment-runner.ts";
 
 declare module "fastify" {
   interface FastifyInstance {
-    /** Payment service of the house; undefined if the options name none. */
+    /** Payment service of the venue; undefined if the options name none. */
     payments: HostedPayments | undefined;
   }
 }

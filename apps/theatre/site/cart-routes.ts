@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { ticketing } from "../client/index.ts";
 import { RejectedError } from "@lockstep/gateway/problem";
-import { limitMails } from "@lockstep/host/sign-in/mail-limit";
+import { limitEmails } from "@lockstep/host/sign-in/email-limit";
 import { addressProblem } from "@lockstep/host/email/mailer";
 import { calendarOf, passesOf, printTickets } from "../documents/printed-tickets.ts";
 import { ticketsOf } from "./guest-tickets.ts";
@@ -9,10 +9,10 @@ import type { Guest } from "./guests.ts";
 import type { Html } from "@lockstep/host/pages/html";
 import { notice } from "./layout.ts";
 import type { Texts } from "./language.ts";
-import { cartPage, type HeldEvening, type HeldPlace } from "./pages/cart.ts";
+import { cartPage, type HeldPerformance, type HeldPlace } from "./pages/cart.ts";
 import { type Contact, contactIn, isComplete, NO_CONTACT, textOf } from "./pages/contact.ts";
 import { paymentPage, ticketsPage } from "./pages/tickets.ts";
-import { type Evening, kindsIn, priceOf } from "./repertoire.ts";
+import { type Performance, kindsIn, priceOf } from "./programme.ts";
 import { FORM, GUEST_FORM, PAGE } from "./route-options.ts";
 import type { Site } from "./site.ts";
 
@@ -27,8 +27,8 @@ interface CartRoute {
   readonly Body: URLSearchParams;
 }
 
-/** Mails with tickets that one address gets on request. */
-const MAILS_IN_TEN_MINUTES = 3;
+/** Emails with tickets that one address gets on request. */
+const EMAILS_IN_TEN_MINUTES = 3;
 /** Sentences that a page shows when its address names them, with their tone. */
 const SAID = {
   timedOut: false,
@@ -48,7 +48,7 @@ const SAID = {
 
 /** Cart, payment and tickets of a guest. */
 export function cartRoutes(app: FastifyInstance, site: Site): void {
-  const { guests, repertoire } = site;
+  const { guests, programme } = site;
 
   const said = (request: FastifyRequest<CartRoute>): Html | undefined => {
     const key = request.query.said as keyof typeof SAID;
@@ -58,7 +58,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   async function sendCart(
     request: FastifyRequest<CartRoute>,
     reply: FastifyReply,
-    held: readonly HeldEvening[],
+    held: readonly HeldPerformance[],
     contact: Contact,
     text = said(request),
   ): Promise<FastifyReply> {
@@ -116,7 +116,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
         return await sendCart(request, reply, held, contact, notice(language.say("badContact")));
       }
       if (total !== Number(form.get("total"))) {
-        const amount = language.money(total, held[0]!.evening.asset);
+        const amount = language.money(total, held[0]!.performance.asset);
         return await sendCart(
           request,
           reply,
@@ -161,12 +161,12 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
       return reply.redirect(`/cart?said=${length === 0 ? "timedOut" : "paymentFailed"}`, 303);
     }
     if (status === "refunded") return reply.redirect("/cart?said=paymentLate", 303);
-    const evening = await repertoire.evening(holds[0]!.showId);
+    const performance = await programme.performance(holds[0]!.showId);
     const isPaid = "paid" in request.query || status !== "requested";
     // While the payment service does not answer, the page loads itself again.
     const url = isPaid ? undefined : await site.payments?.pageOf(request.params.id).catch(() => undefined);
     const service = { url, isBack: "back" in request.query, takesMoney: isPaid || site.takesMoney };
-    return site.send(request, reply, paymentPage(site.visit(request), payment, evening, service));
+    return site.send(request, reply, paymentPage(site.visit(request), payment, performance, service));
   });
   app.post<CartRoute>("/payments/:id/give-up", FORM, async (request, reply) => {
     const paymentId = request.params.id;
@@ -185,7 +185,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     return site.send(request, reply, ticketsPage(site.visit(request), all, contact, said(request)));
   });
 
-  const hasEnough = limitMails(app, MAILS_IN_TEN_MINUTES, ({ body }) =>
+  const hasEnough = limitEmails(app, EMAILS_IN_TEN_MINUTES, ({ body }) =>
     textOf(body as URLSearchParams, "mail"),
   );
   app.post<CartRoute>("/tickets/send", GUEST_FORM, async (request, reply) => {
@@ -196,7 +196,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     return reply.redirect("/tickets?said=ticketsSent", 303);
   });
 
-  /** Link in a mail, which opens the tickets or the held seats on any device. */
+  /** Link in an email, which opens the tickets or the held seats on any device. */
   app.get<{ Params: { key: string; page: string } }>("/guests/:key/:page", PAGE, async (request, reply) => {
     const { key, page } = request.params;
     const isKnown = await guests.open(request, reply, key);
@@ -225,50 +225,50 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   app.get("/tickets.ics", PAGE, async (request, reply) => {
     const guest = await guests.find(request);
     const all = guest === undefined ? [] : await ticketsOf(site, guest);
-    const coming = all.filter(({ evening }) => evening.show.phase !== "cancelled");
+    const coming = all.filter(({ performance }) => performance.show.phase !== "cancelled");
     const file = calendarOf(site, coming, `${site.visit(request).origin}/tickets`);
     if (file === undefined) return reply.redirect("/tickets", 303);
     return reply.type("text/calendar; charset=utf-8").header("cache-control", "private, no-store").send(file);
   });
 }
 
-async function heldBy(site: Site, { accountId, office }: Guest): Promise<HeldEvening[]> {
+async function heldBy(site: Site, { accountId, office }: Guest): Promise<HeldPerformance[]> {
   const { holds } = await office.query("ticketing.holds", { accountId });
   const all = await Promise.all(holds.map(({ holdId }) => office.query("ticketing.hold", { holdId })));
   return Promise.all(
     all
       .filter(({ status }) => status === "pending")
       .map(async (hold) => {
-        const evening = await site.repertoire.evening(hold.showId);
-        return { hold, evening, places: await placesOf(site, evening, hold) };
+        const performance = await site.programme.performance(hold.showId);
+        return { hold, performance, places: await placesOf(site, performance, hold) };
       }),
   );
 }
 
 async function placesOf(
-  { repertoire }: Site,
-  evening: Evening,
+  { programme }: Site,
+  performance: Performance,
   hold: ticketing.HoldDetails,
 ): Promise<readonly HeldPlace[]> {
   const { seats, seatCount, sectionNumber, guests, amount } = hold;
-  const area = evening.sections.find(({ number }) => number === sectionNumber);
+  const area = performance.sections.find(({ number }) => number === sectionNumber);
   if (area?.category === undefined) {
     return Promise.all(
-      seats.map(async ({ seat, price }) => ({ ...(await repertoire.placeOf(evening, seat)), price })),
+      seats.map(async ({ seat, price }) => ({ ...(await programme.placeOf(performance, seat)), price })),
     );
   }
   const { name, category } = area;
-  if (kindsIn(evening, category).length < 2) {
+  if (kindsIn(performance, category).length < 2) {
     return [{ name: `${name} × ${seatCount}`, category, price: amount }];
   }
   return Array.from({ length: seatCount }, (_, at) => ({
     name: `${name} ${at + 1}`,
     category,
-    price: priceOf(evening, category, guests[at]?.priceType),
+    price: priceOf(performance, category, guests[at]?.priceType),
   }));
 }
 
-/** Applies the kinds of guests that a form has for its holds. */
+/** Applies the price types that a form has for its holds. */
 async function chooseKinds({ office }: Guest, form: URLSearchParams): Promise<void> {
   for (const holdId of form.getAll("hold")) {
     const guests = form.getAll(`guest-${holdId}`).map((priceType) => ({ priceType: Number(priceType) }));

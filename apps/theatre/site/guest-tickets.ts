@@ -1,6 +1,6 @@
 import type { ticketing } from "../client/index.ts";
 import type { Office } from "./office.ts";
-import type { Evening } from "./repertoire.ts";
+import type { Performance } from "./programme.ts";
 import type { Site } from "./site.ts";
 
 /** A valid ticket of a guest. */
@@ -14,15 +14,15 @@ export interface GuestTicket {
   readonly feeAmount: number;
   /** Tax in the price. */
   readonly taxAmount: number;
-  /** Name of the kind of guest, such as `child`; empty if the price has none. */
+  /** Name of the price type, such as `child`; empty if the price has none. */
   readonly kind: string;
   /** Signed text of the ticket's QR code. */
   readonly code: string;
 }
 
 /** Tickets of a guest for one show. */
-export interface TicketsOfEvening {
-  readonly evening: Evening;
+export interface TicketsOfPerformance {
+  readonly performance: Performance;
   readonly tickets: readonly GuestTicket[];
 }
 
@@ -33,7 +33,7 @@ const KEPT_US = 86_400_000_000;
 export async function ticketsOf(
   site: Site,
   { accountId, office }: { readonly accountId: number; readonly office: Office },
-): Promise<TicketsOfEvening[]> {
+): Promise<TicketsOfPerformance[]> {
   const byShow = new Map<number, ticketing.TicketList["tickets"][number][]>();
   for (let after: string | undefined, isLast = false; !isLast;) {
     const page = await office.query("ticketing.tickets", {
@@ -48,26 +48,26 @@ export async function ticketsOf(
   }
   const all = await Promise.all(
     [...byShow].map(async ([showId, tickets]) => {
-      const evening = await site.repertoire.evening(showId);
+      const performance = await site.programme.performance(showId);
       const valid = tickets.filter(({ status }) => status === "valid");
       const coded = valid.map(async ({ ticketId, seat, sectionNumber, price }) => {
         const details = await office.query("ticketing.ticket", { ticketId });
         const { issue = 0, priceType = 1, feeAmount = 0, taxAmount = 0 } = details;
         const kind =
-          evening.show.prices.find((listed) => (listed.priceType ?? 1) === priceType)?.priceName ?? "";
+          performance.show.prices.find((listed) => (listed.priceType ?? 1) === priceType)?.priceName ?? "";
         const place =
           seat === undefined
-            ? evening.sections[sectionNumber - 1]!.name
-            : (await site.repertoire.placeOf(evening, seat)).name;
+            ? performance.sections[sectionNumber - 1]!.name
+            : (await site.programme.placeOf(performance, seat)).name;
         const code = site.codes.codeOf({ showId, ticketId, issue });
         return { ticketId, place, price, feeAmount, taxAmount, kind, code };
       });
-      return { evening, tickets: await Promise.all(coded) };
+      return { performance, tickets: await Promise.all(coded) };
     }),
   );
-  const isShown = ({ evening: { show }, tickets }: TicketsOfEvening): boolean =>
+  const isShown = ({ performance: { show }, tickets }: TicketsOfPerformance): boolean =>
     (show.startsAt ?? Infinity) + KEPT_US > site.nowUs && (tickets.length > 0 || show.phase === "cancelled");
   return all
     .filter(isShown)
-    .toSorted((one, other) => (one.evening.show.startsAt ?? 0) - (other.evening.show.startsAt ?? 0));
+    .toSorted((one, other) => (one.performance.show.startsAt ?? 0) - (other.performance.show.startsAt ?? 0));
 }

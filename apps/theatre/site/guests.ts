@@ -66,7 +66,7 @@ export class Guests {
     }
   }
 
-  /** Returns a text for a link in a mail, which opens the site for the guest on any device. */
+  /** Returns a text for a link in an email, which opens the site for the guest on any device. */
   async keyFor(accountId: number): Promise<string> {
     const { ownerPrincipalId } = await officeFor(this.#cluster, GATEWAY).query("accounts.account", {
       accountId,
@@ -74,7 +74,7 @@ export class Guests {
     return this.#links.sign(`${ownerPrincipalId}-${accountId}`);
   }
 
-  /** Begins the session that the key from a mail opens. @returns false for a wrong key, or a lost account */
+  /** Begins the session that the key from an email opens. @returns false for a wrong key, or a lost account */
   async open(request: FastifyRequest, reply: FastifyReply, key: string): Promise<boolean> {
     const session = this.#links.read(key);
     if (session === undefined || (await this.#guestOf(session)) === undefined) return false;
@@ -82,7 +82,7 @@ export class Guests {
     return true;
   }
 
-  /** Stores the name, address and language of a guest, for the mails of the office. */
+  /** Stores the name, address and language of a guest, for the emails of the office. */
   async introduce({ accountId, office }: Guest, contact: Contact, { code }: Language): Promise<void> {
     await office.command("ticketing.store-contact", { accountId, ...contact });
     await office.command("ticketing.choose-language", { accountId, language: code });

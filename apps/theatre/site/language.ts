@@ -1,13 +1,13 @@
 import { TimeZone } from "@lockstep/host/time-zone";
 import Negotiator from "negotiator";
-import { en as mailTexts } from "../emails/texts/en.ts";
+import { en as emailTexts } from "../emails/texts/en.ts";
 import { en as afterSaleTexts } from "./after-sale/texts/en.ts";
 import { en } from "./languages/en.ts";
 
-type EnglishTexts = typeof en & typeof afterSaleTexts & typeof mailTexts;
+type EnglishTexts = typeof en & typeof afterSaleTexts & typeof emailTexts;
 export type Texts = { readonly [Key in keyof EnglishTexts]: string };
 
-const ENGLISH: Texts = { ...en, ...afterSaleTexts, ...mailTexts };
+const ENGLISH: Texts = { ...en, ...afterSaleTexts, ...emailTexts };
 
 /** Order of Unicode CLDR. */
 const PLURAL_CATEGORIES = ["zero", "one", "two", "few", "many", "other"] as const;

@@ -1,10 +1,10 @@
-import type { House } from "./house.ts";
+import type { Venue } from "./venue.ts";
 import { type Content, Html, html } from "@lockstep/host/pages/html";
 import type { Language } from "./language.ts";
 
-/** Visit of a page: the house, and the visitor's language. */
+/** Visit of a page: the venue, and the visitor's language. */
 export interface Visit {
-  readonly house: House;
+  readonly venue: Venue;
   readonly language: Language;
   /** Public address of the site, such as `https://tickets.example`. */
   readonly origin: string;
@@ -28,12 +28,12 @@ export interface Page {
 
 /** @param assets elements that load the site's script and styles */
 export function layout(visit: Visit, page: Page, assets: string): string {
-  const { house, language, origin, path } = visit;
-  const { title, description = house.name, picture, facts, refreshS, leadsTo } = page;
-  const others = [...house.languages.values()];
+  const { venue, language, origin, path } = visit;
+  const { title, description = venue.name, picture, facts, refreshS, leadsTo } = page;
+  const others = [...venue.languages.values()];
   const facing = html`
     <meta property="og:type" content="website" />
-    <meta property="og:site_name" content="${house.name}" />
+    <meta property="og:site_name" content="${venue.name}" />
     <meta property="og:title" content="${title}" />
     <meta property="og:description" content="${description}" />
     <meta property="og:url" content="${origin + path}" />
@@ -52,21 +52,21 @@ export function layout(visit: Visit, page: Page, assets: string): string {
     }
   `;
   return html`<!doctype html>
-    <html lang="${language.code}" style="--house: ${house.colour}; --on-house: ${textOn(house.colour)}">
+    <html lang="${language.code}" style="--house: ${venue.colour}; --on-house: ${textOn(venue.colour)}">
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
-        <title>${title === house.name ? title : `${title} · ${house.name}`}</title>
+        <title>${title === venue.name ? title : `${title} · ${venue.name}`}</title>
         <meta name="description" content="${description}" />
         ${refreshS !== undefined && html`<noscript><meta http-equiv="refresh" content="${refreshS}" /></noscript>`}
         ${leadsTo !== undefined && html`<meta http-equiv="refresh" content="0; url=${leadsTo}" />`} ${facing}
-        ${house.logo !== undefined && html`<link rel="icon" href="/logo" />`} ${new Html(assets)}
+        ${venue.logo !== undefined && html`<link rel="icon" href="/logo" />`} ${new Html(assets)}
       </head>
       <body>
         <header>
           <a class="house" href="/">
-            ${house.logo !== undefined && html`<img src="/logo" alt="" />`}
-            <span>${house.name}</span>
+            ${venue.logo !== undefined && html`<img src="/logo" alt="" />`}
+            <span>${venue.name}</span>
           </a>
           <nav>
             <a href="/cart">${language.say("yourSeats")}</a>
@@ -79,7 +79,7 @@ export function layout(visit: Visit, page: Page, assets: string): string {
         </main>
         <footer>
           <ul>
-            ${house.links.map(({ text, url }) => html`<li><a href="${url}">${text}</a></li>`)}
+            ${venue.links.map(({ text, url }) => html`<li><a href="${url}">${text}</a></li>`)}
           </ul>
           <ul>
             ${others.map(

@@ -10,7 +10,7 @@ const RECEIPTS_A_PAGE = 20;
 export function receiptRoutes(app: FastifyInstance, site: Site): void {
   const { history: hasHistory = true } = app.nodeOptions;
   app.get<{ Querystring: { cursor?: string } }>("/receipts", PAGE, async (request, reply) => {
-    const { house, language } = site.visit(request);
+    const { venue, language } = site.visit(request);
     const guest = hasHistory ? await site.guests.find(request) : undefined;
     const { cursor } = request.query;
     const page = await guest?.office.query("ticketing.customer-receipts", {
@@ -18,7 +18,7 @@ export function receiptRoutes(app: FastifyInstance, site: Site): void {
       pageSize: RECEIPTS_A_PAGE,
       ...(cursor !== undefined && { cursor }),
     });
-    const bills = await new Bills(site.staff, house, language).receipts(page?.receipts ?? []);
+    const bills = await new Bills(site.staff, venue, language).receipts(page?.receipts ?? []);
     const body =
       bills.length === 0
         ? html`<p>${language.say("noReceipts")}</p>`

@@ -2,7 +2,7 @@ import { RejectedError } from "@lockstep/gateway/problem";
 import { type Html } from "@lockstep/host/pages/html";
 import type { Texts } from "./language.ts";
 import { notice, type Visit } from "./layout.ts";
-import type { Evening, Repertoire } from "./repertoire.ts";
+import type { Performance, Programme } from "./programme.ts";
 
 /** Refusals about one seat, whose value is the seat's index. */
 const ABOUT_A_SEAT: Readonly<Record<string, keyof Texts>> = {
@@ -36,23 +36,23 @@ export function refusalQuery(error: unknown): URLSearchParams {
 export async function explain(
   { language }: Visit,
   query: Readonly<Record<string, unknown>>,
-  repertoire: Repertoire,
-  evening: Evening,
+  programme: Programme,
+  performance: Performance,
 ): Promise<Html | undefined> {
   const { refused, value } = query;
   if (typeof refused !== "string" || refused in Object.prototype) return undefined;
   const count = Number(value);
   const aboutSeat = ABOUT_A_SEAT[refused];
   if (aboutSeat !== undefined) {
-    return notice(language.say(aboutSeat, { seat: (await repertoire.placeOf(evening, count)).name }));
+    return notice(language.say(aboutSeat, { seat: (await programme.placeOf(performance, count)).name }));
   }
   if (refused === "ACCOUNT_LIMIT") {
     return notice(language.say(count === 0 ? "accountFull" : "accountLimit", { count }));
   }
   if (refused === "SOLD_OUT") return notice(language.say(count === 0 ? "soldOut" : "notEnough", { count }));
   if (refused === "NOT_ON_SALE") {
-    const { onSaleAt } = evening.show;
-    return notice(language.say("onSaleFrom", { time: language.moment(onSaleAt, evening.timeZone) }));
+    const { onSaleAt } = performance.show;
+    return notice(language.say("onSaleFrom", { time: language.moment(onSaleAt, performance.timeZone) }));
   }
   return notice(language.say(OTHERS[refused] ?? "refused"));
 }

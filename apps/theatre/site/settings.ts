@@ -12,7 +12,7 @@ interface Link {
 interface Returns {
   /** Hours before a show until which guests may give tickets back. */
   readonly untilHours: number;
-  /** Part of each price that the house keeps, such as 2.5; absent for none. */
+  /** Part of each price that the venue keeps, such as 2.5; absent for none. */
   readonly fee?: number;
 }
 

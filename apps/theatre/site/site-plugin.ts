@@ -5,10 +5,10 @@ import { toProblem } from "@lockstep/gateway/requests/to-problem";
 import type {} from "@lockstep/host/node-plugin"; // app.secretFor
 import { giftRoutes } from "./after-sale/gift-routes.ts";
 import { Gifts } from "./after-sale/gifts.ts";
-import { exchangeRoutes } from "./after-sale/exchange-routes.ts";
+import { ticketSwapRoutes } from "./after-sale/ticket-swap-routes.ts";
 import { ticketRoutes } from "./after-sale/ticket-routes.ts";
 import { cartRoutes } from "./cart-routes.ts";
-import { type Picture, readHouse } from "./house.ts";
+import { type Picture, readVenue } from "./venue.ts";
 import { notice } from "./layout.ts";
 import { offerRoutes } from "./other-ways/offers.ts";
 import { subscriptionRoutes } from "./other-ways/subscriptions.ts";
@@ -24,14 +24,14 @@ const RETRY_S = 5;
 /**
  * Public site of a theatre at `/`: its programme, a page for each show, and tickets for guests without an API key.
  *
- * @param folder settings, texts and pictures of the house
+ * @param folder settings, texts and pictures of the venue
  * @throws CodedError SITE_FOLDER
  */
 export function theatreSite(folder: string): GatewayPlugin {
   return async (app) => {
     const { publicUrl } = app;
-    const house = { ...readHouse(folder), ...(publicUrl !== undefined && { url: publicUrl }) };
-    const site = new Site(app, house);
+    const venue = { ...readVenue(folder), ...(publicUrl !== undefined && { url: publicUrl }) };
+    const site = new Site(app, venue);
     app.removeAllContentTypeParsers(); // Handlers read forms only.
     app.addHook("preValidation", async (request) => void (request.body ??= new URLSearchParams()));
     app.addContentTypeParser(
@@ -44,29 +44,29 @@ export function theatreSite(folder: string): GatewayPlugin {
       const { language } = site.visit(request);
       const key = code === "UNKNOWN_SHOW" ? "unknownShow" : code === "RATE_LIMITED" ? "tooMany" : "trouble";
       const isGone = status === 404;
-      const title = isGone ? language.say("notFound") : house.name;
+      const title = isGone ? language.say("notFound") : venue.name;
       // While the nodes elect a leader, a page that only reads tries again by itself.
       const refreshS = status >= 500 && request.method === "GET" ? RETRY_S : undefined;
       return site.send(request, reply.code(status), { title, refreshS, body: notice(language.say(key)) });
     });
 
     app.get("/", PAGE, async (request, reply) => {
-      const shows = await site.repertoire.coming();
-      const evenings = await Promise.all(shows.map(({ showId }) => site.repertoire.evening(showId)));
-      const series = await site.repertoire.series();
-      return site.send(request, reply, programmePage(site.visit(request), evenings, series));
+      const shows = await site.programme.coming();
+      const performances = await Promise.all(shows.map(({ showId }) => site.programme.performance(showId)));
+      const series = await site.programme.series();
+      return site.send(request, reply, programmePage(site.visit(request), performances, series));
     });
-    app.get("/logo", PAGE, (_request, reply) => sendPicture(reply, house.logo));
+    app.get("/logo", PAGE, (_request, reply) => sendPicture(reply, venue.logo));
     app.get<{ Params: { showId: string } }>("/shows/:showId/picture", PAGE, async ({ params }, reply) => {
-      const { show } = await site.repertoire.evening(Number(params.showId));
-      return sendPicture(reply, house.pictureOf(show.name));
+      const { show } = await site.programme.performance(Number(params.showId));
+      return sendPicture(reply, venue.pictureOf(show.name));
     });
     showRoutes(app, site);
     cartRoutes(app, site);
     receiptRoutes(app, site);
     const gifts = new Gifts(app.secretFor("gifts of tickets"));
     ticketRoutes(app, site, gifts);
-    exchangeRoutes(app, site);
+    ticketSwapRoutes(app, site);
     giftRoutes(app, site, gifts);
     offerRoutes(app, site);
     waitingListRoutes(app, site);

@@ -6,18 +6,18 @@ import { cookieOf, secureAttribute } from "@lockstep/gateway/access/session-cook
 import { ANONYMOUS } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/host/node-plugin"; // app.secretFor
 import { assetTags } from "@lockstep/web/page-assets";
-import { sendMails } from "../emails/mail-sender.ts";
+import { sendEmails } from "../emails/email-sender.ts";
 import type { Mailer } from "@lockstep/host/email/mailer";
 import type { HostedPayments } from "../payments/payment-provider.ts";
 import type {} from "../payments/payments-plugin.ts"; // app.payments
 import { ProofOfWork } from "../documents/proof-of-work.ts";
 import { TicketCodes } from "../documents/ticket-codes.ts";
 import { Guests } from "./guests.ts";
-import type { House } from "./house.ts";
+import type { Venue } from "./venue.ts";
 import { chooseLanguage } from "./language.ts";
 import { layout, type Page, type Visit } from "./layout.ts";
 import { type Office, officeFor } from "./office.ts";
-import { Repertoire } from "./repertoire.ts";
+import { Programme } from "./programme.ts";
 import { SeatsByAddress } from "./seats-by-address.ts";
 
 /** Most seats that the guests of one connection may hold at a time without paying. */
@@ -26,8 +26,8 @@ const LANGUAGE_KEPT_S = 365 * 86_400;
 
 /** Parts that all pages of a theatre's site use. */
 export class Site {
-  readonly house: House;
-  readonly repertoire: Repertoire;
+  readonly venue: Venue;
+  readonly programme: Programme;
   readonly guests: Guests;
   readonly codes: TicketCodes;
   readonly heldSeats: SeatsByAddress = new SeatsByAddress(HELD_PER_CONNECTION_MAX);
@@ -35,23 +35,23 @@ export class Site {
   readonly mailer: Mailer;
   /** Payment service with pages of its own; undefined for the demo's, which has none. */
   readonly payments: HostedPayments | undefined;
-  /** True if a service takes the money of guests: that of the house, or the demo's. */
+  /** True if a service takes the money of guests: that of the venue, or the demo's. */
   readonly takesMoney: boolean;
   /** The cluster's services in the site's own name. */
   readonly staff: Office;
   readonly #app: FastifyInstance;
 
-  constructor(app: FastifyInstance, house: House) {
+  constructor(app: FastifyInstance, venue: Venue) {
     this.#app = app;
-    this.house = house;
+    this.venue = venue;
     this.mailer = app.mailer as Mailer; // As `application.mailer` makes it.
     this.payments = app.payments;
     const { demo, production } = app.nodeOptions;
     this.takesMoney = app.payments !== undefined || (demo && !production); // The demo does not run in production.
     this.staff = officeFor(app.cluster, { principalId: 0, roles: Role.Operator });
     const isLeader = (): boolean => app.cluster.port.status().role === "leader";
-    app.addHook("onClose", sendMails(this, isLeader, app.log));
-    this.repertoire = new Repertoire(officeFor(app.cluster, ANONYMOUS), () => this.nowUs, house.timeZone);
+    app.addHook("onClose", sendEmails(this, isLeader, app.log));
+    this.programme = new Programme(officeFor(app.cluster, ANONYMOUS), () => this.nowUs, venue.timeZone);
     this.guests = new Guests(app.cluster, app.secretFor("sessions of guests"));
     this.codes = new TicketCodes(app.secretFor("ticket codes"));
     this.proofs = new ProofOfWork(app.secretFor("proofs of customers"));
@@ -62,22 +62,22 @@ export class Site {
     return (Date.now() - (this.#app.cluster.port.status().clockOffsetMs ?? 0)) * 1_000;
   }
 
-  /** Public address of the site, for mails. */
+  /** Public address of the site, for emails. */
   get origin(): string {
-    return this.house.url ?? this.#app.cluster.port.status().leaderGatewayUrl ?? "http://127.0.0.1:8080";
+    return this.venue.url ?? this.#app.cluster.port.status().leaderGatewayUrl ?? "http://127.0.0.1:8080";
   }
 
   visit(request: FastifyRequest): Visit {
     const { headers, query, url, protocol, host } = request;
-    const { house } = this;
-    const { languages } = house;
+    const { venue } = this;
+    const { languages } = venue;
     const asked = (query as Record<string, string>)["language"] ?? "";
     const language =
       languages.get(asked) ??
       languages.get(cookieOf(request, "language")) ??
       chooseLanguage(languages, headers["accept-language"] ?? "") ??
-      languages.get(house.language)!;
-    return { house, language, origin: house.url ?? `${protocol}://${host}`, path: url.split("?", 1)[0]! };
+      languages.get(venue.language)!;
+    return { venue, language, origin: venue.url ?? `${protocol}://${host}`, path: url.split("?", 1)[0]! };
   }
 
   async send(request: FastifyRequest, reply: FastifyReply, page: Page): Promise<FastifyReply> {
@@ -99,7 +99,7 @@ export class Site {
   }
 
   #policy(): string {
-    const { frames } = this.house;
+    const { frames } = this.venue;
     return [
       "default-src 'none'",
       "script-src 'self'",

@@ -1,7 +1,7 @@
 import type { Receipt } from "../books/bills.ts";
 import { showNames } from "../books/show-names.ts";
 import type { Office } from "../site/office.ts";
-import type { HouseClock } from "./house-clock.ts";
+import type { VenueClock } from "./venue-clock.ts";
 import type { MoneyFacts } from "./money-page.ts";
 
 /** The page opens also while the history of a started node is still behind. */
@@ -17,7 +17,7 @@ const RECEIPTS_MAX = 50;
  */
 export async function moneyFacts(
   office: Office,
-  clock: HouseClock,
+  clock: VenueClock,
   day: string,
   hasHistory: boolean,
   records: Office = office,

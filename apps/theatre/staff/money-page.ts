@@ -5,8 +5,8 @@ import type { MatchedTransfer, TransferResult } from "../payments/bank/match-tra
 import { referenceOf } from "../payments/bank/transfer-reference.ts";
 import { confirmed, NO_DEFAULT_BUTTON } from "../site/confirmation.ts";
 import { type Html, html } from "@lockstep/host/pages/html";
-import type { HouseClock } from "./house-clock.ts";
-import { decimal, WAYS } from "./month-file.ts";
+import type { VenueClock } from "./venue-clock.ts";
+import { decimal, PAYMENT_METHODS } from "./month-file.ts";
 
 type Asset = accounts.AssetList["assets"][number];
 
@@ -25,7 +25,7 @@ const RESULTS: Readonly<Record<TransferResult, string>> = {
 
 export interface MoneyFacts {
   readonly assets: readonly Asset[];
-  readonly clock: HouseClock;
+  readonly clock: VenueClock;
   readonly owed: ticketing.OwedMoneyList;
   readonly invoices: ticketing.InvoiceList["invoices"];
   readonly clerks: ticketingHistory.ClerkCashList["clerks"];
@@ -81,7 +81,7 @@ export function moneyPage(facts: MoneyFacts): Html {
           name || `account ${accountId}`,
           titleOf(showId),
           money(assetId, amount),
-          isRefused ? "the card could not take it" : WAYS[way],
+          isRefused ? "the card could not take it" : PAYMENT_METHODS[way],
           (isRefused || way === "transfer") &&
             html`<form method="post" action="/staff/money/refunds/${refundId}">
               ${confirmed("Book the refund", `Has the guest received ${money(assetId, amount)}?`, [isRefused && html`<button>Paid in cash</button> `, html`<button name="way" value="transfer">Transferred</button>`])}
@@ -158,7 +158,7 @@ export function moneyPage(facts: MoneyFacts): Html {
         clock.text(issuedAtUs).slice(11),
         titleOf(showId),
         money(assetId, amount),
-        WAYS[way],
+        PAYMENT_METHODS[way],
       ]),
     )}
     <h2>Books</h2>

@@ -11,11 +11,11 @@ import { Bills, type Issuer } from "../books/bills.ts";
 import { BankFileError } from "../payments/bank/bank-entry.ts";
 import { readBankFile } from "../payments/bank/bank-file.ts";
 import { type MatchedTransfer, matchTransfers } from "../payments/bank/match-transfers.ts";
-import { readHouse } from "../site/house.ts";
+import { readVenue } from "../site/venue.ts";
 import { type Html, html } from "@lockstep/host/pages/html";
 import { Language } from "../site/language.ts";
 import { type Office, officeFor } from "../site/office.ts";
-import { HouseClock } from "./house-clock.ts";
+import { VenueClock } from "./venue-clock.ts";
 import { moneyFacts } from "./money-facts.ts";
 import { booksForm, moneyPage } from "./money-page.ts";
 import { monthFile } from "./month-file.ts";
@@ -36,10 +36,10 @@ interface MoneyRoute {
 /** Pages about the money of the ticket office, for clerks and the accountant. */
 export const moneyRoutes: GatewayPlugin = async (app) => {
   const { site, history: hasHistory = true } = app.nodeOptions;
-  const house = site === undefined ? undefined : readHouse(site);
+  const venue = site === undefined ? undefined : readVenue(site);
   const timeZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const issuer: Issuer = house ?? { name: "", timeZone, invoiceTerms: "" };
-  const clock = new HouseClock(issuer.timeZone);
+  const issuer: Issuer = venue ?? { name: "", timeZone, invoiceTerms: "" };
+  const clock = new VenueClock(issuer.timeZone);
   const pageFor = staffPages(app);
   const office = { roles: OFFICE, refusal: "Only the box office sees the money." };
   const page = pageFor({ ...office, right: "read" });
@@ -66,7 +66,7 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   const bills = new Bills(
     officeFor(app.cluster, ANONYMOUS),
     issuer,
-    house?.languages.get(house.language) ?? new Language("en", {}),
+    venue?.languages.get(venue.language) ?? new Language("en", {}),
   );
   const today = (): string => clock.text(Date.now() * 1_000).slice(0, 10);
   const sendBill = (reply: FastifyReply, bill: Html): FastifyReply =>

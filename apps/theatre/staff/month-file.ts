@@ -3,10 +3,10 @@ import { csvTable } from "@lockstep/gateway/http/csv";
 import { allPages } from "../books/all-pages.ts";
 import { showNames } from "../books/show-names.ts";
 import type { Office } from "../site/office.ts";
-import type { HouseClock } from "./house-clock.ts";
+import type { VenueClock } from "./venue-clock.ts";
 
 /** Names of the ways of money in lists for people. */
-export const WAYS: Readonly<Record<ticketingHistory.PaymentWay, string>> = {
+export const PAYMENT_METHODS: Readonly<Record<ticketingHistory.PaymentWay, string>> = {
   account: "customer's account",
   cash: "cash",
   card: "card, online",
@@ -30,7 +30,7 @@ export async function monthFile(
   office: Office,
   accountId: number,
   month: string,
-  clock: HouseClock,
+  clock: VenueClock,
 ): Promise<string> {
   const period = { accountId, ...clock.month(month) };
   const { assets } = await office.query("accounts.assets", {});
@@ -68,7 +68,7 @@ export async function monthFile(
       kind: row.isFee ? "fee receipt" : "receipt",
       number: row.receiptNumber,
       ...about(row),
-      way: WAYS[row.way],
+      way: PAYMENT_METHODS[row.way],
       ...money(row.assetId, row.taxPpm, { amount: row.amount, tax: row.taxAmount, kept: row.keptAmount }),
       clerk: row.clerkPrincipalId,
     })),
@@ -83,7 +83,7 @@ export async function monthFile(
         keptAmount: kept,
       }) => ({
         kind: "total",
-        way: WAYS[way],
+        way: PAYMENT_METHODS[way],
         ...money(assetId, taxPpm, { amount: taken - givenBack, tax, kept, taken, givenBack }),
       }),
     ),

@@ -23,7 +23,7 @@ const scenario = testKit({
 const operator = { name: "the operator", principalId: 1, roles: Role.Operator };
 const clerk = { name: "the clerk", principalId: 5, roles: Role.Clerk };
 const alice = { name: "alice", principalId: 11, roles: Role.Trader };
-const [house, customer, guest, school] = [1, 2, 3, 4];
+const [venue, customer, guest, school] = [1, 2, 3, 4];
 const DAY_US = 86_400_000_000;
 /** Prices whose tax is no whole number of cents. Each has a service fee of 50 on top. */
 const SHOWS = [
@@ -48,7 +48,7 @@ class Theatre {
     }
     given(operator, "Deposit", { accountId: customer, assetId: 1, amount: 100_000 });
     given(operator, "BuildChart", { chartId: 1, name: "Hall", plan: "Floor, 90 places" });
-    const terms = { chartId: 1, assetId: 1, payeeAccountId: house, onSaleAt: 0, extensionUs: 0 };
+    const terms = { chartId: 1, assetId: 1, payeeAccountId: venue, onSaleAt: 0, extensionUs: 0 };
     const rest = {
       holdDurationUs: 600_000_000,
       accountSeatsMax: 80,
@@ -126,8 +126,8 @@ class Theatre {
   /** Sums the receipts, in the form of `reported`. */
   receipted(): object {
     const { answer } = this.play;
-    const { receipts } = answer(operator, "Receipts", { accountId: house });
-    const { sums } = answer(operator, "ReceiptSums", { accountId: house });
+    const { receipts } = answer(operator, "Receipts", { accountId: venue });
+    const { sums } = answer(operator, "ReceiptSums", { accountId: venue });
     const shows = SHOWS.map(({ showId, taxPpm }) => {
       const own = receipts.filter((receipt) => receipt.showId === showId && receipt.taxPpm === taxPpm);
       return {
@@ -146,7 +146,7 @@ class Theatre {
     };
   }
 
-  /** Reads the report of each show, and the balance of the house. */
+  /** Reads the report of each show, and the balance of the venue. */
   reported(): object {
     const { answer } = this.play;
     const reports = SHOWS.map(({ showId }) => answer(operator, "ShowReport", { showId }));
@@ -158,7 +158,7 @@ class Theatre {
       })),
       fees: total(reports.map(({ feeAmount }) => feeAmount)),
       tax: total(reports.map(({ taxAmount }) => taxAmount)),
-      balance: answer(operator, "Balances", { accountId: house }).balances[0]!.free,
+      balance: answer(operator, "Balances", { accountId: venue }).balances[0]!.free,
       gaps: [],
     };
   }
@@ -230,7 +230,7 @@ test("an invoice has the fees and the tax of the receipts that its bank transfer
     ];
     expect(answer(clerk, "Invoice", { paymentId }).holds).toMatchObject(lines);
     const first = theatre.paid(paymentId);
-    expect(answer(operator, "Receipts", { accountId: house }).receipts).toMatchObject(
+    expect(answer(operator, "Receipts", { accountId: venue }).receipts).toMatchObject(
       lines.flatMap(({ showId, amount, feeAmount, taxAmount }) => [
         { showId, amount: amount - feeAmount, taxAmount, way: PaymentWay.Transfer },
         { showId, amount: feeAmount, taxAmount: 0, isFee: true },
@@ -264,7 +264,7 @@ test("the books keep invoices and the names of shows that have left memory, but 
     theatre.sell(9, 1, { guestName: "Ann Lee" });
     after("60d");
     expect(answer(operator, "Shows", {}).shows).toEqual([]);
-    const { lines } = answer(operator, "WrittenInvoices", { accountId: house });
+    const { lines } = answer(operator, "WrittenInvoices", { accountId: venue });
     expect(
       lines.map(({ invoiceNumber, showId, isCancelled }) => [invoiceNumber, showId, isCancelled]),
     ).toEqual([
@@ -306,9 +306,9 @@ test("a customer reads its own receipts, and the office the latest of a period, 
     const numbers = ({ receipts }: { readonly receipts: readonly { receiptNumber: number }[] }): number[] =>
       receipts.map(({ receiptNumber }) => receiptNumber);
     expect(numbers(answer(alice, "CustomerReceipts", { accountId: guest }))).toEqual([6, 5, 2, 1]);
-    const latest = { accountId: house, fromUs: now + 60_000_000, pageSize: 3, isNewestFirst: true };
+    const latest = { accountId: venue, fromUs: now + 60_000_000, pageSize: 3, isNewestFirst: true };
     const page = answer(operator, "Receipts", latest);
     expect(numbers(page)).toEqual([6, 5, 4]);
     expect(numbers(answer(operator, "Receipts", { ...latest, cursor: page.cursor! }))).toEqual([3]);
-    expect(answer(clerk, "Payees", {}).accounts).toEqual([{ accountId: house }]);
+    expect(answer(clerk, "Payees", {}).accounts).toEqual([{ accountId: venue }]);
   }));

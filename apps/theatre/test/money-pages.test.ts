@@ -10,7 +10,7 @@ import { application } from "../application.ts";
 import { referenceOf } from "../payments/bank/transfer-reference.ts";
 import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
 
-const house = 3;
+const venue = 3;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 /** Time for a node to start, with its demo, on a busy machine. */
@@ -42,7 +42,7 @@ beforeAll(async () => {
   });
   client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
   // The thread of the history begins after the node.
-  const isThere = (): Promise<unknown> => client.query("ticketing.receipts", { accountId: house });
+  const isThere = (): Promise<unknown> => client.query("ticketing.receipts", { accountId: venue });
   await vi.waitFor(isThere, { timeout: START_MS_MAX, interval: 200 });
   ({ accountId } = await client.command("accounts.open-account", { ownerPrincipalId: 2 }));
 }, START_MS_MAX);
@@ -137,13 +137,13 @@ test("the month has each receipt by the house's clock, and totals by tax rate an
     keptAmount: 500,
   });
   const issuedAtUs = await vi.waitFor(async () => {
-    const { receipts } = await client.query("ticketing.receipts", { accountId: house });
+    const { receipts } = await client.query("ticketing.receipts", { accountId: venue });
     return receipts.find(({ way }) => way === "transfer")!.issuedAtUs;
   }, PATIENCE);
   const inTokyo = new Date(issuedAtUs / 1_000 + 9 * HOUR_MS).toISOString().slice(0, 16).replace("T", " ");
   const month = inTokyo.slice(0, 7);
   const download = (): Promise<LightMyRequestResponse> =>
-    open(`/staff/money/month?account=${house}&month=${month}`);
+    open(`/staff/money/month?account=${venue}&month=${month}`);
   await vi.waitFor(async () => expect((await download()).body).toContain(",5.00,,,1,\r\n"), PATIENCE);
   const { body, headers } = await download();
   expect(headers["content-disposition"]).toContain(`tickets-${month}.csv`);
@@ -160,7 +160,7 @@ test("the month has each receipt by the house's clock, and totals by tax rate an
     /^total,,,,,cash,USD,5\.00,0 %,0\.00,5\.00,([\d.]+),([\d.]+),,/m.exec(body) ?? [];
   expect(Number(taken) - Number(givenBack)).toBe(5);
   expect(lines.at(-1)).toMatch(/^invoice,2,.*,"Riverside School, Mill Lane 4"$/);
-  expect((await open(`/staff/money/month?account=${house}&month=2027-13`)).statusCode).toBe(400);
+  expect((await open(`/staff/money/month?account=${venue}&month=2027-13`)).statusCode).toBe(400);
 });
 
 test("a clerk pays out the money on an account, and it is missing in the drawer", async () => {
@@ -252,7 +252,7 @@ test.each([
     };
     expect([
       await statusOf("/staff/money"),
-      await statusOf(`/staff/money/month?account=${house}&month=2027-01`),
+      await statusOf(`/staff/money/month?account=${venue}&month=2027-01`),
     ]).toEqual(statuses);
   },
 );

@@ -26,7 +26,7 @@ const scenario = testKit(
 const operator = { name: "the operator", principalId: 1, roles: Role.Operator };
 const clerk = { name: "the clerk", principalId: 5, roles: Role.Clerk };
 const alice = { name: "alice", principalId: 11, roles: Role.Trader };
-const [showId, house, customer] = [7, 1, 2];
+const [showId, venue, customer] = [7, 1, 2];
 
 /** A show with standing room at 10.70, of which 0.70 are tax. */
 function show({ given }: ScenarioOf<typeof scenario>): void {
@@ -39,7 +39,7 @@ function show({ given }: ScenarioOf<typeof scenario>): void {
     showId,
     chartId: 1,
     assetId: 1,
-    payeeAccountId: house,
+    payeeAccountId: venue,
     name: "Othello",
     taxPpm: 70_000,
     onSaleAt: 0,
@@ -63,22 +63,22 @@ test("the accountant has receipts, their sums by tax and way, and the cash of ea
     given(clerk, "ReturnTickets", { tickets: [{ ticketId: sold }], keptAmount: 570 });
     given(clerk, "ReturnTickets", { tickets: [{ ticketId: firstTicketId }] });
 
-    const { receipts: all } = answer(operator, "Receipts", { accountId: house });
+    const { receipts: all } = answer(operator, "Receipts", { accountId: venue });
     expect(all.map(({ receiptNumber, amount, taxAmount }) => [receiptNumber, amount, taxAmount])).toEqual([
       [1, 2_140, 140],
       [2, 2_140, 140],
       [3, -500, -33],
       [4, -1_070, -70],
     ]);
-    const page = answer(operator, "Receipts", { accountId: house, fromUs, pageSize: 1 });
+    const page = answer(operator, "Receipts", { accountId: venue, fromUs, pageSize: 1 });
     expect(page.receipts).toMatchObject([{ receiptNumber: 2, way: PaymentWay.Cash, clerkPrincipalId: 5 }]);
-    const next = { accountId: house, fromUs, pageSize: 1, cursor: page.cursor! };
+    const next = { accountId: venue, fromUs, pageSize: 1, cursor: page.cursor! };
     expect(answer(operator, "Receipts", next).receipts).toMatchObject([
       { receiptNumber: 3, keptAmount: 570 },
     ]);
 
     const both = { assetId: 1, taxPpm: 70_000, receiptCount: 2 };
-    expect(answer(operator, "ReceiptSums", { accountId: house }).sums).toEqual([
+    expect(answer(operator, "ReceiptSums", { accountId: venue }).sums).toEqual([
       {
         ...both,
         way: PaymentWay.Account,

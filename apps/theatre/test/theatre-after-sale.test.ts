@@ -116,8 +116,8 @@ test("a guest gives one of two tickets back, and the money less the fee goes to 
 test("tickets are exchanged for a cheaper evening, and for a dearer one against the difference", async () => {
   const ben = newVisitor();
   const ticket = await buy(ben, "ben", FIRST!, ["4", "5"]);
-  const evenings = String(await ben.submit(`/tickets/${FIRST}/exchange`, { ticket }));
-  const { body } = await ben.open(evenings);
+  const performances = String(await ben.submit(`/tickets/${FIRST}/exchange`, { ticket }));
+  const { body } = await ben.open(performances);
   expect([...body.matchAll(/href="(\/shows\/\d)\?/g)].map(([, href]) => href)).toEqual([
     "/shows/1",
     "/shows/2",

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import AdmZip from "adm-zip";
 import { expect, test } from "vitest";
-import { readHouse } from "../site/house.ts";
+import { readVenue } from "../site/venue.ts";
 import { walletPasses } from "../documents/wallet-passes.ts";
 
 const folder = makeDirectory();
@@ -41,7 +41,7 @@ const ticket = {
 test.runIf(hasOpenssl)(
   "a phone gets a signed pass for each ticket, with the code that the door reads",
   () => {
-    const { passSigner, name, colour } = readHouse(folder);
+    const { passSigner, name, colour } = readVenue(folder);
     const packed = walletPasses(passSigner!, { name, colour }, [ticket, { ...ticket, ticketId: "8" }]);
     const [pass, ...others] = new AdmZip(packed).getEntries().map((entry) => new AdmZip(entry.getData()));
 
@@ -66,7 +66,7 @@ test.runIf(hasOpenssl)(
 
 test.runIf(hasOpenssl)("a folder without all parts of a certificate is refused with the file", () => {
   writeFileSync(fileOf("key.pem"), readFileSync(fileOf("wwdr-key.pem")));
-  expect(() => readHouse(folder)).toThrow("key.pem: this is not the private key of certificate.pem");
+  expect(() => readVenue(folder)).toThrow("key.pem: this is not the private key of certificate.pem");
   rmSync(fileOf("icon.png"));
-  expect(() => readHouse(folder)).toThrow("icon.png: this file is missing");
+  expect(() => readVenue(folder)).toThrow("icon.png: this file is missing");
 });

@@ -1,7 +1,7 @@
 import { skipAtNextStart } from "@lockstep/cluster/maintenance/offline-skip";
 import { NoAnswerError } from "@lockstep/cluster/client/cluster-client";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
-import { inWords } from "@lockstep/host/options/command-words";
+import { commandText } from "@lockstep/host/options/command-text";
 import { nodeDirectoriesIn } from "@lockstep/host/node-addresses";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
@@ -54,7 +54,7 @@ async function skipOnStopped(
   position: number,
   protocols: readonly Protocol[],
 ): Promise<void> {
-  const describe = (message: DataView): string => inWords(message, protocols);
+  const describe = (message: DataView): string => commandText(message, protocols);
   for (const directory of directories) {
     const command = await skipAtNextStart(directory, position, describe);
     console.log(

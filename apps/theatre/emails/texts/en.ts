@@ -1,4 +1,4 @@
-/** Texts of mails, tickets, receipts, invoices and calendar entries in English. */
+/** Texts of emails, tickets, receipts, invoices and calendar entries in English. */
 export const en = {
   mailHello: "Hello {name},",
   mailTicketsTitle: "Your tickets for {show}",

@@ -9,7 +9,7 @@ export interface Order {
   readonly currency: string;
   /** Names of the shows. */
   readonly title: string;
-  /** Mail address of the guest; undefined if the office has none. */
+  /** Email address of the guest; undefined if the office has none. */
   readonly mail: string | undefined;
   /** Holds that the payment is for. */
   readonly holdIds: readonly string[];

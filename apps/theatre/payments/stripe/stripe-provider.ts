@@ -94,7 +94,7 @@ export class StripeProvider implements HostedPayments {
       return refund.status === "succeeded" || refund.status === "pending";
     } catch (error) {
       const { code, message } = error as Stripe.errors.StripeError;
-      if (code === "charge_already_refunded") return true; // The house has paid it back on Stripe's own page.
+      if (code === "charge_already_refunded") return true; // The venue has paid it back on Stripe's own page.
       log.warn(`Stripe has not paid refund ${refundId} of charge ${reference}: ${message}`);
       return false;
     }
@@ -167,7 +167,7 @@ export class StripeProvider implements HostedPayments {
       success_url: `${returnUrl}?paid`,
       cancel_url: `${returnUrl}?back`,
     };
-    // Stripe refuses a key that comes back with other terms, such as a corrected mail address.
+    // Stripe refuses a key that comes back with other terms, such as a corrected email address.
     const digest = createHash("sha256")
       .update(JSON.stringify([terms, order.holdIds]))
       .digest("hex");

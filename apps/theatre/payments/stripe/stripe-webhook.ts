@@ -3,7 +3,7 @@ import { Problem } from "@lockstep/gateway/problem";
 import { unlistedRoute } from "@lockstep/web/unlisted-route";
 import type { StripeProvider } from "./stripe-provider.ts";
 
-/** Address that the house enters at Stripe for its webhook. */
+/** Address that the venue enters at Stripe for its webhook. */
 export const WEBHOOK_PATH = "/webhooks/stripe";
 
 /** Takes notices of Stripe. Stripe repeats a notice for days until the answer is 200, so the log gets it first. */

@@ -1,17 +1,17 @@
 import { confirmed, NO_DEFAULT_BUTTON } from "../confirmation.ts";
-import type { TicketsOfEvening } from "../guest-tickets.ts";
+import type { TicketsOfPerformance } from "../guest-tickets.ts";
 import { type Content, type Html, html } from "@lockstep/host/pages/html";
 import type { Page, Visit } from "../layout.ts";
-import type { Evening } from "../repertoire.ts";
+import type { Performance } from "../programme.ts";
 
 interface ChangePage {
-  readonly held: TicketsOfEvening;
+  readonly held: TicketsOfPerformance;
   readonly said: Html | undefined;
   /** Time until which the guest may give tickets back; undefined if that has passed, infinite without a date. */
   readonly returnableUntil: number | undefined;
   /** False when the show has begun: the guest can no longer exchange or offer tickets. */
   readonly isChangeable: boolean;
-  /** Amount that the house keeps of each returned ticket, in minor units. */
+  /** Amount that the venue keeps of each returned ticket, in minor units. */
   readonly fee: number;
   /** Tickets that the guest offers to others. */
   readonly offeredIds: ReadonlySet<string>;
@@ -20,8 +20,8 @@ interface ChangePage {
 /** Page on which a guest gives back, exchanges, passes on or offers the tickets for a show. */
 export function changePage({ language }: Visit, change: ChangePage): Page {
   const { held, said, returnableUntil, isChangeable, fee, offeredIds } = change;
-  const { evening, tickets } = held;
-  const { show, asset, timeZone } = evening;
+  const { performance, tickets } = held;
+  const { show, asset, timeZone } = performance;
   const action = (name: string, explanation: string, button: string): Html =>
     html`<p>
       <button class="quiet" formaction="/tickets/${show.showId}/${name}">${button}</button>
@@ -73,10 +73,10 @@ export function changePage({ language }: Visit, change: ChangePage): Page {
   };
 }
 
-/** Page with the evenings for which a guest can exchange tickets. */
+/** Page with the performances for which a guest can exchange tickets. */
 export function exchangePage(
   { language }: Visit,
-  evenings: readonly Evening[],
+  performances: readonly Performance[],
   ticketIds: readonly string[],
 ): Page {
   const query = ticketIds.map((ticketId) => `ticket=${ticketId}`).join("&");
@@ -85,7 +85,7 @@ export function exchangePage(
     body: html`
       <p>${language.say("exchangeText")}</p>
       <ul class="shows">
-        ${evenings.map(
+        ${performances.map(
           ({ show: { showId, name, startsAt, freeCount }, timeZone }) =>
             html`<li>
               <div>
@@ -113,7 +113,7 @@ export function giftLinkPage({ language }: Visit, url: string): Page {
 /** Page on which a person takes the tickets of a friend. */
 export function giftPage(
   { language, path }: Visit,
-  { show, timeZone }: Evening,
+  { show, timeZone }: Performance,
   count: number,
   contact: Content,
 ): Page {

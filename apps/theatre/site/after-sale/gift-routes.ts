@@ -14,7 +14,7 @@ interface GiftRoute {
 
 /** Pages on which people take the tickets that a guest passes on. */
 export function giftRoutes(app: FastifyInstance, site: Site, gifts: Gifts): void {
-  const { guests, repertoire } = site;
+  const { guests, programme } = site;
 
   async function sendGift(
     request: FastifyRequest<GiftRoute>,
@@ -24,12 +24,12 @@ export function giftRoutes(app: FastifyInstance, site: Site, gifts: Gifts): void
     const gift = gifts.read(request.params.key);
     if (gift === undefined) return reply.callNotFound() as unknown as FastifyReply;
     const visit = site.visit(request);
-    const evening = await repertoire.evening(gift.showId);
+    const performance = await programme.performance(gift.showId);
     const fields = [
       contact !== NO_CONTACT && notice(visit.language.say("badContact")),
       contactFields(visit, contact),
     ];
-    return site.send(request, reply, giftPage(visit, evening, gift.ticketIds.length, fields));
+    return site.send(request, reply, giftPage(visit, performance, gift.ticketIds.length, fields));
   }
 
   app.get<GiftRoute>("/gifts/:key", PAGE, (request, reply) => sendGift(request, reply));

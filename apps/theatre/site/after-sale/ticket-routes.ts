@@ -1,9 +1,9 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { RejectedError } from "@lockstep/gateway/problem";
-import { type TicketsOfEvening, ticketsOf } from "../guest-tickets.ts";
+import { type TicketsOfPerformance, ticketsOf } from "../guest-tickets.ts";
 import type { Guest } from "../guests.ts";
 import { notice } from "../layout.ts";
-import type { Evening } from "../repertoire.ts";
+import type { Performance } from "../programme.ts";
 import { FORM, PAGE } from "../route-options.ts";
 import type { Site } from "../site.ts";
 import { changePage, exchangePage, giftLinkPage } from "./change-page.ts";
@@ -19,13 +19,13 @@ interface TicketRoute {
 /** Tickets that a guest has chosen, all of one show. */
 interface Choice {
   readonly guest: Guest;
-  readonly held: TicketsOfEvening;
+  readonly held: TicketsOfPerformance;
   readonly ticketIds: readonly string[];
 }
 
 /** Pages and forms by which guests give back, exchange, pass on and offer their tickets. */
 export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): void {
-  const { guests, repertoire, house } = site;
+  const { guests, programme, venue } = site;
 
   /** Finds the tickets that a request names among those of the guest; all of the show if it names none. */
   async function choiceIn(
@@ -34,7 +34,7 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
   ): Promise<Choice | undefined> {
     const guest = await guests.find(request);
     const all = guest === undefined ? [] : await ticketsOf(site, guest);
-    const held = all.find(({ evening }) => String(evening.show.showId) === request.params.showId);
+    const held = all.find(({ performance }) => String(performance.show.showId) === request.params.showId);
     if (guest === undefined || held === undefined || held.tickets.length === 0) return undefined;
     const own = held.tickets.map(({ ticketId }) => ticketId);
     return { guest, held, ticketIds: named.length === 0 ? own : own.filter((id) => named.includes(id)) };
@@ -44,7 +44,7 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     const choice = await choiceIn(request, []);
     if (choice === undefined) return reply.redirect("/tickets", 303);
     const { held, ticketIds } = choice;
-    const { showId } = held.evening.show;
+    const { showId } = held.performance.show;
     const { offers } = await site.staff.query("ticketing.offers", { showId });
     const visit = site.visit(request);
     const { said } = request.query;
@@ -54,9 +54,9 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
         said === undefined
           ? undefined
           : notice(visit.language.say(said === "none" ? "noneChosen" : "refused")),
-      returnableUntil: returnableUntil(house, held.evening, site.nowUs),
-      isChangeable: isChangeable(held.evening, site.nowUs),
-      fee: returnFee(house, held.evening),
+      returnableUntil: returnableUntil(venue, held.performance, site.nowUs),
+      isChangeable: isChangeable(held.performance, site.nowUs),
+      fee: returnFee(venue, held.performance),
       offeredIds: new Set(offers.map(({ ticketId }) => ticketId).filter((id) => ticketIds.includes(id))),
     });
     return site.send(request, reply, page);
@@ -80,9 +80,9 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
       }
     });
   };
-  change("return", async ({ held: { evening }, ticketIds }) => {
-    if (returnableUntil(house, evening, site.nowUs) === undefined) return "/tickets?said=refused";
-    await takeBack(site.staff, ticketIds, returnFee(house, evening));
+  change("return", async ({ held: { performance }, ticketIds }) => {
+    if (returnableUntil(venue, performance, site.nowUs) === undefined) return "/tickets?said=refused";
+    await takeBack(site.staff, ticketIds, returnFee(venue, performance));
     return "/tickets?said=givenBack";
   });
   change("offer", async ({ guest, held, ticketIds }) => {
@@ -108,10 +108,10 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
   const withTickets = (path: string, ticketIds: readonly string[]): string =>
     `${path}?${ticketIds.map((ticketId) => `ticket=${ticketId}`).join("&")}`;
   change("exchange", async ({ held, ticketIds }) =>
-    withTickets(`/tickets/${held.evening.show.showId}/exchange`, ticketIds),
+    withTickets(`/tickets/${held.performance.show.showId}/exchange`, ticketIds),
   );
   change("gift", async ({ held, ticketIds }) =>
-    withTickets(`/tickets/${held.evening.show.showId}/gift`, ticketIds),
+    withTickets(`/tickets/${held.performance.show.showId}/gift`, ticketIds),
   );
 
   /** Adds a page about the tickets that its address names. */
@@ -129,23 +129,23 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
     });
   };
   page("gift", async ({ guest: { principalId, accountId }, held, ticketIds }, request, reply) => {
-    const { showId } = held.evening.show;
+    const { showId } = held.performance.show;
     const key = gifts.keyFor({ principalId, accountId, showId, ticketIds });
     const visit = site.visit(request);
     return site.send(request, reply, giftLinkPage(visit, `${visit.origin}/gifts/${key}`));
   });
   page("exchange", async ({ held, ticketIds }, request, reply) => {
-    const coming = await repertoire.coming();
+    const coming = await programme.coming();
     const onSale = coming.filter(
       ({ phase, freeCount }) => phase === "onSale" && freeCount >= ticketIds.length,
     );
-    const evenings = await Promise.all(onSale.map(({ showId }) => repertoire.evening(showId)));
-    const alike = evenings.filter((evening) => areExchangeable(held.evening, evening));
+    const performances = await Promise.all(onSale.map(({ showId }) => programme.performance(showId)));
+    const alike = performances.filter((performance) => areExchangeable(held.performance, performance));
     return site.send(request, reply, exchangePage(site.visit(request), alike, ticketIds));
   });
 }
 
-/** True if tickets for one evening can be exchanged for the other: both have the same payee and currency. */
-function areExchangeable({ show: from }: Evening, { show: to }: Evening): boolean {
+/** True if tickets for one performance can be exchanged for the other: both have the same payee and currency. */
+function areExchangeable({ show: from }: Performance, { show: to }: Performance): boolean {
   return from.payeeAccountId === to.payeeAccountId && from.assetId === to.assetId;
 }

@@ -1,4 +1,4 @@
-import { de as mailTexts } from "../../emails/texts/de.ts";
+import { de as emailTexts } from "../../emails/texts/de.ts";
 import { de as afterSaleTexts } from "../after-sale/texts/de.ts";
 import type { Texts } from "../language.ts";
 
@@ -117,5 +117,5 @@ export const de: Texts = {
   timedOut: "Ihre Zeit ist abgelaufen, und die Plätze sind wieder frei. Bitte wählen Sie noch einmal.",
   refused: "Das ist bei dieser Vorstellung nicht möglich.",
   ...afterSaleTexts,
-  ...mailTexts,
+  ...emailTexts,
 };

@@ -1,4 +1,4 @@
-import { es as mailTexts } from "../../emails/texts/es.ts";
+import { es as emailTexts } from "../../emails/texts/es.ts";
 import { es as afterSaleTexts } from "../after-sale/texts/es.ts";
 import type { Texts } from "../language.ts";
 
@@ -113,5 +113,5 @@ export const es: Texts = {
   timedOut: "Su tiempo ha terminado, y los asientos vuelven a estar libres. Elija otra vez, por favor.",
   refused: "No es posible para esta función.",
   ...afterSaleTexts,
-  ...mailTexts,
+  ...emailTexts,
 };

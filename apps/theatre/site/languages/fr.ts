@@ -1,4 +1,4 @@
-import { fr as mailTexts } from "../../emails/texts/fr.ts";
+import { fr as emailTexts } from "../../emails/texts/fr.ts";
 import { fr as afterSaleTexts } from "../after-sale/texts/fr.ts";
 import type { Texts } from "../language.ts";
 
@@ -114,5 +114,5 @@ export const fr: Texts = {
   timedOut: "Votre temps est écoulé, et les places sont de nouveau libres. Veuillez choisir encore une fois.",
   refused: "Ce n’est pas possible pour ce spectacle.",
   ...afterSaleTexts,
-  ...mailTexts,
+  ...emailTexts,
 };

@@ -4,7 +4,7 @@ import { type Html, html } from "@lockstep/host/pages/html";
 import type { Visit } from "../layout.ts";
 import { type Contact, contactFields, contactIn, isComplete } from "../pages/contact.ts";
 import { answerProved } from "../proved-request.ts";
-import type { Evening } from "../repertoire.ts";
+import type { Performance } from "../programme.ts";
 import { GUEST_FORM } from "../route-options.ts";
 import type { Site } from "../site.ts";
 
@@ -18,7 +18,7 @@ export type Offer = ticketing.OfferList["offers"][number];
 /** Form with the tickets that other guests offer. */
 export function offersForm(
   visit: Visit,
-  { show, sections, asset }: Evening,
+  { show, sections, asset }: Performance,
   offers: readonly Offer[],
   contact: Contact,
 ): Html {
@@ -41,7 +41,7 @@ export function offerRoutes(app: FastifyInstance, site: Site): void {
     const contact = contactIn(form);
     const page = `/shows/${params.showId}`;
     if (!isComplete(contact)) return reply.redirect(page, 303); // The browser checks the fields.
-    if ((await site.repertoire.evening(Number(params.showId))).isOver) return reply.redirect(page, 303);
+    if ((await site.programme.performance(Number(params.showId))).isOver) return reply.redirect(page, 303);
     const guest = await site.guests.welcome(request, reply);
     await site.guests.introduce(guest, contact, site.visit(request).language);
     const { accountId, office } = guest;

@@ -5,7 +5,7 @@ import { type Content, type Html, html } from "@lockstep/host/pages/html";
 import type { Page, Visit } from "../layout.ts";
 import { answerProved } from "../proved-request.ts";
 import { explain } from "../refusals.ts";
-import type { Evening } from "../repertoire.ts";
+import type { Performance } from "../programme.ts";
 import { GUEST_FORM, PAGE } from "../route-options.ts";
 import type { Site } from "../site.ts";
 
@@ -26,15 +26,15 @@ export function seriesList({ language }: Visit, series: ticketing.SeriesPage["se
   </section>`;
 }
 
-/** Page of a series: its evenings, and the form that finds the same seats for all of them. */
+/** Page of a series: its performances, and the form that finds the same seats for all of them. */
 function seriesPage(
   { language }: Visit,
   { seriesId, name, discountPpm = 0 }: ticketing.SeriesDetails,
-  evenings: readonly Evening[],
+  performances: readonly Performance[],
   said: Html | undefined,
 ): Page {
   const discount = language.percent(discountPpm);
-  const [first] = evenings;
+  const [first] = performances;
   return {
     title: name,
     body: html`
@@ -43,7 +43,7 @@ function seriesPage(
         ${discountPpm === 0 ? language.say("subscriptionText") : language.say("subscriptionCheaper", { discount })}
       </p>
       <ul class="places">
-        ${evenings.map(
+        ${performances.map(
           ({ show: { showId, name: title, startsAt }, timeZone }) =>
             html`<li>
               <a href="/shows/${showId}">${title}</a>
@@ -77,17 +77,17 @@ function seriesPage(
 }
 
 export function subscriptionRoutes(app: FastifyInstance, site: Site): void {
-  const { guests, heldSeats, repertoire } = site;
+  const { guests, heldSeats, programme } = site;
 
   app.get<SeriesRoute>("/series/:seriesId", PAGE, async (request, reply) => {
     const { seriesId } = request.params;
     const series = await site.staff.query("ticketing.series", { seriesId: Number(seriesId) });
-    const all = await Promise.all(series.shows.map(({ showId }) => repertoire.evening(showId)));
+    const all = await Promise.all(series.shows.map(({ showId }) => programme.performance(showId)));
     const coming = all.filter(
       ({ show: { startsAt = Infinity, phase } }) => startsAt > site.nowUs && phase !== "cancelled",
     );
     const visit = site.visit(request);
-    const said = coming[0] && (await explain(visit, request.query, repertoire, coming[0]));
+    const said = coming[0] && (await explain(visit, request.query, programme, coming[0]));
     return site.send(request, reply, seriesPage(visit, series, coming, said));
   });
 

@@ -5,7 +5,7 @@ import { type Html, html } from "@lockstep/host/pages/html";
 import type { Visit } from "../layout.ts";
 import { type Contact, contactFields, contactIn, isComplete, NO_CONTACT } from "../pages/contact.ts";
 import { answerProved } from "../proved-request.ts";
-import type { Evening } from "../repertoire.ts";
+import type { Performance } from "../programme.ts";
 import { FORM, GUEST_FORM } from "../route-options.ts";
 import type { Site } from "../site.ts";
 
@@ -21,7 +21,10 @@ export interface Waiting {
   readonly contact: Contact;
 }
 
-export async function waitingOf(guest: Guest | undefined, { show: { showId } }: Evening): Promise<Waiting> {
+export async function waitingOf(
+  guest: Guest | undefined,
+  { show: { showId } }: Performance,
+): Promise<Waiting> {
   if (guest === undefined) return { place: undefined, contact: NO_CONTACT };
   const { accountId, office } = guest;
   const { place } = await office.query("ticketing.waiting-list", { showId, accountId });
@@ -29,7 +32,7 @@ export async function waitingOf(guest: Guest | undefined, { show: { showId } }: 
 }
 
 /** Form by which a guest joins or leaves the waiting list. */
-export function waitingForm(visit: Visit, { show }: Evening, { place, contact }: Waiting): Html {
+export function waitingForm(visit: Visit, { show }: Performance, { place, contact }: Waiting): Html {
   const { language } = visit;
   const { showId, accountSeatsMax } = show;
   if (place !== undefined) {

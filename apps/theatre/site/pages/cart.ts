@@ -1,13 +1,13 @@
 import type { ticketing } from "../../client/index.ts";
 import { type Html, html } from "@lockstep/host/pages/html";
 import type { Page, Visit } from "../layout.ts";
-import { type Evening, kindsIn } from "../repertoire.ts";
+import { type Performance, kindsIn } from "../programme.ts";
 import { type Contact, contactFields, signedIn } from "./contact.ts";
 
 /** Seats that a guest holds for a show. */
-export interface HeldEvening {
+export interface HeldPerformance {
   readonly hold: ticketing.HoldDetails;
-  readonly evening: Evening;
+  readonly performance: Performance;
   readonly places: readonly HeldPlace[];
 }
 
@@ -17,10 +17,10 @@ export interface HeldPlace {
   readonly price: number;
 }
 
-/** Cart: held seats with their deadline, kinds of guests, and payment. */
+/** Cart: held seats with their deadline, price types, and payment. */
 export function cartPage(
   visit: Visit,
-  held: readonly HeldEvening[],
+  held: readonly HeldPerformance[],
   {
     contact,
     said,
@@ -35,7 +35,7 @@ export function cartPage(
     return { title, body: html`${said}${empty}` };
   }
   const total = held.reduce((sum, { hold }) => sum + hold.amount, 0);
-  const amount = language.money(total, held[0]!.evening.asset);
+  const amount = language.money(total, held[0]!.performance.asset);
   return {
     title,
     body: html`
@@ -60,13 +60,13 @@ export function cartPage(
 }
 
 /** True if the guests of a hold may pay different prices. */
-export const hasKinds = ({ evening, places }: HeldEvening): boolean =>
-  places.some(({ category }) => kindsIn(evening, category).length > 1);
+export const hasKinds = ({ performance, places }: HeldPerformance): boolean =>
+  places.some(({ category }) => kindsIn(performance, category).length > 1);
 
-function heldPart({ language }: Visit, { hold, evening, places }: HeldEvening, nowUs: number): Html {
+function heldPart({ language }: Visit, { hold, performance, places }: HeldPerformance, nowUs: number): Html {
   const { holdId, deadline, isExtended } = hold;
-  const { show, asset } = evening;
-  const { timeZone } = evening;
+  const { show, asset } = performance;
+  const { timeZone } = performance;
   const until =
     language.day(deadline, timeZone) === language.day(nowUs, timeZone)
       ? language.say("heldUntil", { time: language.time(deadline, timeZone) })
@@ -74,12 +74,12 @@ function heldPart({ language }: Visit, { hold, evening, places }: HeldEvening, n
   const leftS = Math.max(0, Math.floor((deadline - nowUs) / 1_000_000));
   return html`<fieldset>
     <legend><a href="/shows/${show.showId}">${show.name}</a></legend>
-    ${show.startsAt !== undefined && html`<p class="when">${language.moment(show.startsAt, evening.timeZone)}</p>`}
+    ${show.startsAt !== undefined && html`<p class="when">${language.moment(show.startsAt, performance.timeZone)}</p>`}
     <input type="hidden" name="hold" value="${holdId}" />
     <ul class="places">
       ${places.map(({ name, category, price }, at) => {
         const chosen = hold.guests[at]?.priceType ?? 1;
-        const kinds = kindsIn(evening, category);
+        const kinds = kindsIn(performance, category);
         return html`<li>
           <span>${name}</span>
           ${

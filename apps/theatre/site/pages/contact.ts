@@ -2,7 +2,7 @@ import { addressProblem } from "@lockstep/host/email/mailer";
 import { type Html, html } from "@lockstep/host/pages/html";
 import type { Visit } from "../layout.ts";
 
-/** Name and mail address that a guest leaves with the office. */
+/** Name and email address that a guest leaves with the office. */
 export interface Contact {
   readonly name: string;
   readonly mail: string;
@@ -10,7 +10,7 @@ export interface Contact {
 
 export const NO_CONTACT: Contact = { name: "", mail: "" };
 
-/** Fields of a form for the guest's name and mail address. An incomplete address says so, and has the focus. */
+/** Fields of a form for the guest's name and email address. An incomplete address says so, and has the focus. */
 export function contactFields({ language }: Visit, { name, mail }: Contact): Html {
   const isBad = mail !== "" && addressProblem(mail) !== undefined;
   return html`<label>

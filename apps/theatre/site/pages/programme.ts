@@ -2,24 +2,24 @@ import type { ticketing } from "../../client/index.ts";
 import { type Html, html } from "@lockstep/host/pages/html";
 import type { Page, Visit } from "../layout.ts";
 import { seriesList } from "../other-ways/subscriptions.ts";
-import { type Evening, priceOf } from "../repertoire.ts";
+import { type Performance, priceOf } from "../programme.ts";
 
-/** Programme of the house: the coming shows by month. */
+/** Programme of the venue: the coming shows by month. */
 export function programmePage(
   visit: Visit,
-  evenings: readonly Evening[],
+  performances: readonly Performance[],
   series: ticketing.SeriesPage["series"],
 ): Page {
-  const { house, language } = visit;
-  const monthOf = ({ show: { startsAt }, timeZone }: Evening): string =>
+  const { venue, language } = visit;
+  const monthOf = ({ show: { startsAt }, timeZone }: Performance): string =>
     startsAt === undefined ? language.say("withoutDate") : language.month(startsAt, timeZone);
-  const months = [...new Set(evenings.map(monthOf))];
-  const { welcome } = house;
+  const months = [...new Set(performances.map(monthOf))];
+  const { welcome } = venue;
   const greeting =
-    typeof welcome === "object" ? (welcome[language.code] ?? welcome[house.language]) : welcome;
+    typeof welcome === "object" ? (welcome[language.code] ?? welcome[venue.language]) : welcome;
   return {
-    title: house.name,
-    description: greeting ?? `${house.name}: ${language.say("programme")}`,
+    title: venue.name,
+    description: greeting ?? `${venue.name}: ${language.say("programme")}`,
     body: html`
       ${greeting !== undefined && html`<p class="lead">${greeting}</p>`}
       ${months.length === 0 && html`<p>${language.say("noShows")}</p>`}
@@ -28,7 +28,7 @@ export function programmePage(
           html`<section>
             <h2>${month}</h2>
             <ul class="shows">
-              ${evenings.filter((evening) => monthOf(evening) === month).map((evening) => entry(visit, evening))}
+              ${performances.filter((performance) => monthOf(performance) === month).map((performance) => entry(visit, performance))}
             </ul>
           </section>`,
       )}
@@ -37,33 +37,35 @@ export function programmePage(
   };
 }
 
-function entry(visit: Visit, evening: Evening): Html {
-  const { house, language } = visit;
-  const { showId, name, startsAt } = evening.show;
+function entry(visit: Visit, performance: Performance): Html {
+  const { venue, language } = visit;
+  const { showId, name, startsAt } = performance.show;
   return html`<li>
-    ${house.pictureOf(name) !== undefined && html`<img src="/shows/${showId}/picture" alt="" loading="lazy" />`}
+    ${venue.pictureOf(name) !== undefined && html`<img src="/shows/${showId}/picture" alt="" loading="lazy" />`}
     <div>
-      ${startsAt !== undefined && html`<time datetime="${new Date(startsAt / 1_000).toISOString()}">${language.moment(startsAt, evening.timeZone)}</time>`}
+      ${startsAt !== undefined && html`<time datetime="${new Date(startsAt / 1_000).toISOString()}">${language.moment(startsAt, performance.timeZone)}</time>`}
       <h3><a href="/shows/${showId}">${name}</a></h3>
-      <p>${evening.hall.name}</p>
+      <p>${performance.hall.name}</p>
     </div>
-    <p class="sale">${saleText(visit, evening)}</p>
+    <p class="sale">${saleText(visit, performance)}</p>
   </li>`;
 }
 
 /** Describes the sale of a show: its state, and the lowest price. */
-export function saleText({ language }: Visit, evening: Evening): string {
-  const { phase, freeCount, onSaleAt, prices } = evening.show;
+export function saleText({ language }: Visit, performance: Performance): string {
+  const { phase, freeCount, onSaleAt, prices } = performance.show;
   if (phase === "cancelled") return language.say("cancelled");
-  if (evening.isOver) return language.say("saleClosed");
+  if (performance.isOver) return language.say("saleClosed");
   if (phase === "announced") {
-    return language.say("onSaleFrom", { time: language.moment(onSaleAt, evening.timeZone) });
+    return language.say("onSaleFrom", { time: language.moment(onSaleAt, performance.timeZone) });
   }
   if (phase === "paused") return language.say("salePaused");
   if (phase === "closed") return language.say("saleClosed");
   if (freeCount === 0) return language.say("soldOut");
-  const lowest = Math.min(...prices.map(({ category, priceType }) => priceOf(evening, category, priceType)));
+  const lowest = Math.min(
+    ...prices.map(({ category, priceType }) => priceOf(performance, category, priceType)),
+  );
   return lowest === 0
     ? language.say("free")
-    : language.say("from", { price: language.money(lowest, evening.asset) });
+    : language.say("from", { price: language.money(lowest, performance.asset) });
 }

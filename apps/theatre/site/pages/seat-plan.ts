@@ -1,7 +1,7 @@
 import type { ticketing } from "../../client/index.ts";
 import { type Html, html } from "@lockstep/host/pages/html";
 import type { Visit } from "../layout.ts";
-import { type Evening, priceOf, type Seat, type Section } from "../repertoire.ts";
+import { type Performance, priceOf, type Seat, type Section } from "../programme.ts";
 
 /** A section with its seats, and their present states. */
 export interface DrawnSection {
@@ -29,19 +29,19 @@ export const colourOf = (category: number): number => 1 + ((category - 1) % COLO
  */
 export function seatPlan(
   visit: Visit,
-  evening: Evening,
+  performance: Performance,
   drawn: readonly DrawnSection[],
   picked: ReadonlySet<number>,
 ): Html {
   const { language } = visit;
   const places = placesOf(
-    evening,
+    performance,
     drawn.flatMap(({ seats }) => seats),
   );
   const priceTexts = new Map(
-    evening.show.prices.map(({ category }) => [
+    performance.show.prices.map(({ category }) => [
       category,
-      language.money(priceOf(evening, category), evening.asset),
+      language.money(priceOf(performance, category), performance.asset),
     ]),
   );
   const box = (seat: Seat, free: ReadonlySet<number>): Html => {
@@ -58,7 +58,7 @@ export function seatPlan(
       name="seat"
       value="${index}"
       class="c${colourOf(category)}${attributes.includes("accessible") && " wheelchair"}"
-      data-price="${priceOf(evening, category)}"
+      data-price="${priceOf(performance, category)}"
       data-seat="${label}"
       style="left:${x}px;top:${y}px"
       aria-label="${name.join(", ")}"
@@ -142,7 +142,7 @@ interface Places {
 }
 
 /** Places seats on the plan in pixels. Charts have units of their own, and some have no positions at all. */
-function placesOf({ hall, sections }: Evening, seats: readonly Seat[]): Places {
+function placesOf({ hall, sections }: Performance, seats: readonly Seat[]): Places {
   let nearest = Infinity;
   for (const [at, seat] of seats.entries()) {
     const before = seats[at - 1];

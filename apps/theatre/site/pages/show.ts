@@ -4,13 +4,13 @@ import { type Content, type Html, html } from "@lockstep/host/pages/html";
 import { notice, type Page, type Visit } from "../layout.ts";
 import { type Offer, offersForm } from "../other-ways/offers.ts";
 import { type Waiting, waitingForm } from "../other-ways/waiting-list.ts";
-import { type Evening, priceOf, type Section } from "../repertoire.ts";
+import { type Performance, priceOf, type Section } from "../programme.ts";
 import { NO_CONTACT } from "./contact.ts";
 import { saleText } from "./programme.ts";
 import { colourOf, type DrawnSection, seatPlan } from "./seat-plan.ts";
 
 export interface ShowPage {
-  readonly evening: Evening;
+  readonly performance: Performance;
   /** Free places of each section, by its number. */
   readonly free: ReadonlyMap<number, number>;
   /** Sections on the plan; none until the visitor chooses a part of a large hall. */
@@ -33,30 +33,30 @@ export interface ShowPage {
 }
 
 export function showPage(visit: Visit, show: ShowPage): Page {
-  const { house, language, origin } = visit;
-  const { evening, said, isInCart, queue, offers, waiting } = show;
-  const { showId, name, startsAt, phase } = evening.show;
-  const text = house.textOf(name, language);
-  const hasPicture = house.pictureOf(name) !== undefined;
+  const { venue, language, origin } = visit;
+  const { performance, said, isInCart, queue, offers, waiting } = show;
+  const { showId, name, startsAt, phase } = performance.show;
+  const text = venue.textOf(name, language);
+  const hasPicture = venue.pictureOf(name) !== undefined;
   const when =
-    startsAt === undefined ? language.say("withoutDate") : language.moment(startsAt, evening.timeZone);
+    startsAt === undefined ? language.say("withoutDate") : language.moment(startsAt, performance.timeZone);
   return {
     title: name,
-    description: `${when}, ${evening.hall.name}. ${text ?? ""}`.slice(0, 300).trim(),
+    description: `${when}, ${performance.hall.name}. ${text ?? ""}`.slice(0, 300).trim(),
     picture: hasPicture ? `${origin}/shows/${showId}/picture` : undefined,
-    facts: eventOf(visit, evening),
+    facts: eventOf(visit, performance),
     refreshS: queue?.place === undefined ? undefined : 10,
     body: html`
       <p class="when">
-        ${startsAt === undefined ? when : html`<time datetime="${isoOf(startsAt, evening.timeZone)}">${when}</time>`}
-        · ${evening.hall.name}
+        ${startsAt === undefined ? when : html`<time datetime="${isoOf(startsAt, performance.timeZone)}">${when}</time>`}
+        · ${performance.hall.name}
       </p>
       ${said} ${isInCart && html`<p class="notice good"><a href="/cart">${language.say("toCart")}</a></p>`}
       ${hasPicture && html`<img class="picture" src="/shows/${showId}/picture" alt="" />`}
       ${text !== undefined && text.split(/\n\s*\n/).map((paragraph) => html`<p class="about">${paragraph}</p>`)}
-      ${priceTable(visit, evening)} ${saleOf(visit, show)}
-      ${!evening.isOver && offers.length > 0 && offersForm(visit, evening, offers, waiting?.contact ?? NO_CONTACT)}
-      ${!evening.isOver && (phase === "onSale" || phase === "announced") && codeForm(visit, showId)}
+      ${priceTable(visit, performance)} ${saleOf(visit, show)}
+      ${!performance.isOver && offers.length > 0 && offersForm(visit, performance, offers, waiting?.contact ?? NO_CONTACT)}
+      ${!performance.isOver && (phase === "onSale" || phase === "announced") && codeForm(visit, showId)}
     `,
   };
 }
@@ -64,21 +64,21 @@ export function showPage(visit: Visit, show: ShowPage): Page {
 /** Returns the forms for choosing seats, or the reason why the show has none. */
 function saleOf(visit: Visit, show: ShowPage): Content {
   const { language } = visit;
-  const { evening, queue } = show;
-  const { phase, freeCount } = evening.show;
+  const { performance, queue } = show;
+  const { phase, freeCount } = performance.show;
   if (phase === "cancelled") return notice(language.say("cancelledLong"));
-  if (evening.isOver) return html`<p>${saleText(visit, evening)}</p>`;
+  if (performance.isOver) return html`<p>${saleText(visit, performance)}</p>`;
   if (phase === "onSale" && freeCount === 0 && show.waiting !== undefined && !show.isInCart) {
-    return html`<p>${saleText(visit, evening)}</p>
-      ${waitingForm(visit, evening, show.waiting)}`;
+    return html`<p>${saleText(visit, performance)}</p>
+      ${waitingForm(visit, performance, show.waiting)}`;
   }
   if (phase === "paused" || phase === "closed" || freeCount === 0) {
-    return html`<p>${saleText(visit, evening)}</p>`;
+    return html`<p>${saleText(visit, performance)}</p>`;
   }
-  if (queue !== undefined) return waitingRoom(visit, evening, queue);
+  if (queue !== undefined) return waitingRoom(visit, performance, queue);
   if (show.exchangedIds.length > 0) return exchangeForms(visit, show);
   return html`
-    ${phase === "announced" && html`<p>${saleText(visit, evening)}</p>`} ${bestForm(visit, show)}
+    ${phase === "announced" && html`<p>${saleText(visit, performance)}</p>`} ${bestForm(visit, show)}
     ${planForm(visit, show, { action: "hold", button: language.say("reservePicked") })}
   `;
 }
@@ -86,17 +86,17 @@ function saleOf(visit: Visit, show: ShowPage): Content {
 /** Returns the forms for choosing seats, or places of an area, in exchange for tickets. */
 function exchangeForms(visit: Visit, show: ShowPage): Html {
   const { language } = visit;
-  const { evening, free, exchangedIds } = show;
+  const { performance, free, exchangedIds } = show;
   const { length: count } = exchangedIds;
   const fields = exchangedIds.map((id) => html`<input type="hidden" name="ticket" value="${id}" />`);
-  const areas = evening.sections.filter(({ number, category }) => {
+  const areas = performance.sections.filter(({ number, category }) => {
     return category !== undefined && (free.get(number) ?? 0) >= count;
   });
   return html`<p class="notice good">${language.say("exchangeSeats", { count })}</p>
     ${planForm(visit, show, { action: "exchange", method: "get", button: language.say("exchange"), fields })}
     ${
       areas.length > 0 &&
-      html`<form class="cart" action="/shows/${evening.show.showId}/exchange">
+      html`<form class="cart" action="/shows/${performance.show.showId}/exchange">
         ${fields}
         ${areas.map(({ number, name }) => {
           const text = language.say("exchangePlaces", { section: name });
@@ -106,8 +106,8 @@ function exchangeForms(visit: Visit, show: ShowPage): Html {
     }`;
 }
 
-function priceTable({ language }: Visit, evening: Evening): Html {
-  const { prices } = evening.show;
+function priceTable({ language }: Visit, performance: Performance): Html {
+  const { prices } = performance.show;
   const categories = [...new Set(prices.map(({ category }) => category))];
   return html`<section>
     <h2>${language.say("prices")}</h2>
@@ -118,8 +118,8 @@ function priceTable({ language }: Visit, evening: Evening): Html {
           <i class="c${colourOf(category)}"></i> ${language.say("category", { category })}:
           ${kinds
             .map(({ priceType, priceName = "" }) => {
-              const amount = priceOf(evening, category, priceType);
-              const price = language.money(amount, evening.asset);
+              const amount = priceOf(performance, category, priceType);
+              const price = language.money(amount, performance.asset);
               const kind = priceName === "" ? language.say("normalPrice") : priceName;
               if (kinds.length > 1) return `${kind}\u00a0${price}`;
               return amount === 0 ? language.say("free") : price;
@@ -131,8 +131,8 @@ function priceTable({ language }: Visit, evening: Evening): Html {
   </section>`;
 }
 
-function bestForm({ language }: Visit, { evening, free, drawn }: ShowPage): Html {
-  const { show, sections } = evening;
+function bestForm({ language }: Visit, { performance, free, drawn }: ShowPage): Html {
+  const { show, sections } = performance;
   const seated = sections.filter(({ category }) => category === undefined);
   const isSeated = seated.length > 0;
   // The seats of a large hall are not loaded, so it may have places for wheelchairs.
@@ -181,12 +181,12 @@ interface PlanForm {
 
 function planForm(
   visit: Visit,
-  { evening, free, drawn, picked, exchangedIds }: ShowPage,
+  { performance, free, drawn, picked, exchangedIds }: ShowPage,
   { action, method = "post", button, fields }: PlanForm,
 ): Content {
   const { language } = visit;
-  const { show, asset } = evening;
-  const seated = evening.sections.filter(({ category }) => category === undefined);
+  const { show, asset } = performance;
+  const seated = performance.sections.filter(({ category }) => category === undefined);
   if (seated.length === 0) return undefined;
   const isInParts = drawn.length < seated.length;
   const tickets = exchangedIds.map((id) => `&ticket=${id}`).join("");
@@ -212,7 +212,7 @@ function planForm(
         ? html`<p>${language.say("choosePart")}</p>`
         : html`
             ${isInParts && html`<input type="hidden" name="part" value="${drawn[0]?.section.number}" />`}
-            ${seatPlan(visit, evening, drawn, picked)}
+            ${seatPlan(visit, performance, drawn, picked)}
             <p class="legend">
               <i></i> ${language.say("taken")} <i class="picked"></i> ${language.say("picked")}
             </p>
@@ -242,7 +242,7 @@ function codeForm({ language }: Visit, showId: number): Html {
 
 function waitingRoom(
   { language }: Visit,
-  { show: { showId }, timeZone }: Evening,
+  { show: { showId }, timeZone }: Performance,
   { drawAt, place }: NonNullable<ShowPage["queue"]>,
 ): Html {
   const ahead = place?.aheadCount ?? 0;
@@ -263,24 +263,24 @@ function waitingRoom(
 }
 
 /** Describes a show in the vocabulary of schema.org. */
-function eventOf({ house, origin }: Visit, evening: Evening): object {
-  const { show, hall, asset } = evening;
+function eventOf({ venue, origin }: Visit, performance: Performance): object {
+  const { show, hall, asset } = performance;
   const url = `${origin}/shows/${show.showId}`;
   const availability = show.phase === "announced" ? "PreOrder" : show.freeCount === 0 ? "SoldOut" : "InStock";
   const prices = show.prices.map(
-    ({ category, priceType }) => priceOf(evening, category, priceType) / 10 ** asset.decimals,
+    ({ category, priceType }) => priceOf(performance, category, priceType) / 10 ** asset.decimals,
   );
   return {
     "@context": "https://schema.org",
     "@type": "TheaterEvent",
     name: show.name,
     url,
-    ...(show.startsAt !== undefined && { startDate: isoOf(show.startsAt, evening.timeZone) }),
+    ...(show.startsAt !== undefined && { startDate: isoOf(show.startsAt, performance.timeZone) }),
     eventStatus: `https://schema.org/${show.phase === "cancelled" ? "EventCancelled" : "EventScheduled"}`,
     eventAttendanceMode: "https://schema.org/OfflineEventAttendanceMode",
-    location: { "@type": "Place", name: hall.name, address: house.address ?? house.name },
-    organizer: { "@type": "Organization", name: house.name, url: origin },
-    ...(house.pictureOf(show.name) !== undefined && { image: `${url}/picture` }),
+    location: { "@type": "Place", name: hall.name, address: venue.address ?? venue.name },
+    organizer: { "@type": "Organization", name: venue.name, url: origin },
+    ...(venue.pictureOf(show.name) !== undefined && { image: `${url}/picture` }),
     offers: {
       "@type": "AggregateOffer",
       url,
@@ -288,7 +288,7 @@ function eventOf({ house, origin }: Visit, evening: Evening): object {
       highPrice: Math.max(...prices),
       priceCurrency: asset.code,
       availability: `https://schema.org/${availability}`,
-      ...(show.onSaleAt > 0 && { validFrom: isoOf(show.onSaleAt, evening.timeZone) }),
+      ...(show.onSaleAt > 0 && { validFrom: isoOf(show.onSaleAt, performance.timeZone) }),
     },
   };
 }

@@ -2,13 +2,13 @@ import type { ticketing } from "../../client/index.ts";
 import { renderSVG } from "uqr";
 import { Html, html } from "@lockstep/host/pages/html";
 import { notice, type Page, type Visit } from "../layout.ts";
-import type { TicketsOfEvening } from "../guest-tickets.ts";
-import type { Evening } from "../repertoire.ts";
+import type { TicketsOfPerformance } from "../guest-tickets.ts";
+import type { Performance } from "../programme.ts";
 import { type Contact, signedIn } from "./contact.ts";
 
 export function ticketsPage(
   visit: Visit,
-  all: readonly TicketsOfEvening[],
+  all: readonly TicketsOfPerformance[],
   contact: Contact,
   said: Html | undefined,
 ): Page {
@@ -36,14 +36,14 @@ export function ticketsPage(
           <a href="/tickets.pdf">${language.say("asDocument")}</a> ·
           <a href="/tickets.ics">${language.say("asCalendar")}</a>
           ${
-            visit.house.passSigner !== undefined &&
+            visit.venue.passSigner !== undefined &&
             html`· <a href="/tickets.pkpasses">${language.say("asPasses")}</a>`
           }
         </p>`
       }
-      ${all.map(({ evening, tickets }) => {
-        const { show, hall, asset } = evening;
-        const when = show.startsAt === undefined ? "" : language.moment(show.startsAt, evening.timeZone);
+      ${all.map(({ performance, tickets }) => {
+        const { show, hall, asset } = performance;
+        const when = show.startsAt === undefined ? "" : language.moment(show.startsAt, performance.timeZone);
         return html`<section class="evening">
           <h2>${show.name}</h2>
           <p class="when">${when} · ${hall.name}</p>
@@ -78,25 +78,25 @@ interface PaymentService {
   readonly url: string | undefined;
   /** True if the guest has left that page without a payment. */
   readonly isBack: boolean;
-  /** False if the house has no payment service, and a clerk has to take the money. */
+  /** False if the venue has no payment service, and a clerk has to take the money. */
   readonly takesMoney: boolean;
 }
 
 /** Leads to the payment service, or shows the progress of a payment and loads itself again until the outcome is known. */
 export function paymentPage(
-  { language, house }: Visit,
+  { language, venue }: Visit,
   { paymentId, amount }: ticketing.PaymentDetails,
-  evening: Evening,
+  performance: Performance,
   { url, isBack, takesMoney }: PaymentService,
 ): Page {
   const title = language.say("paying");
-  const money = language.money(amount, evening.asset);
+  const money = language.money(amount, performance.asset);
   if (url === undefined) {
     const text = language.say(takesMoney ? "payingText" : "payAtTheatre", { amount: money });
     return { title, refreshS: 2, body: html`<p role="status">${text}</p>` };
   }
   // Payment services refuse to be shown in a frame of another site.
-  const isFramed = house.frames.length > 0;
+  const isFramed = venue.frames.length > 0;
   return {
     title,
     ...(!isBack && !isFramed && { leadsTo: url }),

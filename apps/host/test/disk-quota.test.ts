@@ -2,7 +2,7 @@ import { tmpdir } from "node:os";
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { KeptRows } from "../history/rows/kept-rows.ts";
-import { Room } from "../history/rows/room.ts";
+import { DiskQuota } from "../history/rows/disk-quota.ts";
 
 test("rows that were closed while the disk was looked at are not touched again", async () => {
   let sizes = 0;
@@ -10,7 +10,7 @@ test("rows that were closed while the disk was looked at are not touched again",
   const rows = { size } as unknown as KeptRows;
   const options = { rows, directory: tmpdir(), size: undefined, diskReserve: undefined, notice: () => {} };
 
-  await new Room({ ...options, goOn: () => undefined }).make();
+  await new DiskQuota({ ...options, goOn: () => undefined }).make();
   expect(sizes).toBe(1);
 
   await new Promise<void>((stopped) => {
@@ -18,7 +18,7 @@ test("rows that were closed while the disk was looked at are not touched again",
       stopped();
       return new Promise(() => {});
     };
-    void new Room({ ...options, goOn }).make();
+    void new DiskQuota({ ...options, goOn }).make();
   });
   await turn();
   expect(sizes).toBe(1);

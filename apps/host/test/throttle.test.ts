@@ -1,17 +1,17 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { Pace } from "../history/rows/pace.ts";
+import { Throttle } from "../history/rows/throttle.ts";
 
 /** Positions that the log gains per millisecond. */
 let comes = 0;
 let end = 0;
 let position = 0;
 let isAwaited = false;
-let pace: Pace;
+let throttle: Throttle;
 
 beforeEach(() => {
   vi.useFakeTimers();
   [comes, end, position, isAwaited] = [0, 1_000_000, 0, false];
-  pace = new Pace(() => end);
+  throttle = new Throttle(() => end);
 });
 
 afterEach(() => {
@@ -27,11 +27,11 @@ async function pass(ms: number): Promise<void> {
 
 /** Takes events for a second at a rate, then asks to continue. @returns a function that tells whether it may */
 async function take(rate: number): Promise<() => boolean> {
-  await pace.keep(position, () => isAwaited);
+  await throttle.keep(position, () => isAwaited);
   await pass(1_000);
   position += 1_000 * rate;
   let mayGoOn = false;
-  void pace.keep(position, () => isAwaited).then(() => (mayGoOn = true));
+  void throttle.keep(position, () => isAwaited).then(() => (mayGoOn = true));
   await pass(10);
   return () => mayGoOn;
 }
@@ -77,12 +77,12 @@ test("it does not rest while it replays the log up to its own place", async () =
 
 test("one that has lost the next events under load rests before it replays the log", async () => {
   comes = 50;
-  await pace.keep(position, () => false);
+  await throttle.keep(position, () => false);
   await pass(300);
   position += 3_000;
-  await pace.keep(position, () => false);
+  await throttle.keep(position, () => false);
   let mayGoOn = false;
-  void pace.keep(position, () => false).then(() => (mayGoOn = true));
+  void throttle.keep(position, () => false).then(() => (mayGoOn = true));
   await pass(5_000);
   expect(mayGoOn).toBe(false);
 });

@@ -1,10 +1,10 @@
 import { type Html, html } from "@lockstep/host/pages/html";
 import type { Page, Visit } from "../layout.ts";
-import type { Evening } from "../repertoire.ts";
+import type { Performance } from "../programme.ts";
 
 interface Exchange {
   /** Evening of the new places. */
-  readonly evening: Evening;
+  readonly performance: Performance;
   /** Present places, such as `Stalls A 12`. */
   readonly old: readonly string[];
   /** New seats; none in an area that is sold by the head. */
@@ -20,8 +20,8 @@ interface Exchange {
 
 /** Page on which a guest reads the difference in price, and then confirms the exchange. */
 export function confirmPage({ language }: Visit, exchange: Exchange): Page {
-  const { evening, old, places, section, fields, difference, said } = exchange;
-  const { show, asset, timeZone } = evening;
+  const { performance, old, places, section, fields, difference, said } = exchange;
+  const { show, asset, timeZone } = performance;
   const when =
     show.startsAt === undefined ? language.say("withoutDate") : language.moment(show.startsAt, timeZone);
   const amount = language.money(Math.abs(difference), asset);

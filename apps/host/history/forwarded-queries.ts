@@ -18,7 +18,7 @@ const MEDIA_TYPE = "application/octet-stream";
  * Answers history queries of other gateways that have the cluster's secret, on behalf of the callers that they have
  * authenticated: the native protocol has no history queries.
  */
-export function vouchedQueries(secretPath: string): GatewayPlugin {
+export function forwardedQueries(secretPath: string): GatewayPlugin {
   return async (app) => {
     app.addContentTypeParser(MEDIA_TYPE, { parseAs: "buffer" }, (_request, body, done) => done(null, body));
     app.post<{ Body: Buffer }>(PATH, FOR_MEMBERS, (request, reply) => {
@@ -49,7 +49,7 @@ function readOptionsOf(header: string | string[] = ""): Omit<QueryOptions, "time
 }
 
 /** Answer of another gateway. */
-export interface VouchedAnswer {
+export interface ForwardedAnswer {
   readonly outcome: Outcome;
   /** The reply, or the reason of another outcome. */
   readonly bytes: Uint8Array;
@@ -57,13 +57,13 @@ export interface VouchedAnswer {
 }
 
 /** Sends a query to a node's gateway. @returns undefined if the gateway does not take it */
-export async function askVouched(
+export async function forwardQuery(
   gatewayUrl: string,
   secret: Uint8Array,
   { principalId, roles }: Caller,
   message: Uint8Array,
   { consistency, minPosition = 0, timeoutMs }: QueryOptions,
-): Promise<VouchedAnswer | undefined> {
+): Promise<ForwardedAnswer | undefined> {
   const response = await fetch(gatewayUrl + PATH, {
     method: "POST",
     headers: {

@@ -7,7 +7,7 @@ import { decodedMessageAt } from "../decoded-message.ts";
 const CHARACTERS_MAX = 500;
 
 /** Formats a command with its fields on one line: `exchange.CancelOrder {"orderId":17}`. */
-export function inWords(message: DataView, protocols: readonly Protocol[]): string {
+export function commandText(message: DataView, protocols: readonly Protocol[]): string {
   const { service, name, fields } = decodedMessageAt(message, 0, protocols);
   const text = JSON.stringify(fields);
   const shown =

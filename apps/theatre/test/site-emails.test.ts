@@ -5,7 +5,7 @@ import { type ApplicationNode, startApplicationNode } from "@lockstep/host/appli
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
-import { Outbox, type StoredMail } from "@lockstep/host/email/outbox";
+import { Outbox, type StoredEmail } from "@lockstep/host/email/outbox";
 import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
 
 /** Time for a node to start, with its demo, on a busy machine. */
@@ -46,7 +46,7 @@ afterAll(async () => {
   await node.stop();
 });
 
-/** Opens an account with money and a mail address. */
+/** Opens an account with money and an email address. */
 async function welcome(name: string, mail: string, language: string): Promise<number> {
   const { accountId } = await client.command("accounts.open-account", { ownerPrincipalId: 1 });
   await client.command("accounts.deposit", { accountId, assetId: 1, amount: 100_000 });
@@ -61,20 +61,20 @@ async function buy(accountId: number, showId: number, seats: readonly number[]):
   await client.command("ticketing.buy-hold", { holdId });
 }
 
-const mailsTo = (address: string): StoredMail[] =>
+const mailsTo = (address: string): StoredEmail[] =>
   outbox
     .names()
     .map((name) => outbox.read(name)!)
     .filter(({ to }) => typeof to === "object" && to.address === address)
     .toReversed();
-const contentOf = ({ attachments }: StoredMail, filename: string): string =>
+const contentOf = ({ attachments }: StoredEmail, filename: string): string =>
   Buffer.from(attachments.find((each) => each.filename === filename)!.content, "base64").toString("latin1");
 
 test("a guest gets tickets by mail once, in the guest's language and with the theatre's clock", async () => {
   const accountId = await welcome("Jürgen Müller, Dr.", "jürgen@example.org", "de");
   await buy(accountId, 1, [20, 21]);
   await vi.waitFor(() => expect(mailsTo("jürgen@example.org")).toHaveLength(1), MAIL);
-  const [mail] = mailsTo("jürgen@example.org") as [StoredMail];
+  const [mail] = mailsTo("jürgen@example.org") as [StoredEmail];
   const { startsAt } = await client.query("ticketing.show", { showId: 1 });
   const time = new Intl.DateTimeFormat("de", { timeStyle: "short", timeZone: "Asia/Tokyo" });
   expect(mail.subject).toBe("Ihre Karten für A Midsummer Night's Dream");
@@ -116,13 +116,13 @@ test("a guest with another device gets the tickets by mail, and nobody learns wh
 
 test("a show that moves changes the entry in the guests' calendars, and its end cancels it", async () => {
   const accountId = await welcome("Ann Lee", "ann@example.org", "en");
-  const arrived = (title: string): Promise<StoredMail> =>
+  const arrived = (title: string): Promise<StoredEmail> =>
     vi.waitFor(() => {
       const mail = mailsTo("ann@example.org").find(({ subject }) => subject.startsWith(title));
       expect(mail, title).toBeDefined();
       return mail!;
     }, MAIL);
-  const entryIn = (mail: StoredMail): Record<string, string> =>
+  const entryIn = (mail: StoredEmail): Record<string, string> =>
     Object.fromEntries(
       contentOf(mail, "show.ics")
         .split("\r\n")

@@ -9,20 +9,20 @@ type Ladder = Omit<exchange.PlaceLadder, "accountId">;
 /** Value of TargetStrategy. */
 const TWAP = "1000";
 
-/** Fields that only an order in parts has. */
-export const PART_TERMS: readonly number[] = [
+/** Fields that only an algo order has. */
+export const CHILD_TERMS: readonly number[] = [
   Tag.TargetStrategy,
   Tag.PartCount,
   Tag.DurationSeconds,
   Tag.LastPartPx,
 ];
-/** Fields of an order in parts that its reports repeat. */
-export const WORKED_TERMS: ReadonlySet<number> = new Set([
+/** Fields of an algo order that its reports repeat. */
+export const ALGO_TERMS: ReadonlySet<number> = new Set([
   Tag.Side,
   Tag.OrdType,
   Tag.OrderQty,
   Tag.Price,
-  ...PART_TERMS,
+  ...CHILD_TERMS,
 ]);
 
 /** Terms that the exchange sets itself for the parts, or does not allow. */
@@ -43,7 +43,7 @@ export const isTwap = <Given extends Twap | Ladder>(terms: Given): terms is Give
   "durationUs" in terms;
 
 /** Reads the terms of a TWAP or ladder. @throws OrderRefusal, UnitError */
-export function readWorkedTerms(message: Fields, market: Market): Twap | Ladder {
+export function readAlgoTerms(message: Fields, market: Market): Twap | Ladder {
   const strategy = message.get(Tag.TargetStrategy);
   if (strategy === undefined) throw new OrderRefusal(UNSUPPORTED, "an order in parts needs TargetStrategy");
   const [kind, own, other] =

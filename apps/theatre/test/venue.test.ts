@@ -3,25 +3,25 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { expect, test } from "vitest";
-import { type House, readHouse } from "../site/house.ts";
+import { type Venue, readVenue } from "../site/venue.ts";
 import { html } from "@lockstep/host/pages/html";
 import { TimeZone } from "@lockstep/host/time-zone";
 import { chooseLanguage, type Language } from "../site/language.ts";
 import { type Letterhead, ticketDocument } from "../documents/ticket-document.ts";
 
-/** Reads a house whose folder has these files. */
-function houseOf(files: Readonly<Record<string, string | Buffer>>): House {
+/** Reads a venue whose folder has these files. */
+function venueOf(files: Readonly<Record<string, string | Buffer>>): Venue {
   const folder = makeDirectory();
   for (const name of ["shows", "languages"]) mkdirSync(join(folder, name));
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  return readHouse(folder);
+  return readVenue(folder);
 }
 
-const languageIn = ({ languages }: House, code: string): Language => languages.get(code)!;
+const languageIn = ({ languages }: Venue, code: string): Language => languages.get(code)!;
 
 test("an empty folder is a house, and a missing one is named", () => {
-  expect(houseOf({})).toMatchObject({ name: "Theatre", language: "en", logo: undefined });
-  expect(() => readHouse("/nowhere/theatre")).toThrow("/nowhere/theatre: there is no such folder");
+  expect(venueOf({})).toMatchObject({ name: "Theatre", language: "en", logo: undefined });
+  expect(() => readVenue("/nowhere/theatre")).toThrow("/nowhere/theatre: there is no such folder");
 });
 
 test.each([
@@ -34,42 +34,42 @@ test.each([
   ["[]", "it takes an object"],
   ["{", "site.json: "],
 ])("settings that a house cannot have are refused with their reason: %s", (settings, reason) => {
-  expect(() => houseOf({ "site.json": settings })).toThrow(reason);
+  expect(() => venueOf({ "site.json": settings })).toThrow(reason);
 });
 
 test("a file adds a language or changes words of one; what it lacks appears in English", () => {
-  const house = houseOf({
+  const venue = venueOf({
     "languages/it.json": '{"language": "Italiano", "programme": "Programma"}',
     "languages/de.json": '{"programme": "Kalender"}',
   });
-  const italian = languageIn(house, "it");
+  const italian = languageIn(venue, "it");
   expect([italian.name, italian.say("programme"), italian.say("stage")]).toEqual([
     "Italiano",
     "Programma",
     "Stage",
   ]);
-  expect(languageIn(house, "de").say("programme")).toBe("Kalender");
-  expect(languageIn(house, "de").say("stage")).toBe("Bühne");
+  expect(languageIn(venue, "de").say("programme")).toBe("Kalender");
+  expect(languageIn(venue, "de").say("stage")).toBe("Bühne");
 });
 
 test("texts and pictures belong to all dates of a show, by its name", () => {
-  const house = houseOf({
+  const venue = venueOf({
     "shows/la-boheme.txt": "An opera.",
     "shows/la-boheme.de.txt": "Eine Oper.",
     "shows/la-boheme.jpg": "",
   });
-  expect(["en", "de"].map((code) => house.textOf("La Bohème", languageIn(house, code)))).toEqual([
+  expect(["en", "de"].map((code) => venue.textOf("La Bohème", languageIn(venue, code)))).toEqual([
     "An opera.",
     "Eine Oper.",
   ]);
-  expect(house.pictureOf("La Bohème")?.type).toBe("image/jpeg");
-  expect(house.pictureOf("Tosca")).toBeUndefined();
+  expect(venue.pictureOf("La Bohème")?.type).toBe("image/jpeg");
+  expect(venue.pictureOf("Tosca")).toBeUndefined();
 });
 
 test("a font in the folder prints the tickets, for alphabets that the usual font lacks", async () => {
   const slanted = "@fontsource/dejavu-sans/files/dejavu-sans-latin-400-italic.woff";
   const font = readFileSync(createRequire(import.meta.url).resolve(slanted));
-  const { name, colour, printedFont } = houseOf({ "font.woff": font });
+  const { name, colour, printedFont } = venueOf({ "font.woff": font });
   const ticket = {
     show: "学生",
     when: "",
@@ -80,8 +80,8 @@ test("a font in the folder prints the tickets, for alphabets that the usual font
     code: "1",
     ticketId: "1",
   };
-  const fontsOf = async (house: Letterhead): Promise<string[]> =>
-    (await ticketDocument(house, [ticket])).toString("latin1").match(/\+DejaVuSans[\w-]*/g)!;
+  const fontsOf = async (venue: Letterhead): Promise<string[]> =>
+    (await ticketDocument(venue, [ticket])).toString("latin1").match(/\+DejaVuSans[\w-]*/g)!;
   expect(new Set(await fontsOf({ name, colour, font: printedFont }))).toEqual(
     new Set(["+DejaVuSans-Oblique"]),
   );
@@ -89,23 +89,23 @@ test("a font in the folder prints the tickets, for alphabets that the usual font
 });
 
 test("amounts and numbers of people are written as in each language", () => {
-  const house = houseOf({});
+  const venue = venueOf({});
   const euros = { code: "EUR", decimals: 2 };
-  const german = languageIn(house, "de");
+  const german = languageIn(venue, "de");
   expect(german.money(123_450, euros)).toBe("1.234,50\u00a0€");
   expect(german.money(300, { code: "TOKEN", decimals: 0 })).toBe("300 TOKEN");
   expect([1, 2].map((count) => german.say("freePlaces", { count }))).toEqual([
     "1 Platz frei",
     "2 Plätze frei",
   ]);
-  expect(languageIn(house, "fr").say("freePlaces", { count: 0 })).toBe("0 place libre");
+  expect(languageIn(venue, "fr").say("freePlaces", { count: 0 })).toBe("0 place libre");
 });
 
 test("a language with more plural forms than two has them all", () => {
-  const house = houseOf({
+  const venue = venueOf({
     "languages/pl.json": '{"pickedSeats": "{count} miejsce | {count} miejsca | {count} miejsc"}',
   });
-  expect([1, 3, 5, 22].map((count) => languageIn(house, "pl").say("pickedSeats", { count }))).toEqual([
+  expect([1, 3, 5, 22].map((count) => languageIn(venue, "pl").say("pickedSeats", { count }))).toEqual([
     "1 miejsce",
     "3 miejsca",
     "5 miejsc",
@@ -120,11 +120,11 @@ test.each([
   ["*", undefined],
   ["", undefined],
 ])("a browser that accepts %j gets the language %s", (accepted, code) => {
-  expect(chooseLanguage(houseOf({}).languages, accepted)?.code).toBe(code);
+  expect(chooseLanguage(venueOf({}).languages, accepted)?.code).toBe(code);
 });
 
 test("times on the site follow the packaged time-zone rules, not those of Node.js", () => {
-  const english = languageIn(houseOf({}), "en");
+  const english = languageIn(venueOf({}), "en");
   const summerMs = Date.UTC(2031, 6, 1, 17, 30);
   for (const name of [
     "Europe/Berlin",

@@ -1,27 +1,27 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { FastifyBaseLogger } from "fastify";
 import type { Site } from "../site/site.ts";
-import { MailRefusedError } from "@lockstep/host/email/mailer";
-import { MailWriter, type NotedMail } from "./mail-writer.ts";
+import { EmailRefusedError } from "@lockstep/host/email/mailer";
+import { EmailWriter, type NotedMail } from "./email-writer.ts";
 
 const INTERVAL_MS = 1_000;
 const REASON_CHARACTERS_MAX = 300;
 
 /**
- * Sends the mails that the ticket office has noted, while this node leads. The log knows which mails were sent, so the
+ * Sends the emails that the ticket office has noted, while this node leads. The log knows which emails were sent, so the
  * next leader continues.
  *
  * @param isLeader true while this node leads the cluster
- * @returns a function that ends the sender, after the mails that it is sending
+ * @returns a function that ends the sender, after the emails that it is sending
  */
-export function sendMails(
+export function sendEmails(
   site: Site,
   isLeader: () => boolean,
   logger: FastifyBaseLogger,
 ): () => Promise<void> {
   const ending = new AbortController();
   const { signal } = ending;
-  const writer = new MailWriter(site);
+  const writer = new EmailWriter(site);
   let isFailing = false;
 
   async function sendNext(): Promise<boolean> {
@@ -40,7 +40,7 @@ export function sendMails(
       if (mail !== undefined) await site.mailer.send(mail);
       isFailing = false;
     } catch (error) {
-      const isRefused = error instanceof MailRefusedError;
+      const isRefused = error instanceof EmailRefusedError;
       const { message } = error as Error;
       // The log keeps addresses only with the customer's data, which the office can delete.
       const reason = message.replaceAll(address, "the address").slice(0, REASON_CHARACTERS_MAX);
@@ -55,7 +55,7 @@ export function sendMails(
 
   async function run(): Promise<void> {
     while (!signal.aborted) {
-      // Without a majority nothing is taken. Mails whose report is lost are due again after a minute.
+      // Without a majority nothing is taken. Emails whose report is lost are due again after a minute.
       const hasMore = isLeader() && (await sendNext().catch(() => false));
       if (!hasMore) await delay(INTERVAL_MS, undefined, { signal }).catch(() => undefined);
     }

@@ -6,8 +6,8 @@ interface TimeRange {
   readonly toUs: number;
 }
 
-/** Clock of the house, by which its days and months begin. */
-export class HouseClock {
+/** Clock of the venue, by which its days and months begin. */
+export class VenueClock {
   readonly #timeZone: string;
   readonly #clock: WallClock = { offsetUs: (timeUs) => this.#zone.offsetAt(timeUs / 1_000) * 60_000_000 };
 

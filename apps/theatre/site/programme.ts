@@ -21,7 +21,7 @@ export interface Section {
 }
 
 /** A show with its hall and the currency of its prices. */
-export interface Evening {
+export interface Performance {
   readonly show: ticketing.ShowDetails;
   readonly hall: ticketing.ChartDetails;
   readonly sections: readonly Section[];
@@ -40,7 +40,7 @@ const LOCAL = { consistency: "local" } as const;
 const LATE_US = 30 * 60 * 1_000_000;
 
 /** Shows, halls and free seats, as any guest may see them. */
-export class Repertoire {
+export class Programme {
   readonly #office: Office;
   readonly #nowUs: () => number;
   readonly #timeZone: string;
@@ -82,7 +82,7 @@ export class Repertoire {
   }
 
   /** @throws RejectedError UNKNOWN_SHOW */
-  evening(showId: number): Promise<Evening> {
+  performance(showId: number): Promise<Performance> {
     return this.#recall(`show ${showId}`, FRESH_MS, async () => {
       const show = await this.#office.query("ticketing.show", { showId }, LOCAL);
       const { chartId } = show;
@@ -112,7 +112,10 @@ export class Repertoire {
   }
 
   /** Lists the seats of a section, in the order of the plan. A sealed chart never changes. */
-  seats({ hall: { chartId } }: Evening, { number, firstSeat, seatCount }: Section): Promise<readonly Seat[]> {
+  seats(
+    { hall: { chartId } }: Performance,
+    { number, firstSeat, seatCount }: Section,
+  ): Promise<readonly Seat[]> {
     return this.#recall(`seats ${chartId} ${number}`, Infinity, async () => {
       const seats: Seat[] = [];
       while (seats.length < seatCount) {
@@ -127,7 +130,7 @@ export class Repertoire {
   }
 
   /** Returns the states of a section's seats, and the number of free places. */
-  states({ show: { showId } }: Evening, { number }: Section): Promise<ticketing.SeatMapImage> {
+  states({ show: { showId } }: Performance, { number }: Section): Promise<ticketing.SeatMapImage> {
     return this.#recall(`states ${showId} ${number}`, FRESH_MS, () =>
       this.#office.query("ticketing.seat-map", { showSectionId: 1_000 * showId + number }, LOCAL),
     );
@@ -158,13 +161,13 @@ export class Repertoire {
 
   /** Names a seat as its ticket does, such as `Stalls A 12`. */
   async placeOf(
-    evening: Evening,
+    performance: Performance,
     index: number,
   ): Promise<{ readonly name: string; readonly category: number }> {
-    const section = evening.sections.findLast(
+    const section = performance.sections.findLast(
       ({ seatCount, firstSeat }) => seatCount > 0 && firstSeat <= index,
     );
-    const seat = section && (await this.seats(evening, section))[index - section.firstSeat];
+    const seat = section && (await this.seats(performance, section))[index - section.firstSeat];
     if (seat === undefined) return { name: `${index}`, category: 0 };
     return { name: `${section!.name} ${seat.rowName} ${seat.label}`, category: seat.category };
   }
@@ -182,10 +185,10 @@ export class Repertoire {
   }
 }
 
-/** Lists the prices of a category: one for each kind of guest. */
-export const kindsIn = ({ show }: Evening, wanted: number): ticketing.ShowDetails["prices"] =>
+/** Lists the prices of a category: one for each price type. */
+export const kindsIn = ({ show }: Performance, wanted: number): ticketing.ShowDetails["prices"] =>
   show.prices.filter(({ category }) => category === wanted);
 
 /** Price of a place in minor units, including the service fee. */
-export const priceOf = ({ show }: Evening, category: number, priceType?: number): number =>
+export const priceOf = ({ show }: Performance, category: number, priceType?: number): number =>
   shownPrice(show, category, priceType);

@@ -7,12 +7,12 @@ import { restated } from "./event-report.ts";
 import { checkAccount, checkAge, keyOf, refuse, refuseChange } from "./order-requests.ts";
 import { DUPLICATE, OrderRefusal, readId, readLots, UNKNOWN_ORDER, UNSUPPORTED } from "./order-terms.ts";
 import { refusalOf } from "./refusals.ts";
-import type { TradingDesk } from "./trading-desk.ts";
-import { isTwap, readWorkedTerms, WORKED_TERMS } from "./worked-terms.ts";
+import type { AccountSession } from "./account-session.ts";
+import { isTwap, readAlgoTerms, ALGO_TERMS } from "./algo-terms.ts";
 
 type State = exchange.WorkedOrderList["orders"][number];
 
-/** Worked order as its last report describes it. */
+/** Algo order as its last report describes it. */
 interface Known {
   readonly clientId: string;
   readonly market: Market;
@@ -24,15 +24,15 @@ interface Known {
   cancel?: FixMessage | undefined;
 }
 
-/** Beginning of a worked order's OrderID: the exchange counts these orders apart from others. */
-export const WORKED_PREFIX = "W";
+/** Beginning of an algo order's OrderID: the exchange counts these orders apart from others. */
+export const ALGO_PREFIX = "W";
 
 /**
  * Orders of this session that the exchange divides into parts: a TWAP or a ladder. Each part has the reports of an order,
  * with its trades. The whole order is reported when its state differs from its last report, so that it needs no place.
  */
-export class WorkedOrders {
-  readonly #desk: TradingDesk;
+export class AlgoOrders {
+  readonly #account: AccountSession;
   readonly #onFailed: (error: Error) => void;
   /** Orders by the exchange's numbers. */
   readonly #known = new Map<string, Known>();
@@ -40,8 +40,8 @@ export class WorkedOrders {
   readonly #placing = new Set<string>();
   #subscription: ChannelSubscription | undefined;
 
-  constructor(desk: TradingDesk, onFailed: (error: Error) => void) {
-    this.#desk = desk;
+  constructor(account: AccountSession, onFailed: (error: Error) => void) {
+    this.#account = account;
     this.#onFailed = onFailed;
   }
 
@@ -49,7 +49,7 @@ export class WorkedOrders {
   restore(report: FixMessage, isOpen: boolean, market: Market): void {
     const orderId = report.get(Tag.OrderID)!;
     const clientId = report.get(Tag.OrigClOrdID) ?? report.get(Tag.ClOrdID)!;
-    for (const id of [clientId, report.get(Tag.ClOrdID)!]) this.#desk.ids.noteReported(id, orderId);
+    for (const id of [clientId, report.get(Tag.ClOrdID)!]) this.#account.ids.noteReported(id, orderId);
     const executedLots = readLots(report, Tag.CumQty, market)!;
     this.#known.set(numberIn(orderId), {
       clientId,
@@ -64,8 +64,8 @@ export class WorkedOrders {
   follow(): void {
     if (this.#subscription !== undefined) return this.#subscription.refresh();
     if (this.#known.size === 0) return;
-    this.#subscription = this.#desk.client.subscribe(
-      { channel: "exchange.worked-orders", key: this.#desk.accountId, imageOnReconnect: true },
+    this.#subscription = this.#account.client.subscribe(
+      { channel: "exchange.worked-orders", key: this.#account.accountId, imageOnReconnect: true },
       {
         onImage: ({ orders }) => {
           for (const state of orders) this.#update(state);
@@ -84,13 +84,13 @@ export class WorkedOrders {
     this.#subscription?.close();
   }
 
-  /** True if a request names a worked order. @param tag of the field with the order's ClOrdID */
+  /** True if a request names an algo order. @param tag of the field with the order's ClOrdID */
   isMeant(message: FixMessage, tag: number): boolean {
-    return this.#placing.has(message.get(tag)!) || this.#orderIdOf(message, tag).startsWith(WORKED_PREFIX);
+    return this.#placing.has(message.get(tag)!) || this.#orderIdOf(message, tag).startsWith(ALGO_PREFIX);
   }
 
   async place(request: Request, markets: Markets): Promise<void> {
-    const { client, accountId, ids, nowMs, session } = this.#desk;
+    const { client, accountId, ids, nowMs, session } = this.#account;
     const { message } = request;
     const clientId = message.get(Tag.ClOrdID)!;
     if (message.is(Tag.PossResend) && ids.isKnown(clientId)) return this.tellState(request);
@@ -100,7 +100,7 @@ export class WorkedOrders {
       checkAge(message, nowMs());
       checkAccount(message, accountId);
       const market = markets.market(message.get(Tag.Symbol)!);
-      const terms = { accountId, ...readWorkedTerms(message, market) };
+      const terms = { accountId, ...readAlgoTerms(message, market) };
       const key = { idempotencyKey: keyOf(session, message) };
       ids.noteSent(clientId);
       this.#placing.add(clientId);
@@ -117,13 +117,13 @@ export class WorkedOrders {
       });
     } catch (error) {
       this.#placing.delete(clientId);
-      refuse(this.#desk, request, refusalOf(error));
+      refuse(this.#account, request, refusalOf(error));
     }
   }
 
   /** Carries out an OrderCancelRequest, and refuses an OrderCancelReplaceRequest. */
   async change(request: Request): Promise<void> {
-    const { client, accountId, ids, session } = this.#desk;
+    const { client, accountId, ids, session } = this.#account;
     const { message } = request;
     if (message.is(Tag.PossDupFlag) && ids.orderIdOf(message.get(Tag.ClOrdID)!) !== undefined) {
       return request.answer();
@@ -152,7 +152,7 @@ export class WorkedOrders {
       if (known?.cancel === message) known.cancel = undefined;
       const state = await this.#present(orderId);
       const order = state && { orderId, status: statusOf(state) };
-      request.answer(() => refuseChange(this.#desk, message, refusal, state?.isOver === true, order));
+      request.answer(() => refuseChange(this.#account, message, refusal, state?.isOver === true, order));
     }
   }
 
@@ -162,7 +162,7 @@ export class WorkedOrders {
     const orderId = this.#orderIdOf(message, Tag.ClOrdID);
     const [known, state] = [this.#known.get(numberIn(orderId)), await this.#present(orderId)];
     if (known === undefined || state === undefined) {
-      return refuse(this.#desk, request, refusalOf(unknown()), "I");
+      return refuse(this.#account, request, refusalOf(unknown()), "I");
     }
     request.answer(() =>
       this.#send(
@@ -175,11 +175,11 @@ export class WorkedOrders {
   }
 
   #orderIdOf(message: FixMessage, tag: number): string {
-    return this.#desk.ids.orderIdOf(message.get(tag)!) ?? message.get(Tag.OrderID) ?? "";
+    return this.#account.ids.orderIdOf(message.get(tag)!) ?? message.get(Tag.OrderID) ?? "";
   }
 
   async #present(orderId: string): Promise<State | undefined> {
-    const { client, accountId } = this.#desk;
+    const { client, accountId } = this.#account;
     const { orders } = await client.query("exchange.worked-orders", { accountId });
     return orders.find(({ workedOrderId }) => workedOrderId === numberIn(orderId));
   }
@@ -202,9 +202,9 @@ export class WorkedOrders {
     type: string,
     more: readonly Field[] = [],
   ): void {
-    const { accountId, ids, nowMs, outbox } = this.#desk;
+    const { accountId, ids, nowMs, outbox } = this.#account;
     const { executedLots = 0, isOver, remainingLots, workedOrderId } = state;
-    const orderId = WORKED_PREFIX + workedOrderId;
+    const orderId = ALGO_PREFIX + workedOrderId;
     const requestId = type === "4" ? cancel?.get(Tag.ClOrdID) : undefined;
     ids.noteReported(requestId ?? clientId, orderId);
     const fields: Field[] = [
@@ -229,8 +229,8 @@ export class WorkedOrders {
   }
 }
 
-const numberIn = (orderId: string): string => orderId.slice(WORKED_PREFIX.length);
-const termsIn = ({ fields }: FixMessage): Field[] => fields.filter(([tag]) => WORKED_TERMS.has(tag));
+const numberIn = (orderId: string): string => orderId.slice(ALGO_PREFIX.length);
+const termsIn = ({ fields }: FixMessage): Field[] => fields.filter(([tag]) => ALGO_TERMS.has(tag));
 const unknown = (): OrderRefusal =>
   new OrderRefusal(UNKNOWN_ORDER, "this session has no such order in parts");
 

@@ -2,14 +2,14 @@ import type { FastifyInstance } from "fastify";
 import type { BrowserSessions } from "@lockstep/gateway/access/browser-sessions";
 import { SessionCookie } from "@lockstep/gateway/access/session-cookie";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
-import { CODE_S, MailCodes } from "./mail-codes.ts";
-import { limitMails } from "./mail-limit.ts";
+import { CODE_S, EmailCodes } from "./email-codes.ts";
+import { limitEmails } from "./email-limit.ts";
 import { localPath, type PageAddress } from "./page-address.ts";
 import { SIGN_IN } from "./route-options.ts";
 import { SIGNED_IN_S } from "./session-routes.ts";
 import { findIdentity } from "./stored-identity.ts";
 
-/** Sends mails of the house. */
+/** Sends emails of the venue. */
 export interface Mailer {
   send(mail: { readonly to: string; readonly subject: string; readonly text: string }): Promise<void>;
   close(): void;
@@ -17,7 +17,7 @@ export interface Mailer {
 
 interface CodeRequest {
   readonly mail?: unknown;
-  /** Path of the page to which the link in the mail leads. */
+  /** Path of the page to which the link in the email leads. */
   readonly page?: unknown;
 }
 
@@ -26,10 +26,10 @@ const CODES_IN_TEN_MINUTES = 5;
 const ADDRESS_CHARACTERS_MAX = 254;
 
 /**
- * `POST /v1/session/code {mail, page}` sends a code and a link. `POST /v1/session/mail {code}` or `{link}` signs in with
+ * `POST /v1/session/code {email, page}` sends a code and a link. `POST /v1/session/mail {code}` or `{link}` signs in with
  * them. The answer is the same whether a person has the address or not.
  */
-export function mailRoutes(
+export function emailRoutes(
   app: FastifyInstance,
   sessions: BrowserSessions,
   {
@@ -45,13 +45,13 @@ export function mailRoutes(
   },
 ): void {
   const secret = app.secretFor("sign-in by mail");
-  const codes = new MailCodes(secret);
+  const codes = new EmailCodes(secret);
   const requests = new SessionCookie({ name: "sign-in", secret, lifetimeS: CODE_S });
-  const hasEnough = limitMails(app, CODES_IN_TEN_MINUTES, ({ body }) => mailOf(body as CodeRequest));
+  const hasEnough = limitEmails(app, CODES_IN_TEN_MINUTES, ({ body }) => emailOf(body as CodeRequest));
 
   app.post("/v1/session/code", SIGN_IN, async (request, reply) => {
     const body = (request.body ?? {}) as CodeRequest;
-    const mail = mailOf(body);
+    const mail = emailOf(body);
     if (await hasEnough(request)) {
       throw new Problem(
         "RATE_LIMITED",
@@ -97,7 +97,7 @@ The code is valid for ${CODE_S / 60} minutes, and once. If you did not ask for i
 const WRONG = "The code is wrong, used or older than ten minutes. Ask for a new one.";
 
 /** @throws Problem */
-function mailOf({ mail }: CodeRequest): string {
+function emailOf({ mail }: CodeRequest): string {
   const text = typeof mail === "string" ? mail.trim() : "";
   if (text.length <= ADDRESS_CHARACTERS_MAX && /^[^\s@]+@[^\s@][^\s@.]*\.[^\s@]+$/.test(text)) return text;
   throw new Problem("INVALID_PARAMETER", "Enter a mail address, such as ann@example.org.", { field: "mail" });

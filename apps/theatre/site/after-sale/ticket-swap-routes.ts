@@ -5,7 +5,7 @@ import { answerProved } from "../proved-request.ts";
 import { refusalQuery } from "../refusals.ts";
 import { FORM, PAGE } from "../route-options.ts";
 import type { Site } from "../site.ts";
-import { confirmPage } from "./exchange-page.ts";
+import { confirmPage } from "./ticket-swap-page.ts";
 import { isChangeable } from "./returns.ts";
 
 interface ExchangeRoute {
@@ -15,8 +15,8 @@ interface ExchangeRoute {
 }
 
 /** Page with the difference in price of an exchange, and the form that confirms it. */
-export function exchangeRoutes(app: FastifyInstance, site: Site): void {
-  const { guests, repertoire } = site;
+export function ticketSwapRoutes(app: FastifyInstance, site: Site): void {
+  const { guests, programme } = site;
 
   app.get<ExchangeRoute>("/shows/:showId/exchange", PAGE, async (request, reply) => {
     const guest = await guests.find(request);
@@ -26,15 +26,15 @@ export function exchangeRoutes(app: FastifyInstance, site: Site): void {
     try {
       const price = await guest.office.query("ticketing.exchange-price", { showId, ...placesOf(wish) });
       const visit = site.visit(request);
-      const evening = await repertoire.evening(showId);
+      const performance = await programme.performance(showId);
       const held = (await ticketsOf(site, guest)).flatMap(({ tickets }) => tickets);
       const page = confirmPage(visit, {
-        evening,
+        performance,
         old: held.filter(({ ticketId }) => wish.ticket.includes(ticketId)).map(({ place }) => place),
         places: await Promise.all(
-          wish.seat.map(async (seat) => (await repertoire.placeOf(evening, Number(seat))).name),
+          wish.seat.map(async (seat) => (await programme.placeOf(performance, Number(seat))).name),
         ),
-        section: evening.sections.find(({ number }) => String(number) === wish.section[0])?.name,
+        section: performance.sections.find(({ number }) => String(number) === wish.section[0])?.name,
         fields: fieldsOf(wish),
         difference: price.paidAmount - price.refundedAmount,
         said: "changed" in request.query ? notice(visit.language.say("exchangeChanged")) : undefined,
@@ -53,12 +53,12 @@ export function exchangeRoutes(app: FastifyInstance, site: Site): void {
     const difference = Number(request.body.get("difference") ?? Number.NaN);
     const unconfirmed = addressOf(`${showId}/exchange`, wish, new URLSearchParams({ changed: "" }));
     if (!Number.isSafeInteger(difference)) return reply.redirect(unconfirmed, 303);
-    const changeable = (await ticketsOf(site, guest)).filter(({ evening }) =>
-      isChangeable(evening, site.nowUs),
+    const changeable = (await ticketsOf(site, guest)).filter(({ performance }) =>
+      isChangeable(performance, site.nowUs),
     );
     const ownIds = changeable.flatMap(({ tickets }) => tickets.map(({ ticketId }) => ticketId));
     const isPossible =
-      wish.ticket.every((id) => ownIds.includes(id)) && !(await repertoire.evening(showId)).isOver;
+      wish.ticket.every((id) => ownIds.includes(id)) && !(await programme.performance(showId)).isOver;
     if (!isPossible) return reply.redirect("/tickets?said=refused", 303);
     return answerProved(site, request, reply, guest, {
       async act() {

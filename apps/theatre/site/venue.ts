@@ -10,23 +10,23 @@ import { es } from "./languages/es.ts";
 import { fr } from "./languages/fr.ts";
 import { readJsonFile, readSettings, type Settings } from "./settings.ts";
 
-/** A file of the house's folder, with its type. */
+/** A file of the venue's folder, with its type. */
 export interface Picture {
   readonly path: string;
   readonly type: string;
 }
 
-/** The house behind a site: its settings, languages, texts and pictures. */
-export interface House extends Settings {
+/** The venue behind a site: its settings, languages, texts and pictures. */
+export interface Venue extends Settings {
   readonly languages: ReadonlyMap<string, Language>;
   readonly logo: Picture | undefined;
-  /** Logo as PNG or JPEG, for tickets and mails. */
+  /** Logo as PNG or JPEG, for tickets and emails. */
   readonly printedLogo: Picture | undefined;
   /** Path of the font of printed tickets; undefined for the usual one, which lacks Chinese, Japanese and Korean. */
   readonly printedFont: string | undefined;
   /** Lines below receipts and invoices, such as the bank account and the tax number; may be empty. */
   readonly invoiceTerms: string;
-  /** Undefined if the house has no certificate for passes in the wallets of phones. */
+  /** Undefined if the venue has no certificate for passes in the wallets of phones. */
   readonly passSigner: PassSigner | undefined;
   /** Returns the text about a show in this language, or else the text for all languages. */
   textOf(show: string, language: Language): string | undefined;
@@ -43,12 +43,12 @@ const PICTURES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Reads the folder of a house: `site.json`, `logo.svg`, `font.ttf`, `invoice.txt`, `shows/othello.txt` and `.jpg`, `languages/it.json`,
+ * Reads the folder of a venue: `site.json`, `logo.svg`, `font.ttf`, `invoice.txt`, `shows/othello.txt` and `.jpg`, `languages/it.json`,
  * `wallet/certificate.pem`. All files are optional.
  *
  * @throws CodedError SITE_FOLDER with the file and the wrong value
  */
-export function readHouse(folder: string): House {
+export function readVenue(folder: string): Venue {
   if (!existsSync(folder)) throw folderError(folder, "there is no such folder; create it, it may be empty");
   const settings = readSettings(join(folder, "site.json"));
   const languages = new Map(Object.entries(OWN).map(([code, texts]) => [code, new Language(code, texts)]));

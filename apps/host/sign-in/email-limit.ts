@@ -3,13 +3,13 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import { TEN_MINUTES_MS } from "./route-options.ts";
 
 /**
- * Limits the mails that one address gets on request: more would be a nuisance for its owner.
+ * Limits the emails that one address gets on request: more would be a nuisance for its owner.
  *
- * @param max mails in ten minutes
- * @param addressIn finds the mail address in a request
- * @returns a function that counts a request, and returns true if its address has had enough mails
+ * @param max emails in ten minutes
+ * @param addressIn finds the email address in a request
+ * @returns a function that counts a request, and returns true if its address has had enough emails
  */
-export function limitMails(
+export function limitEmails(
   app: FastifyInstance,
   max: number,
   addressIn: (request: FastifyRequest) => string,

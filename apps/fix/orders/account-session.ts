@@ -6,7 +6,7 @@ import type { OrderReports } from "./order-reports.ts";
 import type { PendingRequests } from "./pending-requests.ts";
 
 /** Parts of a session that all requests for its account use. */
-export interface TradingDesk {
+export interface AccountSession {
   readonly client: LockstepClient;
   readonly accountId: number;
   readonly ids: ClientIds;

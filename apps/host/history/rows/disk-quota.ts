@@ -13,7 +13,7 @@ const FULL_BYTES = 2 ** 26;
 /** Fill level of a file that may not grow; LMDB needs free pages for every write. */
 const FULL = 0.9;
 
-export interface RoomOptions {
+export interface DiskQuotaOptions {
   readonly rows: KeptRows;
   /** The node's directory. */
   readonly directory: string;
@@ -29,12 +29,12 @@ export interface RoomOptions {
  * Keeps a node's rows within their share of the disk, so that the log always has room. The oldest rows are removed
  * first; while the disk is full, events wait.
  */
-export class Room {
+export class DiskQuota {
   private readonly space: DiskSpace;
   private readonly sizeMax: DiskReserve | undefined;
   private lookedMs = -Infinity;
 
-  constructor(private readonly options: RoomOptions) {
+  constructor(private readonly options: DiskQuotaOptions) {
     const { diskReserve, size } = options;
     this.space = new DiskSpace(diskReserve === undefined ? undefined : parseDiskReserve(diskReserve));
     this.sizeMax = size === undefined ? undefined : parseDiskReserve(size);

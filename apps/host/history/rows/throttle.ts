@@ -18,7 +18,7 @@ interface Look {
  * slowly than new ones come. It continues when the load falls, when a query waits, and after half a minute. It never
  * pauses at a load that it has followed before, because then a passing stall has made it slow.
  */
-export class Pace {
+export class Throttle {
   private measure: (Look & { readonly position: number }) | undefined;
   private lastPosition = -1;
   /** Start of the current measure near the log's end; undefined while the history is behind. */

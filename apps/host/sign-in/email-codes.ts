@@ -9,27 +9,27 @@ export const CODE_S = 600;
 const LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 const CODE_LENGTH = 8;
 
-/** Proof that a person reads the mails of an address. It begins one session. */
-export interface MailProof {
+/** Proof that a person reads the emails of an address. It begins one session. */
+export interface EmailProof {
   readonly sessionId: string;
   readonly kind: "mail";
   readonly identity: string;
 }
 
-export interface MailCode {
-  /** Code in the mail, `K7QM-2XRP`. It is valid in the browser that has the request. */
+export interface EmailCode {
+  /** Code in the email, `K7QM-2XRP`. It is valid in the browser that has the request. */
   readonly code: string;
-  /** Text for a link in the mail, which is valid in any browser. */
+  /** Text for a link in the email, which is valid in any browser. */
   readonly link: string;
   /** Text that the browser keeps. */
   readonly request: string;
 }
 
 /**
- * Codes and links that prove a mail address. Nodes keep nothing of them: the browser has the signed request, and the log
+ * Codes and links that prove an email address. Nodes keep nothing of them: the browser has the signed request, and the log
  * lets a proof begin one session.
  */
-export class MailCodes {
+export class EmailCodes {
   readonly #secret: Uint8Array;
   readonly #requests: SignedText;
   readonly #links: SignedText;
@@ -41,7 +41,7 @@ export class MailCodes {
     this.#links = new SignedText({ name: "link by mail", secret, lifetimeS: CODE_S, now });
   }
 
-  make(mail: string): MailCode {
+  make(mail: string): EmailCode {
     const sessionId = newSessionId();
     const letters = Array.from({ length: CODE_LENGTH }, () => LETTERS[randomInt(LETTERS.length)]).join("");
     const proof = `${sessionId}.${Buffer.from(mail).toString("base64url")}`;
@@ -56,7 +56,7 @@ export class MailCodes {
    * @param code as a person types it: in small letters, with or without the hyphen
    * @param request text that the browser kept
    */
-  check(code: string, request: string): MailProof | undefined {
+  check(code: string, request: string): EmailProof | undefined {
     const [sessionId = "", mail = "", digest = ""] = this.#requests.read(request)?.split(".") ?? [];
     const letters = code.toUpperCase().replaceAll(/[^A-Z0-9]/g, "");
     return equalInConstantTime(this.#digestOf(sessionId, letters), digest)
@@ -64,7 +64,7 @@ export class MailCodes {
       : undefined;
   }
 
-  open(link: string): MailProof | undefined {
+  open(link: string): EmailProof | undefined {
     const [sessionId, mail] = this.#links.read(link)?.split(".") ?? [];
     return sessionId === undefined || mail === undefined ? undefined : proofOf(sessionId, mail);
   }
@@ -74,7 +74,7 @@ export class MailCodes {
   }
 }
 
-const proofOf = (sessionId: string, mail: string): MailProof => ({
+const proofOf = (sessionId: string, mail: string): EmailProof => ({
   sessionId,
   kind: "mail",
   identity: Buffer.from(mail, "base64url").toString(),
