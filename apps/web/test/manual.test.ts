@@ -1,3 +1,4 @@
+import { readdirSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
 import { startTestGateway, type TestGateway } from "../../../gateway/test/test-gateway.ts";
 import { manualPlugin } from "../manual-plugin.ts";
@@ -28,7 +29,8 @@ test("every link in the manual leads to a page, a heading or a file of the node"
     const next = linksIn(html).flatMap((link) => /^\/manual(?!\/files)[^#?]*/.exec(link) ?? []);
     waiting.push(...new Set(next.filter((each) => !waiting.includes(each))));
   }
-  expect(pages.size).toBeGreaterThan(35);
+  const docs = readdirSync(new URL("../../../docs", import.meta.url)).filter((name) => name.endsWith(".md"));
+  expect(pages.size).toBeGreaterThan(docs.length);
   const broken: string[] = [];
   for (const [url, html] of pages) {
     for (const link of linksIn(html)) {

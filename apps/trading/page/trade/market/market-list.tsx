@@ -3,12 +3,12 @@ import { effect, type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { later } from "@lockstep/web/page/controls/later.tsx";
 import { keepTrying } from "@lockstep/web/page/session/keep-trying.ts";
-import { keptSignal } from "@lockstep/web/page/session/kept-signal.ts";
 import { loadReferenceData } from "@lockstep/web/page/session/reference-data.ts";
 import { type Market, markets } from "../../markets.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { feed, selectedMarketId, tradeFrame } from "./market-feed.ts";
+import { favourites, search } from "./market-filter.ts";
 import { draft } from "../ticket/order-draft.ts";
 import { PanelHead } from "@lockstep/web/page/controls/panel-head.tsx";
 
@@ -94,11 +94,6 @@ function openMarket(marketId: number): void {
   selectedMarketId.value = marketId;
   draft.clear();
 }
-
-/** Text that the symbols of the listed markets contain. */
-export const search: Signal<string> = signal("");
-/** Markets at the top of the list. */
-export const favourites: Signal<readonly number[]> = keptSignal("favourites", []);
 
 const parts = import("./market-search.tsx");
 const MarketSearch = later(parts.then((module) => module.MarketSearch));

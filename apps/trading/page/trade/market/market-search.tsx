@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { typedInto } from "@lockstep/web/page/controls/bound.ts";
-import { favourites, search } from "./market-list.tsx";
+import { favourites, search } from "./market-filter.ts";
 import "./market-search.css";
 
 /** Field that shortens the list of markets. */
