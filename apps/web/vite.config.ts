@@ -15,7 +15,7 @@ const allScreens: Plugin = {
   name: "all-screens",
   apply: "serve",
   transformIndexHtml: (_html, { path }) =>
-    path !== "/index.html"
+    !path.endsWith("/index.html")
       ? []
       : Object.values(screenEntries()).map((file) => ({
           tag: "script",
@@ -25,7 +25,7 @@ const allScreens: Plugin = {
 };
 
 /**
- * `npx vite apps/web` serves the page for development, in front of a running cluster, and updates it when its sources
+ * `npx vite apps/web` serves the page at `/page/` for development, in front of a running cluster, and updates it when its sources
  * change.
  */
 const config: UserConfig = defineConfig({
