@@ -1,4 +1,5 @@
 import { addFeature } from "@lockstep/web/page/shell/features.ts";
+import { ACCESS_LABELS } from "./access-labels.ts";
 
 addFeature({
   name: "theatre",
@@ -33,6 +34,7 @@ addFeature({
   ],
   loadPastView: async () => (await import("./past-hall.tsx")).pastHall,
   staffRoles: ["clerk", "usher", "organiser"],
+  accessLabels: ACCESS_LABELS,
   paymentChannels: ["ticketing.customer"],
   holdsMoneyFor: "seats",
 });

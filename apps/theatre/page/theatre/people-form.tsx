@@ -7,6 +7,7 @@ import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { optionsOf } from "@lockstep/web/page/controls/segments.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { ACCESS_LABELS } from "../access-labels.ts";
 import { act } from "../tickets/office.ts";
 import { loadStaff, type Member, staff, useStaff } from "./staff.ts";
 
@@ -19,6 +20,8 @@ const ROLES = {
 
 /** Principal of the development key. */
 const DEVELOPER = 1;
+
+const rolesText = ({ roles }: Member): string => roles.map((role) => ACCESS_LABELS[role] ?? role).join(", ");
 
 async function switchAccess(member: Member): Promise<string> {
   const from = client.peek()!;
@@ -53,7 +56,7 @@ export function PeopleForm(): JSX.Element {
       <ul class="plain-list">
         {members.map((member) => (
           <li key={member.principalId}>
-            {member.name} <span class="dim">{member.isEnabled ? member.roles.join(", ") : "locked out"}</span>
+            {member.name} <span class="dim">{member.isEnabled ? rolesText(member) : "locked out"}</span>
             {member.principalId !== DEVELOPER && (
               <ConfirmButton
                 text={member.isEnabled ? "Lock out" : "Let in again"}

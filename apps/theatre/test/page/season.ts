@@ -93,7 +93,8 @@ export async function setUpSeason(theatre: PageInBrowser, look: Look): Promise<v
   await page.getByLabel("Work").selectOption("organiser");
   await press("Add to the staff");
   await reads("Touring Players can sign in");
-  await page.getByRole("listitem").filter({ hasText: "Ann" }).getByRole("button").dblclick();
+  await page.getByRole("listitem").filter({ hasText: "Ann" }).getByRole("button").click();
+  await press("Ann?");
   await reads("Ann can no longer sign in.");
 
   await part("Halls");

@@ -64,7 +64,7 @@ export function OperatorScreen(): JSX.Element {
           </>
         )}
         <ListingPanel />
-        <KeysPanel labels={{ trade: "Trade" }} />
+        <KeysPanel />
         <ActionsPanel />
       </div>
     </main>

@@ -4,6 +4,7 @@ import { useEffect } from "preact/hooks";
 import { LinkButton } from "../controls/buttons.tsx";
 import { PanelHead } from "../controls/panel-head.tsx";
 import { client, isOnline } from "../session/session.ts";
+import type { Labels } from "../shell/features.ts";
 import { hasScreen } from "../shell/shell.tsx";
 import { askPast } from "../time-machine/ask-past.ts";
 import { dateText } from "../units/time.ts";
@@ -37,7 +38,7 @@ async function load(before?: number): Promise<void> {
 }
 
 /** Commands of operators, deposits and withdrawals, and commands that a key was refused. */
-export function ActionsPanel(): JSX.Element {
+export function ActionsPanel({ labels = {} }: { readonly labels?: Labels }): JSX.Element {
   const before = next.value;
   // Each action on this screen adds a command.
   useEffect(() => void load().catch(() => undefined), [answer.value, isOnline.value]);
@@ -53,7 +54,7 @@ export function ActionsPanel(): JSX.Element {
               dateText(timeUs)
             )}{" "}
             <b>{names.value.get(principalId) ?? principalId}</b> {command.name}{" "}
-            <span class="dim">{shortened(command.fields)}</span>
+            <span class="dim">{shortened(command.fields, labels)}</span>
             {isRefused && <span class="warning"> refused: the key has no right to it</span>}
           </li>
         ))}
@@ -63,9 +64,16 @@ export function ActionsPanel(): JSX.Element {
   );
 }
 
-function shortened(fields: object): string {
+function shortened(fields: object, labels: Labels): string {
+  const labelled = (name: string, value: unknown): unknown =>
+    Array.isArray(value) && (name === "roles" || name === "rights")
+      ? (value as string[]).map((each) => labels[each] ?? each)
+      : value;
   const text = Object.entries(fields)
-    .map(([name, value]) => `${name} ${typeof value === "object" ? JSON.stringify(value) : value}`)
+    .map(
+      ([name, value]) =>
+        `${name} ${typeof value === "object" ? JSON.stringify(labelled(name, value)) : value}`,
+    )
     .join(", ");
   return text.length > FIELDS_LENGTH_MAX ? `${text.slice(0, FIELDS_LENGTH_MAX)}…` : text;
 }

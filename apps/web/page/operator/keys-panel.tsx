@@ -11,15 +11,15 @@ import { TextField } from "../controls/text-field.tsx";
 import { Tick } from "../controls/tick.tsx";
 import type { Reply } from "../session/reply.ts";
 import { client, http, isOnline } from "../session/session.ts";
+import type { Labels } from "../shell/features.ts";
 import { dateText } from "../units/time.ts";
 import { operate } from "./operate.ts";
 
 type Key = Reply<"access.api-keys">["keys"][number];
-type Labels = Readonly<Partial<Record<access.KeyRights, string>>>;
 
 const RIGHTS: readonly (readonly [access.KeyRights, string, Signal<boolean>])[] = [
   ["read", "Read", signal(true)],
-  ["trade", "Buy and sell", signal(true)],
+  ["trade", "Trade", signal(true)],
   ["moveMoney", "Move money", signal(false)],
   ["operate", "Operate", signal(false)],
 ];

@@ -1,4 +1,5 @@
 import type { JSX } from "preact";
+import { features, type Labels } from "../shell/features.ts";
 import { ActionsPanel } from "./actions-panel.tsx";
 import { KeysPanel } from "./keys-panel.tsx";
 import { answer } from "./operate.ts";
@@ -6,17 +7,20 @@ import "./operator.css";
 
 /** Screen on which an operator manages API keys and reads the list of actions. */
 export function KeysScreen(): JSX.Element {
+  const labels: Labels = Object.fromEntries(
+    features.flatMap(({ accessLabels = {} }) => Object.entries(accessLabels)),
+  );
   return (
     <main class="keys-screen">
       <h1 class="spoken">Keys</h1>
       <div class="panel scroll managed" tabIndex={0}>
-        <KeysPanel />
+        <KeysPanel labels={labels} />
         <p role="status" class={`empty ${answer.value?.isRefusal === true ? "complaint" : ""}`}>
           {answer.value?.text ?? "A key lets a program act for a person, within the key's limits."}
         </p>
       </div>
       <div class="panel scroll managed" tabIndex={0}>
-        <ActionsPanel />
+        <ActionsPanel labels={labels} />
       </div>
     </main>
   );

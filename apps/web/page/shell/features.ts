@@ -39,11 +39,15 @@ export interface PageFeature {
    * feature, unless they are operators.
    */
   readonly staffRoles?: readonly string[];
+  /** Labels for roles and rights of keys, by their names on the wire, where the shell's screen for keys shows them. */
+  readonly accessLabels?: Labels;
   /** Channels, keyed by account, whose events move the account's money. */
   readonly paymentChannels?: readonly string[];
   /** Plural noun for the things that the feature holds money for. */
   readonly holdsMoneyFor?: string;
 }
+
+export type Labels = Readonly<Partial<Record<string, string>>>;
 
 const added: PageFeature[] = [];
 
