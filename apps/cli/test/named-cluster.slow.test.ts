@@ -29,6 +29,7 @@ test("a data directory is all that a tool needs: of the cluster or of a node, be
 
 test("in production the tools sign with the key that create-key made", async () => {
   const { data, url } = inProduction;
+  const gateway = ["--app", "testing", "--url", url];
   const refused = await lockstep("--data", data, "send", "create-asset", '{"code":"USD","decimals":2}');
   expect([refused.code, refused.stderr]).toEqual([1, expect.stringMatching(/^UNKNOWN_KEY: .*create-key/)]);
 
@@ -41,18 +42,17 @@ test("in production the tools sign with the key that create-key made", async () 
   const made = await lockstep(
     "--key-file",
     file,
-    "--url",
-    url,
+    ...gateway,
     "send",
     "create-asset",
     '{"code":"USD","decimals":2}',
   );
   expect([made.code, made.stdout]).toEqual([0, '{"assetId":1}\n']);
-  const asked = await lockstep("--key-file", file, "--url", url, "ask", "assets");
+  const asked = await lockstep("--key-file", file, ...gateway, "ask", "assets");
   expect(asked.stdout).toContain('"code":"USD"');
 
   const [, key] = /^key +(\S+)$/m.exec(readFileSync(file, "utf8"))!;
-  const unsigned = await lockstep("--key", key!, "--url", url, "ask", "assets");
+  const unsigned = await lockstep("--key", key!, ...gateway, "ask", "assets");
   expect([unsigned.code, unsigned.stderr]).toEqual([
     1,
     expect.stringMatching(/^SIGNATURE_MISSING: .*--key-file/),
@@ -63,7 +63,7 @@ test("in production the tools sign with the key that create-key made", async () 
   const keys = await lockstep("keys", "--data", data);
   expect(keys.stdout).toMatch(new RegExp(`^7 +Operator +operator +${key} +revoked`, "m"));
   expect(keys.stdout).toMatch(/^8 +Operator +trader +key-\w+ +good/m);
-  const revoked = await lockstep("--key-file", file, "--url", url, "ask", "assets");
+  const revoked = await lockstep("--key-file", file, ...gateway, "ask", "assets");
   expect([revoked.code, revoked.stderr]).toEqual([1, expect.stringMatching(/^UNKNOWN_KEY: /)]);
 });
 

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { LockstepClient } from "@lockstep/trading/client";
+import { LockstepClient } from "@lockstep/client";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";

@@ -1,15 +1,5 @@
 import { once } from "node:events";
-import {
-  closeSync,
-  cpSync,
-  existsSync,
-  openSync,
-  readFileSync,
-  readSync,
-  readdirSync,
-  truncateSync,
-  writeSync,
-} from "node:fs";
+import { cpSync, existsSync, readFileSync, readdirSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { WebSocket } from "ws";
@@ -160,13 +150,10 @@ function digestOf({ position, stateHash, outputDigest }: Awaited<ReturnType<type
   return { position, stateHash, outputDigest };
 }
 
+/** Flips a bit in every copy of a text: LMDB keeps earlier versions of a page in the file. */
 function flipBitOf(path: string, text: string): void {
-  const offset = readFileSync(path).indexOf(text);
-  expect(offset).toBeGreaterThan(0);
-  const file = openSync(path, "r+");
-  const byte = new Uint8Array(1);
-  readSync(file, byte, 0, 1, offset);
-  byte[0]! ^= 1;
-  writeSync(file, byte, 0, 1, offset);
-  closeSync(file);
+  const bytes = readFileSync(path);
+  expect(bytes.indexOf(text)).toBeGreaterThan(0);
+  for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text, at)) bytes[at]! ^= 1;
+  writeFileSync(path, bytes);
 }

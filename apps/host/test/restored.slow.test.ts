@@ -20,7 +20,7 @@ async function restored(
   backup: string,
 ): Promise<{ node: NodeProcess; printed: string; start: () => Promise<NodeProcess> }> {
   const data = join(makeDirectory(), "restored");
-  const printed = await run("restore", backup, "--into", data);
+  const printed = await run("--app", "testing", "restore", backup, "--into", data);
   const cluster = /--cluster (\d+)/.exec(printed)![1]!;
   const start = (): Promise<NodeProcess> => NodeProcess.start({ data, args: ["--cluster", cluster] });
   return { node: await start(), printed, start };

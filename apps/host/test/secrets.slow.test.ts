@@ -2,7 +2,7 @@ import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
-import { request } from "@lockstep/test-kit/processes/node-request";
+import { query, request } from "@lockstep/test-kit/processes/node-request";
 import { lockstep, makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
@@ -42,7 +42,7 @@ test.each(SECRETS)("a member with another %s serves nobody, and the others go on
   const third = await readiness(3);
   expect(third.status).toBe(503);
   expect(third.body["detail"]).toContain(`another ${wrong} than node`);
-  expect((await fetch(`http://127.0.0.1:${http! + 2}/v1/accounts/assets`)).status).toBe(503);
+  expect((await query(`http://127.0.0.1:${http! + 2}`, "accounts/assets")).status).toBe(503);
   expect((await lockstep("status", "--data", machines[0]!.data)).stdout).toContain(`another ${wrong}`);
 });
 
@@ -51,7 +51,8 @@ test("a single node and its restored copy start only with the secret that made t
   await node.terminate();
   const [backup, restored] = [makeDirectory(), join(makeDirectory(), "restored")];
   await lockstep("backup", "--data", node.directory, "--into", backup);
-  const cluster = /--cluster (\d+)/.exec((await lockstep("restore", backup, "--into", restored)).stdout)![1]!;
+  const { stdout } = await lockstep("--app", "testing", "restore", backup, "--into", restored);
+  const cluster = /--cluster (\d+)/.exec(stdout)![1]!;
 
   for (const start of [{ data: node.data }, { data: restored, args: ["--cluster", cluster] }]) {
     rmSync(join(start.data, "api-keys.secret"));

@@ -117,7 +117,7 @@ test("after a killed leader, busted trades and a restore, 1,000 accounts have th
   await run("snapshot", "--client", cluster.addressOf(nodeId), "--data", directory);
   const [backup, data] = [makeDirectory(), join(makeDirectory(), "restored")];
   await run("backup", "--data", directory, "--into", backup);
-  const printed = await run("restore", backup, "--into", data);
+  const printed = await run("--app", "trading", "restore", backup, "--into", data);
   const restored = await NodeProcess.start({
     application,
     data,

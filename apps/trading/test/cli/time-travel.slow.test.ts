@@ -99,9 +99,7 @@ test("a state of the past, and what became of it, are told entity by entity", as
   expect((await tool("state-at", "99999")).stderr).toMatch(
     /holds the commands at positions 1 to \d+, but not position 99999\n$/,
   );
-  expect((await tool("history")).stderr).toBe(
-    "name one entity: --order, --account, --seat, --kind with --id\n",
-  );
+  expect((await tool("history")).stderr).toBe("name one entity: --order, --account, --kind with --id\n");
 });
 
 test("what there is nothing of is said, not passed over in silence", async () => {
@@ -128,12 +126,12 @@ test("a capture is replayed without the node's directory, and answers as it did"
 test("what is no capture, or not of this application, is refused with the reason", async () => {
   const [script, foreign, taken] = await Promise.all([
     lockstep("replay", fileURLToPath(import.meta.url)),
-    lockstep("--app", "auction", "replay", capture),
+    lockstep("--app", "testing", "replay", capture),
     tool("capture", "--around", "1", "--out", capture),
   ]);
   expect(script.stderr).toMatch(/cannot be used: it is no capture/);
   expect(foreign.stderr).toMatch(
-    /was captured from the application exchange, this is auction: use --app exchange\n$/,
+    /was captured from the application trading, this is testing: use --app trading\n$/,
   );
   expect(taken.stderr).toMatch(/exists already/);
 });
