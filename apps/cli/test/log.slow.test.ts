@@ -138,7 +138,8 @@ test("verify finds nothing wrong, and then a flipped bit: where, and that the re
   await reader.close();
   const path = join(data, "archive", "000000000001.lmdb");
   const bytes = readFileSync(path);
-  bytes[bytes.indexOf(flipped) + 140]! ^= 1;
+  // LMDB keeps earlier versions of a page in the file.
+  for (let at = bytes.indexOf(flipped); at >= 0; at = bytes.indexOf(flipped, at)) bytes[at + 140]! ^= 1;
   writeFileSync(path, bytes);
   const bad = await tool("verify");
   expect(bad.code).toBe(1);

@@ -4,6 +4,7 @@ import { type ClusterPort, type ClusterStatus, Outcome } from "@lockstep/gateway
 import { createGateway, type Gateway, type GatewayOptions } from "@lockstep/gateway/gateway";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import { createLogger } from "@lockstep/gateway/logger";
+import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import { NO_STATUS } from "@lockstep/domain/contract/cluster-port";
 
 export const KEY = "dev-0123456789abcdef";
@@ -39,7 +40,7 @@ export async function fuzzGateway(): Promise<FuzzGateway> {
 }
 
 class RejectingCluster implements ClusterPort {
-  private readonly rejection = encodeRejected({ schemaId: 2, code: 3, value: 1 });
+  private readonly rejection = encodeRejected({ schemaId: accountsContract.schemaId, code: 3, value: 1 });
 
   submit(...[, , , listener, tag]: Parameters<ClusterPort["submit"]>): void {
     listener.onAnswer(tag, Outcome.Replied, this.rejection, 1);
