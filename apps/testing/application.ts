@@ -22,5 +22,5 @@ export const application: Application = defineApplication({
   description: "Accounts and access only, for the tests of the framework.",
   module: import.meta.url,
   features: [accounts, access, statements],
-  startCommand: "node apps/testing/dist/main.js",
+  startCommand: "npm start -w apps/testing",
 });

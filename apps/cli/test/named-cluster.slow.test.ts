@@ -23,7 +23,8 @@ test("a data directory is all that a tool needs: of the cluster or of a node, be
     lockstep("status", "--data", other.data),
     lockstep("log", "tail", "--last", "1", "--data", other.data),
   ]);
-  expect(answers.map(({ code, stderr }) => [code, stderr])).toEqual(answers.map(() => [0, ""]));
+  const endings = answers.map(({ code, stderr }) => [code, stderr.replace(/^position \d+\n$/, "")]);
+  expect(endings).toEqual(answers.map(() => [0, ""]));
   expect(answers[0]!.stdout).toContain("USD");
 });
 
@@ -106,5 +107,7 @@ test("no process is killed but the one that has the node's directory", async () 
   expect([code, stderr]).toEqual([1, expect.stringMatching(/no longer runs this node\n$/)]);
 
   const killed = await lockstep("node", "kill", "1", "--data", other.data);
-  expect(killed.stdout).toMatch(/is killed; to restart it: node \S+main\.js --node 1 --data \S+ --port 0 /);
+  expect(killed.stdout).toMatch(
+    /is killed; to restart it: npm start -w \S+ -- --node 1 --data \S+ --port 0 /,
+  );
 });

@@ -3,7 +3,7 @@ import { cpSync, existsSync, readFileSync, readdirSync, truncateSync, writeFileS
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { WebSocket } from "ws";
-import { DEMO_BALANCE, deposit } from "@lockstep/test-kit/processes/deposits";
+import { DEMO_BALANCE, deposit, makeDeposits } from "@lockstep/test-kit/processes/deposits";
 import { NodeProcess, replayed } from "@lockstep/test-kit/processes/node-process";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
@@ -42,7 +42,7 @@ test("a disk is made a cluster by itself only when that is said twice, and then 
 
   const { code, stdout } = await recover("--accept-loss");
   expect(code).toBe(0);
-  const args = /main\.js --node 1 (--cluster \d+) --data/.exec(stdout)![1]!.split(" ");
+  const args = /npm start -w \S+ -- --node 1 (--cluster \d+) --data/.exec(stdout)![1]!.split(" ");
   expect(await replayed(join(into, "node-1"))).toEqual(await replayed(node.directory));
   const recovered = await NodeProcess.start({ data: into, args });
   expect(await balances(recovered)).toEqual(before);
@@ -73,6 +73,7 @@ test("status and two replays in other processes agree on state and output, also 
 
 test("a node does not start on a damaged segment, and names file and position", async () => {
   const node = await NodeProcess.start();
+  await makeDeposits(node, Array<number>(100).fill(1)); // The second half of a smaller file may hold only free pages.
   await node.terminate();
   const damages: ((path: string) => void)[] = [
     (path) => flipBitOf(path, "Developer"),
