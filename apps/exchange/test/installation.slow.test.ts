@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { commands, TOOL } from "../../cli/test/first-steps-page.ts";
@@ -71,7 +71,7 @@ test("every export of every release that is not listed as gone can be imported, 
   // Declarations of some libraries need types that the package does not install.
   const isOwn = (line: string): boolean =>
     /^(types\.ts|error)/.test(line) ||
-    aliased.some(({ module }) => line.includes(`lockstep/dist/${module}.d.ts(`));
+    aliased.some(({ module }) => line.includes(`lockstep/dist/public/${module}.d.ts(`));
   expect(errors.split("\n").filter(isOwn)).toEqual([]);
 });
 
@@ -118,8 +118,19 @@ test("the first steps work on three nodes, and so does the first program of the 
   await folder.stopNodes();
 });
 
-test("a new project is built, starts, and answers", async () => {
+test("a module that no release had, and that the manual does not list, cannot be imported", async () => {
+  write("inner.js", 'await import("lockstep/host/features"); await import("lockstep/host/forms/units");');
+  await expect(folder.run(process.execPath, "inner.js")).rejects.toMatchObject({
+    stderr: expect.stringMatching(/ERR_MODULE_NOT_FOUND[^]*forms\/units/),
+  });
+});
+
+test("a new project has no payment, PDF or wallet library, and is built, starts, and answers", async () => {
   await folder.run("npx", "lockstep", "create", "tally");
+  const isIn = (project: string) => (name: string) =>
+    existsSync(join(folder.directory, project, "node_modules", name));
+  const libraries = ["stripe", "pdfkit", "passkit-generator"];
+  expect([libraries.filter(isIn("")), libraries.filter(isIn("tally"))]).toEqual([libraries, []]);
   await folder.runIn("tally", "npm", "run", "build");
   await folder.startNodes("tally", "dist/main.js");
   expect(await folder.runIn("tally", "npx", "lockstep", "send", "add", '{"amount":5}')).toContain(

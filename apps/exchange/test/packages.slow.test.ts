@@ -113,6 +113,29 @@ test("npx lockstep create --like wallet makes a service in one file that holds a
   await folder.stopNodes();
 });
 
+test.each([
+  { like: "exchange", screens: "trading", command: "order buy BTC-USD 0.25", answer: "filled" },
+  {
+    like: "theatre",
+    screens: "theatre",
+    command: "hold 1 --best 2",
+    answer: "buy it with: npx lockstep buy",
+  },
+])(
+  "npx lockstep create --like $like makes the whole product, with its page and CLI",
+  async ({ like, screens, command, answer }) => {
+    await folder.run("npx", "lockstep", "create", like, "--like", like);
+    expect(await folder.runIn(like, "npm", "test")).toMatch(/Tests .*1 passed/);
+    await folder.startNodes(like, "dist/main.js");
+    const page = await (await fetch(folder.url)).text();
+    expect(
+      [...page.matchAll(/<script [^>]*src="\/assets\/(trading|theatre)/g)].map(([, name]) => name),
+    ).toEqual([screens]);
+    expect(await folder.runIn(like, "npx", "lockstep", ...command.split(" "))).toContain(answer);
+    await folder.stopNodes();
+  },
+);
+
 test("a project like booking is upgraded while its three nodes run, and keeps its answers until the new version begins", async () => {
   await folder.run("npx", "lockstep", "create", "rooms", "--like", "booking");
   await folder.startNodes("rooms", "--enable-source-maps", "dist/main.js");
