@@ -48,5 +48,6 @@ describe.skipIf(!hasBrowser)("the staff's page of a theatre that shares its node
     await state.locator(".plan-scroll").waitFor();
     await state.getByLabel("What to look at").selectOption("Order book of BTC-USD");
     await state.getByRole("list", { name: "Offers" }).waitFor();
+    expect(await state.locator(".plan-scroll").count()).toBe(0);
   });
 });
