@@ -1,0 +1,47 @@
+import { copyFileSync } from "node:fs";
+import { join } from "node:path";
+import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
+import { request } from "@lockstep/test-kit/processes/node-request";
+import { lockstep, makeDirectory, Program } from "@lockstep/test-kit/processes/program";
+import { until } from "@lockstep/test-kit/until";
+
+export const SECRETS: readonly string[] = ["client-secret", "api-keys.secret"];
+
+/**
+ * Starts three members, of which the third lacks one of the cluster's secrets, and waits until the others are ready.
+ *
+ * @returns the data directory of the first member, and the gateway of the third
+ */
+export async function startWithWrongSecret(
+  script: string,
+  wrong: string,
+  more: readonly string[] = [],
+): Promise<{ data: string; thirdUrl: string }> {
+  const [http, native, peer] = await firstOfFreePorts(3, 3);
+  const members = [0, 1, 2].map((at) => `${at + 1}=127.0.0.1:${http! + at}:${native! + at}:${peer! + at}`);
+  const shared = makeDirectory();
+  await lockstep("init", "--data", shared);
+  const machines = [1, 2, 3].map((node) => {
+    const data = makeDirectory();
+    for (const name of SECRETS) {
+      if (node < 3 || name !== wrong) copyFileSync(join(shared, name), join(data, name));
+    }
+    const args = [
+      "--node",
+      `${node}`,
+      "--members",
+      members.join(),
+      "--init",
+      "7",
+      "--data",
+      data,
+      "--no-demo",
+    ];
+    return { data, program: new Program(script, [...args, ...more]) };
+  });
+  for (const { program } of machines) await program.prints(/Ctrl-C/);
+  const readiness = (node: number): ReturnType<typeof request> =>
+    request(`http://127.0.0.1:${http! + node - 1}/readyz`, {});
+  for (const node of [1, 2]) await until(async () => (await readiness(node)).status === 200);
+  return { data: machines[0]!.data, thirdUrl: `http://127.0.0.1:${http! + 2}` };
+}
