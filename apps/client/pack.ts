@@ -75,7 +75,7 @@ function copyDeclarations(from: string, to: string): void {
     writeFileSync(
       path,
       text.replaceAll(/(?<=")@lockstep\/([^"]+)(?=")/g, (_, module: string) =>
-        pathTo(module.replace(/\/client$/, "$&/index")),
+        pathTo(module.replace(/^\w+\/client$/, "$&/index")),
       ),
     );
   }

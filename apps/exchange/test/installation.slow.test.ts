@@ -70,7 +70,7 @@ test("every export of every release that is not listed as gone can be imported, 
     .catch(({ stdout }: { stdout: string }) => stdout);
   // Declarations of some libraries need types that the package does not install.
   const isOwn = (line: string): boolean =>
-    /^(types\.ts|error)/.test(line) ||
+    /^(types\.ts|error)|lockstep\/dist\/.*Cannot find module '(\.|lockstep)/.test(line) ||
     aliased.some(({ module }) => line.includes(`lockstep/dist/public/${module}.d.ts(`));
   expect(errors.split("\n").filter(isOwn)).toEqual([]);
 });

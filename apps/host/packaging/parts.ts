@@ -22,7 +22,7 @@ export interface Part {
   readonly folder: string;
   /** External packages that it needs, with their versions. */
   readonly libraries: Readonly<Record<string, string>>;
-  /** Its peer dependencies: large libraries, such as Stripe's, that a project without this part may omit. */
+  /** Peer dependencies: large libraries, such as Stripe's, that a project without this part may omit. */
   readonly peers: Readonly<Record<string, string>>;
 }
 

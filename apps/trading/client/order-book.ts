@@ -1,8 +1,11 @@
-import type { LockstepClient } from "@lockstep/gateway/client/client";
-import type { LockstepError } from "@lockstep/gateway/client/lockstep-error";
+import type {
+  ChannelEvent,
+  ChannelSubscription,
+  LockstepApi,
+  LockstepClient,
+  LockstepError,
+} from "@lockstep/gateway/client";
 import { settledFromOutside } from "@lockstep/gateway/client/requests/promise";
-import type { ChannelEvent, ChannelSubscription } from "@lockstep/gateway/client/requests/subscription";
-import type { LockstepApi } from "@lockstep/gateway/client";
 import type { exchange } from "./trading-api.ts";
 
 export interface PriceLevel {

@@ -1,10 +1,14 @@
 import { evolve, isClosed } from "@lockstep/domain/exchange/order-life";
-import type { LockstepClient } from "@lockstep/gateway/client/client";
-import type { accounts, LockstepApi } from "@lockstep/gateway/client";
 import type { exchange } from "./trading-api.ts";
-import type { LockstepError } from "@lockstep/gateway/client/lockstep-error";
+import type {
+  accounts,
+  ChannelEvent,
+  ChannelSubscription,
+  LockstepApi,
+  LockstepClient,
+  LockstepError,
+} from "@lockstep/gateway/client";
 import { settledFromOutside } from "@lockstep/gateway/client/requests/promise";
-import type { ChannelEvent, ChannelSubscription } from "@lockstep/gateway/client/requests/subscription";
 
 type OrderEvent = ChannelEvent<exchange.Api["channels"]["exchange.orders"]["events"]>;
 /** Events that tell all of their effect on an order. After others, also those of newer versions, the account loads its orders again. */
