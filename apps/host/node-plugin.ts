@@ -62,8 +62,11 @@ export function nodePlugin(
     const { publicUrl, site } = options;
     const page = site === undefined ? undefined : "/staff/"; // A public site takes the place of the staff's page.
     const provider = providerOf(options);
+    // People sign in to the business of the public site, whatever else the application runs.
+    const business =
+      site === undefined ? undefined : application.features?.find((each) => each.site !== undefined);
     await app.register(
-      signInPlugin({ title: application.name, mailer, provider, publicUrl, page, nodeUrls }),
+      signInPlugin({ title: (business ?? application).name, mailer, provider, publicUrl, page, nodeUrls }),
     );
     const plugins = site === undefined ? application.plugins : application.site?.(site);
     for (const plugin of plugins ?? []) await app.register(plugin);

@@ -1,3 +1,4 @@
+import { RejectedError } from "@lockstep/gateway/problem";
 import type { Receipt } from "../books/bills.ts";
 import { showNames } from "../books/show-names.ts";
 import type { Office } from "../site/office.ts";
@@ -38,7 +39,10 @@ export async function moneyFacts(
   const people = new Map<number, string>();
   for (const { clerkPrincipalId: principalId } of clerks) {
     // The principal of the development key may have no entry.
-    const clerk = await records.query("access.principal", { principalId }).catch(() => undefined);
+    const clerk = await records.query("access.principal", { principalId }).catch((error: unknown) => {
+      if (error instanceof RejectedError && error.code === "UNKNOWN_PRINCIPAL") return undefined;
+      throw error;
+    });
     people.set(principalId, clerk === undefined ? `${principalId}` : `${clerk.name} (${principalId})`);
   }
   return { assets, clock, owed, invoices, clerks, people, shows, payees, receipts, day };

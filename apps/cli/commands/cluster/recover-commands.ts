@@ -29,7 +29,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       "--into <directory>",
       "directory for the copy; it contains secrets: protect it as well as the node",
     )
-    .option("--no-history", "omit the history: past trades, statements, sold tickets")
+    .option("--no-history", "omit the history, which answers queries about the past, such as statements")
     .action(async ({ into, history }: { into: string; history: boolean }) => {
       const data = await cluster.nodeDirectory();
       checkDirectory(data);
@@ -137,7 +137,7 @@ const notice = (message: string): void => console.error(message);
 function missingRows(data: string, position: number): string {
   return (
     `${data} has no history up to position ${position}, and no log to rebuild it from. State, balances and orders are complete, but queries for\n` +
-    "the past (trades, fills, closed orders, statements, sold tickets) list only later events"
+    "the past (such as statements) list only later events"
   );
 }
 

@@ -44,7 +44,9 @@ export function addHistoryRowsCommands(program: Command, history: Command, clust
   const { application } = cluster;
   program
     .command("export")
-    .description('write all rows of a query as CSV: export trades \'{"market": "BTC-USD"}\' > trades.csv')
+    .description(
+      'write all rows of a query as CSV: export statement \'{"accountId": 1, "asset": "USD"}\' > statement.csv',
+    )
     .argument("<query>", "name of the query: trades, fills, closed-orders, statement")
     .argument("[json]", "its fields as JSON; lockstep contract lists them", "{}")
     .option("--from <time>", "earliest time: 2026-01-31, or 2026-01-31T09:30:00Z", momentOf)

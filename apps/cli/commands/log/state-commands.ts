@@ -35,7 +35,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
   const command = (name: string): Command =>
     program
       .command(name)
-      .option("--kind <kind>", 'print only entities of a kind: order, or "exchange order"')
+      .option("--kind <kind>", 'print only entities of a kind: balance, or "accounts balance"')
       .option("--id <number>", "print only the entity with this number", idFrom)
       .option("--cluster", "include sessions, timers and idempotency keys")
       .option("--json", "print a line of JSON for each entity");

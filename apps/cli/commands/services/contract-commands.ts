@@ -15,7 +15,7 @@ export function addCommands(program: Command, { application }: NamedCluster): vo
   program
     .command("contract")
     .description("list commands, queries, events and rejections with their fields")
-    .argument("[name]", "one message, such as place-order, or one service, such as exchange")
+    .argument("[name]", "one message, such as open-account, or one service, such as accounts")
     .option("--types", "print all contracts as TypeScript types, for clients")
     .option("--sbe", "print the SBE schema of a service, for programs in other languages")
     .action(

@@ -33,7 +33,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       .description(description)
       .argument(
         `<${kind}>`,
-        "name of the request: place-order; with its service if several have one: exchange.place-order",
+        "name of the request: open-account; with its service if several have one: accounts.open-account",
       )
       .argument("[json]", "its fields as JSON; lockstep contract lists them", "{}")
       .option(
