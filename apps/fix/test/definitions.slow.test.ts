@@ -30,12 +30,11 @@ const OTHER_RULES: Readonly<Record<string, string>> = {
 
 const files = (existsSync(folder) ? readdirSync(folder) : []).filter((name) => name.endsWith(".def"));
 
-if (files.length === 0) {
-  test("QuickFIX's definitions", ({ skip }) => {
-    expect(otherFolder, `there is nothing in ${folder}`).toBe(undefined); // A folder that was named must exist.
-    skip(`no test data in ${folder}; QUICKFIX_TESTDATA names another folder`);
-  });
-}
+// Stands in for the tests below when their data is absent.
+test.for(files.length === 0 ? [folder] : [])("QuickFIX's definitions", (_folder, { skip }) => {
+  expect(otherFolder, `there is nothing in ${folder}`).toBe(undefined); // A folder that was named must exist.
+  skip(`no test data in ${folder}; QUICKFIX_TESTDATA names another folder`);
+});
 
 test.each(files.filter((name) => !(name in OTHER_RULES)))("QuickFIX's definition %s", async (name) => {
   const { gateway, options } = await startExchangeInMemory(3);

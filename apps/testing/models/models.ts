@@ -12,7 +12,8 @@ const MODELS = new Map(SIMULATIONS.flatMap(({ models }) => Object.entries(models
 export function modelOf(object: string, choice: ModelChoice): AnyModel {
   const wrong = (what: string): HistoryFileError => new HistoryFileError(`${object}: ${what}`);
   const create = MODELS.get(choice.model);
-  if (create === undefined)
+  if (create === undefined) {
     throw wrong(`there is no model ${choice.model}: ${[...MODELS.keys()].join(", ")}`);
+  }
   return create(choice, wrong);
 }

@@ -38,12 +38,14 @@ const files = Object.keys(handlers).flatMap((kind) => {
 
 const totals = { directives: 0, passed: 0, failed: 0 };
 
-if (files.length === 0) {
-  test("etcd-io/raft: its data-driven scenarios", ({ skip }) => {
+// Stands in for the tests below when their data is absent.
+test.for(files.length === 0 ? [folder] : [])(
+  "etcd-io/raft: its data-driven scenarios",
+  (_folder, { skip }) => {
     expect(otherFolder, `there is nothing in ${folder}`).toBe(undefined); // A folder that was named must exist.
     skip(`no test data in ${folder}; ETCD_RAFT_TESTDATA names another folder`);
-  });
-}
+  },
+);
 
 test.each(files)("etcd-io/raft: $kind/$name", ({ kind, path }) => {
   const handle = handlers[kind]!();

@@ -25,12 +25,14 @@ const SECONDS_MAX = 60;
 let agreed = 0;
 let longestSeconds = 0;
 
-if (histories.length === 0) {
-  test("porcupine: histories are judged as their authors did", ({ skip }) => {
+// Stands in for the tests below when their data is absent.
+test.for(histories.length === 0 ? [folder] : [])(
+  "porcupine: histories are judged as their authors did",
+  (_folder, { skip }) => {
     expect(otherFolder, `there is nothing in ${folder}`).toBe(undefined); // A folder that was named must exist.
     skip(`no test data in ${folder}; PORCUPINE_TESTDATA names another folder`);
-  });
-}
+  },
+);
 
 test.each(histories)("porcupine: $name is judged as its authors did", (history) => {
   const verdict = judge(history);
