@@ -99,7 +99,7 @@ test("a state of the past, and what became of it, are told entity by entity", as
   expect((await tool("state-at", "99999")).stderr).toMatch(
     /holds the commands at positions 1 to \d+, but not position 99999\n$/,
   );
-  expect((await tool("history")).stderr).toBe("name one entity: --order, --account, --kind with --id\n");
+  expect((await tool("history")).stderr).toBe("name one entity: --account, --order, --kind with --id\n");
 });
 
 test("what there is nothing of is said, not passed over in silence", async () => {
@@ -115,8 +115,19 @@ test("what there is nothing of is said, not passed over in silence", async () =>
 
 test("a capture is replayed without the node's directory, and answers as it did", async () => {
   const [replay, from] = await Promise.all([
-    lockstep("replay", capture),
-    lockstep("state-at", `${filled}`, "--data", capture, "--kind", "order", "--id", placed.orderId),
+    lockstep("--app", "trading", "replay", capture),
+    lockstep(
+      "--app",
+      "trading",
+      "state-at",
+      `${filled}`,
+      "--data",
+      capture,
+      "--kind",
+      "order",
+      "--id",
+      placed.orderId,
+    ),
   ]);
   expect([replay.code, replay.stderr]).toEqual([0, ""]);
   expect(replay.stdout).toMatch(/^all \d+ commands are answered as they were$/m);
@@ -138,6 +149,8 @@ test("what is no capture, or not of this application, is refused with the reason
 
 test("a debugger attaches, is stopped just before the command, and two steps lead into its handler", async () => {
   const program = new Program("apps/cli/dist/main.js", [
+    "--app",
+    "trading",
     "replay",
     capture,
     "--break-at",
