@@ -68,6 +68,7 @@ export class Scenario {
   private readonly hosts: Host[];
   private readonly context = new ScenarioContext();
   private readonly timers: Timer[] = [];
+  private readonly buffer = new MessageBuffer();
 
   constructor(...hosted: Hosted[]) {
     this.hosts = hosted.map((each) => new Host(each));
@@ -122,9 +123,7 @@ export class Scenario {
   }
 
   encode(name: string, fields: object): Uint8Array {
-    const buffer = new MessageBuffer();
-    this.hostOf(name).codec(name).encode(fields, buffer);
-    return buffer.copy();
+    return this.write(name, fields).slice();
   }
 
   /** Advances the cluster time. Due timers fire in the order of deadline, kind and key. */
@@ -170,9 +169,15 @@ export class Scenario {
     return this.deliver(this.hosts[0]!, "a command", bytes, false);
   }
 
+  /** Encodes a message into the scenario's buffer, which the next message overwrites. */
+  private write(name: string, fields: object): Uint8Array {
+    this.hostOf(name).codec(name).encode(fields, this.buffer);
+    return this.buffer.message();
+  }
+
   private send(name: string, fields: object, query: boolean): Outcome {
     const host = this.hostOf(name);
-    const bytes = this.encode(name, fields);
+    const bytes = this.write(name, fields);
     const wrong = this.validate(host.hosted.service.schemaId, bytes);
     if (wrong !== undefined) throw new Error(`${name} is not well-formed: ${wrong}`);
     return this.deliver(host, name, bytes, query);
@@ -238,8 +243,10 @@ type TimerSet = Pick<Context, "schedule" | "cancel">;
 class Host {
   private readonly names = new Map<number, string>();
   private readonly labels = new Map<number, string>();
+  private readonly codecs: ReadonlyMap<string, MessageCodec>;
 
   constructor(readonly hosted: Hosted) {
+    this.codecs = new Map(hosted.codecs.map((codec) => [codec.name, codec]));
     guardHandlers(hosted.service, (templateId) => this.names.get(templateId));
     for (const [, name, { id }] of messagesOf(hosted.contract)) this.names.set(id, name);
     this.names.set(65_535, "Rejected");
@@ -251,7 +258,7 @@ class Host {
   }
 
   codec(name: string): MessageCodec {
-    return this.hosted.codecs.find((codec) => codec.name === name)!;
+    return this.codecs.get(name)!;
   }
 
   show(context: ScenarioContext, inspect: (codec: MessageCodec, bytes: Uint8Array) => void): void {

@@ -235,11 +235,15 @@ function handlerOf<Message>(parts: readonly object[], message: string): Handler<
   return { owner, handle: owner[method]! };
 }
 
+/** Codecs of called contracts. All instances of a service share them, because making them takes milliseconds. */
+const calledMessages = new WeakMap<Contract, ContractMessages>();
+
 function calledService(
   { contract, commands = Object.keys(contract.commands) }: CalledContract,
   parts: readonly object[],
 ): Called {
-  const messages = new ContractMessages(contract);
+  const messages = calledMessages.get(contract) ?? new ContractMessages(contract);
+  calledMessages.set(contract, messages);
   const decoders = new OutcomeDecoders(messages);
   const dispatch = outcomeDispatcher<object>(messages);
   const handlers = Object.fromEntries(

@@ -16,6 +16,7 @@ export class MessageSet {
   private readonly directionOf: (message: string) => Direction;
   private readonly decoderClasses = new Map<string, ReturnType<typeof messageDecoder>>();
   private readonly encoderClasses = new Map<string, ReturnType<typeof messageEncoder>>();
+  private readonly bodyValidators = new Map<string, BodyValidator>();
 
   constructor(schema: Schema, directionOf: (message: string) => Direction = () => "any") {
     const shapes = schema.messages.map((message) => messageShape(schema, message));
@@ -54,7 +55,9 @@ export class MessageSet {
 
   /** Checks the part of a message after its header. */
   protected bodyValidator(name: string): BodyValidator {
-    return bodyValidator(this.shapeOf(name));
+    const validate = this.bodyValidators.get(name) ?? bodyValidator(this.shapeOf(name));
+    this.bodyValidators.set(name, validate);
+    return validate;
   }
 
   /**
