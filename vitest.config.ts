@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, statfsSync } from "node:fs";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
+import { compiledModules } from "./apps/testing/test/compiled-modules.ts";
 import { SkipReporter } from "./apps/testing/test/skip-reporter.ts";
 
 /** Tests that start many processes have files of their own, so that the others are done in two minutes. */
@@ -15,7 +16,20 @@ const LATE_OPTIMIZATION = process.versions.node.startsWith("20.")
   ? "--interrupt-budget=1000000"
   : "--invocation-count-for-turbofan=20000";
 
+const V8_OPTIONS = [
+  // V8 optimizes a function when it has run for longer: most tests are over by then, and a third of their time went into it.
+  LATE_OPTIMIZATION,
+  // The workers keep all processors busy: further threads for the garbage collector only cost.
+  "--single-threaded-gc",
+  // Fewer collections, which keep compiled functions for the next test file.
+  "--min-semi-space-size=32",
+  "--max-semi-space-size=32",
+  "--initial-old-space-size=1024",
+  "--no-flush-bytecode",
+];
+
 export default defineConfig({
+  plugins: [compiledModules(import.meta.dirname)],
   ssr: { resolve: { conditions: ["source"] } },
   resolve: { conditions: ["source"] },
   test: {
@@ -27,9 +41,7 @@ export default defineConfig({
     ...(process.env["FAIL_ON_SKIP"] === "1" && { reporters: ["default", new SkipReporter()] }),
     setupFiles: ["apps/testing/test/property-seed.ts"],
     pool: "forks",
-    // V8 optimizes a function when it has run for longer: most tests are over by then, and a third of their time went into it.
-    // The workers keep all processors busy: further threads for the garbage collector only cost.
-    execArgv: [LATE_OPTIMIZATION, "--single-threaded-gc"],
+    execArgv: V8_OPTIONS,
     // Compiled sources are kept in node_modules from one run to the next, by their content.
     experimental: { fsModuleCache: true },
     // Files share a worker's modules: none keeps state in them, and loading them anew cost a fifth of the time.

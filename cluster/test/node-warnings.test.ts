@@ -104,6 +104,6 @@ test("a failed assertion ends the node, and is logged with term, index and posit
     term: rig.node(1).raft.term,
     index: appliedIndex - 1,
     position: appliedPosition,
-    stack: expect.stringContaining("state-machine.ts") as string,
+    stack: expect.stringMatching(/state-machine\.[jt]s/) as string,
   });
 });
