@@ -38,9 +38,9 @@ export async function moneyFacts(
   );
   const people = new Map<number, string>();
   for (const { clerkPrincipalId: principalId } of clerks) {
-    // The principal of the development key may have no entry.
+    // The principal of the development key may have no entry, and a clerk may not read others.
     const clerk = await records.query("access.principal", { principalId }).catch((error: unknown) => {
-      if (error instanceof RejectedError && error.code === "UNKNOWN_PRINCIPAL") return undefined;
+      if (error instanceof RejectedError) return undefined;
       throw error;
     });
     people.set(principalId, clerk === undefined ? `${principalId}` : `${clerk.name} (${principalId})`);
