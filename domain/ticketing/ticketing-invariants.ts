@@ -45,7 +45,7 @@ export function violations(office: BoxOffice): string[] {
 function claimHolds(office: BoxOffice, claims: Map<number, Claims>, found: string[]): void {
   const { holds } = office;
   let pendingCount = 0;
-  for (let slot = 0; slot < holds.capacity; slot++) {
+  for (let slot = 0; slot < holds.slotsEnd; slot++) {
     if (holds.id[slot] === 0 || holds.status[slot] !== HoldStatus.Pending) continue;
     const holdId = holds.id[slot];
     pendingCount++;

@@ -96,7 +96,7 @@ export class HoldTable extends tableOf(allFields) {
   lastId = 0;
   pendingCount = 0;
   /** Slot behind the last one that was ever used. */
-  private slotsEnd = 0;
+  slotsEnd = 0;
   /** Notes of pending holds, by hold id; most holds have none. */
   readonly notes: Map<number, HoldNote> = new Map();
 
@@ -193,6 +193,7 @@ export class HoldTable extends tableOf(allFields) {
   /** Takes over copied holds, which can then only be read. */
   adoptState({ notes, ...copied }: HoldsCopy): void {
     Object.assign(this, copied);
+    this.slotsEnd = copied.id.length;
     for (const [holdId, note] of notes) this.notes.set(holdId, note);
   }
 
@@ -210,7 +211,7 @@ export class HoldTable extends tableOf(allFields) {
   /** Lists the used slots in the order of the holds' ids. */
   slotsById(): number[] {
     const slots: number[] = [];
-    for (let slot = 0; slot < this.id.length; slot++) if (this.id[slot] !== 0) slots.push(slot);
+    for (let slot = 0; slot < this.slotsEnd; slot++) if (this.id[slot] !== 0) slots.push(slot);
     return slots.sort((a, b) => this.id[a] - this.id[b]);
   }
 }

@@ -30,7 +30,7 @@ export function answerFigures({ shows, holds, tickets }: FigureParts, context: C
   }
   let claimedCount = 0;
   let pendingHoldCount = 0;
-  for (let slot = 0; slot < holds.capacity; slot++) {
+  for (let slot = 0; slot < holds.slotsEnd; slot++) {
     if (holds.status[slot] !== HoldStatus.Pending) continue;
     pendingHoldCount++;
     if (holds.deadline[slot] > context.now) claimedCount += holds.count[slot];
