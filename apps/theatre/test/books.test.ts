@@ -1,11 +1,20 @@
 import { Role } from "@lockstep/domain/contract/context";
 import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import { accountsCodecs } from "@lockstep/domain/accounts/accounts-messages";
+import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
+import { Ledger } from "@lockstep/domain/accounts/ledger";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { ticketingHistoryContract } from "@lockstep/domain/ticketing/ticketing-history-contract";
 import { ticketingHistoryCodecs } from "@lockstep/domain/ticketing/ticketing-history-messages";
-import { PaymentOutcome, PaymentWay, ticketingCodecs } from "@lockstep/domain/ticketing/ticketing-messages";
+import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
+import {
+  PaymentOutcome,
+  PaymentWay,
+  ticketingCodecs,
+  ticketingService,
+} from "@lockstep/domain/ticketing/ticketing-messages";
+import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import { type ScenarioOf, testKit } from "@lockstep/test-kit/test-kit";
 import { expect, test } from "vitest";
 import { application } from "../application.ts";
@@ -13,6 +22,12 @@ import { application } from "../application.ts";
 const scenario = testKit({
   ...application,
   version: 3,
+  // The variants create services after every step, and the full table of holds takes 9 MB each time.
+  services() {
+    const ledger = new Ledger();
+    const ticketing = new Ticketing(ledger, { ...ticketingLimits, holdsMax: 1_024 });
+    return [createAccounts(ledger), ticketingService(ticketing)];
+  },
   protocols: [
     protocol(accountsContract, accountsCodecs),
     protocol(ticketingContract, ticketingCodecs),

@@ -10,7 +10,7 @@ import { application } from "../application.ts";
 import { referenceOf } from "../payments/bank/transfer-reference.ts";
 import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
 
-const venue = 3;
+const venue = 2;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 /** Time for a node to start, with its demo, on a busy machine. */

@@ -6,7 +6,6 @@ import { createAccounts } from "../../accounts/accounts-service.ts";
 import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { Ledger } from "../../accounts/ledger.ts";
 import { Role } from "../../contract/context.ts";
-import { CoreMemory } from "../core/core-memory.ts";
 import { findAuctionPrice } from "../markets/auction-price.ts";
 import { exchangeContract } from "../exchange-contract.ts";
 import { heldForOrders, violations } from "../exchange-invariants.ts";
@@ -29,6 +28,7 @@ import type { CoverageCount } from "./coverage-count.ts";
 import { NaiveExchange } from "./naive-exchange/naive-exchange.ts";
 import type { NaiveReply } from "./naive-exchange/naive-reply.ts";
 import { Draw, OPERATOR, drawCommand, oracleMarkets, ownerOf, TRADERS } from "./oracle-commands.ts";
+import { SmallCoreMemory } from "./small-core-memory.ts";
 import { type Message, type Outcome, Scenario } from "../../contract/test/scenario.ts";
 import { loadState, recordCopy, recordState } from "../../contract/test/state-record.ts";
 
@@ -82,7 +82,7 @@ export class OracleRun {
     otherLimits: Partial<ExchangeLimits> = {},
   ) {
     const limits = (this.limits = { ...smallLimits, ...otherLimits });
-    if (isCompiled) this.ledger.moveTo(new CoreMemory(2 ** 26));
+    if (isCompiled) this.ledger.moveTo(new SmallCoreMemory());
     this.exchange = new Exchange(this.ledger, limits);
     this.scenario = new Scenario(
       { service: createAccounts(this.ledger), contract: accountsContract, codecs: accountsCodecs },

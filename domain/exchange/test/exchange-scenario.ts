@@ -3,7 +3,7 @@ import { accountsCodecs } from "../../accounts/accounts-messages.ts";
 import { createAccounts } from "../../accounts/accounts-service.ts";
 import { Ledger } from "../../accounts/ledger.ts";
 import { Role } from "../../contract/context.ts";
-import { CoreMemory } from "../core/core-memory.ts";
+import type { CoreMemory } from "../core/core-memory.ts";
 import { exchangeContract } from "../exchange-contract.ts";
 import {
   exchangeCodecs,
@@ -15,6 +15,7 @@ import {
 } from "../exchange-messages.ts";
 import { Exchange } from "../exchange-service.ts";
 import { hostedExchange } from "./compiled-exchange.ts";
+import { SmallCoreMemory } from "./small-core-memory.ts";
 import { type Outcome, Scenario } from "../../contract/test/scenario.ts";
 
 export const OPERATOR = 1;
@@ -57,7 +58,7 @@ export class ExchangeScenario {
   /**
    * @param loaded services with a loaded state
    * @param isCompiled runs the exchange with its core
-   * @param memory memory of the core; 64 MiB by default
+   * @param memory memory of the core; a small one by default
    */
   constructor(
     market: Partial<Message<"CreateMarket">> = {},
@@ -66,7 +67,7 @@ export class ExchangeScenario {
     memory?: CoreMemory,
   ) {
     this.ledger = loaded?.ledger ?? new Ledger();
-    if (isCompiled) this.ledger.moveTo(memory ?? new CoreMemory(2 ** 26));
+    if (isCompiled) this.ledger.moveTo(memory ?? new SmallCoreMemory());
     this.exchange = loaded?.exchange ?? new Exchange(this.ledger);
     this.scenario = new Scenario(
       { service: createAccounts(this.ledger), contract: accountsContract, codecs: accountsCodecs },
