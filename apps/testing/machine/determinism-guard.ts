@@ -111,7 +111,7 @@ function install(): void {
   forbid(process.hrtime, "bigint", "process.hrtime.bigint", time);
   forbid(process, "hrtime", "process.hrtime", time);
   forbid(process, "uptime", "process.uptime", time);
-  forbid(Math, "random", "Math.random", chance);
+  forbidMethod(Math, "random", "Math.random", chance);
   forbid(Object.getPrototypeOf(crypto) as typeof crypto, "getRandomValues", "crypto.getRandomValues", chance);
   forbid(Object.getPrototypeOf(crypto) as typeof crypto, "randomUUID", "crypto.randomUUID", chance);
   for (const name of ["randomBytes", "randomFillSync", "randomInt", "randomUUID"] as const) {
@@ -126,8 +126,8 @@ function install(): void {
   forbid(globalThis, "fetch", "fetch", outside);
   forbid(process, "cwd", "process.cwd", outside);
   forbid(process, "memoryUsage", "process.memoryUsage", outside);
-  forbid(String.prototype, "localeCompare", "localeCompare", locale);
-  forbid(Number.prototype, "toLocaleString", "toLocaleString", locale);
+  forbidMethod(String.prototype, "localeCompare", "localeCompare", locale);
+  forbidMethod(Number.prototype, "toLocaleString", "toLocaleString", locale);
   for (const name of ["DateTimeFormat", "NumberFormat", "Collator"] as const) {
     forbid(Intl, name, `Intl.${name}`, locale);
   }
@@ -137,31 +137,42 @@ function install(): void {
 
 const guards = new WeakSet<object>();
 
-/** Replaces a function or class by one that throws while a handler runs, and otherwise behaves like the original. */
+/** Wraps a function or class, so that it throws while a handler runs, and otherwise behaves like the original. */
+function guardCall<Call>(original: Call, call: string, instead: string): Call {
+  const callable = original as () => unknown;
+  if (guards.has(callable)) return original; // The original was restored, and is guarded already.
+  const guarded = new Proxy(callable, {
+    apply(target, self, parameters): unknown {
+      refuse(call, instead);
+      return Reflect.apply(target, self, parameters);
+    },
+    construct(target, parameters, newTarget): object {
+      refuse(`new ${call}`, instead);
+      return Reflect.construct(target, parameters, newTarget) as object;
+    },
+  });
+  guards.add(guarded);
+  return guarded as Call;
+}
+
+/**
+ * Guards a method by assignment. An accessor would put its owner into V8's dictionary mode, in which `Math.imul` and all
+ * other methods of that owner are no longer inlined and take ten times as long.
+ */
+function forbidMethod<T extends object>(owner: T, key: keyof T, call: string, instead: string): void {
+  owner[key] = guardCall(owner[key], call, instead);
+}
+
+/** Guards a function or class, and every replacement of it. */
 function forbid<T extends object>(owner: T, key: keyof T, call: string, instead: string): void {
-  const guard = (original: () => unknown): (() => unknown) => {
-    if (guards.has(original)) return original; // The original was restored, and is guarded already.
-    const guarded = new Proxy(original, {
-      apply(target, self, parameters): unknown {
-        refuse(call, instead);
-        return Reflect.apply(target, self, parameters);
-      },
-      construct(target, parameters, newTarget): object {
-        refuse(`new ${call}`, instead);
-        return Reflect.construct(target, parameters, newTarget) as object;
-      },
-    });
-    guards.add(guarded);
-    return guarded;
-  };
-  let guarded = guard(owner[key] as unknown as () => unknown);
+  let guarded = guardCall(owner[key], call, instead);
   const descriptor = Object.getOwnPropertyDescriptor(owner, key);
   Object.defineProperty(owner, key, {
     get: () => guarded,
     // Test runners replace some functions temporarily; the replacements are guarded, too. A replacement on an
     // inheriting object, such as a Date with a fixed time, stays on that object.
-    set(this: object, other: () => unknown) {
-      if (this === owner) guarded = guard(other);
+    set(this: object, other: T[keyof T]) {
+      if (this === owner) guarded = guardCall(other, call, instead);
       else Object.defineProperty(this, key, { value: other, writable: true, configurable: true });
     },
     configurable: true,
