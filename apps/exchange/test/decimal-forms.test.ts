@@ -73,6 +73,11 @@ test("a market and an asset are known by name right after they were created", as
     status: 200,
     body: { market: "OIL-USD" },
   });
+
+  // No request has named this asset, so only the new market can make the gateway look for it.
+  const { assetId: baseAssetId } = (await ask("accounts/create-asset", { code: "GAS", decimals: 0 })).body;
+  await ask("exchange/create-market", { ...market, symbol: "GAS-USD", baseAssetId });
+  expect((await ask("exchange/market?market=GAS-USD")).body).toMatchObject({ baseAsset: "GAS" });
 });
 
 test("an order is placed, found, changed and cancelled by what people write", async () => {

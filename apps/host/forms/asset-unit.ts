@@ -22,7 +22,7 @@ export const assetUnit: Unit<Asset> = {
     return isAmount ? amountForm<Asset>(field, definition, (asset) => asset) : undefined;
   },
   open(cluster) {
-    const cache = new CachedList(async () => {
+    const cache = new CachedList(cluster, async () => {
       const { body } = await cluster.query(ANONYMOUS, LIST, {}, { consistency: "local" });
       return new Assets(body["assets"] as unknown as readonly Asset[]);
     });

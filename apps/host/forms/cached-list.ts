@@ -1,23 +1,37 @@
 import type { LockstepError } from "@lockstep/gateway/client";
 import { problemBody, RejectedError } from "@lockstep/gateway/problem";
+import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 
 const AGE_MS_MAX = 1_000;
 
+/** The lists that a gateway has loaded since a moment. */
+interface Generation {
+  readonly atMs: number;
+  readonly lists: Map<object, Promise<unknown>>;
+}
+
+/** All lists of a gateway expire together, because the things of one refer to those of another. */
+const generations = new WeakMap<GatewayCluster, Generation>();
+
 /** A list of named things that is loaded at most once a second, and again for a name that it lacks. */
 export class CachedList<List> {
+  readonly #cluster: GatewayCluster;
   readonly #load: () => Promise<List>;
-  #loaded: { readonly list: Promise<List>; readonly atMs: number } | undefined;
 
-  constructor(load: () => Promise<List>) {
+  constructor(cluster: GatewayCluster, load: () => Promise<List>) {
+    this.#cluster = cluster;
     this.#load = load;
   }
 
   youngerThan(ageMs: number = AGE_MS_MAX): Promise<List> {
     const nowMs = performance.now();
-    if (this.#loaded === undefined || nowMs - this.#loaded.atMs > ageMs) {
-      this.#loaded = { list: this.#load(), atMs: nowMs };
+    let generation = generations.get(this.#cluster);
+    if (generation === undefined || nowMs - generation.atMs > ageMs) {
+      generation = { atMs: nowMs, lists: new Map() };
+      generations.set(this.#cluster, generation);
     }
-    return this.#loaded.list;
+    if (!generation.lists.has(this)) generation.lists.set(this, this.#load());
+    return generation.lists.get(this) as Promise<List>;
   }
 
   /**

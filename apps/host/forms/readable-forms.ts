@@ -53,6 +53,7 @@ class ReadableForms implements FieldForms {
   readonly #sources: readonly UnitSource<unknown>[];
   readonly #things: NamedThings;
   readonly #ofEntries = new Map<RequestEntry, FormTree>();
+  readonly #ofReplies = new WeakMap<object, ReadonlyMap<string, OtherForm>>();
 
   constructor(cluster: GatewayCluster, units: readonly Unit[]) {
     this.#units = units;
@@ -81,7 +82,7 @@ class ReadableForms implements FieldForms {
       fields: Object.assign({}, ...defaults, translated) as Fields,
       answer(reply, isTable = false) {
         const message = entry.replies.find(({ name }) => kebab(name) === reply["reply"]) ?? entry.replies[0]!;
-        return write(message.definition.fields, reply, units.scopes, isTable);
+        return this.#write(message.definition.fields, reply, units.scopes, isTable);
       },
     };
   }
@@ -135,6 +136,45 @@ class ReadableForms implements FieldForms {
       this.#ofEntries.set(entry, tree);
     }
     return tree;
+  }
+
+  /** Adds the other forms, each after the field that it belongs to. */
+  #write(
+    definitions: Readonly<Record<string, FieldDefinition>>,
+    object: Fields,
+    outer: Scopes,
+    isTable: boolean,
+  ): Fields {
+    const scopes = new Map(
+      [...outer].map(([unit, scope]) => [unit, narrowed(scope, object[`${unit.name}Id`])]),
+    );
+    const forms = this.#replyFormsOf(definitions);
+    const exact = Object.assign(
+      {},
+      ...[...scopes].map(([unit, { thing }]) => thing && unit.exactTextsOf?.(object, thing)),
+    ) as Readonly<Record<string, string | undefined>>;
+    const members = Object.entries(object).flatMap(([name, value]): [string, unknown][] => {
+      const definition = definitions[name];
+      if (definition?.kind === "group") {
+        return [
+          [name, (value as Fields[]).map((entry) => this.#write(definition.fields, entry, scopes, isTable))],
+        ];
+      }
+      const form = forms.get(name);
+      const text = exact[name] ?? form?.write(value as number, scopeOf(form, scopes), isTable);
+      return text === undefined ? [[name, value]] : [[name, value], [form!.name, text]]; // prettier-ignore
+    });
+    return Object.fromEntries(members) as Fields;
+  }
+
+  /** Returns the forms of a reply's fields, by field; cached, because each row of a list needs them. */
+  #replyFormsOf(definitions: Readonly<Record<string, FieldDefinition>>): ReadonlyMap<string, OtherForm> {
+    let forms = this.#ofReplies.get(definitions);
+    if (forms === undefined) {
+      forms = new Map(otherFormsOf(definitions, this.#units).map((form) => [form.field, form]));
+      this.#ofReplies.set(definitions, forms);
+    }
+    return forms;
   }
 
   /** Finds the units of a request: named by the request itself, or by a thing that it names. */
@@ -223,33 +263,6 @@ function read(form: OtherForm, value: unknown, units: KnownUnits): number {
     value,
     `the name of ${kinds.join(" or ")} beside it; without one, say ${form.field}`,
   );
-}
-
-/** Adds the other forms, each after the field that it belongs to. */
-function write(
-  definitions: Readonly<Record<string, FieldDefinition>>,
-  object: Fields,
-  outer: Scopes,
-  isTable: boolean,
-): Fields {
-  const scopes = new Map(
-    [...outer].map(([unit, scope]) => [unit, narrowed(scope, object[`${unit.name}Id`])]),
-  );
-  const forms = new Map(otherFormsOf(definitions, [...scopes.keys()]).map((form) => [form.field, form]));
-  const exact = Object.assign(
-    {},
-    ...[...scopes].map(([unit, { thing }]) => thing && unit.exactTextsOf?.(object, thing)),
-  ) as Readonly<Record<string, string | undefined>>;
-  const members = Object.entries(object).flatMap(([name, value]): [string, unknown][] => {
-    const definition = definitions[name];
-    if (definition?.kind === "group") {
-      return [[name, (value as Fields[]).map((entry) => write(definition.fields, entry, scopes, isTable))]];
-    }
-    const form = forms.get(name);
-    const text = exact[name] ?? form?.write(value as number, scopeOf(form, scopes), isTable);
-    return text === undefined ? [[name, value]] : [[name, value], [form!.name, text]]; // prettier-ignore
-  });
-  return Object.fromEntries(members) as Fields;
 }
 
 /** Returns the scope of an object that may name a thing of its own. */

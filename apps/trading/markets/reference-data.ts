@@ -11,12 +11,13 @@ const LOCAL: ReadOptions = { consistency: "local" };
 /** Markets and assets by name, as the gateway's node knows them. */
 export class ReferenceData {
   readonly #cluster: GatewayCluster;
-  readonly #cache = new CachedList(() => this.#load());
+  readonly #cache: CachedList<Markets>;
   /** Ids of delisted markets. */
   #goneIds: ReadonlySet<number> = new Set();
 
   constructor(cluster: GatewayCluster) {
     this.#cluster = cluster;
+    this.#cache = new CachedList(cluster, () => this.#load());
   }
 
   /**
