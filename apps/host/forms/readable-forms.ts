@@ -80,7 +80,7 @@ class ReadableForms implements FieldForms {
     const defaults = this.#units.map((unit) => unit.defaultsOf?.(entry, fields));
     return {
       fields: Object.assign({}, ...defaults, translated) as Fields,
-      answer(reply, isTable = false) {
+      answer: (reply, isTable = false) => {
         const message = entry.replies.find(({ name }) => kebab(name) === reply["reply"]) ?? entry.replies[0]!;
         return this.#write(message.definition.fields, reply, units.scopes, isTable);
       },
