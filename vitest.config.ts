@@ -26,6 +26,8 @@ const V8_OPTIONS = [
   "--max-semi-space-size=32",
   "--initial-old-space-size=1024",
   "--no-flush-bytecode",
+  // Unoptimized code spends its time in V8's builtins, which huge pages make cheaper to reach.
+  "--use-largepages=silent",
 ];
 
 export default defineConfig({
