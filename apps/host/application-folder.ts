@@ -22,8 +22,10 @@ const PARTS = join(repositoryRoot, "dist");
 
 /** Applications in the package. */
 export const packagedApplications: readonly string[] = isInstalled
-  ? readdirSync(PARTS).filter((name) =>
-      ["application.js", "main.js"].every((file) => existsSync(join(PARTS, name, file))),
+  ? readdirSync(PARTS).filter(
+      (name) =>
+        name !== "test-kit" &&
+        ["application.js", "main.js"].every((file) => existsSync(join(PARTS, name, file))),
     )
   : [];
 

@@ -35,8 +35,7 @@ describe.each([
   const path = (file: string): string => join(fork.directory, file);
   const keep = (): Promise<string> => fork.run("npm", "run", "keep", "--", product);
   const commit = async (message: string): Promise<void> => {
-    await fork.run("git", "add", "-A");
-    await fork.run("git", ...GIT, "commit", "--quiet", "-m", message);
+    await fork.run("git", ...GIT, "commit", "--quiet", "-am", message);
   };
 
   test("deletes nothing while a file that it would delete is unknown to git", async () => {

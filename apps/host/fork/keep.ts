@@ -68,7 +68,9 @@ function rewritePages(root: string, files: readonly string[], product: Product, 
   }
   for (const path of files.filter((each) => each.endsWith(".md") || each.startsWith("docs/deploy/"))) {
     rewrite(join(root, path), (text) => {
-      const started = text.replaceAll(`${former}/dist/`, `${product.application}/dist/`);
+      const started = text
+        .replaceAll(`${former}/dist/`, `${product.application}/dist/`)
+        .replaceAll(/(?<![\w/-])data\/(?=node-)/g, `data/${basename(product.application)}/`);
       return path.endsWith(".md") ? withoutDeadLinks(started, path, read) : started;
     });
   }

@@ -19,14 +19,25 @@ export const layers: readonly Layer[] = [
     name: "trading",
     folders: ["domain/exchange", "apps/trading"],
     uses: [],
-    docs: ["exchange.md", "markets.md", "trade.png", "limits.md#Exchange"],
+    docs: [
+      ...["exchange.md", "markets.md", "trade.png", "limits.md#Exchange", "web-ui.md#Trade"],
+      ...["history.md#Positions", "history.md#Worth", "debugging.md#Step through the core"],
+    ],
   },
   {
     name: "theatre",
     folders: ["domain/ticketing", "apps/theatre"],
     uses: [],
     docs: [
-      ...["theatre.md", "ticketing.md", "tickets.md", "payments.md", "mails.md", "limits.md#Ticket office"],
+      ...[
+        "theatre.md",
+        "ticketing.md",
+        "tickets.md",
+        "payments.md",
+        "mails.md",
+        "limits.md#Ticket office",
+        "web-ui.md#Pay by card",
+      ],
       ...["codes", "drawing", "hall", "new-show", "site"].map((name) => `theatre-${name}.png`),
     ],
   },
@@ -36,7 +47,7 @@ export const layers: readonly Layer[] = [
     name: "demo",
     folders: ["apps/exchange", "apps/partitions", "apps/client", "loadtest"],
     uses: ["trading", "theatre", "binance", "fix"],
-    docs: ["first-steps.md", "partitions.md"],
+    docs: ["first-steps.md", "partitions.md", "packages.md#The client alone"],
   },
 ];
 

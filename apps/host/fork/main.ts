@@ -37,7 +37,7 @@ function run(name: string): void {
 Kept ${name}. Deleted: ${deleted.join(", ") || "nothing"}
 
 Next:
-  git add -A && git commit -m "Keep ${name}"
+  git commit -am "Keep ${name}"
   npm start
   npm test
 

@@ -4,6 +4,9 @@ import { posix } from "node:path";
 const LINK = /(!?)\[([^\][]*)\]\((?![a-z]+:)([^)\s#]*)(?:#([^)\s]*))?\)/g;
 /** First heading of the README that is about the framework; a product's introduction replaces what comes before. */
 const FRAMEWORK_HEADING = "\n## Write a service\n";
+const MANUAL_HEADING = "\n## Manual\n";
+const DELETED_PARTS =
+  "Some examples and figures in the manual come from parts of Lockstep that this fork has deleted, such as `npm run loadtest`.";
 
 /**
  * Turns links to pages or headings that no longer exist into plain text, and removes such pictures.
@@ -34,7 +37,7 @@ export function withoutDeadRows(text: string, exists: (path: string) => boolean)
   return lines.join("\n").replaceAll(/^\|.*\n\|[-|]+\n\n/gm, "");
 }
 
-/** Puts a product's own README at the beginning of the repository's. */
+/** Puts a product's own README at the beginning of the repository's, and drops the advice on how to fork. */
 export function withIntroduction(readme: string, path: string, introduction: string): string {
   const fromRoot = introduction.replaceAll(
     LINK,
@@ -44,14 +47,21 @@ export function withIntroduction(readme: string, path: string, introduction: str
     },
   );
   const at = readme.indexOf(FRAMEWORK_HEADING);
-  return at < 0 ? readme : fromRoot + readme.slice(at); // A README that the fork has rewritten stays.
+  if (at < 0) return readme; // The fork has rewritten it.
+  const paragraphs = (fromRoot + readme.slice(at))
+    .split("\n\n")
+    .filter((text) => !text.includes("npm run keep"));
+  return paragraphs.join("\n\n").replace(MANUAL_HEADING, `${MANUAL_HEADING}\n${DELETED_PARTS}\n`);
 }
 
+/** Removes a section with its subsections. */
 export function withoutSection(text: string, heading: string): string {
-  return text
-    .split(/^(?=## )/m)
-    .filter((section) => !section.startsWith(`## ${heading}\n`))
-    .join("");
+  const parts = text.split(/^(?=#{2,} )/m);
+  const levelOf = (part: string): number => part.indexOf(" ");
+  const first = parts.findIndex((part) => part.replace(/^#+ /, "").startsWith(`${heading}\n`));
+  if (first < 0) return text;
+  const next = parts.findIndex((part, at) => at > first && levelOf(part) <= levelOf(parts[first]));
+  return [...parts.slice(0, first), ...(next < 0 ? [] : parts.slice(next))].join("");
 }
 
 /** Lists the anchors that a forge makes of a page's headings. */

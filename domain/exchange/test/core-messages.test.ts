@@ -62,7 +62,7 @@ function digestOfText(): string {
 
 function compilerVersion(): string {
   const { devDependencies } = JSON.parse(
-    readFileSync(join(import.meta.dirname, "../../../package.json"), "utf8"),
+    readFileSync(join(import.meta.dirname, "../../../apps/trading/package.json"), "utf8"),
   ) as { devDependencies: Record<string, string> };
   return devDependencies["assemblyscript"]!;
 }
