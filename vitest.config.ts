@@ -4,7 +4,7 @@ import { defineConfig } from "vitest/config";
 import { compiledModules } from "./apps/testing/test/compiled-modules.ts";
 import { SkipReporter } from "./apps/testing/test/skip-reporter.ts";
 
-/** Tests that start many processes have files of their own, so that the others are done in two minutes. */
+/** Tests that start many processes have files of their own, so that the others are done in a few minutes. */
 const isSlowRun = process.env["SLOW_TESTS"] === "1";
 
 /** Logs are synced some ten thousand times: on a memory disk that takes no time. Machines without one use their own. */
