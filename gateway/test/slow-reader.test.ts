@@ -64,7 +64,7 @@ test("a reader that stops gets only the last of the events that replace each oth
   expect(messages.at(-1).events?.at(-1).body ?? messages.at(-1).body).toMatchObject({
     quantity: 1_000_000 - SALES,
   });
-}, 20_000);
+});
 
 test("where every event counts, a reader that stops gets a resync, and all missed events when it asks for them", async () => {
   await reader.ask({ id: 1, subscribe: { channel: "kiosk.till-bell" } });
@@ -95,7 +95,7 @@ test("where every event counts, a reader that stops gets a resync, and all misse
       sequence = next.sequence ?? next.lastSequence;
     }
   }
-}, 20_000);
+});
 
 test("a reader that stays slow for too long is disconnected, and no other reader notices", async () => {
   reader.webSocket.terminate();
@@ -113,4 +113,4 @@ test("a reader that stays slow for too long is disconnected, and no other reader
     .poll(async () => (await test_.gateway.app.inject("/metrics")).body, { timeout: 5_000 })
     .toMatch(/websocket_clients 1\n/);
   expect(await trader.ask({ id: 2, ping: true })).toMatchObject({ type: "pong" });
-}, 20_000);
+});

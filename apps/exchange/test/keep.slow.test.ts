@@ -7,6 +7,9 @@ import { CleanClone } from "../../host/test/clean-clone.ts";
 
 const GIT = ["-c", "user.name=Fork", "-c", "user.email=fork@example.org"];
 
+/** Tells whether a fork runs its whole suite: all do, unless `KEEP_TESTED` names one. The others run a few files. */
+const isTestedWhole = (product: string): boolean => (process.env["KEEP_TESTED"] ?? product) === product;
+
 describe.each([
   {
     product: "trading",
@@ -58,16 +61,32 @@ describe.each([
     expect(await fork.run("git", "status", "--porcelain")).toBe("");
   });
 
-  test("leaves a project that passes its tests", async () => {
-    expect(await fork.run("npm", "test")).toMatch(/Test Files .*\d+ passed/);
-  });
-
   test("leaves an application that starts, and that the CLI talks to", async () => {
-    await fork.run("npm", "run", "build");
+    await fork.run("sh", "-c", "rm -rf */dist apps/*/dist"); // As in a fresh clone of the fork.
+    const startedMs = performance.now();
+    await fork.run("npx", "tsc", "-b", folder);
     await fork.startNodes("", `${folder}/dist/main.js`);
+    const seconds = Math.round((performance.now() - startedMs) / 1_000);
+    await fork.run("node", "apps/web/dist/build-page.js");
     expect(await fork.run("npm", "run", "lockstep", "--", ...ask.split(" "))).toContain(answer);
     expect(await (await fetch(fork.url)).text()).toContain("/assets/");
     await fork.stopNodes();
+
+    const count = async (line: string): Promise<string> =>
+      (await fork.run("sh", "-c", `${line} | wc -l`)).trim();
+    const [files, lines, packages] = await Promise.all(
+      ["git ls-files", "git ls-files '*.ts' '*.tsx' | xargs cat", "npm ls --all --parseable"].map(count),
+    );
+    console.log(
+      `${product}: ${files} files, ${lines} lines of TypeScript, ${packages} packages, first start in ${seconds} s`,
+    );
+  });
+
+  test("leaves a project that compiles and passes its tests", async () => {
+    const filters = isTestedWhole(product) ? [] : ["docs/", "apps/host/test/pack", "apps/testing/test/fuzz"];
+    const printed = await fork.run("npm", "test", "--", ...filters);
+    expect(printed).toMatch(/Test Files .*\d+ passed/);
+    console.log(`${product}:`, /Test Files .*\n.*/.exec(printed)![0]);
   });
 
   test("gives the same files for the same release, so that a later one merges without conflicts", async () => {

@@ -52,7 +52,7 @@ afterAll(async () => {
 
 const visitorAt = (address: string): SiteVisitor => new SiteVisitor(node, address);
 
-test("the programme is at the theatre's address, and the exchange's page is the staff's", async () => {
+test("the programme is at the theatre's address, and the web UI is the staff's", async () => {
   const visitor = visitorAt(ANN!);
   const { body, headers } = await visitor.open("/");
   expect(body).toContain("<h1>Old Town Theatre</h1>");
@@ -62,7 +62,7 @@ test("the programme is at the theatre's address, and the exchange's page is the 
   expect(body).not.toMatch(/Trade|Cluster|Time machine/);
   expect(headers["content-security-policy"]).toMatch(/frame-ancestors https:\/\/www\.theatre\.test$/);
   for (const url of ["/staff", "/staff/"]) {
-    expect((await visitor.open(url)).body).toContain('data-first-screen="box-office"');
+    expect((await visitor.open(url)).body).toContain('data-first-feature="theatre"');
   }
 });
 
