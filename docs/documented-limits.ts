@@ -4,7 +4,8 @@ import { readFileSync } from "node:fs";
 export function documentedLimits(heading: string): Record<string, number> {
   const section = readFileSync("docs/limits.md", "utf8").split(`\n## ${heading}\n`)[1].split("\n## ")[0];
   const rows = [...section.matchAll(/^\| .* \| ([\d,]+) \| `(\w+)` \|$/gm)];
-  if (rows.length <= 6)
+  if (rows.length <= 6) {
     throw new RangeError(`docs/limits.md lists only ${rows.length} limits under ${heading}`);
+  }
   return Object.fromEntries(rows.map(([, value, name]) => [name, Number(value.replaceAll(",", ""))]));
 }

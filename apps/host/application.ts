@@ -143,8 +143,9 @@ export type CoreChoice = (typeof coreChoices)[number];
 
 /** Makes the services of an application run with their compiled core, or without it. */
 export async function withCore(application: Application, core: CoreChoice): Promise<Application> {
-  if (core === "javascript")
+  if (core === "javascript") {
     console.error("core javascript: the TypeScript classes execute every command, as with none");
+  }
   return core === "webassembly" ? compiled(application) : application;
 }
 

@@ -157,8 +157,9 @@ function checkOrder({ name: application, features }: ApplicationDefinition): voi
   const before = new Set<string>();
   for (const { name, needs = [] } of features) {
     const missing = needs.find((needed) => !before.has(needed));
-    if (missing !== undefined)
+    if (missing !== undefined) {
       throw new RangeError(`${application}: list the feature ${missing} before ${name}`);
+    }
     if (before.has(name)) throw new RangeError(`${application} lists the feature ${name} twice`);
     before.add(name);
   }

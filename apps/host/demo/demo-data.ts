@@ -61,8 +61,9 @@ export class DemoData {
   }
 
   async deposit(accountId: number, deposits: Deposits): Promise<void> {
-    for (const [assetId, amount] of deposits)
+    for (const [assetId, amount] of deposits) {
       accepted(await this.accounts.deposit({ accountId, assetId, amount }));
+    }
   }
 }
 

@@ -29,8 +29,9 @@ export function keep(root: string, name: string): string[] {
 
   const compiled = folders.map((folder) => join(dirname(folder), "dist", basename(folder)));
   const page = "apps/web/dist/page"; // It has the screens of all products.
-  for (const path of [...paths, ...compiled, page])
+  for (const path of [...paths, ...compiled, page]) {
     rmSync(join(root, path), { recursive: true, force: true });
+  }
   for (const [path, heading] of docs) {
     if (heading !== undefined) rewrite(join(root, path), (text) => withoutSection(text, heading));
   }

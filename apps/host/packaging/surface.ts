@@ -49,8 +49,9 @@ export function readSurface(root: string): Surface {
 
 /** Returns the module that an import in another one names. */
 export function importedModule(importer: string, specifier: string): string {
-  if (specifier.startsWith(SCOPE))
+  if (specifier.startsWith(SCOPE)) {
     return specifier.slice(SCOPE.length).replace(/^([\w-]+\/)?client$/, "$&/index");
+  }
   if (!specifier.startsWith(".")) return "";
   return posix.join(posix.dirname(importer), specifier).replace(/\.[jt]s$/, "");
 }
