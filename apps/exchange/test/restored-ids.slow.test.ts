@@ -4,7 +4,7 @@ import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
 import { paymentsIn, referenceOf } from "@lockstep/theatre/payments/bank/transfer-reference";
-import { application } from "@lockstep/trading/application";
+import { application } from "../application.ts";
 
 afterEach(stopProcesses);
 
