@@ -28,7 +28,7 @@ export async function runApplication(defined: Application): Promise<void> {
     running = await (parsed.kind === "node"
       ? runNode(application, parsed.options)
       : startLocalCluster(application, parsed.options));
-    stopOnSignals(running);
+    if (parsed.kind === "local cluster") stopOnSignals(running);
     const isWholeCluster = parsed.kind === "local cluster" || parsed.options.nodes === 1;
     if (isWholeCluster) startDemoProgram(application, parsed.options);
   } catch (error) {
@@ -58,6 +58,7 @@ async function runNode(application: Application, options: NodeOptions): Promise<
   // Imported only here, because it takes half a second to load.
   const { startApplicationNode } = await import("./application-node.ts");
   const running = await startApplicationNode(application, options);
+  stopOnSignals(running); // Before the node reports that it is ready: a signal may follow at once.
   const { url, nativeAddress, node, developmentKey } = running;
   process.on("message", ({ isCutOff }: NetworkCommand) => (node.node.peers.isCutOff = isCutOff));
   const { appliedPosition, halted } = node.status();

@@ -77,7 +77,7 @@ test("a node refuses an unknown build, and lists the known ones", async () => {
   const { code, stderr } = await startNode("wasm").ended;
   expect([code, stderr]).toEqual([
     1,
-    "LOCKSTEP_CORE is wasm: set it to one of webassembly, javascript, none\n",
+    "UNKNOWN_CORE: LOCKSTEP_CORE is wasm: set it to one of webassembly, javascript, none\n",
   ]);
 });
 
