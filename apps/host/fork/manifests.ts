@@ -22,7 +22,7 @@ export function pruneReferences(root: string, files: readonly string[]): void {
   for (const file of files.filter((path) => /(^|\/)tsconfig[\w.]*\.json$/.test(path))) {
     const path = join(root, file);
     const text = readFileSync(path, "utf8");
-    const pruned = text.replace(/(?<="references": )\[[^\]]*\]/, (list) => {
+    const pruned = text.replace(/(?<="references": )\[[^[\]]*\]/, (list) => {
       const references = JSON.parse(list) as { path: string }[];
       const left = references.filter((reference) => existsSync(join(dirname(path), reference.path)));
       return left.length === references.length ? list : JSON.stringify(left);
@@ -41,7 +41,7 @@ export function pruneManifests(root: string, { application }: Product): string {
   const exists = (path: string): boolean => existsSync(join(root, path));
   let former = "";
   change(root, (manifest) => {
-    former = /(\S+)\/dist\/main\.js$/.exec(manifest.scripts["start"])?.[1] ?? application;
+    former = / (\S+)\/dist\/main\.js$/.exec(manifest.scripts["start"])?.[1] ?? application;
     manifest.config.application = basename(application);
     manifest.workspaces = manifest.workspaces.filter((pattern) => exists(pattern.replace(/\/\*$/, "")));
     manifest.files = manifest.files.filter((path) => !path.endsWith("/README.md") || exists(path));

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 
 /** Matches a link or a picture: its mark, text, file and anchor. */
-const LINK = /(!?)\[([^\][]*)\]\((?![a-z]+:)([^)\s#]*)(?:#([^)\s]*))?\)/g;
+const LINK = /(!?)\[([^\][]*)\]\((?![a-z]+:)([^()\s#]*)(?:#([^()\s]*))?\)/g;
 /** First heading of the README that is about the framework; a product's introduction replaces what comes before. */
 const FRAMEWORK_HEADING = "\n## Write a service\n";
 const MANUAL_HEADING = "\n## Manual\n";
@@ -28,7 +28,7 @@ export function withoutDeadLinks(
 /** Removes the README's table rows about nothing but pages or folders that no longer exist, and tables without rows. */
 export function withoutDeadRows(text: string, exists: (path: string) => boolean): string {
   const isDead = (line: string): boolean => {
-    const paths = [...line.matchAll(/\]\(([^)#:]+)[)#]|^\| `(apps\/[^`]+)` \|/g)].map(
+    const paths = [...line.matchAll(/\]\(([^()#:]+)[)#]|^\| `(apps\/[^`]+)` \|/g)].map(
       ([, file, folder]) => file ?? folder,
     );
     return line.startsWith("|") && paths.length > 0 && !paths.some(exists);
