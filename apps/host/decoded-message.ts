@@ -1,3 +1,4 @@
+import { REMOVED } from "@lockstep/cluster/state-machine/services/service-versions";
 import {
   decodeActivateVersion,
   decodeCloseSession,
@@ -101,7 +102,8 @@ function activationIn(view: DataView, offset: number, protocols: readonly Protoc
   const { schemaId, from, version } = decodeActivateVersion(view, offset);
   if (schemaId === SYSTEM_SCHEMA_ID) return { version };
   const protocol = protocols.find((each) => each.contract.schemaId === schemaId);
-  return { service: protocol?.contract.name ?? `schema ${schemaId}`, from, version };
+  const service = protocol?.contract.name ?? `schema ${schemaId}`;
+  return { service, from, version: version === REMOVED ? "removed" : version };
 }
 
 const unknownAt = (view: DataView, offset: number): Omit<DecodedMessage, "service"> => ({

@@ -31,6 +31,8 @@ export type AdminRequest =
    *   highest below it
    */
   | { readonly ask: "activateVersion"; readonly version: number; readonly service?: string }
+  /** Removes an extension with its state and timers, for good; answered when it is gone. */
+  | { readonly ask: "removeService"; readonly service: string }
   /**
    * Makes all members take a snapshot. The leader answers when its own is verified; with `position`, any member answers
    * about the snapshot there.
@@ -133,7 +135,7 @@ export interface VersionReport {
   readonly services?: readonly ServiceVersions[];
 }
 
-/** Versions of one service. */
+/** Versions of one service. `active` of an extension may be NOT_ADDED or REMOVED (service-versions.ts). */
 export interface ServiceVersions extends ServiceVersionStatus {
   /** Highest version that may be activated now; `active` when there is no higher. */
   readonly possible: number;

@@ -1,6 +1,11 @@
 import type { ServiceBuild } from "../node/ports.ts";
 import type { ServedService } from "../state-machine/services/service-table.ts";
-import { EACH_ITS_OWN, type VersionStep } from "../state-machine/services/service-versions.ts";
+import {
+  EACH_ITS_OWN,
+  NOT_ADDED,
+  REMOVED,
+  type VersionStep,
+} from "../state-machine/services/service-versions.ts";
 import { differingContracts } from "./contract-editions.ts";
 
 /** Time at which a higher version is activated: when an operator asks for it, or as soon as every voter supports it. */
@@ -13,7 +18,8 @@ export interface ActivationRefusal {
     | "VERSION_UNSUPPORTED"
     | "VOTER_SILENT"
     | "CONTRACTS_DIFFER"
-    | "CHANGE_PENDING";
+    | "CHANGE_PENDING"
+    | "NOT_REMOVABLE";
   readonly message: string;
 }
 
@@ -112,7 +118,9 @@ export class Activation {
     const build = this.buildOf(nodeId);
     if (build === undefined) return false;
     const counted = this.isEachCounted ? this.each : [this.together];
-    return counted.some((one) => supportedBy(build, one.schemaId) < this.atLogEnd(one));
+    return counted.some(
+      (one) => one.active !== REMOVED && supportedBy(build, one.schemaId) < this.neededBy(one),
+    );
   }
 
   /**
@@ -174,8 +182,12 @@ export class Activation {
     const highestOf = (build: ServiceBuild): number =>
       Math.max(...asked.map((one) => supportedBy(build, one.schemaId)));
     const ofName = schemaId === ALL ? "" : ` of ${asked.map(({ name }) => name).join()}`;
+    if (asked.length > 0 && asked.every(({ active }) => active === REMOVED)) {
+      const advice = "to start it afresh, give it another name";
+      return { code: "VERSION_NOT_HIGHER", message: `${asked[0]!.name} was removed: ${advice}` };
+    }
     if (raised.length === 0 && version <= highestOf(this.parts.build)) {
-      const active = Math.max(...asked.map((one) => one.active));
+      const active = Math.max(...asked.map((one) => (one.active === REMOVED ? 0 : one.active)));
       return {
         code: "VERSION_NOT_HIGHER",
         message: `version ${active}${ofName} is active, and no version can be lowered: version ${version} is not activated`,
@@ -213,6 +225,18 @@ export class Activation {
     return undefined;
   }
 
+  /** Returns the step that removes an extension. Every build that runs an extension can remove it. */
+  removal(name: string): VersionStep | ActivationRefusal {
+    const isOptional = this.parts
+      .services()
+      .some(({ service }) => service.name === name && service.optional !== undefined);
+    const one = this.each.find((each) => each.name === name);
+    const from = one === undefined ? NOT_ADDED : this.atLogEnd(one);
+    if (isOptional && from !== NOT_ADDED && from !== REMOVED)
+      return { schemaId: one!.schemaId, from, version: REMOVED };
+    return { code: "NOT_REMOVABLE", message: `${name} is no active extension: lockstep upgrade lists them` };
+  }
+
   /**
    * Returns the version in which a command will be applied that this node, as the leader, appends now.
    *
@@ -241,6 +265,12 @@ export class Activation {
     return isProposed || this.parts.activeVersion() === EACH_ITS_OWN;
   }
 
+  /** Returns the version that a build must support to apply the whole log. */
+  private neededBy(one: CountedService): number {
+    const version = this.atLogEnd(one);
+    return version === REMOVED ? one.active : version;
+  }
+
   private atLogEnd({ schemaId, active }: CountedService): number {
     return Math.max(active, this.proposed.get(schemaId) ?? 0);
   }
@@ -258,7 +288,9 @@ export class Activation {
     const raised = steps.filter(({ from, version }) => version > from);
     // Where one number counted all services, the log states which version each had: a replay cannot know it otherwise.
     const isStated = !this.isEachCounted && this.parts.activeVersion() > 1;
-    return raised.length > 0 && isStated ? steps : raised;
+    return raised.length > 0 && isStated
+      ? steps.filter(({ version }) => version !== NOT_ADDED && version !== REMOVED)
+      : raised;
   }
 
   private lastBuildOf(nodeId: number): ServiceBuild | undefined {

@@ -149,7 +149,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     voters: allVoterNumbers,
     isChanging: () => raft.isChangePending,
     activeVersion: () => applier.machine.version,
-    services: () => applier.machine.services.served,
+    services: () => applier.machine.services.all,
   });
   const isConnected = (other: number): boolean => activation.buildOf(other) !== undefined;
   const majority = new MajorityWatch({

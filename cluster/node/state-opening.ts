@@ -15,6 +15,7 @@ import { StateMachine } from "../state-machine/state-machine.ts";
 import { NoSnapshotError, recover, type RecoveryOptions, type RecoveryProgress } from "./node-recovery.ts";
 import type { Logger } from "./ports.ts";
 import { peerAddressOf, type StartNodeOptions } from "./start-options.ts";
+import { failureLog } from "./watches/failure-log.ts";
 
 /** Digits that members send each other of the name of a build's compiled services: 52 bits. */
 const CODE_DIGITS = 13;
@@ -45,6 +46,7 @@ export async function openState(
   const { clusterId, version = 1, versions = [] } = options;
   const notice = (message: string): void => logger.warn({}, message);
   const seed = options.seed ?? seedOf(clusterId);
+  const onHandlerError = failureLog(logger);
   const makeMachine = (skips: Skips): StateMachine =>
     new StateMachine({
       services: options.services,
@@ -54,6 +56,7 @@ export async function openState(
       clusterId,
       skips,
       onQueryError: (error) => logger.error({ error: String(error) }, "a query's handler failed"),
+      onHandlerError,
     });
   const events = new EventRing(options.eventRingBytes ?? limits.eventRingBytes);
   const completions = new SnapshotCompletions();

@@ -2,6 +2,7 @@ import type { ArrayCopier } from "@lockstep/domain/contract/context";
 import type { RingPieces } from "./tables/byte-ring.ts";
 import type { IdempotencyCopy } from "./tables/idempotency.ts";
 import { adoptLinks, copyLinks, type LinkCopy } from "../remote-services/link-state.ts";
+import type { ServiceTable } from "./services/service-table.ts";
 import type { SessionOptions } from "./tables/session.ts";
 import type { StateMachine } from "./state-machine.ts";
 import { loadService, saveService, type StateSection } from "./state-machine-snapshot.ts";
@@ -24,7 +25,8 @@ export interface StateCopy {
   readonly timers: TimersCopy;
   readonly idempotency: IdempotencyCopy;
   readonly links: readonly LinkCopy[];
-  /** Services in schema order. */
+  readonly versions: ServiceTable["versions"];
+  /** Running services in schema order. */
   readonly services: readonly ServiceCopy[];
 }
 
@@ -37,8 +39,6 @@ interface SessionCopy extends SessionOptions {
 
 interface ServiceCopy {
   readonly name: string;
-  /** Active version. */
-  readonly version: number;
   /** Result of the service's `copyState`; `undefined` if it has none. */
   readonly copied: unknown;
   readonly written: StateSection | undefined;
@@ -76,12 +76,13 @@ export function copyState(machine: StateMachine, copy: ArrayCopier, nowUs: () =>
     timers: machine.timers.copyState(copy),
     idempotency: machine.idempotency.copyState(copy),
     links: copyLinks(machine.links),
+    versions: machine.services.versions,
     services: machine.services.served.map((served) => {
-      const { service, version } = served;
+      const { service } = served;
       const beganUs = nowUs();
       const copied = service.copyState?.(copy);
       const written = copied === undefined ? sliced(saveService(machine, served)) : undefined;
-      return { name: service.name, version, copied, written, us: nowUs() - beganUs };
+      return { name: service.name, copied, written, us: nowUs() - beganUs };
     }),
   };
 }
@@ -104,9 +105,9 @@ export function adoptState(machine: StateMachine, copy: StateCopy): void {
   machine.timers.adoptState(copy.timers);
   machine.idempotency.adoptState(copy.idempotency);
   adoptLinks(machine.links, copy.links);
+  for (const [schemaId, version] of copy.versions) machine.services.setVersion(schemaId, version);
   machine.services.served.forEach((served, at) => {
-    const { version, copied, written } = copy.services[at]!;
-    served.version = version;
+    const { copied, written } = copy.services[at]!;
     if (written === undefined) served.service.adoptState!(copied);
     else loadService(served, written);
   });

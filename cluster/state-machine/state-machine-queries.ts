@@ -1,6 +1,6 @@
 import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { OutputBuffer, RECORD_HEADER_BYTES, RecordStamp } from "./tables/outputs.ts";
-import { MachineContext } from "./services/service-context.ts";
+import { type HandlerFailure, MachineContext } from "./services/service-context.ts";
 import type { StateMachine } from "./state-machine.ts";
 import { ReplyCountError } from "./state-machine-halt.ts";
 import { encodeRejected, schemaIdOf } from "./system-messages.ts";
@@ -19,7 +19,12 @@ export class QueryRunner {
   private readonly replies: OutputBuffer = new OutputBuffer(this.stamp);
   private readonly context: MachineContext;
 
-  constructor(machine: QueriedState, seed: number, onError: ((error: unknown) => void) | undefined) {
+  constructor(
+    machine: QueriedState,
+    seed: number,
+    onError: ((error: unknown) => void) | undefined,
+    onHandlerError?: (failure: HandlerFailure) => void,
+  ) {
     this.machine = machine;
     this.onError = onError;
     const events = new OutputBuffer(this.stamp);
@@ -33,6 +38,7 @@ export class QueryRunner {
       ids,
       seed,
       readOnly: true,
+      onHandlerError,
     });
   }
 

@@ -1,7 +1,7 @@
 import { type ClusterStateWriter, StateHasher } from "./tables/digest.ts";
 import { readLinks, writeLinks } from "../remote-services/link-state.ts";
 import type { ServedService } from "./services/service-table.ts";
-import { EACH_ITS_OWN } from "./services/service-versions.ts";
+import { EACH_ITS_OWN, REMOVED } from "./services/service-versions.ts";
 import type { StateMachine } from "./state-machine.ts";
 import { StateBytesReader, StateBytesWriter, StateFormatError } from "./state-bytes.ts";
 import { VersionUnsupportedError } from "./version-unsupported-error.ts";
@@ -186,8 +186,8 @@ export function writeClusterState(machine: StateMachine, writer: ClusterStateWri
 }
 
 function writeVersions({ services }: StateMachine, writer: ClusterStateWriter): void {
-  for (const { service, version } of services.served) {
-    writer.entity("service", service.schemaId);
+  for (const [schemaId, version] of services.versions) {
+    writer.entity("service", schemaId);
     writer.number("version", version);
   }
 }
@@ -197,13 +197,16 @@ function readVersions(machine: StateMachine, reader: StateBytesReader): void {
   const { services, appliedPosition } = machine;
   machine.version = EACH_ITS_OWN;
   for (let id = reader.entity("service"); id !== undefined; id = reader.entity("service")) {
-    const served = services.bySchemaId[id];
-    if (served === undefined) throw new StateFormatError(`the state has service ${id}, unknown to this node`);
-    served.version = reader.number("version");
-    const { supported, service, version } = served;
-    if (version > supported.version) {
-      throw new VersionUnsupportedError(version, supported.version, appliedPosition, service.name);
+    const served = services.find(id);
+    const version = reader.number("version");
+    if (version !== REMOVED) {
+      if (served === undefined) throw VersionUnsupportedError.ofMissing(id, appliedPosition);
+      const { supported, service } = served;
+      if (version > supported.version) {
+        throw new VersionUnsupportedError(version, supported.version, appliedPosition, service.name);
+      }
     }
+    services.setVersion(id, version);
   }
 }
 

@@ -18,7 +18,7 @@ import { IdempotencyTable } from "./tables/idempotency.ts";
 import { limits as defaultLimits } from "../limits.ts";
 import { Outputs, RecordStamp } from "./tables/outputs.ts";
 import { ServiceCalls } from "./services/service-calls.ts";
-import { type IdCounter, MachineContext } from "./services/service-context.ts";
+import { type HandlerFailure, type IdCounter, MachineContext } from "./services/service-context.ts";
 import { type ServedService, ServiceTable } from "./services/service-table.ts";
 import { type SupportedVersion, type VersionStep, versionUnder } from "./services/service-versions.ts";
 import { SessionTable } from "./tables/session-table.ts";
@@ -120,13 +120,14 @@ export class StateMachine {
       ids: this.ids,
       seed: options.seed,
       readOnly: false,
+      onHandlerError: options.onHandlerError,
     });
     const { services, links, timers, context } = this;
     this.calls = new ServiceCalls({ services, links, timers, context, limits: this.limits });
     context.calls = this.calls;
     const linkCommands = new LinkCommands(links, this.calls);
     this.systemCommands = new SystemCommands(this, context, this.skips, this.calls, linkCommands);
-    this.queries = new QueryRunner(this, options.seed, options.onQueryError);
+    this.queries = new QueryRunner(this, options.seed, options.onQueryError, options.onHandlerError);
   }
 
   /** Deadline of the next timer, in cluster time; Infinity when none is set. The leader then appends TimePassed. */
@@ -198,7 +199,7 @@ export class StateMachine {
 
   /** True if this version of a service, or of all together, is active, or a higher one. */
   hasVersion({ schemaId, version }: VersionStep): boolean {
-    const active = this.services.bySchemaId[schemaId]?.version ?? this.version;
+    const active = this.services.find(schemaId)?.version ?? this.version;
     return active >= version;
   }
 
@@ -568,4 +569,6 @@ export interface StateMachineOptions {
   limits?: Partial<StateMachineLimits>;
   /** Called with an exception in a query, which is answered with QUERY_FAILED. */
   onQueryError?: (error: unknown) => void;
+  /** Called with an exception that a service has caught and survived. */
+  onHandlerError?: (failure: HandlerFailure) => void;
 }

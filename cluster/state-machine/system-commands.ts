@@ -7,7 +7,7 @@ import type { LinkCommands } from "../remote-services/link-commands.ts";
 import type { ServiceCalls } from "./services/service-calls.ts";
 import type { MachineContext } from "./services/service-context.ts";
 import type { ServedService } from "./services/service-table.ts";
-import { EACH_ITS_OWN, type VersionStep } from "./services/service-versions.ts";
+import { EACH_ITS_OWN, NOT_ADDED, REMOVED, type VersionStep } from "./services/service-versions.ts";
 import type { Session } from "./tables/session.ts";
 import type { Skips } from "./tables/skips.ts";
 import type { StateMachine } from "./state-machine.ts";
@@ -180,8 +180,9 @@ export class SystemCommands {
    */
   private activateOfService({ schemaId, from, version }: VersionStep): void {
     const { machine, context } = this;
-    const served = machine.services.bySchemaId[schemaId];
+    const served = machine.services.find(schemaId);
     if (served === undefined) {
+      if (from === NOT_ADDED) throw VersionUnsupportedError.ofMissing(schemaId, context.position);
       this.reject(SystemRejection.UNKNOWN_SCHEMA, schemaId);
       return;
     }
@@ -190,12 +191,18 @@ export class SystemCommands {
       return;
     }
     const { supported, service } = served;
+    if (version === REMOVED && service.optional !== undefined) {
+      machine.services.setVersion(schemaId, REMOVED);
+      machine.timers.cancelAllOf(schemaId);
+      this.reply(encodeDone());
+      return;
+    }
     if (version > supported.version) {
       throw new VersionUnsupportedError(version, supported.version, context.position, service.name);
     }
     machine.version = EACH_ITS_OWN;
     while (served.version < version) {
-      served.version++;
+      machine.services.setVersion(schemaId, served.version + 1);
       this.notifyServices(undefined, (each) => each.onVersionActivated?.(context), [served]);
     }
     this.reply(encodeDone());

@@ -17,6 +17,15 @@ export class VersionUnsupportedError extends CodedError {
     );
   }
 
+  /** Makes the error for a log or snapshot with an extension that this build lacks. */
+  static ofMissing(schemaId: number, position: number): VersionUnsupportedError {
+    const error = new VersionUnsupportedError(1, 0, position);
+    error.message =
+      `the extension with schema id ${schemaId} is active at position ${position}, and this build lacks it: list it in the ` +
+      "application's features. To get rid of it, run lockstep upgrade remove, take a snapshot, and only then delete it";
+    return error;
+  }
+
   /**
    * Makes the error for a log in which one number counts all services, when the version of this one under it is
    * unknown.

@@ -66,6 +66,14 @@ export interface Context {
   random(bound: number): number;
   /** Returns a number that no other call returns: increasing, below 2^53. It jumps after a restore. */
   nextId(): number;
+
+  /**
+   * Runs `act` with the context of another service of this cluster, whose events and timers it then writes. The hooks of an
+   * extension run inside another service's command.
+   */
+  asService?(schemaId: number, act: (context: Context) => void): void;
+  /** Logs an exception that the service has caught and survived. @param handler such as "beforeOrder of daily-limit" */
+  report?(error: unknown, handler: string): void;
 }
 
 /**
@@ -238,6 +246,13 @@ export interface Service {
   readonly sharesSince?: number | undefined;
   /** Template ids of the commands that only stop something: with shares, full tables do not keep them out. */
   readonly riskReducing?: ReadonlySet<number>;
+  /** Set for a service that does not exist until the log adds it, and that the log may remove. */
+  readonly optional?: OptionalService;
+}
+
+export interface OptionalService {
+  /** Follows the active version, from the log or from a snapshot. With 0 the service is removed, and drops its state. */
+  switchTo(version: number): void;
 }
 
 /** Limit on the number of entities that a service, or the cluster itself, keeps. Beyond it, commands are rejected. */

@@ -41,6 +41,9 @@ export function parseAdminRequest(json: string): AdminRequest | undefined {
   if (ask === "skip" && "position" in value && isCount(value.position)) {
     return { ask, position: value.position };
   }
+  if (ask === "removeService" && "service" in value && typeof value.service === "string") {
+    return { ask, service: value.service };
+  }
   if (ask === "activateVersion" && "version" in value && isCount(value.version)) {
     if (value.version >= 2 ** 32) return undefined;
     const { version } = value;

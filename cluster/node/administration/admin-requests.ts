@@ -1,3 +1,4 @@
+import type { VersionStep } from "../../state-machine/services/service-versions.ts";
 import type { NodeCore, NodeParts } from "../node-parts.ts";
 import type { AdminReply, AdminRequest } from "../../client/admin-messages.ts";
 import { frames } from "../../client-protocol/frame-codec.ts";
@@ -68,6 +69,14 @@ export class AdminRequests {
     activateVersion: {
       leaderOnly: true,
       handle: ({ version, service }, caller) => this.activate(version, service, caller),
+    },
+    removeService: {
+      leaderOnly: true,
+      handle: ({ service }, caller) => {
+        const removal = this.parts.activation.removal(service);
+        if ("code" in removal) caller.refuse(removal.code, removal.message);
+        else this.propose([removal], caller);
+      },
     },
     skip: {
       leaderOnly: true,
@@ -187,7 +196,7 @@ export class AdminRequests {
   }
 
   private activate(version: number, service: string | undefined, caller: Caller): void {
-    const { activation, builder, applier } = this.parts;
+    const { activation } = this.parts;
     const asked = activation.counted.find(({ name }) => name === service);
     if (service !== undefined && asked === undefined) {
       const names = activation.counted.map(({ name }) => name).join(", ");
@@ -195,7 +204,11 @@ export class AdminRequests {
     }
     const refusal = activation.refusal(version, asked?.schemaId);
     if (refusal !== undefined) return caller.refuse(refusal.code, refusal.message);
-    const steps = activation.steps(version, asked?.schemaId);
+    this.propose(activation.steps(version, asked?.schemaId), caller);
+  }
+
+  private propose(steps: readonly VersionStep[], caller: Caller): void {
+    const { activation, builder, applier } = this.parts;
     for (const step of steps) builder.addOwn(encodeVersionStep(step));
     activation.onProposed(steps);
     this.answerWhen(

@@ -3,6 +3,7 @@ import type { Activation } from "../../members/activation.ts";
 import { memberOf } from "../../members/member-id.ts";
 import type { NodeMembership } from "../../members/node-membership.ts";
 import { allVoters } from "../../raft/configuration.ts";
+import { REMOVED } from "../../state-machine/services/service-versions.ts";
 import type { Raft } from "../../raft/raft.ts";
 
 interface VersionReportParts {
@@ -24,11 +25,12 @@ export function versionReport({
     versionMax: activation.buildOf(nodeId)?.versionMax,
   }));
   const counted = activation.counted.map((one) => ({ ...one, possible: activation.possibleOf(one) }));
-  const raisable = counted.filter(({ active, possible }) => possible > active);
-  const highest = Math.max(...counted.map(({ active }) => active));
+  const running = counted.filter(({ active }) => active !== REMOVED);
+  const raisable = running.filter(({ active, possible }) => possible > active);
+  const highest = Math.max(...running.map(({ active }) => active));
   const report = {
     active: Math.min(...raisable.map(({ active }) => active), highest),
-    possible: Math.max(...(raisable.length > 0 ? raisable : counted).map(({ possible }) => possible)),
+    possible: Math.max(...(raisable.length > 0 ? raisable : running).map(({ possible }) => possible)),
     members,
   };
   if (counted[0]?.schemaId === 0) return report;

@@ -41,6 +41,7 @@ export class MachineContext implements Context {
   private readonly ids: IdCounter;
   /** True in queries, which change nothing. */
   private readonly readOnly: boolean;
+  private readonly onHandlerError: MachineContextOptions["onHandlerError"];
   private readonly seedLow: number;
   private readonly seedHigh: number;
 
@@ -51,6 +52,7 @@ export class MachineContext implements Context {
     this.timers = options.timers;
     this.ids = options.ids;
     this.readOnly = options.readOnly;
+    this.onHandlerError = options.onHandlerError;
     const low = scramble(options.seed);
     const high = scramble(options.seed / TWO_TO_32 + 1);
     this.seedLow = scramble(low ^ Math.imul(high, 3)); // Both halves depend on the whole seed.
@@ -126,6 +128,19 @@ export class MachineContext implements Context {
     return ++this.ids.lastId;
   }
 
+  asService(schemaId: number, act: (context: Context) => void): void {
+    const { schemaId: ownId, version } = this;
+    this.schemaId = schemaId;
+    this.version = this.versionOf(schemaId);
+    act(this);
+    this.schemaId = ownId;
+    this.version = version;
+  }
+
+  report(error: unknown, handler: string): void {
+    this.onHandlerError?.({ error, handler, position: this.position });
+  }
+
   private scrambled(seed: number, call: number): number {
     return scramble(scramble(scramble(seed ^ this.stamp.positionLow) + this.stamp.positionHigh) ^ call);
   }
@@ -140,4 +155,13 @@ interface MachineContextOptions {
   /** Integer in [0, 2^53). */
   seed: number;
   readOnly: boolean;
+  onHandlerError?: ((failure: HandlerFailure) => void) | undefined;
+}
+
+/** Exception that a service has caught and survived. */
+export interface HandlerFailure {
+  readonly error: unknown;
+  /** Such as "beforeOrder of daily-limit". */
+  readonly handler: string;
+  readonly position: number;
 }

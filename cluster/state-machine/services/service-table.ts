@@ -2,28 +2,39 @@ import type { Service } from "@lockstep/domain/contract/context";
 import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";
 import { assert } from "../../assert.ts";
 import { MESSAGE_HEADER_BYTES } from "../../log/batches/batch.ts";
-import type { SupportedVersion } from "./service-versions.ts";
+import { NOT_ADDED, REMOVED, type SupportedVersion } from "./service-versions.ts";
 import { schemaIdOf } from "../system-messages.ts";
 
 /** Service with its active version. */
 export class ServedService {
   /** Version that the log has activated. Hot path: handlers see it as `context.version`. */
-  version = 1;
+  version: number;
 
   constructor(
     readonly service: Service,
     readonly supported: SupportedVersion,
-  ) {}
+  ) {
+    this.version = service.optional === undefined ? 1 : NOT_ADDED;
+  }
+
+  get isRunning(): boolean {
+    return this.version !== NOT_ADDED && this.version !== REMOVED;
+  }
 }
 
-/** Services of a machine, found by the schema id of a message. */
+/**
+ * Services of a machine, found by the schema id of a message. An optional service leaves no trace in answers, hashes or
+ * snapshots until the log adds it, so builds with and without it can share a cluster.
+ */
 export class ServiceTable {
-  /** Services in the order of their schema ids: they are notified of sessions and activations in this order. */
-  readonly inOrder: readonly Service[];
-  /** Services with their versions, in the same order. */
-  readonly served: readonly ServedService[];
-  /** Services by schema id. Dense in memory as long as ids are small. Hot path. */
+  /** Services of the build, in the order of their schema ids: they are notified of sessions and activations in this order. */
+  readonly all: readonly ServedService[];
+  /** Those that are running, in the same order. */
+  served: readonly ServedService[];
+  /** Running services by schema id. Dense in memory as long as ids are small. Hot path. */
   readonly bySchemaId: (ServedService | undefined)[];
+  /** Schema ids of removed services that the build no longer has. */
+  private readonly gone = new Set<number>();
 
   /**
    * @param versionMax highest version of the services that `versions` does not name
@@ -34,20 +45,54 @@ export class ServiceTable {
     versionMax: number = 1,
     versions: readonly SupportedVersion[] = [],
   ) {
-    this.inOrder = [...services].sort((a, b) => a.schemaId - b.schemaId);
-    this.served = this.inOrder.map((service) => {
+    const inOrder = services.toSorted((a, b) => a.schemaId - b.schemaId);
+    this.all = inOrder.map((service) => {
       const { schemaId } = service;
       const supported = versions.find((each) => each.schemaId === schemaId);
       return new ServedService(service, supported ?? { schemaId, version: versionMax });
     });
-    const largest = this.inOrder.at(-1)?.schemaId ?? 0;
+    const largest = inOrder.at(-1)?.schemaId ?? 0;
     this.bySchemaId = Array.from({ length: largest + 1 }, () => undefined);
-    for (const served of this.served) {
+    for (const [at, served] of this.all.entries()) {
       const { schemaId } = served.service;
       assert(schemaId > SYSTEM_SCHEMA_ID && schemaId < 65_536);
-      assert(this.bySchemaId[schemaId] === undefined); // Two services cannot share a schema.
-      this.bySchemaId[schemaId] = served;
+      assert(inOrder[at - 1]?.schemaId !== schemaId); // Two services cannot share a schema.
+      if (served.isRunning) this.bySchemaId[schemaId] = served;
     }
+    this.served = this.all.filter(({ isRunning }) => isRunning);
+  }
+
+  /** Running services in the order of their schema ids. */
+  get inOrder(): readonly Service[] {
+    return this.served.map(({ service }) => service);
+  }
+
+  /** Finds a service of the build, running or not. */
+  find(schemaId: number): ServedService | undefined {
+    return this.all.find(({ service }) => service.schemaId === schemaId);
+  }
+
+  /** Versions of the running and of the removed services, in the order of their schema ids: part of the replicated state. */
+  get versions(): (readonly [schemaId: number, version: number])[] {
+    const added = this.all.filter(({ version }) => version !== NOT_ADDED);
+    return [
+      ...added.map(({ service, version }) => [service.schemaId, version] as const),
+      ...Array.from(this.gone, (schemaId) => [schemaId, REMOVED] as const),
+    ].sort(([a], [b]) => a - b);
+  }
+
+  /** Sets the version of a service, which adds or removes an optional one. A removed one need not be in the build. */
+  setVersion(schemaId: number, version: number): void {
+    const served = this.find(schemaId);
+    if (served === undefined) {
+      assert(version === REMOVED);
+      this.gone.add(schemaId);
+      return;
+    }
+    served.version = version;
+    this.bySchemaId[schemaId] = served.isRunning ? served : undefined;
+    this.served = this.all.filter(({ isRunning }) => isRunning);
+    served.service.optional?.switchTo(served.isRunning ? version : 0);
   }
 
   /**
@@ -71,6 +116,10 @@ export class ServiceTable {
     if (schemaId === SYSTEM_SCHEMA_ID) return "messages of schema 0 are the cluster's own";
     const served = this.bySchemaId[schemaId];
     if (served === undefined) {
+      const absent = this.find(schemaId);
+      if (absent?.version === REMOVED) return `the extension ${absent.service.name} was removed`;
+      if (absent !== undefined)
+        return `the extension ${absent.service.name} is not active yet: see lockstep upgrade`;
       const known = this.inOrder.map((each) => `${each.schemaId} (${each.name})`).join(", ");
       return `no service has schema id ${schemaId}; there are ${known}`;
     }

@@ -6,6 +6,11 @@ import { VersionUnsupportedError } from "../version-unsupported-error.ts";
  */
 export const EACH_ITS_OWN = 65_535;
 
+/** Version of an optional service before the log adds it. */
+export const NOT_ADDED = 0;
+/** Version of an optional service after the log has removed it. No version is higher, so it never comes back. */
+export const REMOVED = 65_534;
+
 /** Versions of a service that a build supports. */
 export interface SupportedVersion {
   readonly schemaId: number;

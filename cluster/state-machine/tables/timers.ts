@@ -186,6 +186,13 @@ export class Timers implements Output {
     };
   }
 
+  /** Removes the timers of a service. Cold. */
+  cancelAllOf(schemaId: number): void {
+    for (const timer of this.toSorted()) {
+      if (timer.schemaId === schemaId) this.cancel(schemaId, timer.kind, timer.key);
+    }
+  }
+
   /** Takes over the copied timers, for `toSorted` only. */
   adoptState(copied: TimersCopy): void {
     this.count = copied.count;

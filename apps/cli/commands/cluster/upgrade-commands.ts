@@ -1,5 +1,6 @@
 import { dirname, resolve } from "node:path";
 import type { ServiceVersions, VersionReport } from "@lockstep/cluster/client/admin-messages";
+import { NOT_ADDED, REMOVED } from "@lockstep/cluster/state-machine/services/service-versions";
 import { toolCommandOf } from "@lockstep/host/options/command-lines";
 import { noteJointVersion } from "@lockstep/host/versions/service-versions";
 import { type Command, InvalidArgumentError } from "commander";
@@ -44,6 +45,15 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     });
 
   upgrade
+    .command("remove")
+    .description("remove an extension with its state and timers on all nodes; this cannot be undone")
+    .argument("<extension>", "its name")
+    .action(async (service: string) => {
+      await cluster.askLeader({ ask: "removeService", service }, "done", ACTIVATE_TIMEOUT_MS);
+      console.log(`${service} is removed. Keep it in the application while you keep the log in which it ran`);
+    });
+
+  upgrade
     .command("earlier")
     .description(
       "record which version of a service ran while one number counted all services; run it only if a node asks for it at its start",
@@ -71,8 +81,10 @@ function upgradeText(report: VersionReport, tool: string): string {
 function textOfEach({ members }: VersionReport, services: readonly ServiceVersions[], tool: string): string {
   const rows = services.map(({ name, active, supported }) => [
     name,
-    active,
-    ...members.map(({ nodeId }) => supported[nodeId] ?? "not connected"),
+    { [NOT_ADDED]: "not yet", [REMOVED]: "removed" }[active] ?? active,
+    ...members.map(
+      ({ nodeId, versionMax }) => supported[nodeId] ?? (versionMax === undefined ? "not connected" : "none"),
+    ),
   ]);
   const supporting = members.map(({ nodeId, isVoter }) => `node ${nodeId}${isVoter ? "" : " (learner)"}`);
   const next = services
