@@ -3,6 +3,9 @@ import type { Subject } from "@lockstep/cluster/time-travel/subject";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
 import { type StatementLines, statementOf } from "@lockstep/domain/accounts/statement/statement";
 import type { Service } from "@lockstep/domain/contract/context";
+import type { Additions } from "@lockstep/domain/contract/extensions/extended-contract";
+import type { Extensible } from "@lockstep/domain/contract/extensions/extension-declaration";
+import { Extensions } from "@lockstep/domain/contract/extensions/extensions";
 import type { Projection } from "@lockstep/domain/contract/projection";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
@@ -11,6 +14,7 @@ import { pagePlugin } from "@lockstep/web/page-plugin";
 import type { Command } from "commander";
 import type { Application, FirstStepsAt, StateQuery } from "./application.ts";
 import { demoOf, type FeatureDemo } from "./demo/demo-data.ts";
+import { checkSchemaIds, extendedProtocol } from "./features/extended-protocols.ts";
 import type { Unit } from "./forms/units.ts";
 import type { NodeOption } from "./options/node-option.ts";
 
@@ -18,7 +22,7 @@ import type { NodeOption } from "./options/node-option.ts";
  * Everything that a business or an adapter adds to an application, as one value. Routes and commands are loaded when
  * they are needed: the CLI and the threads for history and snapshots import the application, too.
  */
-export interface Feature {
+export interface Feature<Hooks = unknown> {
   readonly name: string;
   /** Names of the features that the application must list before this one. */
   readonly needs?: readonly string[];
@@ -26,6 +30,11 @@ export interface Feature {
   readonly services?: (shared: SharedState) => readonly Service[];
   /** Contracts of the services, with their codecs. */
   readonly protocols?: readonly Protocol[];
+  /** Hooks that extensions of it may have. */
+  readonly extensible?: Extensible<Hooks>;
+  /** Set by `defineExtension`: the additions to the product's contracts, and the file with the extension's numbers. */
+  readonly extends?: Additions;
+  readonly numbers?: Application["numbers"];
   /** Lists the projections that its events go into. All features share the `statement` of accounts. */
   readonly projections?: (shared: { readonly statement: Projection }) => readonly Projection[];
   /** Writes the lines of that statement for its own events. */
@@ -59,6 +68,8 @@ export interface Feature {
 export interface SharedState {
   /** One ledger, so that a single command moves both goods and money. */
   readonly ledger: Ledger;
+  /** Hooks and custom fields of the application's extensions. */
+  readonly extensions: Extensions;
   /** True if services should execute their most frequent commands in WebAssembly. */
   readonly isCompiled: boolean;
 }
@@ -76,7 +87,7 @@ export interface CommandModule {
   readonly load: () => Promise<{ addCommands(program: Command, cluster: never): void }>;
 }
 
-export function defineFeature(feature: Feature): Feature {
+export function defineFeature<Hooks = unknown>(feature: Feature<Hooks>): Feature<Hooks> {
   return feature;
 }
 
@@ -103,11 +114,18 @@ export interface ApplicationDefinition extends Pick<
 export function defineApplication(definition: ApplicationDefinition): Application {
   const { features } = definition;
   checkOrder(definition);
+  checkSchemaIds(features);
   const all = <Name extends keyof Feature>(name: Name): NonNullable<Feature[Name]>[] =>
     features.flatMap((feature) => (feature[name] === undefined ? [] : [feature[name]]));
 
+  const extended = (protocol: Protocol): Protocol => extendedProtocol(protocol, features);
   const statement = statementOf(all("statementLines"));
-  const projections = [...new Set(all("projections").flatMap((list) => list({ statement })))];
+  const projections = [...new Set(all("projections").flatMap((list) => list({ statement })))].map(
+    (projection) => {
+      const protocol = extended(projection.protocol);
+      return protocol === projection.protocol ? projection : { ...projection, protocol };
+    },
+  );
   const routes = all("plugins").map(loaded);
   const screens = all("screens");
   const withSite = features.find(({ site }) => site !== undefined);
@@ -116,10 +134,10 @@ export function defineApplication(definition: ApplicationDefinition): Applicatio
   return {
     ...definition,
     services(isCompiled = false) {
-      const shared = { ledger: new Ledger(), isCompiled };
+      const shared = { ledger: new Ledger(), extensions: new Extensions(), isCompiled };
       return all("services").flatMap((create) => create(shared));
     },
-    protocols: all("protocols").flat(),
+    protocols: all("protocols").flat().map(extended),
     options: all("options").flat(),
     commands: all("commands"),
     units: all("units").flat(),

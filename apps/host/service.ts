@@ -5,6 +5,7 @@ import type { AnyDeclaration } from "@lockstep/domain/contract/declaration/any-d
 import type {
   Declaration,
   DeclaredContract,
+  Messages,
   StateFields,
 } from "@lockstep/domain/contract/declaration/declaration";
 import { declaredService } from "@lockstep/domain/contract/declaration/declared-service";
@@ -17,8 +18,6 @@ import { numbersFor, numbersPathOf } from "./versions/numbers-file.ts";
 export { Role } from "@lockstep/domain/contract/context";
 export { table } from "@lockstep/domain/contract/declaration/declaration";
 export * from "@lockstep/domain/contract/fields";
-
-type Messages = Readonly<Record<string, unknown>>;
 
 /**
  * Defines a whole service in one value: its state, its messages, and a handler beside each command and query. The result is an

@@ -1,3 +1,5 @@
+import type { ServedService } from "@lockstep/cluster/state-machine/services/service-table";
+import { REMOVED } from "@lockstep/cluster/state-machine/services/service-versions";
 import { Role } from "@lockstep/domain/contract/context";
 import type { Contract } from "@lockstep/domain/contract/contract";
 import type { MessageTypes } from "@lockstep/domain/contract/protocol";
@@ -129,16 +131,28 @@ export class Scenario<Types extends MessageTypes> {
   /**
    * Activates a higher version of all services that have it: `testKit(application, { version: 1 })`, then
    * `activate(2)`.
+   *
+   * @param service name of one service, such as an extension that is to be added
    */
-  readonly activate = (version: number): Outcome<Types, never> => {
-    const { services, versionMax } = this.run.machine;
-    const active = Math.max(...services.served.map((served) => served.version));
+  readonly activate = (version: number, service?: string): Outcome<Types, never> => {
+    const { services } = this.run.machine;
+    const one = service === undefined ? undefined : this.serviceCalled(service);
+    const versionMax = one?.supported.version ?? this.run.machine.versionMax;
+    const active = one?.version ?? Math.max(...services.served.map((served) => served.version));
     if (version <= active || version > versionMax) {
       throw new ScenarioError(
         `version ${active} is active, and ${versionMax} the highest: ${version} cannot be activated`,
       );
     }
-    return this.outcome({ kind: "activate", version });
+    return this.outcome({ kind: "activate", version, ...(service !== undefined && { service }) });
+  };
+
+  /** Removes an extension. */
+  readonly remove = (extension: string): Outcome<Types, never> => {
+    const { service, isRunning } = this.serviceCalled(extension);
+    if (service.optional === undefined || !isRunning)
+      throw new ScenarioError(`${extension} is no active extension`);
+    return this.outcome({ kind: "activate", version: REMOVED, service: extension });
   };
 
   /**
@@ -171,6 +185,12 @@ export class Scenario<Types extends MessageTypes> {
     }
     this.isMeasured = false;
   };
+
+  private serviceCalled(name: string): ServedService {
+    const served = this.run.machine.services.all.find(({ service }) => service.name === name);
+    if (served === undefined) throw new ScenarioError(`no service is called ${name}`);
+    return served;
+  }
 
   private command(caller: Caller, name: string, fields: object): Outcome<Types, never> {
     if (!this.run.hasSession(caller)) this.play({ kind: "connect", caller });

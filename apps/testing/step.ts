@@ -1,3 +1,5 @@
+import { REMOVED } from "@lockstep/cluster/state-machine/services/service-versions";
+
 /** Caller of a request: a principal with the roles that a gateway would assign. */
 export interface Caller {
   readonly principalId: number;
@@ -25,8 +27,8 @@ export type Step =
       readonly message: Uint8Array;
       readonly words: () => string;
     }
-  /** Activates a version of the services. */
-  | { readonly kind: "activate"; readonly version: number }
+  /** Activates a version of the services, or of one. */
+  | { readonly kind: "activate"; readonly version: number; readonly service?: string }
   /** Advances the time to an instant; timers may be due. */
   | { readonly kind: "time"; readonly toUs: number };
 
@@ -51,7 +53,8 @@ export function stepInWords(step: Step): string {
     case "disconnect":
       return `${callerName(step.caller)} ${step.kind}s`;
     case "activate":
-      return `version ${step.version} is activated`;
+      if (step.version === REMOVED) return `${step.service} is removed`;
+      return `version ${step.version}${step.service === undefined ? "" : ` of ${step.service}`} is activated`;
     case "time":
       return `time goes on to ${instantInWords(step.toUs)}`;
     default:

@@ -29,6 +29,10 @@ export interface ScenarioOptions {
   readonly variants?: Chosen;
   /** Version of the services' behaviour at the beginning; by default the highest one of the application. */
   readonly version?: number;
+  /** Versions of single services at the beginning, by name; 0 for an extension that is not added yet. */
+  readonly versions?: Readonly<Record<string, number>>;
+  /** True to treat an exception in an extension as a node does. By default it fails the test. */
+  readonly survivesExceptions?: boolean;
   /** Seed; by default derived from the scenario's steps, or SCENARIO_SEED. */
   readonly seed?: number;
 }
@@ -62,8 +66,19 @@ export function testKit<P extends Protocol>(
     options?: ScenarioOptions,
   ): void => {
     const { chosen, seed } = chosenByEnvironment();
-    const { variants = chosen ?? "few", version, ...rest } = { ...defaults, ...options };
-    const begun = version === undefined ? tested : { ...tested, activeVersion: version };
+    const {
+      variants = chosen ?? "few",
+      version,
+      versions = {},
+      survivesExceptions = false,
+      ...rest
+    } = { ...defaults, ...options };
+    const begun = {
+      ...tested,
+      activeVersions: versions,
+      survivesExceptions,
+      ...(version !== undefined && { activeVersion: version }),
+    };
     try {
       const scenario = new Scenario<TypesOf<P>>(begun, vocabulary);
       const returned: unknown = body(scenario);

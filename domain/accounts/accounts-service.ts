@@ -16,6 +16,9 @@ import {
   encoders,
   RejectionCode,
 } from "./accounts-messages.ts";
+import { Extensions } from "../contract/extensions/extensions.ts";
+import type { Hook } from "../contract/extensions/hook.ts";
+import type { Withdrawal } from "./accounts-hooks.ts";
 import { accountsMaxWith, assetsMax, hasRoom } from "./accounts-limits.ts";
 import type { Ledger, LedgerCopy } from "./ledger.ts";
 import { MORE_DECIMALS, PAY_OUTS } from "./accounts-versions.ts";
@@ -34,8 +37,8 @@ const SKIPPED_AMONG = 2 ** 20;
 const LISTED_ACCOUNTS_MAX = 1_000;
 
 /** Creates the accounts service over a ledger that other services share. */
-export function createAccounts(ledger: Ledger): Service {
-  return accountsService(new AccountsOffice(ledger));
+export function createAccounts(ledger: Ledger, extensions?: Extensions): Service {
+  return accountsService(new AccountsOffice(ledger, extensions));
 }
 
 interface OfficeCopy {
@@ -49,7 +52,13 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
   private readonly balanceMoved = new encoders.BalanceMoved();
   private readonly balanceChanged = new encoders.BalanceChanged();
 
-  constructor(private readonly ledger: Ledger) {
+  private readonly beforeWithdrawal: Hook<Withdrawal>;
+
+  constructor(
+    private readonly ledger: Ledger,
+    private readonly extensions: Extensions = new Extensions(),
+  ) {
+    this.beforeWithdrawal = extensions.hook("beforeWithdrawal");
     this.handledBy = [new WithdrawalLimits(ledger)];
   }
 
@@ -101,8 +110,15 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     if (!isOperator && amount > owedAmount) return context.reject(RejectionCode.NotOwed, owedAmount);
     const [limits] = this.handledBy;
     if (!limits.admit(command, context)) return;
+    const freeAmount = this.ledger.freeOf(accountId, assetId);
+    const isCovered = amount <= freeAmount;
+    if (isCovered && !this.beforeWithdrawal.ask({ accountId, assetId, amount, freeAmount }, context)) return;
     const code = this.ledger.transfer(accountId, EXTERNAL_ACCOUNT, assetId, amount);
-    if (code !== 0) return context.reject(code, this.ledger.freeOf(accountId, assetId));
+    if (code !== 0) {
+      this.extensions.drop();
+      return context.reject(code, freeAmount);
+    }
+    this.extensions.keep(context);
     owed.take(accountId, assetId, amount);
     limits.note(command, context);
     this.confirm(accountId, assetId, context);

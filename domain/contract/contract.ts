@@ -163,6 +163,8 @@ export interface RejectionDefinition {
   readonly code: number;
   /** Completes "The command was rejected: …" and explains `value`. */
   readonly doc: string;
+  /** Name of the extension that adds the rejection to a product's contract. */
+  readonly extension?: string;
 }
 
 export interface EnumDefinition<Values = Readonly<Record<string, number>>> {
@@ -187,6 +189,7 @@ export type FieldDefinition =
   | NamedField<"set", string>
   | FixedText
   | VariableField<"utf8">
+  | CustomFieldsField
   | VariableField<"data">
   | Group<Fields>;
 
@@ -212,6 +215,30 @@ export interface FixedText extends Field<"ascii"> {
 export interface VariableField<Kind> extends Field<Kind> {
   readonly bytesMax: number;
 }
+
+/** Values of custom fields: a JSON object as text, empty for none. In JSON it is the object itself. */
+export interface CustomFieldsField extends VariableField<"utf8"> {
+  readonly format: "customFields";
+  /** Fields that the application's extensions declare; undefined in the product's own contract. */
+  readonly declared?: readonly CustomField[];
+}
+
+/** Field that an extension adds to a product's orders or purchases. */
+export interface CustomField {
+  readonly name: string;
+  /** Label in forms, and description in the documentation. */
+  readonly doc: string;
+  readonly type: "integer" | "flag" | "text" | "ascii" | "choice";
+  readonly isRequired: boolean;
+  /** Range of an integer; `max` is also the length of a text in bytes. */
+  readonly min: number;
+  readonly max: number;
+  readonly choices: readonly string[];
+  /** Value when a request leaves the field out. */
+  readonly absent?: Plain;
+}
+
+export type CustomValues = Readonly<Record<string, Plain>>;
 
 export interface Group<Entry> extends Field<"group"> {
   readonly entriesMax: number;

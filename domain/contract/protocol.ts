@@ -125,6 +125,14 @@ export function protocol<Types extends MessageTypes>(
   };
 }
 
+/** Makes a protocol anew for a contract that has the same bytes, such as one with the additions of extensions. */
+export function withContract<Types extends MessageTypes>(
+  base: Protocol<Types>,
+  contract: Contract,
+): Protocol<Types> {
+  return protocol(contract, base.messages as unknown as Codecs<Types>);
+}
+
 function messageProtocol(
   contract: Contract,
   kind: MessageKind,

@@ -23,7 +23,7 @@ const accountSubject: Subject = {
 /** Assets, accounts and their balances, in the ledger that other features share. */
 export const accounts: Feature = defineFeature({
   name: "accounts",
-  services: ({ ledger }) => [createAccounts(ledger)],
+  services: ({ ledger, extensions }) => [createAccounts(ledger, extensions)],
   protocols: [protocol(accountsContract, accountsCodecs)],
   subjects: [accountSubject],
   // The key of a balance combines two numbers.

@@ -9,6 +9,7 @@ export const publicModules: readonly string[] = [
   "theatre/client",
   "host/service",
   "host/features",
+  "host/extension",
   "trading/feature",
   "binance/feature",
   "fix/feature",

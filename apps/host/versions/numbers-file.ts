@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Contract } from "@lockstep/domain/contract/contract";
 import type { AnyDeclaration } from "@lockstep/domain/contract/declaration/any-declaration";
@@ -14,12 +14,25 @@ const ENDING = ".numbers.json";
 /** Services of applications begin here, behind those of the package. */
 const SCHEMA_ID_MIN = 100;
 
-/** Returns the path of the file beside a service's source; its compiled module may be in `dist`. */
-export function numbersPathOf(module: string): string {
+/**
+ * Returns the path of the file beside a service's source; its compiled module may be in `dist`.
+ *
+ * @param service name of the file; by default that of the module
+ */
+export function numbersPathOf(module: string, service?: string): string {
   const file = fileURLToPath(module);
   const folder = dirname(file);
-  const name = basename(file).replace(/\.[jt]s$/, ENDING);
-  return join(basename(folder) === "dist" ? dirname(folder) : folder, name);
+  const name = service === undefined ? basename(file).replace(/\.[jt]s$/, ENDING) : service + ENDING;
+  return join(sourceFolderOf(folder), name);
+}
+
+/** Maps `dist` and `dist/extensions` to the folders of their sources. A package has no sources. */
+function sourceFolderOf(folder: string): string {
+  if (basename(folder) === "dist") return dirname(folder);
+  const parts = folder.split(sep);
+  const at = parts.lastIndexOf("dist");
+  const source = parts.toSpliced(at, 1).join(sep);
+  return at >= 0 && existsSync(source) ? source : folder;
 }
 
 /** Contract of a declared service, with its numbers and the file that should have them. */
@@ -31,15 +44,26 @@ export interface Numbered {
 
 /** Numbers the parts of a declaration that are not in the file yet. Each change of the contract is a version. */
 export function numbersFor(declaration: AnyDeclaration, path: string): Numbered {
-  const known = existsSync(path)
-    ? (JSON.parse(readFileSync(path, "utf8")) as Numbers)
-    : noNumbers(dirname(path));
-  const numbers = numbered(declaration, known);
-  const contract = declaredContract(declaration, numbers);
-  if (numbers === known && known.contract === fingerprintIn(contract)) {
+  return numberedAfter(declaration, readNumbers(path) ?? noNumbers(nextSchemaId(dirname(path))));
+}
+
+export function readNumbers(path: string): Numbers | undefined {
+  return existsSync(path) ? (JSON.parse(readFileSync(path, "utf8")) as Numbers) : undefined;
+}
+
+/** @param amend adds further parts of the next version; it returns its argument if there are none */
+export function numberedAfter(
+  declaration: AnyDeclaration,
+  known: Numbers,
+  amend: (numbers: Numbers) => Numbers = (numbers) => numbers,
+): Numbered {
+  const { version: least = 1 } = declaration;
+  const numbers = amend(numbered(declaration, known));
+  const contract = declaredContract(declaration, { ...numbers, version: Math.max(numbers.version, 1) });
+  if (numbers === known && known.contract === fingerprintIn(contract) && least <= known.version) {
     return { contract, numbers, text: textOf(numbers) };
   }
-  return withFingerprint(declaration, { ...numbers, version: known.version + 1 });
+  return withFingerprint(declaration, { ...numbers, version: Math.max(known.version + 1, least) });
 }
 
 function withFingerprint(declaration: AnyDeclaration, numbers: Numbers): Numbered {
@@ -58,9 +82,13 @@ const fingerprintIn = (contract: Contract): string =>
  * @param isProduction refuses instead: the numbers must be the same on all nodes, and in the next build
  * @throws CodedError
  */
-export function keepNumbers({ numbers }: Application, isProduction: boolean): void {
-  if (numbers === undefined) return;
-  const { path, text } = numbers;
+export function keepNumbers(application: Application, isProduction: boolean): void {
+  for (const { numbers } of [application, ...(application.features ?? [])]) {
+    if (numbers !== undefined) keepFile(numbers, isProduction);
+  }
+}
+
+function keepFile({ path, text }: NonNullable<Application["numbers"]>, isProduction: boolean): void {
   if (existsSync(path) && readFileSync(path, "utf8") === text) return;
   if (isProduction) {
     throw new CodedError(
@@ -73,12 +101,15 @@ export function keepNumbers({ numbers }: Application, isProduction: boolean): vo
   renameSync(draft, path); // Another node of this machine may read the file.
 }
 
-function noNumbers(folder: string): Numbers {
+function nextSchemaId(folder: string): number {
   const files = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith(ENDING)) : [];
   const taken = files.map(
     (name) => (JSON.parse(readFileSync(join(folder, name), "utf8")) as Numbers).schemaId,
   );
-  const schemaId = Math.max(SCHEMA_ID_MIN - 1, ...taken) + 1;
+  return Math.max(SCHEMA_ID_MIN - 1, ...taken) + 1;
+}
+
+export function noNumbers(schemaId: number): Numbers {
   return { schemaId, version: 0, messages: {}, former: [], rejections: {}, state: {} };
 }
 

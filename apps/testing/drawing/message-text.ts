@@ -40,7 +40,7 @@ function valueInWords(protocol: Protocol, definition: FieldDefinition | undefine
   }
   if (typeof value === "string") return JSON.stringify(value);
   if (value instanceof Uint8Array) return `0x${Buffer.from(value).toString("hex")}`;
-  return String(value);
+  return typeof value === "object" ? JSON.stringify(value) : String(value);
 }
 
 function entryInWords(protocol: Protocol, fields: Fields, entry: object): string {

@@ -3,6 +3,7 @@ import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol } from "@lockstep/domain/contract/protocol";
 import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { ScenarioError } from "../scenario-error.ts";
+import { withCustomObjects, withCustomText } from "./custom-objects.ts";
 
 /** A message in tests: its name and its fields. A rejection also has the name of its code. */
 export interface Message {
@@ -45,7 +46,7 @@ export class Vocabulary {
 
   /** @throws ContractError with the wrong field */
   encode({ message }: Term, fields: object): Uint8Array {
-    message.encode(fields, this.buffer);
+    message.encode(withCustomText(fields), this.buffer);
     return this.buffer.copy();
   }
 
@@ -62,7 +63,7 @@ export class Vocabulary {
         `a message has schema ${schemaId}, template ${templateId}: no contract here has it`,
       );
     }
-    return { template: message.name, ...message.decode(view, 0) };
+    return { template: message.name, ...withCustomObjects(message.decode(view, 0)) };
   }
 
   /** Decodes a rejection. All messages here have the same rejection header, including the cluster's own. */

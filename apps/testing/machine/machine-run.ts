@@ -8,7 +8,7 @@ import {
 import { BatchMaker, CLUSTER_ID, type MadeRun } from "../drawing/batch-maker.ts";
 import { guardHandlers } from "./determinism-guard.ts";
 import type { Skips } from "@lockstep/cluster/state-machine/tables/skips";
-import { EACH_ITS_OWN } from "@lockstep/cluster/state-machine/services/service-versions";
+import { EACH_ITS_OWN, REMOVED } from "@lockstep/cluster/state-machine/services/service-versions";
 import { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import {
   CloseReason,
@@ -55,11 +55,17 @@ export function newMachine(tested: Tested, vocabulary: Vocabulary, skips?: Skips
     onQueryError: (error) => {
       throw error;
     },
+    onHandlerError: ({ error }) => {
+      if (tested.survivesExceptions !== true) throw error;
+    },
   });
   // Sets the versions as if the log had activated them at its start.
   machine.version = EACH_ITS_OWN;
-  for (const served of machine.services.served) {
-    served.version = Math.min(served.supported.version, activeVersion);
+  for (const { service, supported } of machine.services.all) {
+    machine.services.setVersion(
+      service.schemaId,
+      tested.activeVersions?.[service.name] ?? Math.min(supported.version, activeVersion),
+    );
   }
   return machine;
 }
@@ -101,7 +107,7 @@ export class MachineRun {
       case "time":
         return this.goOnTo(step.toUs);
       case "activate":
-        return { ...this.activate(step.version, () => stepInWords(step)), reply: undefined };
+        return { ...this.activate(step, () => stepInWords(step)), reply: undefined };
       case "query":
         return { reply: this.ask(step), events: [] };
       case "command": {
@@ -204,9 +210,15 @@ export class MachineRun {
   }
 
   /** Activates a version of every service that has it, and the highest version of the others. */
-  private activate(version: number, words: () => string): StepOutputs {
-    const commands = this.machine.services.served.flatMap(({ service, supported, version: from }) => {
-      const step = { schemaId: service.schemaId, from, version: Math.min(version, supported.version) };
+  private activate(
+    { version, service: name }: Step & { kind: "activate" },
+    words: () => string,
+  ): StepOutputs {
+    const { all, served } = this.machine.services;
+    const asked = name === undefined ? served : all.filter(({ service }) => service.name === name);
+    const commands = asked.flatMap(({ service, supported, version: from }) => {
+      const highest = version === REMOVED ? REMOVED : supported.version;
+      const step = { schemaId: service.schemaId, from, version: Math.min(version, highest) };
       return step.version > from ? [{ message: encodeVersionStep(step) }] : [];
     });
     return this.append({ sessionId: 0, first: 1, commands }, words);

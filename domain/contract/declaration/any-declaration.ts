@@ -17,6 +17,8 @@ export interface AnyDeclaration {
   readonly rejections?: Readonly<Record<string, string>>;
   readonly enums?: Enums;
   readonly sets?: Readonly<Record<string, SetDefinition>>;
+  /** Lowest version; see `Declaration.version`. */
+  readonly version?: number;
 }
 
 export type AnyTable = TableField<KeyField, Fields>;

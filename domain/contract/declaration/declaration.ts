@@ -36,12 +36,34 @@ export interface Declaration<
   T extends Messages = Messages,
   R extends Texts = Texts,
   N extends Enums = Enums,
+> extends Behaviour<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N> {
+  /** Values, and tables by key. */
+  readonly state: S;
+}
+
+/** Declaration without its state, which an extension may leave out. */
+export interface Behaviour<
+  S,
+  CN extends string,
+  C,
+  CR,
+  QN extends string,
+  Q,
+  QR,
+  E,
+  TN extends string,
+  T,
+  R,
+  N,
 > {
   /** Lower-case words with hyphens; routes and commands begin with it. */
   readonly name: string;
   readonly doc: string;
-  /** Values, and tables by key. */
-  readonly state: S;
+  /**
+   * Raise it above the active version to change behaviour alone, and branch on `version` in handlers. A change of the
+   * messages or of the state raises the version by itself.
+   */
+  readonly version?: number;
   readonly commands?: {
     readonly [Name in CN]: Request & {
       /** Fields in JSON that the documentation shows as an example. */
@@ -102,9 +124,9 @@ interface Described {
 }
 
 /** Fields of messages by name; `unknown` for a message without fields. */
-type Messages = Readonly<Record<string, unknown>>;
-type Texts = Readonly<Record<string, string>>;
-type Enums = Readonly<Record<string, EnumDefinition>>;
+export type Messages = Readonly<Record<string, unknown>>;
+export type Texts = Readonly<Record<string, string>>;
+export type Enums = Readonly<Record<string, EnumDefinition>>;
 type Part<Parts, Name> = Name extends keyof Parts ? Parts[Name] : {};
 
 /** Values and tables of a state, by name. */

@@ -10,7 +10,7 @@ import {
 } from "../state/stored-entity.ts";
 import { partOf, type StatePart, StoredState } from "../state/stored-state.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
-import { defaultOf, defaultOfForm, type Enums, storedFieldOf } from "./field-values.ts";
+import { defaultOf, defaultOfForm, type Enums, storedFieldOf, valueCheck } from "./field-values.ts";
 import type { Numbers, PartNumber, PartNumbers } from "./numbers.ts";
 import { type Key, type Row, Rows, RowType } from "./rows.ts";
 
@@ -31,7 +31,8 @@ export class DeclaredState {
       Object.entries(places).flatMap(([name, { form, fields = {}, since = 0 }]): [string, Rows][] => {
         if (!isTable(form)) return [];
         const declared = state[name] as AnyTable | undefined;
-        return [[name, new Rows(new RowType(name, declared?.fields ?? {}, fields, enums), since)]];
+        const type = new RowType(name, declared?.fields ?? {}, fields, enums);
+        return [[name, new Rows(type, since, declared && valueCheck(declared.key, enums))]];
       }),
     );
     this.allTables = Object.values(this.tables);
@@ -59,10 +60,14 @@ export class DeclaredState {
     }
   }
 
-  /** Keeps the changes of a command. @throws ContractError for a value that its field cannot hold */
-  keep(version: number): void {
+  /** Checks the changes of a command. @throws ContractError for a value that its field cannot hold */
+  check(version: number): void {
     if (this.before !== undefined) this.type.check(this.values as Row, this.before, version);
     for (const table of this.allTables) table.check(version);
+  }
+
+  /** Keeps the changes of a command, which are checked. */
+  keep(): void {
     for (const table of this.allTables) table.keep();
     Object.freeze(this.values);
     this.before = undefined;
@@ -73,6 +78,12 @@ export class DeclaredState {
     if (this.before !== undefined) this.values = this.before;
     this.before = undefined;
     for (const table of this.allTables) table.drop();
+  }
+
+  /** Returns to the state of a new service. */
+  clear(): void {
+    for (const table of this.allTables) table.clear();
+    this.restore({});
   }
 
   takeSnapshot(writer: StateWriter, version: number): void {

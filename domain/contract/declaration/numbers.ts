@@ -1,4 +1,4 @@
-import type { FieldDefinition, Fields } from "../contract.ts";
+import type { CustomField, FieldDefinition, Fields } from "../contract.ts";
 import { partOf } from "../schema/field-order.ts";
 import { storedForm } from "./field-values.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
@@ -19,6 +19,13 @@ export interface Numbers {
   readonly rejections: Readonly<Record<string, number>>;
   /** Fields and tables of the state, in the order of snapshots. */
   readonly state: PartNumbers;
+  /** Hooks of an extension, with the version from which each runs. */
+  readonly hooks?: Readonly<Record<string, number>>;
+  /** Custom fields of an extension, as each version that has changed them declares them. */
+  readonly customFields?: readonly {
+    readonly since: number;
+    readonly fields: readonly Omit<CustomField, "doc">[];
+  }[];
 }
 
 export interface MessageNumbers {

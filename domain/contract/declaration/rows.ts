@@ -18,7 +18,7 @@ interface Column {
 
 /** Rules for the rows of a table. */
 export class RowType {
-  private readonly path: string;
+  readonly path: string;
   private readonly columns: readonly Column[];
   private readonly initial: Readonly<Row>;
   private readonly bytes: readonly string[];
@@ -126,7 +126,10 @@ export class Rows implements Table<Key, Row> {
   /** Keys in their order; undefined after a change that has disturbed it. */
   private sorted: Key[] | undefined = [];
 
-  constructor(type: RowType, since: number) {
+  private readonly isKey: (key: unknown) => boolean;
+
+  constructor(type: RowType, since: number, isKey: (key: unknown) => boolean = () => true) {
+    this.isKey = isKey;
     this.type = type;
     this.since = since;
   }
@@ -149,6 +152,8 @@ export class Rows implements Table<Key, Row> {
 
   set(key: Key, given: Readonly<Row>): Row {
     this.checkWriting();
+    if (!this.isKey(key))
+      throw new ContractError("OUT_OF_RANGE", this.type.path, key, "a value of its key's field");
     const slot = this.slots.get(key) ?? this.newSlot(key);
     if (!slot.isTouched) this.touch(slot);
     if (slot.row === undefined) {
@@ -202,6 +207,13 @@ export class Rows implements Table<Key, Row> {
       this.addKey(key);
     }
     slot.row = Object.freeze(this.type.complete(row));
+  }
+
+  /** Removes all rows, between two commands. */
+  clear(): void {
+    this.slots.clear();
+    this.count = this.countBefore = 0;
+    this.sorted = [];
   }
 
   /** Checks the changes of a command. @throws ContractError */

@@ -104,13 +104,14 @@ function membersOf(fields: Fields, isRequest: boolean): string[][] {
   return Object.entries(fields).map(([name, field]) => {
     const isList = ["set", "group", "utf8", "data"].includes(field.kind);
     const hasValue = isList || field.fallback !== undefined || field.absent !== undefined;
-    const mayLack = field.optional === true || (isRequest && hasValue);
+    const mayLack = field.optional === true || "format" in field || (isRequest && hasValue);
     const doc = field.unit === undefined ? field.doc : `${field.doc} (${field.unit})`;
     return documented(doc, `${name}${mayLack ? "?" : ""}: ${typeOf(field, isRequest)};`);
   });
 }
 
 function typeOf(field: FieldDefinition, isRequest: boolean): string {
+  if ("format" in field) return "Readonly<Record<string, string | number | boolean>>";
   switch (field.kind) {
     case "bool":
       return "boolean";

@@ -1,4 +1,4 @@
-import type { Contract, Field, Group, NamedField } from "../contract.ts";
+import type { Contract, CustomFieldsField, CustomValues, Field, Group, NamedField } from "../contract.ts";
 import type { FieldsOf, Flat, Messages, Part, RepliesTo } from "../contract-types.ts";
 
 /**
@@ -75,7 +75,7 @@ type Values<C extends Contract, Fields, IsRequest> = Flat<
   }
 >;
 
-type MayLack<Of, IsRequest> = Of extends { readonly optional: true }
+type MayLack<Of, IsRequest> = Of extends { readonly optional: true } | CustomFieldsField
   ? true
   : Of extends
         | Field<"set" | "group" | "utf8" | "data">
@@ -84,8 +84,9 @@ type MayLack<Of, IsRequest> = Of extends { readonly optional: true }
     ? IsRequest
     : false;
 
-type Value<C extends Contract, Of, IsRequest> =
-  Of extends Field<keyof Scalars>
+type Value<C extends Contract, Of, IsRequest> = Of extends CustomFieldsField
+  ? CustomValues
+  : Of extends Field<keyof Scalars>
     ? Scalars[Of["kind"]]
     : Of extends NamedField<"enum", infer Name extends string>
       ? JsonNamesOf<C, Name>

@@ -2,6 +2,7 @@ import type { Contract, FieldDefinition } from "../contract.ts";
 import { camel } from "../schema/names.ts";
 import { integerRange } from "../values/integer-kinds.ts";
 import { MOMENT } from "../values/moment.ts";
+import { customFieldsSchema } from "./custom-fields-form.ts";
 
 /** JSON Schema 2020-12, which OpenAPI 3.1 uses. */
 export interface JsonSchema {
@@ -73,6 +74,7 @@ function fieldSchema(contract: Contract, field: FieldDefinition, direction: "in"
         pattern: field.unicodeSince === undefined ? "^[ -~]*$" : "^[^\\u0000-\\u001f\\u007f-\\u009f]*$",
       };
     case "utf8":
+      if ("format" in field) return customFieldsSchema(field, direction);
       return { type: "string", maxLength: field.bytesMax };
     case "data":
       return { type: "string", contentEncoding: "base64", maxLength: Math.ceil(field.bytesMax / 3) * 4 };

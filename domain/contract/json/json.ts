@@ -5,6 +5,7 @@ import { camel } from "../schema/names.ts";
 import { integerRange } from "../values/integer-kinds.ts";
 import { MOMENT, readMoment } from "../values/moment.ts";
 import { isMoney } from "../values/money.ts";
+import { customFieldsForm } from "./custom-fields-form.ts";
 import { writtenDecimal } from "./parse-json.ts";
 import { isFixedText, isUtf8Text } from "../values/text.ts";
 
@@ -126,7 +127,7 @@ export function jsonForm(
       const json: Record<string, Json> = {};
       for (const { name, form } of members) {
         const part = (value as Plain)[name];
-        if (part !== undefined) json[name] = form.toJson(part);
+        if (part !== undefined && part !== form.none) json[name] = form.toJson(part);
       }
       return json;
     },
@@ -190,6 +191,8 @@ export interface FieldForm {
   /** Writes the result of `toJson` as `JSON.stringify` does. */
   toText(value: unknown): string;
   fromJson(json: unknown): unknown;
+  /** Value for which JSON has no member. */
+  readonly none?: unknown;
 }
 
 /** @param path name of the field in error messages: `PlaceOrder.side` */
@@ -208,7 +211,7 @@ export function fieldForm(contract: Contract, path: string, field: FieldDefiniti
     case "ascii":
       return fixedTextForm(path, field);
     case "utf8":
-      return utf8Form(path, field.bytesMax);
+      return "format" in field ? customFieldsForm(path, field) : utf8Form(path, field.bytesMax);
     case "data":
       return dataForm(path, field.bytesMax);
     case "group":

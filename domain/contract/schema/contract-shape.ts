@@ -6,7 +6,12 @@ import { contractSchema, timerSchema } from "./contract-schema.ts";
  * the definitions of messages, channels and rejections, and their layout in bytes. Texts for people and the
  * order of unordered parts are left out, so that neither a better wording nor a moved line changes the shape.
  */
-export function contractShape(contract: Contract): string {
+export function contractShape(extended: Contract): string {
+  // Extensions have shapes and versions of their own.
+  const rejections = Object.entries(extended.rejections).filter(
+    ([, { extension }]) => extension === undefined,
+  );
+  const contract = { ...extended, rejections: Object.fromEntries(rejections) };
   const withoutDocs = ([name, definition]: [string, object]) => [name, { ...definition, docs: undefined }];
   const shape = {
     ...contract,
@@ -27,6 +32,7 @@ export function contractShape(contract: Contract): string {
 function canonical(key: string, value: unknown): unknown {
   if (typeof value === "bigint") return `${value}n`;
   if (key === "doc" && typeof value === "string") return undefined;
+  if (key === "declared" && Array.isArray(value)) return undefined;
   if (["example", "absent", "movesMoney", "grantsAccess", "reducesRisk"].includes(key)) return undefined;
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
   return key === "fields"

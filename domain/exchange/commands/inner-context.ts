@@ -64,4 +64,10 @@ export class InnerContext implements Context {
   nextId(): number {
     return this.outer.nextId();
   }
+  asService(schemaId: number, act: (context: Context) => void): void {
+    this.outer.asService!(schemaId, act);
+  }
+  report(error: unknown, handler: string): void {
+    this.outer.report?.(error, handler);
+  }
 }

@@ -1,0 +1,130 @@
+import { ContractMessages } from "@lockstep/domain/contract/codec/binding/contract-messages";
+import type { Contract } from "@lockstep/domain/contract/contract";
+import type { MessagesOf } from "@lockstep/domain/contract/contract-types";
+import type {
+  Behaviour,
+  DeclaredContract,
+  Enums,
+  Messages,
+  StateFields,
+  Texts,
+} from "@lockstep/domain/contract/declaration/declaration";
+import { withFormerMessages } from "@lockstep/domain/contract/declaration/former-messages";
+import type {
+  AnyExtension,
+  CustomFieldDefinitions,
+  CustomValuesOf,
+  HookHandlers,
+} from "@lockstep/domain/contract/extensions/extension-declaration";
+import {
+  allCustomFields,
+  schemaIdFor,
+  withHooksAndFields,
+  withImpliedRejections,
+} from "@lockstep/domain/contract/extensions/extension-numbers";
+import { RunningExtension } from "@lockstep/domain/contract/extensions/running-extension";
+import { type MessageTypes, type Protocol, protocol } from "@lockstep/domain/contract/protocol";
+import type { Feature } from "./feature.ts";
+import { noNumbers, numberedAfter, numbersPathOf, readNumbers } from "./versions/numbers-file.ts";
+
+export { Role } from "@lockstep/domain/contract/context";
+export { table } from "@lockstep/domain/contract/declaration/declaration";
+export * from "@lockstep/domain/contract/fields";
+
+/** Feature that `defineExtension` makes. @typeParam Values its custom fields */
+export interface Extension<Types extends MessageTypes = MessageTypes, Values = {}> extends Feature {
+  readonly protocols: readonly Protocol<Types>[];
+  /** Carries the type of the custom fields, for clients. No value has it. */
+  readonly customFields?: Values;
+}
+
+/** Members of a declaration beside its hooks. */
+const MEMBERS =
+  "name doc module version state commands queries events timers channels rejections enums sets customFields".split(
+    " ",
+  );
+
+/**
+ * Defines an extension of a product: a service as with `defineService`, with hooks that run inside the product's commands, and
+ * with custom fields. List the result in the application's features, after the product.
+ *
+ *     export const sizeLimit = defineExtension(trading, {
+ *       name: "size-limit",
+ *       doc: "Rejects large orders.",
+ *       module: import.meta.url,
+ *       rejections: { OrderTooLarge: "an order may have at most 1,000 lots" },
+ *       beforeOrder(order, { reject }) {
+ *         if (order.quantityLots > 1_000) return reject("OrderTooLarge");
+ *       },
+ *     });
+ *
+ * Its numbers are in a file beside the module, `size-limit.numbers.json`.
+ *
+ * @throws RangeError for a hook that the product does not have; ContractError
+ */
+export function defineExtension<
+  Hooks,
+  const S extends StateFields = {},
+  CN extends string = never,
+  const C extends Messages = {},
+  const CR extends Messages = {},
+  QN extends string = never,
+  const Q extends Messages = {},
+  const QR extends Messages = {},
+  const E extends Messages = {},
+  TN extends string = never,
+  const T extends Messages = {},
+  const R extends Texts = {},
+  const N extends Enums = {},
+  const F extends CustomFieldDefinitions = {},
+>(
+  product: Feature<Hooks>,
+  declaration: Behaviour<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N> & {
+    /** `import.meta.url` of the module. */
+    readonly module: string;
+    /** Values, and tables by key. */
+    readonly state?: S;
+    /** Fields that requests may have in `customFields`. The description of each is its label in forms. */
+    readonly customFields?: F;
+  } & NoInfer<HookHandlers<Hooks, CustomValuesOf<F, N>, S, E, T, TN, R, N>>,
+): Extension<MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N>>, CustomValuesOf<F, N>> {
+  const { name, module } = declaration;
+  const path = numbersPathOf(module, name);
+  const known = readNumbers(path) ?? noNumbers(schemaIdFor(name));
+  const extension = withImpliedRejections(untyped(product, declaration), known);
+  const { contract, numbers, text } = numberedAfter(extension, known, (next) =>
+    withHooksAndFields(extension, next, known.version + 1),
+  );
+  const messages = new ContractMessages<Contract>(contract);
+  const own = withFormerMessages(protocol(contract, messages.codecs()), extension, numbers);
+  return {
+    name,
+    needs: [product.name],
+    services: ({ extensions }) => [new RunningExtension(extension, numbers, messages, extensions).service],
+    protocols: [own as Protocol<never>],
+    numbers: { path, text },
+    extends: { product: product.name, contract, customFields: allCustomFields(extension, numbers) },
+  };
+}
+
+function untyped(
+  { name: product, extensible }: Feature<unknown>,
+  declaration: { readonly name: string },
+): AnyExtension {
+  const { name } = declaration;
+  if (extensible === undefined) throw new RangeError(`${name} cannot extend ${product}, which has no hooks`);
+  const hooks = Object.entries(declaration).filter(([member]) => !MEMBERS.includes(member));
+  const unknown = hooks.find(([hook]) => !extensible.hooks.includes(hook));
+  if (unknown !== undefined) {
+    throw new RangeError(
+      `${name}: ${product} has no hook ${unknown[0]}; its hooks are ${extensible.hooks.join(", ")}`,
+    );
+  }
+  return {
+    state: {},
+    customFields: {},
+    ...declaration,
+    product,
+    hooks: Object.fromEntries(hooks),
+  } as unknown as AnyExtension;
+}

@@ -1,0 +1,171 @@
+import type { ContractMessages } from "../codec/binding/contract-messages.ts";
+import type { EventEncoder, ReplyEncoder, TimerEncoder } from "../codec/flyweights.ts";
+import type { Context } from "../context.ts";
+import type { Contract } from "../contract.ts";
+import { ContractError } from "../errors/contract-error.ts";
+import { MessageBuffer } from "../message-buffer.ts";
+import type { AnyHandler } from "./any-declaration.ts";
+import { Refusal } from "./declaration.ts";
+import type { DeclaredState } from "./declared-state.ts";
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/**
+ * Context of a declared service's handlers, and their transaction. Changes of the state, events and timers are pending until
+ * `keep`, so that a rejection or an exception changes nothing. Each is checked before, so `keep` cannot fail.
+ */
+export class Turn {
+  /** Active version of the service. */
+  version = 0;
+  /** Last refusal that the running handler has made. */
+  refusal: Refusal | undefined;
+  private context!: Context;
+  private readonly events = new Map<string, EventEncoder<Fields>>();
+  private readonly timers = new Map<string, TimerEncoder<Fields>>();
+  private readonly codes: Readonly<Record<string, number>>;
+  /** Messages are encoded here first, so that a bad value leaves no half of a message in the outputs. */
+  private readonly trial = new MessageBuffer();
+  /** Functions that send the pending events and timers; only the first ones are in use. */
+  private readonly waiting: ((context: Context) => void)[] = [];
+  waitingCount = 0;
+
+  /** @param failure rejection of a command whose handler throws; without one, the exception halts the cluster */
+  constructor(
+    private readonly messages: ContractMessages<Contract>,
+    readonly model: DeclaredState,
+    private readonly failure?: string,
+  ) {
+    this.codes = messages.rejectionCodes();
+    const { events, timers } = messages.contract;
+    for (const name of Object.keys(events)) {
+      this.events.set(name, new (messages.encoder<EventEncoder<Fields>>(name))());
+    }
+    for (const name of Object.keys(timers)) {
+      this.timers.set(name, new (messages.encoder<TimerEncoder<Fields>>(name))());
+    }
+  }
+
+  get state(): object {
+    return this.model.draft;
+  }
+  get now(): number {
+    return this.context.now;
+  }
+  get position(): number {
+    return this.context.position;
+  }
+  get principalId(): number {
+    return this.context.principalId;
+  }
+  get roles(): number {
+    return this.context.roles;
+  }
+
+  readonly random = (bound: number): number => this.context.random(bound);
+  readonly nextId = (): number => this.context.nextId();
+
+  readonly reject = (name: string, value?: number): Refusal => {
+    if (this.codes[name] === undefined)
+      throw new ContractError("OUT_OF_RANGE", "reject", name, "a declared rejection");
+    if (value !== undefined) checkInteger(`value of ${name}`, value, Number.MIN_SAFE_INTEGER);
+    this.refusal = new Refusal(name, value);
+    return this.refusal;
+  };
+
+  readonly publish = (name: string, fields: Fields = {}): void => {
+    const event = declared(this.events, "event", name);
+    const values = { ...fields }; // The handler may change a row after it has passed it.
+    event.claim(this.trial, this.version).set(values);
+    this.waiting[this.waitingCount++] = (context) => event.publish(context).set(values);
+  };
+
+  readonly schedule = (name: string, at: number, key: number, fields: Fields = {}): void => {
+    const timer = declared(this.timers, "timer", name);
+    checkInteger(`time of ${name}`, at, Number.MIN_SAFE_INTEGER);
+    checkInteger(`key of ${name}`, key, 0);
+    const values = { ...fields };
+    timer.claim(this.trial, this.version).set(values);
+    this.waiting[this.waitingCount++] = (context) => timer.schedule(context, at, key).set(values);
+  };
+
+  readonly cancel = (name: string, key: number): void => {
+    const timer = declared(this.timers, "timer", name);
+    this.waiting[this.waitingCount++] = (context) => timer.cancel(context, key);
+  };
+
+  codeOf({ name }: Pick<Refusal, "name">): number {
+    return this.codes[name]!;
+  }
+
+  /** Runs the handler of a command or timer. @param reply undefined for a timer */
+  run(
+    name: string,
+    handle: AnyHandler,
+    fields: object,
+    context: Context,
+    reply: ReplyEncoder<Fields> | undefined,
+  ): void {
+    let answer: object | undefined;
+    try {
+      answer = this.call(handle, fields, context, context.version);
+      if (!(answer instanceof Refusal))
+        reply?.claim(this.trial, context.version).set((answer ?? {}) as Fields);
+    } catch (error) {
+      this.drop();
+      if (this.failure === undefined) throw error;
+      context.report?.(error, `${name} of ${this.messages.contract.name}`);
+      answer = new Refusal(this.failure, undefined);
+    }
+    if (answer instanceof Refusal) {
+      this.drop();
+      if (reply !== undefined) context.reject(this.codeOf(answer), answer.value);
+    } else {
+      reply?.reply(context).set((answer ?? {}) as Fields);
+      this.keep(context);
+    }
+  }
+
+  /** Runs the handler of a query. */
+  answer(handle: AnyHandler, fields: object, context: Context, reply: ReplyEncoder<Fields>): void {
+    const { now, version, principalId, roles } = context;
+    const answer = this.model.read((state) =>
+      handle(fields, { state, now, version, principalId, roles, reject: this.reject }),
+    );
+    if (answer instanceof Refusal) context.reject(this.codeOf(answer), answer.value);
+    else reply.reply(context).set((answer ?? {}) as Fields);
+  }
+
+  /** Calls a handler, whose changes are then pending. @throws its exception, or ContractError for a bad value */
+  call(handle: AnyHandler, fields: object, context: Context, version: number): object | undefined {
+    this.context = context;
+    this.version = version;
+    this.refusal = undefined;
+    const answer = handle(fields, this);
+    if (!(answer instanceof Refusal)) this.model.check(version);
+    return answer;
+  }
+
+  /** @param context that of this service */
+  readonly keep = (context: Context): void => {
+    const count = this.waitingCount;
+    this.waitingCount = 0;
+    for (let at = 0; at < count; at++) this.waiting[at]!(context);
+    this.model.keep();
+  };
+
+  drop(): void {
+    this.waitingCount = 0;
+    this.model.drop();
+  }
+}
+
+function declared<Encoder>(encoders: ReadonlyMap<string, Encoder>, kind: string, name: string): Encoder {
+  const encoder = encoders.get(name);
+  if (encoder === undefined) throw new ContractError("OUT_OF_RANGE", kind, name, `a declared ${kind}`);
+  return encoder;
+}
+
+function checkInteger(path: string, value: number, min: number): void {
+  if (Number.isSafeInteger(value) && value >= min) return;
+  throw new ContractError("OUT_OF_RANGE", path, value, min === 0 ? "an integer from 0" : "an integer");
+}

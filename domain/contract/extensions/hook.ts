@@ -1,0 +1,112 @@
+import type { Context } from "../context.ts";
+import type { AnyHandler } from "../declaration/any-declaration.ts";
+import { Refusal } from "../declaration/declaration.ts";
+import type { Extensions } from "./extensions.ts";
+import type { RunningExtension } from "./running-extension.ts";
+
+/** Integer that the handlers of a hook may replace, such as a price. */
+export interface HookResult<Subject> {
+  /** Member of the subject that has it. */
+  readonly member: keyof Subject & string;
+  readonly min: number;
+}
+
+export interface HookHandler {
+  readonly extension: RunningExtension;
+  readonly handle: AnyHandler;
+}
+
+/**
+ * Place in a product's code at which the active extensions run, in the order of the application's features. Test `isUsed`
+ * before making a subject, so that the hook costs nothing without them. A subject is a new, plain object.
+ */
+export class Hook<Subject extends object> {
+  isUsed = false;
+  private handlers: readonly HookHandler[] = [];
+
+  constructor(
+    private readonly name: string,
+    private readonly extensions: Extensions,
+    private readonly result: HookResult<Subject> | undefined,
+  ) {}
+
+  set(handlers: readonly HookHandler[]): void {
+    this.handlers = handlers;
+    this.isUsed = handlers.length > 0;
+  }
+
+  /**
+   * Asks before something happens. If a handler rejects or throws, the request is rejected, and all pending changes of
+   * extensions are dropped. Otherwise they stay pending until the product calls `keep` or `drop` of `Extensions`.
+   *
+   * @returns false if the request is rejected
+   */
+  ask(subject: Subject, context: Context): boolean {
+    for (const handler of this.handlers) {
+      const refusal = this.call(handler, subject, context, true);
+      if (refusal === undefined) continue;
+      this.extensions.drop();
+      context.reject(handler.extension.codeOf(refusal), refusal.value);
+      return false;
+    }
+    return true;
+  }
+
+  /**
+   * Reports something that no extension can undo, and keeps all pending changes. A handler that throws loses its own changes
+   * and its result, and the command goes on.
+   */
+  tell(subject: Subject, context: Context): void {
+    this.extensions.keep(context);
+    for (const handler of this.handlers) {
+      if (this.call(handler, subject, context, false) === undefined) handler.extension.keep(context);
+    }
+  }
+
+  /** Computes the result in a query, as `tell` would, and changes nothing. */
+  foretell(subject: Subject, context: Context): void {
+    for (const handler of this.handlers) this.call(handler, subject, context, false);
+    this.extensions.drop();
+  }
+
+  /** @returns the handler's refusal, or that of its failure */
+  private call(
+    { extension, handle }: HookHandler,
+    subject: Subject,
+    context: Context,
+    mayReject: boolean,
+  ): Refusal | undefined {
+    const { result } = this;
+    const values = subject as Record<string, unknown>;
+    let value = result && values[result.member];
+    try {
+      const answer = extension.call(handle, subject, context);
+      if (answer instanceof Refusal) {
+        if (mayReject) return answer;
+        throw new TypeError(`${this.name} runs too late to reject`);
+      }
+      if (answer !== undefined) value = this.checked(answer);
+      return undefined;
+    } catch (error) {
+      extension.drop();
+      context.report?.(error, `${this.name} of ${extension.name}`);
+      return extension.failure;
+    } finally {
+      if (result !== undefined) values[result.member] = value;
+    }
+  }
+
+  /** @throws TypeError unless the answer is a result of this hook */
+  private checked(answer: unknown): number {
+    if (answer instanceof Promise) {
+      // The hook has failed already, and its later exception must not end the process.
+      answer.catch(() => undefined);
+      throw new TypeError(`${this.name} must not be async`);
+    }
+    const { min } = this.result ?? {};
+    if (min !== undefined && Number.isSafeInteger(answer) && (answer as number) >= min)
+      return (answer as number) + 0;
+    const expected = min === undefined ? "nothing" : `an integer${min === 0 ? " from 0" : ""} or nothing`;
+    throw new TypeError(`${this.name} must return ${expected}, and has returned ${String(answer)}`);
+  }
+}
