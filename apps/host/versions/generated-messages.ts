@@ -64,9 +64,10 @@ function staleField(
  */
 function sample(contract: Contract, fields: Readonly<Record<string, FieldDefinition>>): JsonObject {
   return Object.fromEntries(
-    Object.entries(fields).map(([name, field], nth) => {
+    Object.entries(fields).flatMap(([name, field], nth): [string, Json][] => {
+      if ("format" in field) return []; // Custom fields are younger than all generated codecs.
       const value = 1 + (nth % 200);
-      return [name, valueOf(contract, field, value === field.fallback ? value + 1 : value)];
+      return [[name, valueOf(contract, field, value === field.fallback ? value + 1 : value)]];
     }),
   );
 }

@@ -1,6 +1,6 @@
 import type { Context } from "../context.ts";
 import type { CustomField } from "../contract.ts";
-import { parsedObject } from "../values/custom-values.ts";
+import { customValuesOf, parsedObject } from "../values/custom-values.ts";
 import { isUtf8Text } from "../values/text.ts";
 import { CUSTOM_FIELDS_BYTES_MAX } from "./custom-field-messages.ts";
 import { fits } from "./custom-field-rules.ts";
@@ -32,9 +32,15 @@ export class CustomFields {
    * Checks the text of a request's `customFields`. An empty text, as a form sends it, counts as left out.
    *
    * @param unknownCode the product's code of `unknownCustomField`
+   * @param isFinal false if required fields may follow in a later request
    * @returns the text to store: fields in the order of their declaration, with defaults; undefined if the request is rejected
    */
-  admit(text: string, unknownCode: number, context: Pick<Context, "reject">): string | undefined {
+  admit(
+    text: string,
+    unknownCode: number,
+    context: Pick<Context, "reject">,
+    isFinal = true,
+  ): string | undefined {
     if (text === "" && !this.isUsed) return "";
     const given = text === "" ? {} : parsedObject(text);
     if (given === undefined) return void context.reject(unknownCode);
@@ -43,12 +49,18 @@ export class CustomFields {
     let members = "";
     for (const field of this.fields) {
       const value = given[field.name] === "" ? field.absent : (given[field.name] ?? field.absent);
-      if (value === undefined && !field.isRequired) continue;
+      if (value === undefined && !(field.isRequired && isFinal)) continue;
       if (!fits(field, value)) return void context.reject(field.code);
       members += `,"${field.name}":${JSON.stringify(value)}`;
       if (!isUtf8Text(members, CUSTOM_FIELDS_BYTES_MAX - 1)) return void context.reject(field.code);
     }
     return members === "" ? "" : `{${members.slice(1)}}`;
+  }
+
+  /** Finds the first required field that an admitted text lacks. */
+  missingIn(text: string): ActiveField | undefined {
+    const values = customValuesOf(text);
+    return this.fields.find(({ name, isRequired }) => isRequired && values[name] === undefined);
   }
 
   /** Lists the fields as `customFieldList` has them. */

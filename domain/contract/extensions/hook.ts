@@ -9,6 +9,7 @@ export interface HookResult<Subject> {
   /** Member of the subject that has it. */
   readonly member: keyof Subject & string;
   readonly min: number;
+  readonly max?: number;
 }
 
 export interface HookHandler {
@@ -39,14 +40,15 @@ export class Hook<Subject extends object> {
    * Asks before something happens. If a handler rejects or throws, the request is rejected, and all pending changes of
    * extensions are dropped. Otherwise they stay pending until the product calls `keep` or `drop` of `Extensions`.
    *
+   * @param rejecter gets the rejection, if the product does not send it at once
    * @returns false if the request is rejected
    */
-  ask(subject: Subject, context: Context): boolean {
+  ask(subject: Subject, context: Context, rejecter: Pick<Context, "reject"> = context): boolean {
     for (const handler of this.handlers) {
       const refusal = this.call(handler, subject, context, true);
       if (refusal === undefined) continue;
       this.extensions.drop();
-      context.reject(handler.extension.codeOf(refusal), refusal.value);
+      rejecter.reject(handler.extension.codeOf(refusal), refusal.value);
       return false;
     }
     return true;
@@ -103,7 +105,10 @@ export class Hook<Subject extends object> {
       answer.catch(() => undefined);
       throw new TypeError(`${this.name} must not be async`);
     }
-    const { min } = this.result ?? {};
+    const { min, max = Infinity } = this.result ?? {};
+    if (typeof answer === "number" && answer > max) {
+      throw new TypeError(`${this.name} must return at most ${max}, and has returned ${answer}`);
+    }
     if (min !== undefined && Number.isSafeInteger(answer) && (answer as number) >= min)
       return (answer as number) + 0;
     const expected = min === undefined ? "nothing" : `an integer${min === 0 ? " from 0" : ""} or nothing`;
