@@ -9,12 +9,17 @@ import { theatreDemo } from "./demo/demo.ts";
 import { withKnownZones } from "./hall-zones.ts";
 import { paymentOptions } from "./payments/payment-options.ts";
 import { seatSubject } from "./seat-subject.ts";
+import { type TheatreHooks, theatreHooks } from "@lockstep/domain/ticketing/extensions/theatre-hooks";
+import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
 
 /** The ticket office: halls, shows, tickets, payments and a public site. */
-export const theatre: Feature = defineFeature({
+export const theatre: Feature<TheatreHooks> = defineFeature({
   name: "theatre",
   needs: ["accounts", "email"],
-  services: ({ ledger }) => [ticketingService(new Ticketing(ledger))],
+  services: ({ ledger, extensions }) => [
+    ticketingService(new Ticketing(ledger, ticketingLimits, extensions)),
+  ],
+  extensible: theatreHooks,
   protocols: [withKnownZones(protocol(ticketingContract, ticketingCodecs))],
   projections: ({ statement }) => [statement, ticketingHistory],
   statementLines: ticketingStatementLines,

@@ -17,6 +17,7 @@ import { salePart } from "./shows/sale-part.ts";
 import { showQueriesPart } from "./shows/show-queries-part.ts";
 import { showsPart } from "./shows/shows-part.ts";
 import { ticketsPart } from "./tickets/tickets-part.ts";
+import { customFieldsPart } from "./extensions/custom-fields-part.ts";
 
 /** Contract of the box office: charts, shows, holds, payments and tickets. */
 export const ticketingContract = defineContract({
@@ -41,6 +42,7 @@ export const ticketingContract = defineContract({
     fairnessPart,
     vouchersPart,
     seriesPart,
+    customFieldsPart,
   ),
   rejections: { ...accountsRejections, ...ticketingRejections },
 });

@@ -15,6 +15,7 @@ import { ticketingContract } from "./ticketing-contract.ts";
 import { accountId, seatText, showId } from "./messages/ticketing-fields.ts";
 import { Role } from "../contract/context.ts";
 import { office } from "./ticketing-roles.ts";
+import { customFields } from "../contract/extensions/custom-field-messages.ts";
 
 /** The box office, and organisers for shows of their own. */
 const sellers = office | Role.Organiser;
@@ -25,7 +26,7 @@ export const ticketingHistoryContract = defineContract({
   name: "ticketing-history",
   partOf: "ticketing",
   schemaId: 13,
-  version: 3,
+  version: 4,
   doc: "The sales of the box office: tickets with their buyers, takings of shows, and the receipts of the house.",
   enums: {
     TicketStatus: ticketingContract.enums.TicketStatus,
@@ -90,6 +91,7 @@ export const ticketingHistoryContract = defineContract({
           boughtAtUs: u53("time of the purchase", "microseconds since 1970"),
           refundedAtUs: optional(u53("time of the refund", "microseconds since 1970")),
           guestName: since(2, utf8(100, "name of the guest; empty if unknown")),
+          customFields: customFields(4, "answers that the holder gave with the purchase"),
         }),
       },
     },

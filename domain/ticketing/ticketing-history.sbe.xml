@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing-history" id="13" version="3" description="The sales of the box office: tickets with their buyers, takings of shows, and the receipts of the house." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing-history" id="13" version="4" description="The sales of the box office: tickets with their buyers, takings of shows, and the receipts of the house." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -28,6 +28,10 @@
     <type name="u53" primitiveType="uint64" maxValue="9007199254740991"/>
     <composite name="utf8Max100">
       <type name="length" primitiveType="uint32" maxValue="100"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <composite name="utf8Max1024">
+      <type name="length" primitiveType="uint32" maxValue="1024"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="i53" primitiveType="int64" minValue="-9007199254740991" maxValue="9007199254740991"/>
@@ -137,6 +141,7 @@
       <field name="boughtAtUs" id="11" description="time of the purchase (microseconds since 1970)" type="u53"/>
       <field name="refundedAtUs" id="12" description="time of the refund (microseconds since 1970)" type="u53Optional" presence="optional"/>
       <data name="guestName" id="13" description="name of the guest; empty if unknown" type="utf8Max100" sinceVersion="2"/>
+      <data name="customFields" id="14" description="answers that the holder gave with the purchase" type="utf8Max1024" sinceVersion="4"/>
     </group>
   </sbe:message>
   <sbe:message name="SalesReport" id="41" description="Sums over all days, and sums of each day." blockLength="32">

@@ -49,6 +49,7 @@ export const ticketingHistory: Projection = {
         on(ticketingContract, decoders.SaleChanged, ({ showId }) => shows.add(showId)),
         on(ticketingContract, decoders.HoldChanged, (event) => tickets.holdChanged(event)),
         on(ticketingContract, decoders.GuestNamed, (event) => tickets.named(event)),
+        on(ticketingContract, decoders.PurchaseFieldsChanged, (event) => tickets.fieldsChanged(event)),
         on(ticketingContract, decoders.TicketsIssued, (event, at) => tickets.issued(event, at)),
         on(ticketingContract, decoders.TicketPlaces, (event, at) => tickets.placed(event, at)),
         on(ticketingContract, decoders.TicketHanded, (event) => tickets.handed(event)),
@@ -130,7 +131,10 @@ class TicketingHistory extends ProjectionHandlers {
     if (cursor !== undefined) page.cursor = cursor;
     tellGap(page, this.history);
     for (const row of rows) {
-      Object.assign(page.tickets.add(), row, { guestName: this.tickets.guestOf(row) });
+      Object.assign(page.tickets.add(), row, {
+        guestName: this.tickets.guestOf(row),
+        customFields: this.tickets.customFieldsOf(row),
+      });
     }
   }
 }

@@ -57,6 +57,8 @@ function claimHolds(office: BoxOffice, claims: Map<number, Claims>, found: strin
     if (holds.byOffice[slot] === 0) add(claim.customerSeats, show.customerOf(holds.accountId[slot]), count);
     const amount = holdAmount(show, holds, slot);
     if (amount !== holds.amount[slot]) found.push(`hold ${holdId} does not cost ${amount}`);
+    const priceCount = holds.extrasOf(slot).prices.length;
+    if (priceCount !== 0 && priceCount !== count) found.push(`hold ${holdId} has ${priceCount} prices`);
     if (area !== noSection) {
       claim.generalAdmissionHeld[area] += count;
       continue;
@@ -68,6 +70,10 @@ function claimHolds(office: BoxOffice, claims: Map<number, Claims>, found: strin
       if (++seats > count) break;
     }
     if (seats !== count) found.push(`hold ${holdId} has ${seats} seats, not ${count}`);
+  }
+  for (const holdId of holds.extras.keys()) {
+    if (holds.status[holds.find(holdId)] !== HoldStatus.Pending)
+      found.push(`ended hold ${holdId} has extras`);
   }
   if (pendingCount !== holds.pendingCount) found.push(`${pendingCount} holds, counted ${holds.pendingCount}`);
 }

@@ -34,8 +34,11 @@ import type { Decoder } from "./ticketing-messages.ts";
 import type { TicketingQueries } from "./ticketing-queries.ts";
 import { ticketingState } from "./ticketing-snapshot.ts";
 import { createHandlers, type OfficeHandlers } from "./office/office-handlers.ts";
+import { Extensions } from "../contract/extensions/extensions.ts";
+import type { CustomFieldHandlers } from "./extensions/custom-field-handlers.ts";
+import { extensionParts } from "./extensions/extension-records.ts";
 
-const wholeState = new StoredState<TicketingState>([ticketingState, ...emailParts]);
+const wholeState = new StoredState<TicketingState>([ticketingState, ...emailParts, ...extensionParts]);
 
 /** Keeps the state of the box office, and lists the handlers of its messages. */
 export class Ticketing implements Lifecycle {
@@ -46,14 +49,18 @@ export class Ticketing implements Lifecycle {
   readonly handledBy: readonly [
     ChartHandlers, ShowHandlers, ShowArchive, HoldHandlers, DoorHandlers, AfterSaleHandlers, QueueHandlers, VoucherHandlers,
     WaitingListHandlers, SeriesHandlers, SubscriptionHandlers, Settlement, PaymentHandlers, ShowReport, TakingsReport,
-    ContactHandlers, EmailHandlers, InvoiceHandlers, OwedMoneyHandlers, TicketingQueries,
+    ContactHandlers, EmailHandlers, InvoiceHandlers, OwedMoneyHandlers, CustomFieldHandlers, TicketingQueries,
   ];
 
   /** @param accounts accounts that pay for the tickets */
-  constructor(accounts: Accounts, limits: TicketingLimits = ticketingLimits) {
+  constructor(
+    accounts: Accounts,
+    limits: TicketingLimits = ticketingLimits,
+    extensions: Extensions = new Extensions(),
+  ) {
     this.catalogue = new Catalogue(accounts, limits);
     this.office = new BoxOffice(this.catalogue, accounts);
-    const handlers = (this.handlers = createHandlers(this.office));
+    const handlers = (this.handlers = createHandlers(this.office, extensions));
     this.handledBy = [
       handlers.chartHandlers,
       handlers.showHandlers,
@@ -74,6 +81,7 @@ export class Ticketing implements Lifecycle {
       handlers.emailHandlers,
       handlers.invoiceHandlers,
       handlers.owedMoneyHandlers,
+      handlers.customFieldHandlers,
       handlers.queries,
     ];
   }

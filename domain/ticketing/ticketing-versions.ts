@@ -111,3 +111,6 @@ export const SHORTER_SERIES = 4;
 export const HALL_TEXT_CATEGORIES = 4;
 /** An account has a share of the pending holds, and an organiser of the halls, shows and emails to all guests. */
 export const SHARES = 4;
+
+/** Holds and purchases have the custom fields of extensions. */
+export const CUSTOM_FIELDS = 4;

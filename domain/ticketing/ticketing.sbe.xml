@@ -42,6 +42,10 @@
       <type name="length" primitiveType="uint32" maxValue="4000"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
+    <composite name="utf8Max1024">
+      <type name="length" primitiveType="uint32" maxValue="1024"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <type name="u16Optional" primitiveType="uint16" presence="optional"/>
     <type name="id" primitiveType="uint64" maxValue="9007199254740991" semanticType="id"/>
     <composite name="groupSizeMax50">
@@ -106,6 +110,11 @@
       <type name="numInGroup" primitiveType="uint16" maxValue="20"/>
     </composite>
     <type name="ascii16" primitiveType="char" length="16" characterEncoding="US-ASCII"/>
+    <type name="ascii8" primitiveType="char" length="8" characterEncoding="US-ASCII"/>
+    <composite name="groupSizeMax254">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="254"/>
+    </composite>
     <composite name="groupSizeMax400">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="400"/>
@@ -266,6 +275,7 @@
       <validValue name="TooFewForWheelchairs" description="the hall has fewer places for wheelchairs than the party needs; value is their number">176</validValue>
       <validValue name="BadTimeZone" description="a time zone has the name of a continent and a town, such as Europe/Berlin, or is UTC">177</validValue>
       <validValue name="PriceChanged" description="the difference in price is another one than the customer expects">178</validValue>
+      <validValue name="UnknownCustomField" description="customFields is no object, or has a field that no active extension declares; value is the number of that field in it, from 1">179</validValue>
       <validValue name="TimesOutOfOrder" description="the sale must end after it begins; value is the end time given">146</validValue>
     </enum>
     <set name="SeatAttributes" encodingType="uint8">
@@ -357,6 +367,7 @@
       <field name="seat" id="1" description="index of the seat in the chart, from 0" type="u32"/>
     </group>
     <data name="seatNames" id="5" description="or their names: A 12, A 13 or A 12-15; with the section before it where several sections have one: Balcony A 12" type="utf8Max4000" sinceVersion="2"/>
+    <data name="customFields" id="6" description="answers to the questions of extensions; SetCustomFields may give them later" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="HoldBestAvailable" id="8" description="Holds the best free seats for a party, all or none." blockLength="16">
     <field name="showId" id="1" description="the show" type="u32"/>
@@ -367,12 +378,14 @@
     <field name="attributesAllowed" id="6" description="attributes that the seats may have; the search skips seats with others" type="SeatAttributes"/>
     <field name="together" id="7" description="how far apart the seats may be" type="Together"/>
     <field name="wheelchairCount" id="8" description="number of wheelchair users in the party; absent to take it from the chosen seats or attributes" type="u8Optional" presence="optional" sinceVersion="2"/>
+    <data name="customFields" id="9" description="answers to the questions of extensions; SetCustomFields may give them later" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="HoldPlaces" id="9" description="Holds places in a general-admission area, all or none." blockLength="12">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
     <field name="sectionNumber" id="3" description="number of the section in the chart, from 1" type="u16"/>
     <field name="seatCount" id="4" description="places" type="u16"/>
+    <data name="customFields" id="5" description="answers to the questions of extensions; SetCustomFields may give them later" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="ExtendHold" id="10" description="Extends the deadline of a hold once, by the extension of the show." blockLength="8">
     <field name="holdId" id="1" description="the hold" type="id"/>
@@ -475,10 +488,10 @@
     <data name="name" id="2" description="name of the customer; may be empty" type="utf8Max100"/>
     <data name="mail" id="3" description="mail address of the customer; may be empty" type="utf8Max254"/>
   </sbe:message>
-  <sbe:message name="ForgetCustomer" id="331" description="Deletes name, mail address and language of all accounts with this mail address. Their tickets and receipts stay." sinceVersion="3" blockLength="0">
+  <sbe:message name="ForgetCustomer" id="331" description="Deletes name, mail address, language and custom fields of all accounts with this mail address. Their tickets and receipts stay." sinceVersion="3" blockLength="0">
     <data name="mail" id="1" description="mail address of the customer; may be empty" type="utf8Max254"/>
   </sbe:message>
-  <sbe:message name="ForgetGuest" id="338" description="Deletes a name that the window has noted with sales. Their tickets and receipts stay." sinceVersion="3" blockLength="0">
+  <sbe:message name="ForgetGuest" id="338" description="Deletes a name that the window has noted with sales, and their custom fields. Their tickets and receipts stay." sinceVersion="3" blockLength="0">
     <data name="name" id="1" description="name of the guest, in capital or small letters" type="utf8Max100"/>
   </sbe:message>
   <sbe:message name="WriteToGuests" id="270" description="Sends a mail to all customers with valid tickets for a show and a mail address." sinceVersion="3" blockLength="4">
@@ -653,6 +666,11 @@
       <field name="seat" id="1" description="index of the seat in the chart, from 0" type="u32"/>
     </group>
     <data name="seatNames" id="7" description="or their names: A 12, A 13 or A 12-15; with the section before it where several sections have one: Balcony A 12" type="utf8Max4000" sinceVersion="2"/>
+    <data name="customFields" id="8" description="answers to the questions of extensions; SetCustomFields may give them later" type="utf8Max1024" sinceVersion="4"/>
+  </sbe:message>
+  <sbe:message name="SetCustomFields" id="340" description="Replaces the custom fields of a hold, and sets its price accordingly. Required fields may be missing until the purchase." sinceVersion="4" blockLength="8">
+    <field name="holdId" id="1" description="the hold" type="id"/>
+    <data name="customFields" id="2" description="answers to the questions of extensions" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="Chart" id="22" description="Returns the sections of a chart." blockLength="4">
     <field name="chartId" id="1" description="the chart" type="u32"/>
@@ -764,6 +782,14 @@
   </sbe:message>
   <sbe:message name="SeriesList" id="223" description="Lists series in the order of their ids." sinceVersion="2" blockLength="4">
     <field name="afterSeriesId" id="1" description="lists series after this one; absent for the first page" type="u32Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="CustomFields" id="341" description="Lists the custom fields that a checkout asks for." sinceVersion="4" blockLength="0"/>
+  <sbe:message name="HoldFields" id="342" description="Returns the custom fields of a pending or bought hold of the caller." sinceVersion="4" blockLength="8">
+    <field name="holdId" id="1" description="the hold" type="id"/>
+  </sbe:message>
+  <sbe:message name="TicketFields" id="343" description="Lists the tickets of a show that have custom fields, in the order of their ids, for those who sell it." sinceVersion="4" blockLength="12">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="afterTicketId" id="2" description="lists tickets after this one; absent for the first page" type="idOptional" presence="optional"/>
   </sbe:message>
   <sbe:message name="ChartChanged" id="40" description="The size of the chart so far." blockLength="15">
     <field name="chartId" id="1" description="the chart" type="u32"/>
@@ -1379,6 +1405,31 @@
       <data name="name" id="3" description="name of the series" type="utf8Max100"/>
     </group>
   </sbe:message>
+  <sbe:message name="CustomFieldList" id="344" description="Custom fields that the active extensions declare." sinceVersion="4" blockLength="0">
+    <group name="fields" id="1" description="fields in the order of their declaration" dimensionType="groupSizeMax1000" blockLength="65">
+      <field name="name" id="1" description="member of customFields" type="ascii40"/>
+      <field name="type" id="2" description="integer, flag, text, ascii or choice" type="ascii8"/>
+      <field name="isRequired" id="3" description="true if a request without the field is rejected" type="bool"/>
+      <field name="min" id="4" description="smallest integer" type="i53"/>
+      <field name="max" id="5" description="largest integer, or the length of a text in bytes" type="i53"/>
+      <group name="choices" id="6" description="values of a choice" dimensionType="groupSizeMax254" blockLength="0">
+        <data name="value" id="1" description="value in JSON" type="utf8Max200"/>
+      </group>
+      <data name="label" id="7" description="label in forms" type="utf8Max400"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="HoldFieldDetails" id="345" description="The custom fields of a hold." sinceVersion="4" blockLength="8">
+    <field name="holdId" id="1" description="the hold" type="id"/>
+    <data name="customFields" id="2" description="answers to the questions of extensions" type="utf8Max1024" sinceVersion="4"/>
+  </sbe:message>
+  <sbe:message name="TicketFieldList" id="346" description="Tickets of a show with their custom fields." sinceVersion="4" blockLength="5">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <field name="isLast" id="2" description="true if there are no such tickets after these" type="bool"/>
+    <group name="tickets" id="3" description="the tickets" dimensionType="groupSizeMax500" blockLength="8">
+      <field name="ticketId" id="1" description="the ticket" type="id"/>
+      <data name="customFields" id="2" description="answers to the questions of extensions" type="utf8Max1024" sinceVersion="4"/>
+    </group>
+  </sbe:message>
   <sbe:message name="SaleChanged" id="80" description="A show was announced, or its sale has entered another phase." blockLength="13">
     <field name="showId" id="1" description="the show" type="u32"/>
     <field name="onSaleAt" id="2" description="cluster time at which the sale begins (microseconds since 1970)" type="u53"/>
@@ -1527,6 +1578,11 @@
     <field name="showId" id="2" description="the show" type="u32"/>
     <field name="holdId" id="3" description="the hold" type="id"/>
     <field name="deadline" id="4" description="time at which the hold ends (microseconds since 1970)" type="u53"/>
+  </sbe:message>
+  <sbe:message name="PurchaseFieldsChanged" id="347" description="A purchase has custom fields. Without any, the office has erased the former ones." sinceVersion="4" blockLength="12">
+    <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
+    <field name="holdId" id="2" description="hold of the purchase; absent for all purchases of the account" type="idOptional" presence="optional"/>
+    <data name="customFields" id="3" description="answers to the questions of extensions" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="Rejected" id="65535" description="The service rejected the request. Nothing has changed." blockLength="16">
     <field name="code" id="1" description="reason, one of RejectionCode" type="u16"/>

@@ -21,6 +21,9 @@ import type { ReceiptBook } from "../books/receipt-book.ts";
 import type { TicketMoney } from "../payments/ticket-money.ts";
 import type { Permissions } from "../office/permissions.ts";
 import type { OfficeEvents } from "../office/office-events.ts";
+import type { ExtensionRecords } from "../extensions/extension-records.ts";
+import type { OfficeHooks } from "../extensions/office-hooks.ts";
+import { placeOf } from "../extensions/hook-subjects.ts";
 
 const listMax = 100;
 
@@ -41,6 +44,8 @@ interface Parts {
   readonly money: TicketMoney;
   readonly refunds: TicketRefunds;
   readonly paymentRequests: PaymentRequests;
+  readonly records: ExtensionRecords;
+  readonly hooks: OfficeHooks;
 }
 
 /** Handles returned, given and resold tickets. Cold path. */
@@ -104,7 +109,7 @@ export class AfterSaleHandlers {
   /** Sells an offered ticket. The buyer pays the holder; the payee of the show keeps its money. */
   onBuyOffer(command: Decoder<"BuyOffer">, context: Context): void {
     const { ticketId, accountId, price, cardToken = "", isByCard = false } = command.toObject();
-    const { accounts, checks, change, shows, tickets, offers, events } = this.parts;
+    const { accounts, checks, change, shows, tickets, offers, events, payments, hooks } = this.parts;
     if (change.isRefused(checks.owner(accountId, context), context)) return;
     const offered = offers.get(ticketId) ?? 0;
     if (offered === 0 || offered !== price) return context.reject(RejectionCode.NotOffered, offered);
@@ -115,9 +120,14 @@ export class AfterSaleHandlers {
       return context.reject(refused, change.refusedValue);
     }
     const { assetId } = show.terms;
+    const isCovered = accounts.freeOf(accountId, assetId) >= price;
+    const isRequested = context.version >= REFUND_METHODS && !isCovered && !checks.isForVenue;
+    const underWay = isRequested ? payments.underWayForTicket(ticketId, accountId) : undefined;
+    if (underWay !== undefined) return context.reject(RejectionCode.PaymentUnderWay, underWay);
+    if (change.isRefused(this.approveResale(show, ticketId, accountId, price, context), context)) return;
     if (context.version >= REFUND_METHODS) {
-      const isCovered = accounts.freeOf(accountId, assetId) >= price;
-      if (!isCovered && !checks.isForVenue) {
+      hooks.keep(context);
+      if (isRequested) {
         return this.requestPayment(ticketId, show, { accountId, amount: price, cardToken }, context);
       }
       const atWindow = isByCard ? RefundWay.Terminal : RefundWay.Cash;
@@ -128,6 +138,8 @@ export class AfterSaleHandlers {
       return;
     }
     const paid = accounts.transfer(accountId, tickets.accountOf(ticketId), assetId, price);
+    if (paid === 0) hooks.keep(context);
+    else hooks.drop();
     if (paid === AccountsRejection.InsufficientFunds) {
       return context.reject(paid, accounts.freeOf(accountId, assetId));
     }
@@ -138,6 +150,29 @@ export class AfterSaleHandlers {
     this.hand(ticketId, accountId, price, context);
   }
 
+  /** Asks extensions whether the account may have the place of an offered ticket. Its holder has set the price. */
+  private approveResale(
+    show: Show,
+    ticketId: number,
+    accountId: number,
+    price: number,
+    context: Context,
+  ): number {
+    const { hooks, tickets, checks } = this.parts;
+    if (!hooks.reviewsHolds) return 0;
+    const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
+    const places = [placeOf(show, page.seat[at], page.section[at], page.priceType[at], price)];
+    const hold = {
+      show,
+      accountId,
+      isByOffice: checks.isForVenue,
+      places,
+      previousCount: 0,
+      customFields: "",
+    };
+    return hooks.approve({ reason: "resale", ...hold }, context);
+  }
+
   /** Asks the payment service for the price of an offered ticket. The ticket moves when the money is there. */
   private requestPayment(
     ticketId: number,
@@ -145,10 +180,8 @@ export class AfterSaleHandlers {
     asked: Pick<Payment, "accountId" | "amount" | "cardToken">,
     context: Context,
   ): void {
-    const { payments, paymentRequests } = this.parts;
+    const { paymentRequests } = this.parts;
     const { accountId, amount } = asked;
-    const underWay = payments.underWayForTicket(ticketId, accountId);
-    if (underWay !== undefined) return context.reject(RejectionCode.PaymentUnderWay, underWay);
     const places = [{ ...noPlaces, showId: terms.id, amount }];
     const payment = paymentRequests.add({ ...asked, assetId: terms.assetId, places, offeredId: ticketId });
     const { paymentId } = payment;
@@ -225,6 +258,7 @@ export class AfterSaleHandlers {
     const event = { ticketId, showId: show.terms.id, ...this.placeOf(ticketId) };
     new encoders.TicketHanded().publish(context).set({ ...event, accountId: fromAccountId, isGone: true });
     new encoders.TicketHanded().publish(context).set({ ...event, accountId: toAccountId, isGone: false });
+    if (price > 0) this.parts.hooks.sold("resale", show, [ticketId], price, context);
   }
 
   private isUsed(ticketId: number): boolean {

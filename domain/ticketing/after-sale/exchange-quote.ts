@@ -1,16 +1,14 @@
 import type { Context } from "../../contract/context.ts";
-import { noSection, type OfficeChange } from "../office/office-change.ts";
+import { noSection } from "../office/office-change.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
-import { exchangedDifferences, readPlaces } from "./exchanged-price.ts";
-import { selectTickets } from "./ticket-selection.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
+import { exchangedDifferences, readPlaces, type WantedPlaces } from "./exchanged-price.ts";
+import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
 import type { Show } from "../halls/show.ts";
 import type { Permissions } from "../office/permissions.ts";
+import { exchangeDraft, type ReviewParts } from "../extensions/exchange-review.ts";
 
-interface QuoteParts {
+interface QuoteParts extends ReviewParts {
   readonly shows: ReadonlyMap<number, Show>;
-  readonly tickets: TicketTable;
-  readonly change: OfficeChange;
   readonly permissions: Permissions;
 }
 
@@ -33,9 +31,27 @@ export function quoteExchange(parts: QuoteParts, query: Decoder<"ExchangePrice">
   } else if (!(show.plan.sectionCapacity[area] > 0)) {
     return context.reject(RejectionCode.UnknownSection, area + 1);
   }
-  const differences = exchangedDifferences(parts, selected, wanted, context);
+  const prices = quotedPrices(parts, selected, wanted, context);
+  const differences = prices && exchangedDifferences(parts, selected, { ...wanted, prices }, context);
   if (differences === undefined) return context.reject(change.refusedCode, change.refusedValue);
   const difference = differences.reduce((sum, one) => sum + one, 0);
   const amounts = { paidAmount: Math.max(0, difference), refundedAmount: Math.max(0, -difference) };
   new encoders.ExchangePriceDetails().reply(context).set(amounts);
+}
+
+/** Asks extensions for the prices, and changes nothing. @returns undefined after a rejection: `change` has the reason */
+function quotedPrices(
+  parts: QuoteParts,
+  selected: SelectedTickets,
+  wanted: WantedPlaces,
+  context: Context,
+): number[] | undefined {
+  const { hooks, checks } = parts;
+  if (!hooks.setsPrices) return [];
+  if (checks.owner(selected.accountId, context) !== 0) return undefined;
+  checks.notePayee(wanted.show, selected.accountId, context);
+  const draft = exchangeDraft(parts, selected, wanted, context);
+  const prices = draft && hooks.prices(draft, context);
+  hooks.drop();
+  return prices;
 }

@@ -23,6 +23,8 @@ export interface WantedPlaces {
   readonly seats: Int32Array;
   /** Price list of another show at the time of the request; the current one if absent. */
   readonly priceList?: number;
+  /** Price of each ticket that extensions have set, without the fee; none if the office's own prices apply. */
+  readonly prices?: readonly number[];
 }
 
 /** Reads the places that a request names. @returns undefined if a name is unclear: `change` has the reason */
@@ -63,7 +65,7 @@ export function exchangedDifferences(
       change.refuse(RejectionCode.UnknownPriceType, page.priceType[at]);
       return undefined;
     }
-    differences.push(price - (page.price[at] - page.fee[at]));
+    differences.push((wanted.prices?.[nth] ?? price) - (page.price[at] - page.fee[at]));
   }
   return differences;
 }
@@ -74,6 +76,7 @@ export function exchangedDifferences(
  * allocation that it was for.
  *
  * @param nth index among the new places
+ * @param paid price from which its discount follows
  * @returns a negative number if the ticket's price type has no price there
  */
 export function exchangedPrice(
@@ -83,6 +86,7 @@ export function exchangedPrice(
   { show, area, seats, priceList: listOfRequest }: WantedPlaces,
   nth: number,
   { now, version }: Context,
+  paid: number = page.price[at] - page.fee[at],
 ): { readonly price: number; readonly priceList: number } {
   const priceList = show === from ? page.priceList[at] : (listOfRequest ?? show.tariff.at(now));
   const priceType = page.priceType[at];
@@ -93,7 +97,6 @@ export function exchangedPrice(
     categoryOf(from, page.seat[at], page.section[at]),
     priceType,
   );
-  const paid = page.price[at] - page.fee[at];
   const allocation = from.allocations.get(page.seat[at]);
   const isKept = allocation === undefined || allocation === show.allocations.get(seat);
   const isDiscounted = listed > 0 && paid < before && (isKept || version < ALLOCATION_DISCOUNTS);

@@ -29,6 +29,9 @@ import type { TicketMoney } from "../payments/ticket-money.ts";
 import type { Permissions } from "../office/permissions.ts";
 import type { OfficeEvents } from "../office/office-events.ts";
 import type { WaitingListHandlers } from "../fairness/waiting-list-handlers.ts";
+import type { ExtensionRecords } from "../extensions/extension-records.ts";
+import type { OfficeHooks } from "../extensions/office-hooks.ts";
+import { exchangeDraft } from "../extensions/exchange-review.ts";
 
 interface Parts {
   readonly accounts: Accounts;
@@ -49,6 +52,8 @@ interface Parts {
   readonly waitingListHandlers: WaitingListHandlers;
   readonly money: TicketMoney;
   readonly paymentRequests: PaymentRequests;
+  readonly records: ExtensionRecords;
+  readonly hooks: OfficeHooks;
 }
 
 /**
@@ -70,7 +75,7 @@ export class TicketExchange {
       context.reject(code, value);
     };
     const { showId, sectionNumber, tickets: given, seats, seatNames, ...payment } = command.toObject();
-    const { shows, checks, change, tickets } = this.parts;
+    const { shows, checks, change, tickets, hooks } = this.parts;
     const selected = selectTickets(this.parts, given, true, context);
     if (selected === undefined) return undefined;
     const { ticketIds, accountId } = selected;
@@ -78,25 +83,33 @@ export class TicketExchange {
     if (show === undefined) return refuse(RejectionCode.UnknownShow, showId);
     const used = ticketIds.find((id) => tickets.pageOf(id).enteredAt[tickets.rowOf(id)] !== 0);
     if (used !== undefined) return refuse(RejectionCode.TicketUsed, used);
-    const wanted = readPlaces(show, { sectionNumber, seats, seatNames }, change, context);
-    if (wanted === undefined) return refuse(change.refusedCode, change.refusedValue);
+    const places = readPlaces(show, { sectionNumber, seats, seatNames }, change, context);
+    if (places === undefined) return refuse(change.refusedCode, change.refusedValue);
     const owned = checks.owner(accountId, context);
     if (owned !== 0) return refuse(owned, change.refusedValue);
     this.release(selected);
+    const wanted =
+      this.check(selected, places, context) === 0 ? this.review(selected, places, context) : undefined;
+    if (wanted === undefined) {
+      this.occupy(selected);
+      return refuse(change.refusedCode, change.refusedValue);
+    }
     const code =
-      this.check(selected, wanted, context) ||
-      (context.version >= REFUND_METHODS
+      context.version >= REFUND_METHODS
         ? this.pay(selected, wanted, this.sourceOf(selected, payment.isByCard), context, payment.difference)
-        : this.settle(selected, wanted, context));
+        : this.settle(selected, wanted, context);
     if (code !== 0) {
       this.occupy(selected);
       const isByCard = context.version >= REFUND_METHODS && !checks.isForVenue;
       if (code === RejectionCode.InsufficientFunds && isByCard) {
-        this.requestPayment(selected, wanted, payment.cardToken ?? "", context);
+        if (this.requestPayment(selected, wanted, payment.cardToken ?? "", context)) hooks.keep(context);
+        else hooks.drop();
         return undefined;
       }
+      hooks.drop();
       return refuse(code, change.refusedValue);
     }
+    hooks.keep(context);
     const refunded = change.paidAmount < 0 ? -change.paidAmount : 0;
     new encoders.TicketsExchanged().reply(context).set({
       showId,
@@ -110,21 +123,37 @@ export class TicketExchange {
     return selected.show;
   }
 
+  /** Adds the prices of extensions to the new places, if they consent. @returns undefined after a rejection */
+  private review(
+    selected: SelectedTickets,
+    wanted: WantedPlaces,
+    context: Context,
+  ): WantedPlaces | undefined {
+    const { hooks } = this.parts;
+    if (!hooks.reviewsHolds) return wanted;
+    const draft = exchangeDraft(this.parts, selected, wanted, context);
+    const extras = draft && hooks.review(draft, context);
+    return extras && { ...wanted, prices: extras.prices };
+  }
+
   /**
    * Asks the payment service for the difference in price, and holds the new places meanwhile. The tickets
-   * change when the money is there.
+   * change when the money is there. @returns false if the command was rejected
    */
   private requestPayment(
     { ticketIds, accountId, show: from }: SelectedTickets,
-    { show, area, seats }: WantedPlaces,
+    { show, area, seats, prices = [] }: WantedPlaces,
     cardToken: string,
     context: Context,
-  ): void {
+  ): boolean {
     const { change, checks, holdLifecycle, holds, payments, paymentRequests, events } = this.parts;
     const amount = change.paidAmount;
     const underWay = payments.underWayForTicket(ticketIds[0], accountId);
-    if (underWay !== undefined) return context.reject(RejectionCode.PaymentUnderWay, underWay);
-    if (checks.room(accountId, context) !== 0) return context.reject(change.refusedCode, change.refusedValue);
+    const code =
+      underWay === undefined
+        ? checks.room(accountId, context)
+        : change.refuse(RejectionCode.PaymentUnderWay, underWay);
+    if (change.isRefused(code, context)) return false;
     const { id: showId, assetId } = show.terms;
     // A ticket may keep a place that another one of them has now.
     const free = seats.filter((seat) => !ticketIds.includes(show.owner[seat]));
@@ -142,7 +171,7 @@ export class TicketExchange {
       seats: [...seats],
     };
     const asked = { accountId, assetId, amount, cardToken, places: [place], exchangedIds: ticketIds };
-    const payment = paymentRequests.add(asked);
+    const payment = paymentRequests.add(asked, [{ prices, customFields: "" }]);
     const { paymentId } = payment;
     const nothing = { ticketCount: 0, paidAmount: 0, refundedAmount: 0 };
     new encoders.TicketsExchanged().reply(context).set({ showId, accountId, ...nothing, paymentId });
@@ -151,6 +180,7 @@ export class TicketExchange {
       events.hold(slot, context);
     }
     paymentRequests.announce(payment, context);
+    return true;
   }
 
   /** Ends the hold of an exchange whose payment has an outcome. */
@@ -164,8 +194,12 @@ export class TicketExchange {
   }
 
   /** Exchanges the tickets of a payment. @returns false if they or the new places are not available any more */
-  carryOut({ exchangedIds, accountId, places }: Payment, charge: Charge, context: Context): boolean {
-    const { shows, tickets, checks, change, waitingListHandlers } = this.parts;
+  carryOut(
+    { paymentId, exchangedIds, accountId, places }: Payment,
+    charge: Charge,
+    context: Context,
+  ): boolean {
+    const { shows, tickets, checks, change, records, waitingListHandlers } = this.parts;
     const [{ showId, area, seats, priceList }] = places;
     const show = shows.get(showId);
     const from = shows.get(tickets.showOf(exchangedIds[0]));
@@ -176,8 +210,9 @@ export class TicketExchange {
     });
     if (show === undefined || from === undefined || !areThere) return false;
     const selected = { ticketIds: exchangedIds, accountId, show: from };
-    const wanted = { show, area, seats: Int32Array.from(seats), priceList };
-    checks.isForVenue = true; // The customer's limits were checked at the request.
+    const prices = records.payments.get(paymentId)?.[0].prices ?? [];
+    const wanted = { show, area, seats: Int32Array.from(seats), priceList, prices };
+    checks.isForVenue = true; // The customer's limits and the extensions were asked at the request.
     this.release(selected);
     const code = this.check(selected, wanted, context) || this.pay(selected, wanted, charge, context);
     if (code !== 0) {
@@ -366,12 +401,26 @@ export class TicketExchange {
   }
 
   private move(selected: SelectedTickets, wanted: WantedPlaces, context: Context): void {
-    const { change, tickets, offers, ticketCosts, charges, events, emailHandlers } = this.parts;
+    const { change, tickets, offers, ticketCosts, charges, events, emailHandlers, records, hooks } =
+      this.parts;
     const { show, area, seats } = wanted;
+    const difference = change.paidAmount;
     for (const [nth, ticketId] of selected.ticketIds.entries()) {
       const page = tickets.pageOf(ticketId);
       const at = tickets.rowOf(ticketId);
-      const { price, priceList } = exchangedPrice(selected.show, page, at, wanted, nth, context);
+      const setPrice = wanted.prices?.[nth];
+      const paid = setPrice === undefined ? undefined : records.officePrices.get(ticketId);
+      const { price: officePrice, priceList } = exchangedPrice(
+        selected.show,
+        page,
+        at,
+        wanted,
+        nth,
+        context,
+        paid,
+      );
+      const price = setPrice ?? officePrice;
+      records.notePrice(ticketId, officePrice, price);
       // The payment leaves memory together with its show.
       const isOther = page.showId[at] !== show.terms.id || page.price[at] !== price + page.fee[at];
       if (context.version >= REFUND_METHODS) charges.byTicket.set(ticketId, this.booked[nth]);
@@ -409,5 +458,6 @@ export class TicketExchange {
       events.places(ticketId, 1, context);
     }
     emailHandlers.newCodes(selected.ticketIds, context);
+    hooks.sold("exchange", show, selected.ticketIds, difference, context);
   }
 }

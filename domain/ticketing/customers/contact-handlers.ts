@@ -5,6 +5,7 @@ import type { OfficeEvents } from "../office/office-events.ts";
 import type { EmailBook } from "../emails/email-book.ts";
 import type { Permissions } from "../office/permissions.ts";
 import type { Contacts } from "./contacts.ts";
+import type { CustomFieldHandlers } from "../extensions/custom-field-handlers.ts";
 
 interface Parts {
   readonly tickets: TicketTable;
@@ -13,6 +14,7 @@ interface Parts {
   readonly emails: EmailBook;
   readonly permissions: Permissions;
   readonly events: OfficeEvents;
+  readonly customFieldHandlers: CustomFieldHandlers;
 }
 
 /** Keeps the names and email addresses that customers give with a purchase. Cold path. */
@@ -24,23 +26,28 @@ export class ContactHandlers {
   constructor(private readonly parts: Parts) {}
 
   onStoreContact(command: Decoder<"StoreContact">, context: Context): void {
-    const { permissions, contacts, events } = this.parts;
+    const { permissions, contacts, events, customFieldHandlers } = this.parts;
     const { accountId, ...contact } = command.toObject();
     const code = permissions.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
     const forgotten = contacts.store(accountId, contact, context.now);
     this.stored.reply(context).accountId = accountId;
     events.guest(accountId, undefined, contact.name, context);
-    for (const oldest of forgotten) events.guest(oldest, undefined, "", context);
+    if (!contacts.byAccount.has(accountId)) customFieldHandlers.forgetAccount(accountId, context);
+    for (const oldest of forgotten) {
+      events.guest(oldest, undefined, "", context);
+      customFieldHandlers.forgetAccount(oldest, context);
+    }
   }
 
   onForgetCustomer({ mail }: Decoder<"ForgetCustomer">, context: Context): void {
-    const { contacts, emails, events } = this.parts;
+    const { contacts, emails, events, customFieldHandlers } = this.parts;
     const accountIds = contacts.accountsOf(mail);
     for (const accountId of accountIds) {
       contacts.byAccount.delete(accountId);
       emails.languages.delete(accountId);
       events.guest(accountId, undefined, "", context);
+      customFieldHandlers.forgetAccount(accountId, context);
     }
     this.forgotten.reply(context).accountCount = accountIds.length;
   }
@@ -70,16 +77,19 @@ interface GuestParts {
   readonly tickets: TicketTable;
   readonly guests: Map<number, string>;
   readonly events: OfficeEvents;
+  readonly customFieldHandlers: CustomFieldHandlers;
 }
 
-/** Deletes the name that the window noted with the sale of a ticket, in the history too. */
+/** Deletes the name that the window noted with the sale of a ticket, and the custom fields of that sale, in the history too. */
 export function forgetGuest(
-  { guests, tickets, events }: GuestParts,
+  { guests, tickets, events, customFieldHandlers }: GuestParts,
   ticketId: number,
   context: Context,
 ): void {
   const holdId = tickets.holdOf(ticketId);
-  if (guests.delete(holdId)) events.guest(tickets.accountOf(ticketId), holdId, "", context);
+  if (!guests.delete(holdId)) return;
+  events.guest(tickets.accountOf(ticketId), holdId, "", context);
+  customFieldHandlers.forgetPurchase(holdId, context);
 }
 
 const comparable = (name: string): string => name.trim().replaceAll(/\s+/g, " ").toLowerCase();

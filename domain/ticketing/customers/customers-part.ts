@@ -20,7 +20,7 @@ export const customersPart = addedIn(CONTACTS, {
     },
     ForgetCustomer: {
       id: 331,
-      doc: "Deletes name, mail address and language of all accounts with this mail address. Their tickets and receipts stay.",
+      doc: "Deletes name, mail address, language and custom fields of all accounts with this mail address. Their tickets and receipts stay.",
       example: { mail: "ann@example.org" },
       roles: office,
       reply: "CustomerForgotten",
@@ -28,7 +28,7 @@ export const customersPart = addedIn(CONTACTS, {
     },
     ForgetGuest: {
       id: 338,
-      doc: "Deletes a name that the window has noted with sales. Their tickets and receipts stay.",
+      doc: "Deletes a name that the window has noted with sales, and their custom fields. Their tickets and receipts stay.",
       example: { name: "Ann Lee" },
       roles: office,
       reply: "GuestForgotten",

@@ -1,34 +1,88 @@
-import { SeatState } from "../ticketing-messages.ts";
-import type { Voucher } from "./vouchers.ts";
+import type { HeldPlaces } from "../extensions/hook-subjects.ts";
+import type { Show } from "../halls/show.ts";
 import type { HoldTable } from "../holds/hold-table.ts";
+import { noSection } from "../office/office-change.ts";
+import type { PriceTerms } from "../prices/seat-price.ts";
+import { SeatState } from "../ticketing-messages.ts";
+import { ALLOCATION_DISCOUNTS } from "../ticketing-versions.ts";
 import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { Voucher } from "./vouchers.ts";
 
-interface AllocationParts {
+interface DiscountParts {
   readonly holds: HoldTable;
   readonly tickets: TicketTable;
+}
+
+type Discount = Omit<PriceTerms, "priceTypes">;
+
+const noDiscount: Discount = { discountPpm: 0, discountedCount: 0, discountedSeats: [] };
+
+/**
+ * Calculates the discount of a customer's voucher, for as many places as it allows. Changes nothing.
+ *
+ * @param places those of a hold that does not count for the customer yet
+ */
+export function discountOf(
+  parts: DiscountParts,
+  show: Show,
+  accountId: number,
+  places: HeldPlaces,
+  version: number,
+): Discount {
+  const voucher = show.vouchers.of(show.customerOf(accountId));
+  if (voucher === undefined) return noDiscount;
+  const { discountPpm, seatsMax, allocation } = voucher;
+  const isForAllocation = allocation !== 0 && version >= ALLOCATION_DISCOUNTS;
+  const discountedSeats = isForAllocation ? seatsOfAllocation(parts, show, accountId, places, voucher) : [];
+  const discountedCount = isForAllocation
+    ? discountedSeats.length
+    : Math.max(0, Math.min(places.count, seatsMax - show.seatCountOf(accountId)));
+  return discountPpm * discountedCount > 0 ? { discountPpm, discountedCount, discountedSeats } : noDiscount;
+}
+
+/**
+ * Calculates the discount of a hold that gets other places, or undefined if its terms stay: a subscription keeps its
+ * discount.
+ */
+export function changedDiscount(
+  parts: DiscountParts,
+  slot: number,
+  places: HeldPlaces,
+  version: number,
+): Discount | undefined {
+  const { holds } = parts;
+  const show = holds.showAt(slot);
+  const { subscriptionId, discountPpm } = holds.noteOf(slot);
+  if (show.vouchers.codeOf.size === 0 || subscriptionId !== 0) return undefined;
+  const discount = discountOf(parts, show, holds.accountId[slot], places, version);
+  return discount.discountPpm > 0 || discountPpm > 0 ? discount : undefined;
 }
 
 /**
  * Finds the seats of a hold that a voucher for an allocation discounts: those of the allocation, in ascending
  * order, as many as the voucher leaves to the customer.
  */
-export function seatsOfAllocation(
-  { holds, tickets }: AllocationParts,
-  slot: number,
+function seatsOfAllocation(
+  { holds, tickets }: DiscountParts,
+  show: Show,
+  accountId: number,
+  places: HeldPlaces,
   voucher: Voucher,
 ): number[] {
-  const show = holds.showAt(slot);
-  const customerId = show.customerOf(holds.accountId[slot]);
+  const own = new Set(
+    places.area === noSection ? Array.from({ length: places.count }, (_, nth) => places.seats[nth]) : [],
+  );
+  const customerId = show.customerOf(accountId);
   const seats: number[] = [];
   let otherCount = 0;
   for (const [seat, allocation] of show.allocations) {
+    if (allocation !== voucher.allocation) continue;
     const owner = show.owner[seat];
-    if (allocation !== voucher.allocation || owner === 0) continue;
-    const isHeld = show.state[seat] === SeatState.Held;
-    if (isHeld && owner === holds.id[slot]) seats.push(seat);
-    else {
-      const accountId = isHeld ? holds.accountId[holds.find(owner)] : tickets.accountOf(owner);
-      if (show.customerOf(accountId) === customerId) otherCount++;
+    if (own.has(seat)) seats.push(seat);
+    else if (owner !== 0) {
+      const isHeld = show.state[seat] === SeatState.Held;
+      const otherId = isHeld ? holds.accountId[holds.find(owner)] : tickets.accountOf(owner);
+      if (show.customerOf(otherId) === customerId) otherCount++;
     }
   }
   return seats.sort((a, b) => a - b).slice(0, Math.max(0, voucher.seatsMax - otherCount));

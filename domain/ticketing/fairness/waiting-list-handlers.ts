@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import { noSlot, type HoldTable } from "../holds/hold-table.ts";
+import type { HoldTable } from "../holds/hold-table.ts";
 import type { Show } from "../halls/show.ts";
 import { countAccessible } from "../seating/accessible-seats.ts";
 import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
@@ -99,8 +99,10 @@ export class WaitingListHandlers {
           new encoders.OffersGoOn().schedule(context, context.now + stepUs, show.terms.id);
           return holds;
         }
-        if (holdLifecycle.holdForParty(show, party, context) === noSlot) unmet.add(party);
-        else holds.set(party.accountId, this.offer(show, party, context));
+        // A party that an extension rejects keeps its place, and the next one gets the seats.
+        const code = holdLifecycle.holdForParty(show, party, context);
+        if (code === 0) holds.set(party.accountId, this.offer(show, party, context));
+        else if (code === RejectionCode.SoldOut) unmet.add(party);
       }
     }
     return holds;

@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { noSection, type OfficeChange } from "../office/office-change.ts";
-import { reassignPriceTypes } from "../prices/price-types.ts";
-import { categoryOf, holdAmount } from "../prices/seat-price.ts";
+import { priceTypesAt, reassignPriceTypes } from "../prices/price-types.ts";
+import { categoryOf } from "../prices/seat-price.ts";
 import { wheelchairsAmong } from "../seating/kept-seats.ts";
 import { isWithin, mergeAscending, sortAscending } from "./seat-lists.ts";
 import { noSeat } from "../halls/show.ts";
@@ -11,12 +11,20 @@ import { PATIENCE } from "../ticketing-versions.ts";
 import type { HoldTable } from "./hold-table.ts";
 import type { HoldLifecycle } from "./hold-lifecycle.ts";
 import type { HoldChecks } from "./hold-checks.ts";
+import type { OfficeHooks } from "../extensions/office-hooks.ts";
+import type { HoldChange, HoldReview } from "../extensions/hold-review.ts";
+import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
+import { changedDiscount } from "../fairness/voucher-seats.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
 
 interface Parts {
   readonly holds: HoldTable;
+  readonly tickets: TicketTable;
   readonly change: OfficeChange;
   readonly checks: HoldChecks;
   readonly holdLifecycle: HoldLifecycle;
+  readonly hooks: OfficeHooks;
+  readonly review: HoldReview;
 }
 
 /** Changes the seats, places and guests of pending holds. Methods answer as those of `HoldLifecycle` do. */
@@ -28,7 +36,7 @@ export class HoldChanges {
   /** Exchanges the seats of a hold for others. The hold keeps its seats if the others are not available. */
   exchangeSeats(holdId: number, seats: Int32Array, count: number, context: Context): number {
     const { oldSeats } = this;
-    const { holdLifecycle, holds, checks, change } = this.parts;
+    const { holdLifecycle, holds, checks, change, review } = this.parts;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -50,10 +58,11 @@ export class HoldChanges {
         context,
       ) ||
       checks.patience(show, holds.accountId[slot], seats, count, context);
-    if (refused !== 0) {
+    const extras = refused !== 0 ? undefined : this.reviewPlaces(slot, seats, count, oldCount, context);
+    if (extras === undefined) {
       show.holdSeats(oldSeats, oldCount, holdId);
       holdLifecycle.countSeats(show, slot, oldCount);
-      return refused;
+      return change.refusedCode;
     }
     show.holdSeats(seats, count, holdId);
     const isOther = holdLifecycle.noteUnpaid(show, slot, oldSeats, oldCount, context);
@@ -63,7 +72,7 @@ export class HoldChanges {
     reassignPriceTypes(show, holds, slot, oldSeats.subarray(0, oldCount));
     holdLifecycle.discount(show, slot, context);
     holdLifecycle.countSeats(show, slot, count);
-    holds.amount[slot] = holdAmount(show, holds, slot);
+    review.apply(slot, extras, context);
     change.area = noSection;
     change.count = mergeAscending(oldSeats, oldCount, seats, count, change.seats);
     return 0;
@@ -83,7 +92,7 @@ export class HoldChanges {
 
   /** Changes the number of places in the same general-admission area. */
   exchangePlaces(holdId: number, count: number, context: Context): number {
-    const { holds, checks, change, holdLifecycle } = this.parts;
+    const { holds, checks, change, holdLifecycle, review } = this.parts;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -94,13 +103,18 @@ export class HoldChanges {
     const refused = more > 0 ? checks.customer(show, holds.accountId[slot], more, context) : 0;
     if (refused !== 0) return refused;
     if (more > show.sectionFree[area]) return change.refuse(RejectionCode.SoldOut, show.sectionFree[area]);
+    holdLifecycle.countSeats(show, slot, -holds.count[slot]);
+    const extras = this.reviewPlaces(slot, this.oldSeats, count, 0, context);
+    if (extras === undefined) {
+      holdLifecycle.countSeats(show, slot, holds.count[slot]);
+      return change.refusedCode;
+    }
     show.sectionFree[area] -= more;
     show.generalAdmissionHeld[area] += more;
-    holdLifecycle.countSeats(show, slot, -holds.count[slot]);
     holds.count[slot] = count;
     holdLifecycle.discount(show, slot, context);
     holdLifecycle.countSeats(show, slot, count);
-    holds.amount[slot] = holdAmount(show, holds, slot);
+    review.apply(slot, extras, context);
     change.area = area;
     change.count = 0;
     return 0;
@@ -122,10 +136,55 @@ export class HoldChanges {
       if (!isPriced) return change.refuse(RejectionCode.UnknownPriceType, priceType);
       if (seat !== noSeat) seat = show.seatAfter(seat);
     }
-    holds.changeNote(slot, { priceTypes });
-    holds.amount[slot] = holdAmount(show, holds, slot);
+    return this.changeTerms(slot, { priceTypes }, context);
+  }
+
+  /** Replaces the answers of a hold. */
+  setCustomFields(holdId: number, given: string, context: Context): number {
+    const { checks, change, hooks } = this.parts;
+    const code = checks.changeable(holdId, context);
+    if (code !== 0) return code;
+    const customFields = hooks.admit(given);
+    return customFields === undefined
+      ? change.refusedCode
+      : this.changeTerms(change.slot, { customFields }, context);
+  }
+
+  /** Sets the price of a hold that keeps its places. */
+  private changeTerms(
+    slot: number,
+    terms: Pick<HoldChange, "priceTypes" | "customFields">,
+    context: Context,
+  ): number {
+    const { holds, change, review } = this.parts;
+    const extras = review.isNeededFor(slot) ? review.ofChange(slot, terms, context) : noExtras;
+    if (extras === undefined) return change.refusedCode;
+    if (terms.priceTypes !== undefined) holds.changeNote(slot, { priceTypes: terms.priceTypes });
+    review.apply(slot, extras, context);
     change.area = noSection;
     change.count = 0;
     return 0;
+  }
+
+  /**
+   * Shows extensions a hold with other places, while it does not count for the customer.
+   * @param oldCount number of its former seats in `oldSeats`; 0 in a general-admission area
+   */
+  private reviewPlaces(
+    slot: number,
+    seats: Int32Array,
+    count: number,
+    oldCount: number,
+    context: Context,
+  ): HoldExtras | undefined {
+    const { holds, review } = this.parts;
+    if (!review.isNeededFor(slot)) return noExtras;
+    const places = { area: holds.area[slot], seats: seats.subarray(0, count), count };
+    const priceTypes =
+      places.area === noSection
+        ? priceTypesAt(holds.showAt(slot), holds, slot, this.oldSeats.subarray(0, oldCount), places.seats)
+        : holds.noteOf(slot).priceTypes;
+    const discount = changedDiscount(this.parts, slot, places, context.version);
+    return review.ofChange(slot, { ...places, priceTypes, ...discount }, context);
   }
 }

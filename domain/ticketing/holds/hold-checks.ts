@@ -20,6 +20,7 @@ import type { Accounts } from "../../accounts/accounts.ts";
 import type { PaymentBook } from "../payments/payment-book.ts";
 import type { Proofs } from "../fairness/proofs.ts";
 import type { OfficeChange } from "../office/office-change.ts";
+import type { OfficeHooks } from "../extensions/office-hooks.ts";
 
 interface Parts {
   readonly accounts: Accounts;
@@ -28,6 +29,7 @@ interface Parts {
   readonly payments: PaymentBook;
   readonly proofs: Proofs;
   readonly change: OfficeChange;
+  readonly hooks: OfficeHooks;
 }
 
 /**
@@ -202,8 +204,22 @@ export class HoldChecks {
     return change.refuse(RejectionCode.PaymentUnderWay, paymentId);
   }
 
+  /** Finds a pending hold that the caller may buy: it has all required custom fields. */
+  buyable(holdId: number, context: Context): number {
+    const { holds, payments, hooks, change } = this.parts;
+    const code = this.pending(holdId, context);
+    if (code !== 0 || !hooks.reviewsHolds) return code;
+    // Extensions have seen the hold of an exchange only as that exchange.
+    const payment = payments.open.get(payments.underWayFor(holdId) ?? 0);
+    if (payment !== undefined && payment.exchangedIds.length > 0) {
+      return change.refuse(RejectionCode.PaymentUnderWay, payment.paymentId);
+    }
+    const missing = hooks.fields.missingIn(holds.extrasOf(change.slot).customFields);
+    return missing === undefined ? 0 : change.refuse(missing.code);
+  }
+
   /** The window holds seats with the account that the show pays. In a small theatre its owner sits there. */
-  private notePayee({ terms }: Show, accountId: number, context: Context): void {
+  notePayee({ terms }: Show, accountId: number, context: Context): void {
     if (accountId !== terms.payeeAccountId || context.version < OWNERS_SELL) return;
     if (isOffice(context)) this.isForVenue = true;
   }

@@ -18,6 +18,7 @@ import type { OfficeEvents } from "../office/office-events.ts";
 import type { Till } from "../tickets/till.ts";
 import type { OutageWatch } from "./outage-watch.ts";
 import type { WaitingListHandlers } from "../fairness/waiting-list-handlers.ts";
+import type { OfficeHooks } from "../extensions/office-hooks.ts";
 
 interface Parts {
   readonly shows: ReadonlyMap<number, Show>;
@@ -31,6 +32,7 @@ interface Parts {
   readonly waitingListHandlers: WaitingListHandlers;
   readonly till: Till;
   readonly refunds: TicketRefunds;
+  readonly hooks: OfficeHooks;
 }
 
 /**
@@ -62,7 +64,17 @@ export class HoldHandlers {
     const chart = shows.get(showId)?.plan.chart;
     const count = this.readSeats(command, chart, context);
     if (count < 0) return;
-    const code = holdLifecycle.holdSeats(showId, accountId, picked, count, wheelchairs, context);
+    const customFields = this.admit(command.customFields, context);
+    if (customFields === undefined) return;
+    const code = holdLifecycle.holdSeats(
+      showId,
+      accountId,
+      picked,
+      count,
+      wheelchairs,
+      customFields,
+      context,
+    );
     this.answerHold(code, context);
     if (code !== 0) return;
     for (const { slot } of holdLifecycle.ownSeats.givers) events.hold(slot, context);
@@ -86,8 +98,17 @@ export class HoldHandlers {
     const asked = (attributesAllowed & SeatAttributes.Accessible) === 0 ? 0 : 1;
     const wheelchairs = command.hasWheelchairCount ? command.wheelchairCount : asked;
     const { showId, accountId } = command;
+    const customFields = this.admit(command.customFields, context);
+    if (customFields === undefined) return;
     this.answerHold(
-      this.parts.holdLifecycle.holdBestAvailable(showId, accountId, request, wheelchairs, context),
+      this.parts.holdLifecycle.holdBestAvailable(
+        showId,
+        accountId,
+        request,
+        wheelchairs,
+        customFields,
+        context,
+      ),
       context,
     );
   }
@@ -95,8 +116,10 @@ export class HoldHandlers {
   onHoldPlaces(command: Decoder<"HoldPlaces">, context: Context): void {
     const { showId, accountId, sectionNumber, seatCount } = command;
     const area = sectionNumber - 1;
+    const customFields = this.admit(command.customFields, context);
+    if (customFields === undefined) return;
     this.answerHold(
-      this.parts.holdLifecycle.holdPlaces(showId, accountId, area, seatCount, context),
+      this.parts.holdLifecycle.holdPlaces(showId, accountId, area, seatCount, customFields, context),
       context,
     );
   }
@@ -125,6 +148,10 @@ export class HoldHandlers {
     const { holdId, guests } = command.toObject();
     const priceTypes = guests.map(({ priceType }) => priceType);
     this.answerHold(this.parts.holdChanges.choosePriceTypes(holdId, priceTypes, context), context);
+  }
+
+  onSetCustomFields({ holdId, customFields }: Decoder<"SetCustomFields">, context: Context): void {
+    this.answerHold(this.parts.holdChanges.setCustomFields(holdId, customFields, context), context);
   }
 
   onExtendHold(command: Decoder<"ExtendHold">, context: Context): void {
@@ -226,6 +253,14 @@ export class HoldHandlers {
     }
     context.reject(code || RejectionCode.CountOutOfRange, code === 0 ? named.length : change.refusedValue);
     return -1;
+  }
+
+  /** Checks the answers of a new hold. @returns undefined if the command was rejected */
+  private admit(given: string, context: Context): string | undefined {
+    const { hooks, change } = this.parts;
+    const customFields = hooks.admit(given);
+    if (customFields === undefined) context.reject(change.refusedCode, change.refusedValue);
+    return customFields;
   }
 
   private answerHold(code: number, context: Context): void {

@@ -1,11 +1,11 @@
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import { BestAvailable, type SeatRequest } from "./best-available.ts";
-import { seatsOfAllocation } from "../fairness/voucher-seats.ts";
+import { changedDiscount } from "../fairness/voucher-seats.ts";
 import type { WaitingParty } from "../fairness/waiting-list.ts";
 import { noSlot, type HoldTable } from "./hold-table.ts";
 import { noSection, type OfficeChange } from "../office/office-change.ts";
-import { OwnSeats } from "./own-seats.ts";
+import { type Giver, OwnSeats } from "./own-seats.ts";
 import type { PaidPlaces, PaymentBook } from "../payments/payment-book.ts";
 import { holdAmount } from "../prices/seat-price.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
@@ -21,7 +21,6 @@ import {
   Together,
 } from "../ticketing-messages.ts";
 import {
-  ALLOCATION_DISCOUNTS,
   EXTENDED_IN_A_PAUSE,
   FOUND_SEATS,
   MOVED_SHOWS,
@@ -32,6 +31,11 @@ import { reserved, type HoldDeadlines } from "./hold-deadlines.ts";
 import type { TicketTable } from "../tickets/ticket-table.ts";
 import type { HoldChecks } from "./hold-checks.ts";
 import type { OutageWatch } from "./outage-watch.ts";
+import type { OfficeHooks } from "../extensions/office-hooks.ts";
+import type { HoldReview } from "../extensions/hold-review.ts";
+import type { HoldExtras } from "../extensions/extension-records.ts";
+import type { HoldReason } from "../extensions/theatre-hooks.ts";
+import { priceTypesAt } from "../prices/price-types.ts";
 
 interface Parts {
   readonly shows: ReadonlyMap<number, Show>;
@@ -42,6 +46,8 @@ interface Parts {
   readonly checks: HoldChecks;
   readonly deadlines: HoldDeadlines;
   readonly outageWatch: OutageWatch;
+  readonly hooks: OfficeHooks;
+  readonly review: HoldReview;
 }
 
 /**
@@ -71,6 +77,7 @@ export class HoldLifecycle {
     seats: Int32Array,
     count: number,
     wheelchairs: number,
+    customFields: string,
     context: Context,
   ): number {
     const { ownSeats } = this;
@@ -84,19 +91,40 @@ export class HoldLifecycle {
       ownSeats.take(show, accountId, seats, count, context.version);
     }
     const refused =
+      this.checkSeats(show, accountId, seats, count, wheelchairs, context) ||
+      this.placeReviewed(
+        "hold",
+        show,
+        accountId,
+        noSection,
+        seats,
+        count,
+        customFields,
+        context,
+        ownSeats.givers,
+      );
+    if (refused !== 0) ownSeats.giveBack(show);
+    return refused;
+  }
+
+  /** Checks that the account may hold the seats, which are in ascending order. `checks.owner` has accepted the caller. */
+  checkSeats(
+    show: Show,
+    accountId: number,
+    seats: Int32Array,
+    count: number,
+    wheelchairs: number,
+    context: Context,
+  ): number {
+    const { checks } = this.parts;
+    return (
       checks.customer(show, accountId, count, context) ||
       checks.admission(show, accountId, context) ||
       checks.seats(show, seats, count, noSlot, context) ||
       checks.neighbours(show, seats, count, wheelchairs, context) ||
       checks.patience(show, accountId, seats, count, context) ||
-      checks.room(accountId, context);
-    if (refused !== 0) {
-      ownSeats.giveBack(show);
-      return refused;
-    }
-    this.placeSeats(show, accountId, seats, count, context);
-    if (ownSeats.givers.length > 0) this.settleOwnSeats(show, context);
-    return 0;
+      checks.room(accountId, context)
+    );
   }
 
   holdBestAvailable(
@@ -104,6 +132,7 @@ export class HoldLifecycle {
     accountId: number,
     request: SeatRequest,
     wheelchairs: number,
+    customFields: string,
     context: Context,
   ): number {
     const { checks, change, shows } = this.parts;
@@ -121,10 +150,19 @@ export class HoldLifecycle {
     }
     const free = section < 0 ? show.freeCount : show.sectionFree[section];
     if (free < count) return change.refuse(RejectionCode.SoldOut, free);
-    if (context.version >= FOUND_SEATS) return this.holdFound(show, accountId, request, wheelchairs, context);
+    if (context.version >= FOUND_SEATS)
+      return this.holdFound(show, accountId, request, wheelchairs, customFields, context);
     if (!this.bestAvailable.find(show, request)) return change.refuse(RejectionCode.NotTogether, free);
-    this.placeSeats(show, accountId, this.bestAvailable.seats, count, context);
-    return 0;
+    return this.placeReviewed(
+      "hold",
+      show,
+      accountId,
+      noSection,
+      this.bestAvailable.seats,
+      count,
+      customFields,
+      context,
+    );
   }
 
   private holdFound(
@@ -132,6 +170,7 @@ export class HoldLifecycle {
     accountId: number,
     request: SeatRequest,
     wheelchairs: number,
+    customFields: string,
     context: Context,
   ): number {
     const { change, checks } = this.parts;
@@ -139,8 +178,16 @@ export class HoldLifecycle {
     if (finder.find(show, request, wheelchairs)) {
       const code = checks.patience(show, accountId, finder.seats, request.count, context);
       if (code !== 0) return code;
-      this.placeSeats(show, accountId, finder.seats, request.count, context);
-      return 0;
+      return this.placeReviewed(
+        "hold",
+        show,
+        accountId,
+        noSection,
+        finder.seats,
+        request.count,
+        customFields,
+        context,
+      );
     }
     const accessible = wheelchairs > 0 ? finder.countAccessible(show, request) : 0;
     if (accessible < wheelchairs) return change.refuse(RejectionCode.SoldOut, accessible);
@@ -149,21 +196,84 @@ export class HoldLifecycle {
   }
 
   /** @param area index of a general-admission area */
-  holdPlaces(showId: number, accountId: number, area: number, count: number, context: Context): number {
+  holdPlaces(
+    showId: number,
+    accountId: number,
+    area: number,
+    count: number,
+    customFields: string,
+    context: Context,
+  ): number {
     const { checks, change, shows } = this.parts;
     const show = shows.get(showId);
     if (show === undefined) return change.refuse(RejectionCode.UnknownShow, showId);
-    const code =
+    return (
       checks.owner(accountId, context) ||
+      this.checkPlaces(show, accountId, area, count, context) ||
+      this.placeReviewed("hold", show, accountId, area, inNoRow, count, customFields, context)
+    );
+  }
+
+  /** Checks that the account may hold places of a general-admission area. `checks.owner` has accepted the caller. */
+  checkPlaces(show: Show, accountId: number, area: number, count: number, context: Context): number {
+    const { checks, change } = this.parts;
+    const code =
       checks.customer(show, accountId, count, context) ||
       checks.admission(show, accountId, context) ||
       checks.room(accountId, context);
     if (code !== 0) return code;
     if (!(show.plan.sectionCapacity[area] > 0)) return change.refuse(RejectionCode.UnknownSection, area + 1);
     const free = show.sectionFree[area];
-    if (free < count) return change.refuse(RejectionCode.SoldOut, Math.max(0, free));
-    this.placeGeneralAdmission(show, accountId, area, count, context);
+    return free < count ? change.refuse(RejectionCode.SoldOut, Math.max(0, free)) : 0;
+  }
+
+  /**
+   * Places a hold that has passed the office's checks, if the extensions consent to it.
+   * @param givers other holds that give up seats to it, and so get new prices too
+   */
+  private placeReviewed(
+    reason: HoldReason,
+    show: Show,
+    accountId: number,
+    area: number,
+    seats: Int32Array,
+    count: number,
+    customFields: string,
+    context: Context,
+    givers: readonly Giver[] = noGivers,
+  ): number {
+    const { hooks, review, change, holds } = this.parts;
+    if (!hooks.reviewsHolds && givers.length === 0) {
+      this.placeAny(show, accountId, area, seats, count, context);
+      return 0;
+    }
+    const reviewed = new Map<number, HoldExtras>();
+    for (const { slot, seats: before } of givers) {
+      if (holds.count[slot] === 0 || !review.isNeededFor(slot)) continue;
+      const priceTypes = priceTypesAt(show, holds, slot, before, holds.placesOf(slot).seats);
+      const ofGiver = review.ofChange(slot, { priceTypes, previousCount: before.length }, context);
+      if (ofGiver === undefined) return change.refusedCode;
+      reviewed.set(slot, ofGiver);
+    }
+    const extras = review.ofNew({ reason, show, accountId, area, seats, count, customFields }, context);
+    if (extras === undefined) return change.refusedCode;
+    this.placeAny(show, accountId, area, seats, count, context);
+    if (givers.length > 0) this.settleOwnSeats(show, context);
+    for (const [slot, each] of reviewed.set(change.slot, extras)) review.apply(slot, each, context);
     return 0;
+  }
+
+  /** Places a hold without any check: of `seats[0..count)`, or in a general-admission area. */
+  placeAny(
+    show: Show,
+    accountId: number,
+    area: number,
+    seats: Int32Array,
+    count: number,
+    context: Context,
+  ): void {
+    if (area === noSection) this.placeSeats(show, accountId, seats, count, context);
+    else this.placeGeneralAdmission(show, accountId, area, count, context);
   }
 
   private placeGeneralAdmission(
@@ -244,11 +354,11 @@ export class HoldLifecycle {
   }
 
   /**
-   * Holds the places of a late payment again, at its price. @returns the slot, or `noSlot` if they are not
-   * available
+   * Holds the places of a late payment again, at its price. The caller keeps or drops the changes of extensions.
+   * @returns the slot, or `noSlot` if the places are not available
    */
-  holdAgain(accountId: number, place: PaidPlaces, context: Context): number {
-    const { shows, holds, checks, change } = this.parts;
+  holdAgain(accountId: number, place: PaidPlaces, extras: HoldExtras, context: Context): number {
+    const { shows, holds, checks, change, review } = this.parts;
     const { area, placeCount: count, priceList, priceTypes } = place;
     const { discountPpm, discountedCount, discountedSeats } = place;
     const show = shows.get(place.showId);
@@ -266,39 +376,49 @@ export class HoldLifecycle {
     const seats = Int32Array.from(place.seats);
     const areFree = seats.every((seat) => show.state[seat] === SeatState.Free);
     if (!areFree || (area !== noSection && show.sectionFree[area] < count)) return noSlot;
+    if (!review.allowsAgain(show, accountId, place, extras, context)) return noSlot;
     checks.isForVenue = false;
-    if (area === noSection) this.placeSeats(show, accountId, seats, count, context);
-    else this.placeGeneralAdmission(show, accountId, area, count, context);
+    this.placeAny(show, accountId, area, seats, count, context);
     const { slot } = change;
     holds.priceList[slot] = priceList;
     holds.changeNote(slot, { priceTypes, discountPpm, discountedCount, discountedSeats });
+    holds.setExtras(slot, extras);
     holds.amount[slot] = holdAmount(show, holds, slot);
     return slot;
   }
 
   /**
-   * Holds seats or places for a party of the waiting list. @returns the slot, or `noSlot` if too few are free
+   * Holds seats or places for a party of the waiting list.
+   * @returns 0, `SoldOut` if too few are free, or the rejection of an extension
    */
   holdForParty(
     show: Show,
     { accountId, seatCount: count, category, wheelchairCount }: WaitingParty,
     context: Context,
   ): number {
-    const { checks, change } = this.parts;
+    const { checks, hooks } = this.parts;
     checks.isForVenue = false;
     const request = { count, section: noSection, category, attributesAllowed: 0, together: Together.Section };
-    if (show.freeCount >= count && this.finder.find(show, request, wheelchairCount)) {
-      this.placeSeats(show, accountId, this.finder.seats, count, context);
-      return change.slot;
-    }
-    if (wheelchairCount > 0) return noSlot;
-    const area = show.plan.chart.sections.findIndex((section, at) => {
-      const suits = category === 0 || section.category === category;
-      return section.capacity > 0 && suits && show.sectionFree[at] >= count;
-    });
-    if (area < 0) return noSlot;
-    this.placeGeneralAdmission(show, accountId, area, count, context);
-    return change.slot;
+    const hasSeats = show.freeCount >= count && this.finder.find(show, request, wheelchairCount);
+    if (!hasSeats && wheelchairCount > 0) return RejectionCode.SoldOut;
+    const area = hasSeats
+      ? noSection
+      : show.plan.chart.sections.findIndex((section, at) => {
+          const suits = category === 0 || section.category === category;
+          return section.capacity > 0 && suits && show.sectionFree[at] >= count;
+        });
+    if (!hasSeats && area < 0) return RejectionCode.SoldOut;
+    const defaults = hooks.admit("") ?? "";
+    return this.placeReviewed(
+      "waitingList",
+      show,
+      accountId,
+      area,
+      this.finder.seats,
+      count,
+      defaults,
+      context,
+    );
   }
 
   /**
@@ -315,8 +435,7 @@ export class HoldLifecycle {
   ): number {
     const { checks, change } = this.parts;
     checks.isForVenue = true;
-    if (area === noSection) this.placeSeats(show, accountId, seats, seats.length, context);
-    else this.placeGeneralAdmission(show, accountId, area, count, context);
+    this.placeAny(show, accountId, area, seats, area === noSection ? seats.length : count, context);
     return change.slot;
   }
 
@@ -389,22 +508,10 @@ export class HoldLifecycle {
    */
   discount(show: Show, slot: number, { version }: Context): void {
     const { holds } = this.parts;
-    const { subscriptionId, discountPpm: before } = holds.noteOf(slot);
-    if (show.vouchers.codeOf.size === 0 || subscriptionId !== 0) return;
-    const accountId = holds.accountId[slot];
-    const voucher = show.vouchers.of(show.customerOf(accountId));
-    show.vouchers.onHeld(show.customerOf(accountId), holds.byOffice[slot] === 1);
-    const { discountPpm, seatsMax, allocation } = voucher ?? noVoucher;
-    const isForAllocation = allocation !== 0 && version >= ALLOCATION_DISCOUNTS;
-    const discountedSeats = isForAllocation ? seatsOfAllocation(this.parts, slot, voucher!) : noSeats;
-    const discountedCount = isForAllocation
-      ? discountedSeats.length
-      : Math.max(0, Math.min(holds.count[slot], seatsMax - show.seatCountOf(accountId)));
-    if (discountPpm * discountedCount > 0) {
-      holds.changeNote(slot, { discountPpm, discountedCount, discountedSeats });
-    } else if (before > 0) {
-      holds.changeNote(slot, { discountPpm: 0, discountedCount: 0, discountedSeats: noSeats });
-    }
+    if (show.vouchers.codeOf.size === 0 || holds.noteOf(slot).subscriptionId !== 0) return;
+    show.vouchers.onHeld(show.customerOf(holds.accountId[slot]), holds.byOffice[slot] === 1);
+    const discount = changedDiscount(this.parts, slot, holds.placesOf(slot), version);
+    if (discount !== undefined) holds.changeNote(slot, discount);
   }
 
   /** Counts the seats of a hold against the customer's limit, unless the office has placed the hold. */
@@ -492,7 +599,8 @@ export class HoldLifecycle {
 }
 
 const noSeats: readonly number[] = [];
-const noVoucher = { discountPpm: 0, seatsMax: 0, allocation: 0 };
+const noGivers: readonly Giver[] = [];
+const inNoRow = new Int32Array(0);
 
 function houseSeatsAmong(show: Show, seats: Int32Array, count: number): number[] {
   return [...seats.subarray(0, count)].filter((seat) => show.state[seat] === SeatState.House);

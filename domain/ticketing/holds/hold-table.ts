@@ -12,6 +12,8 @@ import { isWithinShare } from "../../contract/values/shares.ts";
 import { noSeat, type Show } from "../halls/show.ts";
 import { HoldStatus } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS, WIDER_STATE } from "../ticketing-versions.ts";
+import { type HoldExtras, isEmpty, noExtras } from "../extensions/extension-records.ts";
+import type { HeldPlaces } from "../extensions/hook-subjects.ts";
 
 /** Marks a missing slot: the hold is unknown, or was forgotten after its end. */
 export const noSlot = -1;
@@ -100,6 +102,9 @@ export class HoldTable extends tableOf(allFields) {
   /** Notes of pending holds, by hold id; most holds have none. */
   readonly notes: Map<number, HoldNote> = new Map();
 
+  /** Prices and answers from extensions, by the id of a pending hold. */
+  readonly extras: Map<number, HoldExtras> = new Map();
+
   /** @param capacity a power of two */
   constructor(
     readonly capacity: number,
@@ -166,6 +171,7 @@ export class HoldTable extends tableOf(allFields) {
     this.firstSeat[slot] = noSeat;
     this.pendingCount--;
     if (this.notes.size > 0) this.notes.delete(this.id[slot]);
+    if (this.extras.size > 0) this.extras.delete(this.id[slot]);
   }
 
   noteOf(slot: number): HoldNote {
@@ -174,6 +180,22 @@ export class HoldTable extends tableOf(allFields) {
 
   changeNote(slot: number, changes: Partial<HoldNote>): void {
     this.notes.set(this.id[slot], { ...this.noteOf(slot), ...changes });
+  }
+
+  extrasOf(slot: number): HoldExtras {
+    return (this.extras.size === 0 ? undefined : this.extras.get(this.id[slot])) ?? noExtras;
+  }
+
+  setExtras(slot: number, extras: HoldExtras): void {
+    if (isEmpty(extras)) this.extras.delete(this.id[slot]);
+    else this.extras.set(this.id[slot], extras);
+  }
+
+  /** Lists the places of a pending hold. Cold path. */
+  placesOf(slot: number): HeldPlaces & { readonly seats: Int32Array } {
+    const seats = new Int32Array(this.count[slot]);
+    const seatCount = this.showAt(slot).listSeats(this.firstSeat[slot], seats);
+    return { area: this.area[slot], seats: seats.subarray(0, seatCount), count: this.count[slot] };
   }
 
   /** Takes the slot of a hold from a snapshot. The caller fills in the columns. */

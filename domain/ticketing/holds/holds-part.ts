@@ -28,6 +28,7 @@ import {
   seatNames,
   runs,
   wheelchairCount,
+  holdAnswers,
 } from "../messages/ticketing-fields.ts";
 import { seatsPerHoldMax, seatsPerSectionMax } from "../ticketing-limits.ts";
 import { buyers } from "../ticketing-roles.ts";
@@ -59,6 +60,7 @@ export const holdsPart = {
         wheelchairCount,
         seats: group(seatsPerHoldMax, "the chosen seats, in any order", { seat }),
         seatNames,
+        customFields: holdAnswers,
       },
     },
     HoldBestAvailable: {
@@ -78,6 +80,7 @@ export const holdsPart = {
         ),
         together: whenAbsent("section", enumOf("Together", "how far apart the seats may be")),
         wheelchairCount,
+        customFields: holdAnswers,
       },
     },
     HoldPlaces: {
@@ -85,7 +88,7 @@ export const holdsPart = {
       doc: "Holds places in a general-admission area, all or none.",
       roles: buyers,
       reply: "HoldPlaced",
-      fields: { showId, accountId, sectionNumber, seatCount: u16("places") },
+      fields: { showId, accountId, sectionNumber, seatCount: u16("places"), customFields: holdAnswers },
     },
     ExtendHold: {
       id: 10,

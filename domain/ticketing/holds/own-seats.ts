@@ -7,7 +7,7 @@ import { SeatState } from "../ticketing-messages.ts";
 import { PAYMENTS_FIRST } from "../ticketing-versions.ts";
 import type { PaymentBook } from "../payments/payment-book.ts";
 
-interface Giver {
+export interface Giver {
   readonly slot: number;
   readonly seats: Int32Array;
 }

@@ -14,7 +14,8 @@ import {
   utf8,
 } from "../../contract/fields.ts";
 import type { FixedText } from "../../contract/contract.ts";
-import { ALL_ALPHABETS } from "../ticketing-versions.ts";
+import { ALL_ALPHABETS, CUSTOM_FIELDS } from "../ticketing-versions.ts";
+import { customFields } from "../../contract/extensions/custom-field-messages.ts";
 
 /** Builds a field for the name of a row or a seat on a ticket. */
 export const seatText = (doc: string): FixedText => unicodeSince(ALL_ALPHABETS, ascii(8, doc));
@@ -38,6 +39,10 @@ export const seatNames = since(
     4_000,
     "or their names: A 12, A 13 or A 12-15; with the section before it where several sections have one: Balcony A 12",
   ),
+);
+export const holdAnswers = customFields(
+  CUSTOM_FIELDS,
+  "answers to the questions of extensions; SetCustomFields may give them later",
 );
 /** Row and seat names, as tickets print them. */
 export const seatName = {

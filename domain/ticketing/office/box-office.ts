@@ -12,6 +12,7 @@ import { Proofs } from "../fairness/proofs.ts";
 import { Contacts } from "../customers/contacts.ts";
 import { EmailBook } from "../emails/email-book.ts";
 import { OfficeChange } from "./office-change.ts";
+import { ExtensionRecords } from "../extensions/extension-records.ts";
 
 /** State of shows, holds and tickets: the tables that snapshots store, without the handlers that work on them. */
 export class BoxOffice {
@@ -30,6 +31,7 @@ export class BoxOffice {
   readonly proofs: Proofs = new Proofs();
   readonly contacts: Contacts = new Contacts();
   readonly emails: EmailBook = new EmailBook();
+  readonly records: ExtensionRecords = new ExtensionRecords();
   /** Result of the last command, or the reason of its refusal. */
   readonly change: OfficeChange = new OfficeChange();
 

@@ -9,6 +9,8 @@ import type { Charge } from "../payments/ticket-charges.ts";
 import { GUEST_NAMES, NAMED_SEATS, PAYMENT_EVENTS, REFUND_METHODS } from "../ticketing-versions.ts";
 import type { HoldTable } from "../holds/hold-table.ts";
 import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { ExtensionRecords } from "../extensions/extension-records.ts";
+import type { OfficeHooks } from "../extensions/office-hooks.ts";
 
 /** Calculates `showSectionId`, as the contract defines it. */
 export function showSectionIdOf(showId: number, section: number): number {
@@ -20,6 +22,8 @@ export interface EventParts {
   readonly tickets: TicketTable;
   readonly change: OfficeChange;
   readonly receipts: ReceiptBook;
+  readonly records: ExtensionRecords;
+  readonly hooks: OfficeHooks;
 }
 
 /** Publishes the changes of a command from `change`. Hot path. */
@@ -32,6 +36,7 @@ export class OfficeEvents {
   private readonly refundDue = new encoders.RefundDue();
   private readonly ticketsRefunded = new encoders.TicketsRefunded();
   private readonly ticketPlaces = new encoders.TicketPlaces();
+  private readonly fieldsChanged = new encoders.PurchaseFieldsChanged();
   private readonly guestNamed = new encoders.GuestNamed();
 
   constructor(protected readonly parts: EventParts) {}
@@ -87,9 +92,9 @@ export class OfficeEvents {
     if (context.version >= GUEST_NAMES) this.guestNamed.publish(context).set({ accountId, holdId, name });
   }
 
-  /** Publishes the purchase of a hold. */
+  /** Publishes the purchase of a hold, and reports it to extensions. */
   purchase(context: Context): void {
-    const { holds, change, receipts } = this.parts;
+    const { holds, change, receipts, records, hooks } = this.parts;
     const { slot } = change;
     this.seats(context);
     this.hold(slot, context);
@@ -103,10 +108,26 @@ export class OfficeEvents {
     this.payment(holds.accountId[slot], false, context);
     receipts.purchase(context);
     this.places(holds.firstTicketId[slot], holds.count[slot], context);
+    const purchase = records.purchases.size === 0 ? undefined : records.purchases.get(holds.id[slot]);
+    if (purchase !== undefined)
+      this.fieldsChanged.publish(context).set({ holdId: holds.id[slot], ...purchase });
+    hooks.purchased(change.show, holds.firstTicketId[slot], holds.count[slot], change.paidAmount, context);
   }
 
-  /** Publishes the refund of tickets of one account, with one event for each run of consecutive ids. */
+  /** Publishes the refund of tickets of one account, and reports it to extensions. */
   refund(context: Context): void {
+    const { change, hooks } = this.parts;
+    this.publishRefund(context);
+    hooks.refunded(
+      change.show,
+      change.refunded.map(({ ticketId }) => ticketId),
+      change.paidAmount,
+      context,
+    );
+  }
+
+  /** Publishes one event for each run of consecutive ids, and those of the money. */
+  private publishRefund(context: Context): void {
     const { tickets, change, receipts } = this.parts;
     const { refunded: all, show } = change;
     const accountId = tickets.accountOf(all[0].ticketId);

@@ -33,6 +33,10 @@ import { TicketingQueries } from "../ticketing-queries.ts";
 import { TicketRefunds } from "../tickets/ticket-refunds.ts";
 import { Till } from "../tickets/till.ts";
 import type { BoxOffice } from "./box-office.ts";
+import type { Extensions } from "../../contract/extensions/extensions.ts";
+import { CustomFieldHandlers } from "../extensions/custom-field-handlers.ts";
+import { HoldReview } from "../extensions/hold-review.ts";
+import { OfficeHooks } from "../extensions/office-hooks.ts";
 
 /** The objects that handle the messages of the ticket office. */
 export interface OfficeHandlers {
@@ -56,15 +60,26 @@ export interface OfficeHandlers {
   readonly emailHandlers: EmailHandlers;
   readonly invoiceHandlers: InvoiceHandlers;
   readonly owedMoneyHandlers: OwedMoneyHandlers;
+  readonly customFieldHandlers: CustomFieldHandlers;
   readonly queries: TicketingQueries;
   readonly outageWatch: OutageWatch;
 }
 
 /** Makes the handlers, and gives each the parts that it uses. Each uses only the state and those above it. */
-export function createHandlers(office: BoxOffice): OfficeHandlers {
+export function createHandlers(office: BoxOffice, extensions: Extensions): OfficeHandlers {
   const { accounts, catalogue, limits, shows, holds, tickets, payments, guests } = office;
-  const { offers, ticketCosts, charges, series, proofs, contacts, emails, change } = office;
+  const { offers, ticketCosts, charges, series, proofs, contacts, emails, records, change } = office;
   const permissions = new Permissions(accounts, shows);
+  const hooks = new OfficeHooks({ extensions, tickets, records, change });
+  const customFieldHandlers = new CustomFieldHandlers({
+    shows,
+    holds,
+    tickets,
+    payments,
+    records,
+    permissions,
+    hooks,
+  });
   const receipts = new ReceiptBook({ holds, tickets, payments, change });
   const emailHandlers = new EmailHandlers({
     catalogue,
@@ -75,8 +90,9 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
     emails,
     permissions,
   });
-  const events = new EmailingEvents({ holds, tickets, change, receipts, emailHandlers });
-  const checks = new HoldChecks({ accounts, shows, holds, payments, proofs, change });
+  const events = new EmailingEvents({ holds, tickets, change, receipts, emailHandlers, records, hooks });
+  const checks = new HoldChecks({ accounts, shows, holds, payments, proofs, change, hooks });
+  const review = new HoldReview({ holds, tickets, checks, hooks });
   const deadlines = new HoldDeadlines({ holds, payments });
   const outageWatch = new OutageWatch({ limits, holds, deadlines });
   const holdLifecycle = new HoldLifecycle({
@@ -88,8 +104,10 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
     checks,
     deadlines,
     outageWatch,
+    hooks,
+    review,
   });
-  const holdChanges = new HoldChanges({ holds, change, checks, holdLifecycle });
+  const holdChanges = new HoldChanges({ holds, change, checks, holdLifecycle, tickets, hooks, review });
   const waitingListHandlers = new WaitingListHandlers({
     accounts,
     shows,
@@ -103,7 +121,7 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
     holdLifecycle,
   });
   const queueHandlers = new QueueHandlers({ shows, change, permissions, checks });
-  const till = new Till({ accounts, limits, holds, tickets, change, checks });
+  const till = new Till({ accounts, limits, holds, tickets, change, checks, records });
   const settlement = new Settlement({ accounts, shows, tickets, permissions, events });
   const money = new TicketMoney({ accounts, payments, change, settlement });
   const refunds = new TicketRefunds({
@@ -117,6 +135,7 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
     change,
     permissions,
     money,
+    hooks,
   });
   const showRefunds = new ShowRefunds({ tickets, charges, events, settlement, refunds });
   const showArchive = new ShowArchive({
@@ -132,8 +151,9 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
     series,
     events,
     settlement,
+    customFieldHandlers,
   });
-  const paymentRequests = new PaymentRequests({ holds, payments, change, checks });
+  const paymentRequests = new PaymentRequests({ holds, payments, change, checks, records });
   const invoiceHandlers = new InvoiceHandlers({
     holds,
     payments,
@@ -159,6 +179,8 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
     money,
     refunds,
     paymentRequests,
+    records,
+    hooks,
   });
   const ticketExchange = new TicketExchange({
     accounts,
@@ -179,6 +201,8 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
     waitingListHandlers,
     money,
     paymentRequests,
+    records,
+    hooks,
   });
   const paymentHandlers = new PaymentHandlers({
     holds,
@@ -195,9 +219,12 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
     paymentRequests,
     afterSaleHandlers,
     ticketExchange,
+    records,
+    hooks,
   });
   return {
     showArchive,
+    customFieldHandlers,
     afterSaleHandlers,
     ticketExchange,
     queueHandlers,
@@ -234,6 +261,7 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
       waitingListHandlers,
       till,
       refunds,
+      hooks,
     }),
     doorHandlers: new DoorHandlers({ shows, tickets, guests, contacts, permissions }),
     voucherHandlers: new VoucherHandlers({ shows, change, permissions, checks }),
@@ -246,10 +274,21 @@ export function createHandlers(office: BoxOffice): OfficeHandlers {
       change,
       events,
       holdLifecycle,
+      checks,
+      hooks,
+      review,
     }),
     showReport: new ShowReport({ shows, tickets, charges, permissions }),
     takingsReport: new TakingsReport({ shows, tickets, charges, permissions }),
-    contactHandlers: new ContactHandlers({ tickets, guests, contacts, emails, permissions, events }),
+    contactHandlers: new ContactHandlers({
+      tickets,
+      guests,
+      contacts,
+      emails,
+      permissions,
+      events,
+      customFieldHandlers,
+    }),
     owedMoneyHandlers: new OwedMoneyHandlers({
       accounts,
       shows,

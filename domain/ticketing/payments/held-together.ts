@@ -26,7 +26,7 @@ export function checkHolds(
   if (repeated !== undefined) return change.refuse(RejectionCode.UnknownHold, repeated);
   const subscriptions: number[] = [];
   for (const holdId of holdIds) {
-    const code = checks.pending(holdId, context);
+    const code = checks.buyable(holdId, context);
     if (code !== 0) return code;
     subscriptions.push(holds.noteOf(change.slot).subscriptionId);
   }

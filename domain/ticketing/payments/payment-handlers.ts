@@ -25,6 +25,8 @@ import type { Till } from "../tickets/till.ts";
 import type { HoldChecks } from "../holds/hold-checks.ts";
 import type { AfterSaleHandlers } from "../after-sale/after-sale-handlers.ts";
 import type { OfficeChange } from "../office/office-change.ts";
+import { type ExtensionRecords, noExtras } from "../extensions/extension-records.ts";
+import type { OfficeHooks } from "../extensions/office-hooks.ts";
 
 const listMax = 500;
 /**
@@ -48,6 +50,8 @@ interface Parts {
   readonly paymentRequests: PaymentRequests;
   readonly afterSaleHandlers: AfterSaleHandlers;
   readonly ticketExchange: TicketExchange;
+  readonly records: ExtensionRecords;
+  readonly hooks: OfficeHooks;
 }
 
 /**
@@ -115,6 +119,7 @@ export class PaymentHandlers {
     let settled = payment;
     if (outcome === PaymentOutcome.Captured) {
       settled = this.capture(payment, reference, amount ?? payment.amount, context);
+      this.parts.records.payments.delete(paymentId);
     } else if (isOpen(payment) && outcome === PaymentOutcome.Failed) {
       settled = payments.change(payment, { status: PaymentStatus.Failed, reference });
       ticketExchange.giveUp(payment, context);
@@ -234,11 +239,11 @@ export class PaymentHandlers {
    * Holds all places of a payment. @returns the slots of the pending holds; undefined if a place is not
    * available
    */
-  private takePlaces({ accountId, places }: Payment, context: Context): number[] | undefined {
-    const { holds, holdLifecycle } = this.parts;
+  private takePlaces({ paymentId, accountId, places }: Payment, context: Context): number[] | undefined {
+    const { holds, holdLifecycle, records, hooks } = this.parts;
     const slots: number[] = [];
     const heldAgain: number[] = [];
-    for (const place of places) {
+    for (const [nth, place] of places.entries()) {
       const pending = holds.find(place.holdId);
       const isPending = pending !== noSlot && holds.status[pending] === HoldStatus.Pending;
       const isCancelled = isPending && holds.showAt(pending).phase === SalePhase.Cancelled;
@@ -246,14 +251,17 @@ export class PaymentHandlers {
         slots.push(pending);
         continue;
       }
-      const slot = isPending ? noSlot : holdLifecycle.holdAgain(accountId, place, context);
+      const extras = records.payments.get(paymentId)?.[nth] ?? noExtras;
+      const slot = isPending ? noSlot : holdLifecycle.holdAgain(accountId, place, extras, context);
       if (slot === noSlot) {
+        hooks.drop();
         for (const again of heldAgain) holdLifecycle.voidHold(again, context);
         return undefined;
       }
       slots.push(slot);
       heldAgain.push(slot);
     }
+    hooks.keep(context);
     return slots;
   }
 

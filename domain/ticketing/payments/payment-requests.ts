@@ -6,6 +6,7 @@ import { checkHolds } from "./held-together.ts";
 import { noPlaces, type PaidPlaces, type Payment, type PaymentBook } from "./payment-book.ts";
 import type { HoldChecks } from "../holds/hold-checks.ts";
 import type { OfficeChange } from "../office/office-change.ts";
+import { type ExtensionRecords, type HoldExtras, noExtras } from "../extensions/extension-records.ts";
 
 type AskedPayment = Pick<Payment, "accountId" | "assetId" | "amount" | "cardToken" | "places"> &
   Partial<
@@ -20,6 +21,7 @@ interface Parts {
   readonly payments: PaymentBook;
   readonly change: OfficeChange;
   readonly checks: HoldChecks;
+  readonly records: ExtensionRecords;
 }
 
 /** Opens payments of money from outside, and publishes their changes. */
@@ -48,12 +50,18 @@ export class PaymentRequests {
   }
 
   /** Adds a payment, which `announce` then publishes to the payment service. */
-  add(asked: AskedPayment): Payment {
+  add(asked: AskedPayment, extras: readonly HoldExtras[] = this.extrasOf(asked)): Payment {
     const status = PaymentStatus.Requested;
     const noTickets = { exchangedIds: [], offeredId: 0, firstTicketId: 0 };
     const noInvoice = { invoiceNumber: 0, payeeAccountId: 0, writtenAt: 0, recipient: "" };
     const none = { ...noTickets, ...noInvoice, reference: "", reopenedIds: [] };
-    return this.parts.payments.add({ ...none, ...asked, status });
+    const payment = this.parts.payments.add({ ...none, ...asked, status });
+    this.parts.records.notePayment(payment.paymentId, extras);
+    return payment;
+  }
+
+  private extrasOf({ places }: AskedPayment): HoldExtras[] {
+    return places.map(({ holdId }) => this.parts.holds.extras.get(holdId) ?? noExtras);
   }
 
   announce(payment: Payment, context: Context): void {

@@ -9,17 +9,25 @@ import { normalPriceType } from "./tariff.ts";
  * @param before previous seats of the hold, in ascending order
  */
 export function reassignPriceTypes(show: Show, holds: HoldTable, slot: number, before: Int32Array): void {
+  if (holds.noteOf(slot).priceTypes.length === 0) return;
+  holds.changeNote(slot, { priceTypes: priceTypesAt(show, holds, slot, before, holds.placesOf(slot).seats) });
+}
+
+/** Calculates the price types that `reassignPriceTypes` gives a hold at these seats. */
+export function priceTypesAt(
+  show: Show,
+  holds: HoldTable,
+  slot: number,
+  before: Int32Array,
+  seats: Int32Array,
+): number[] {
   const { priceTypes } = holds.noteOf(slot);
-  if (priceTypes.length === 0) return;
   const list = show.tariff.lists[holds.priceList[slot]];
-  const seats = new Int32Array(holds.count[slot]);
-  show.listSeats(holds.firstSeat[slot], seats);
   const priceTypeOf = new Map(Array.from(before, (seat, nth) => [seat, priceTypes[nth] ?? normalPriceType]));
   const kept = new Set(seats);
   const moving = [...priceTypeOf].filter(([seat]) => !kept.has(seat)).map(([, priceType]) => priceType);
-  const reseated = Array.from(seats, (seat) => {
+  return Array.from(seats, (seat) => {
     const priceType = priceTypeOf.get(seat) ?? moving.shift() ?? normalPriceType;
     return list.total(show.plan.category[seat], priceType) < 0 ? normalPriceType : priceType;
   });
-  holds.changeNote(slot, { priceTypes: reseated });
 }

@@ -1,7 +1,10 @@
 import type { HoldNote, HoldTable } from "../holds/hold-table.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { shareOf, taxIn } from "./share.ts";
-import { feeOf, normalPriceType } from "./tariff.ts";
+import { feeOf, normalPriceType, type PriceList } from "./tariff.ts";
+
+/** Parts of a hold's note that decide its prices. */
+export type PriceTerms = Pick<HoldNote, "priceTypes" | "discountPpm" | "discountedCount" | "discountedSeats">;
 
 /**
  * Calculates the price of a seat or place of a hold, including the fee.
@@ -12,12 +15,9 @@ import { feeOf, normalPriceType } from "./tariff.ts";
 export function seatPrice(show: Show, holds: HoldTable, slot: number, nth: number, seat: number): number {
   const list = show.tariff.lists[holds.priceList[slot]];
   const category = categoryOf(show, seat, holds.area[slot]);
-  if (holds.notes.size === 0) return list.total(category);
-  const note = holds.noteOf(slot);
-  const { priceTypes, discountPpm } = note;
-  const priceType = priceTypes[nth] ?? normalPriceType;
-  if (!isDiscounted(note, nth, seat)) return list.total(category, priceType);
-  const price = lessDiscount(list.total(category, priceType) - list.feeIn(category, priceType), discountPpm);
+  if (holds.notes.size === 0 && holds.extras.size === 0) return list.total(category);
+  const price =
+    holds.extrasOf(slot).prices.at(nth) ?? officePrice(list, category, holds.noteOf(slot), nth, seat);
   return price + feeOf(price, list.fee);
 }
 
@@ -25,16 +25,26 @@ export function seatPrice(show: Show, holds: HoldTable, slot: number, nth: numbe
 export function seatFee(show: Show, holds: HoldTable, slot: number, nth: number, seat: number): number {
   const list = show.tariff.lists[holds.priceList[slot]];
   if (list.isWithoutFee) return 0;
-  const note = holds.noteOf(slot);
-  const { priceTypes, discountPpm } = note;
   const category = categoryOf(show, seat, holds.area[slot]);
-  const priceType = priceTypes[nth] ?? normalPriceType;
-  const fee = list.feeIn(category, priceType);
-  if (!isDiscounted(note, nth, seat)) return fee;
-  return feeOf(lessDiscount(list.total(category, priceType) - fee, discountPpm), list.fee);
+  const price =
+    holds.extrasOf(slot).prices.at(nth) ?? officePrice(list, category, holds.noteOf(slot), nth, seat);
+  return feeOf(price, list.fee);
 }
 
-function isDiscounted({ discountedCount, discountedSeats }: HoldNote, nth: number, seat: number): boolean {
+/** Calculates the price of a seat before extensions change it, without the fee. */
+export function officePrice(
+  list: PriceList,
+  category: number,
+  terms: PriceTerms,
+  nth: number,
+  seat: number,
+): number {
+  const priceType = terms.priceTypes[nth] ?? normalPriceType;
+  const listed = list.total(category, priceType) - list.feeIn(category, priceType);
+  return isDiscounted(terms, nth, seat) ? lessDiscount(listed, terms.discountPpm) : listed;
+}
+
+function isDiscounted({ discountedCount, discountedSeats }: PriceTerms, nth: number, seat: number): boolean {
   return discountedSeats.length === 0 ? nth < discountedCount : discountedSeats.includes(seat);
 }
 

@@ -1,6 +1,14 @@
 import { group, optional, u16, u32, u53, utf8 } from "../../contract/fields.ts";
 import { addedIn } from "../messages/contract-part.ts";
-import { accountId, holdId, seat, seatNames, showId, wheelchairCount } from "../messages/ticketing-fields.ts";
+import {
+  accountId,
+  holdAnswers,
+  holdId,
+  seat,
+  seatNames,
+  showId,
+  wheelchairCount,
+} from "../messages/ticketing-fields.ts";
 import { seatsPerHoldMax, showsPerSeriesMax } from "../ticketing-limits.ts";
 import { buyers, organisers } from "../ticketing-roles.ts";
 
@@ -41,6 +49,7 @@ export const seriesPart = addedIn(2, {
         wheelchairCount,
         seats: group(seatsPerHoldMax, "the seats", { seat }),
         seatNames,
+        customFields: holdAnswers,
       },
     },
   },

@@ -1,7 +1,7 @@
 import { AMOUNT_MAX, type Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { noSection, type OfficeChange } from "../office/office-change.ts";
-import { holdAmount } from "../prices/seat-price.ts";
+import { holdAmount, type PriceTerms } from "../prices/seat-price.ts";
 import { notSaid } from "../seating/kept-seats.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
 import { readSeatNames } from "../seating/seat-names.ts";
@@ -19,14 +19,19 @@ import { type Series, showsOf } from "./series-handlers.ts";
 import type { HoldTable } from "../holds/hold-table.ts";
 import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
 import type { OfficeEvents } from "../office/office-events.ts";
+import type { OfficeHooks } from "../extensions/office-hooks.ts";
+import type { HoldReview } from "../extensions/hold-review.ts";
+import type { HoldExtras } from "../extensions/extension-records.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import { feeOf } from "../prices/tariff.ts";
 
 /** Places that a subscription holds in each show. */
 interface Places {
   /** Index of the general-admission area, or `noSection`. */
   readonly area: number;
   readonly count: number;
-  /** Indexes of the seats; empty in a general-admission area. */
-  readonly seats: readonly number[];
+  /** Indexes of the seats in ascending order; empty in a general-admission area. */
+  readonly seats: Int32Array;
   /** Number of wheelchairs in the party, or `notSaid`. */
   readonly wheelchairs: number;
 }
@@ -37,8 +42,11 @@ interface Parts {
   readonly holds: HoldTable;
   readonly series: Map<number, Series>;
   readonly change: OfficeChange;
+  readonly checks: HoldChecks;
   readonly events: OfficeEvents;
   readonly holdLifecycle: HoldLifecycle;
+  readonly hooks: OfficeHooks;
+  readonly review: HoldReview;
 }
 
 /** Handles subscriptions and passes, which hold the same places in every show of a series. Cold path. */
@@ -50,16 +58,27 @@ export class SubscriptionHandlers {
   /** Holds the places in each show, or in none. */
   onHoldSeries(command: Decoder<"HoldSeries">, context: Context): void {
     const request = command.toObject();
-    const { change, shows: all } = this.parts;
+    const { change, shows: all, hooks, review } = this.parts;
     const series = this.parts.series.get(request.seriesId);
     if (series === undefined) return context.reject(RejectionCode.UnknownSeries, request.seriesId);
     const shows = showsOf(series, all, context.version).filter(
       ({ terms }) => terms.startsAt === 0 || terms.startsAt > context.now,
     );
     if (shows.length === 0) return context.reject(RejectionCode.SaleClosed);
+    const customFields = hooks.admit(command.customFields);
+    if (customFields === undefined) return context.reject(change.refusedCode, change.refusedValue);
     const places = this.choose(shows, request, context.version);
-    const slots = places && this.holdEach(shows, request.accountId, places, context);
-    if (slots === undefined) return context.reject(change.refusedCode, change.refusedValue);
+    const extras =
+      places &&
+      (hooks.reviewsHolds
+        ? this.reviewEach(shows, { ...request, customFields }, series, places, context)
+        : []);
+    const slots = extras && this.holdEach(shows, request.accountId, places!, context);
+    if (slots === undefined) {
+      hooks.drop();
+      return context.reject(change.refusedCode, change.refusedValue);
+    }
+    for (const [nth, each] of extras!.entries()) review.apply(slots[nth], each, context);
     this.join(slots, series, places!.count, context);
     this.answer(slots, request, context);
   }
@@ -77,7 +96,8 @@ export class SubscriptionHandlers {
     const section = sectionNumber - 1;
     if (sectionNumber > plan.sectionCount) return refuse(RejectionCode.UnknownSection, sectionNumber);
     if (seatCount > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, seatCount);
-    if (plan.sectionCapacity[section] > 0) return { area: section, count: seatCount, seats: [], wheelchairs };
+    if (plan.sectionCapacity[section] > 0)
+      return { area: section, count: seatCount, seats: new Int32Array(0), wheelchairs };
     const seats = request.seats.map(({ seat }) => seat);
     if (readSeatNames(plan.chart, seatNames, seats, change, version) !== 0) return undefined;
     if (seats.length === 0 && seatCount > 0) {
@@ -96,7 +116,7 @@ export class SubscriptionHandlers {
     if (seats.length > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, seats.length);
     const taken = seats.find((seat) => shows.some(({ state }) => state[seat] === SeatState.Held));
     if (taken !== undefined) return refuse(RejectionCode.SeatTaken, taken);
-    return { area: noSection, count: seats.length, seats, wheelchairs };
+    return { area: noSection, count: seats.length, seats: Int32Array.from(seats).sort(), wheelchairs };
   }
 
   /** Creates a show in which only those seats are free that are free in all shows. */
@@ -114,6 +134,45 @@ export class SubscriptionHandlers {
     return common;
   }
 
+  /** Shows extensions the holds of all shows, before any is placed. @returns undefined if one was rejected */
+  private reviewEach(
+    shows: readonly Show[],
+    request: Message<"HoldSeries">,
+    series: Series,
+    places: Places,
+    context: Context,
+  ): HoldExtras[] | undefined {
+    const { review, change } = this.parts;
+    const { accountId, customFields = "" } = request;
+    const all: HoldExtras[] = [];
+    let amount = 0;
+    for (const show of shows) {
+      if (this.check(show, accountId, places, context) !== 0) return undefined;
+      const hold = { ...places, reason: "subscription", show, accountId, customFields } as const;
+      const extras = review.ofNew(hold, context, discountOf(series, places.count));
+      if (extras === undefined) return undefined;
+      const { fee } = show.tariff.lists[show.tariff.at(context.now)];
+      amount += extras.prices.reduce((sum, price) => sum + price + feeOf(price, fee), 0);
+      all.push(extras);
+    }
+    return amount <= AMOUNT_MAX ? all : void change.refuse(RejectionCode.AmountOutOfRange);
+  }
+
+  private check(
+    show: Show,
+    accountId: number,
+    { area, count, seats, wheelchairs }: Places,
+    context: Context,
+  ): number {
+    const { checks, holdLifecycle } = this.parts;
+    return (
+      checks.owner(accountId, context) ||
+      (area === noSection
+        ? holdLifecycle.checkSeats(show, accountId, seats, count, wheelchairs, context)
+        : holdLifecycle.checkPlaces(show, accountId, area, count, context))
+    );
+  }
+
   /**
    * Holds the places in each show. @returns the slots of the holds; undefined if one was rejected, and then
    * no hold remains
@@ -121,18 +180,16 @@ export class SubscriptionHandlers {
   private holdEach(
     shows: readonly Show[],
     accountId: number,
-    { area, count, seats, wheelchairs }: Places,
+    places: Places,
     context: Context,
   ): number[] | undefined {
     const { holdLifecycle, holds, change } = this.parts;
     const slots: number[] = [];
     let amount = 0;
-    for (const { terms } of shows) {
-      const refused =
-        area === noSection
-          ? holdLifecycle.holdSeats(terms.id, accountId, Int32Array.from(seats), count, wheelchairs, context)
-          : holdLifecycle.holdPlaces(terms.id, accountId, area, count, context);
+    for (const show of shows) {
+      const refused = this.check(show, accountId, places, context);
       if (refused === 0) {
+        holdLifecycle.placeAny(show, accountId, places.area, places.seats, places.count, context);
         slots.push(change.slot);
         amount += holds.amount[change.slot];
       }
@@ -146,10 +203,10 @@ export class SubscriptionHandlers {
   }
 
   /** Joins the holds to a subscription, which has a discount and must be bought as a whole. */
-  private join(slots: readonly number[], { discountPpm }: Series, count: number, context: Context): void {
+  private join(slots: readonly number[], series: Series, count: number, context: Context): void {
     const { holdLifecycle, holds, events } = this.parts;
     const terms = { subscriptionId: holds.id[slots[0]], subscriptionCount: slots.length };
-    const discount = discountPpm === 0 ? {} : { discountPpm, discountedCount: count };
+    const discount = discountOf(series, count);
     for (const slot of slots) {
       holds.changeNote(slot, { ...terms, ...discount });
       holds.amount[slot] = holdAmount(holds.showAt(slot), holds, slot);
@@ -175,4 +232,8 @@ export class SubscriptionHandlers {
       }),
     });
   }
+}
+
+function discountOf({ discountPpm }: Series, count: number): Partial<PriceTerms> {
+  return discountPpm === 0 ? {} : { discountPpm, discountedCount: count };
 }

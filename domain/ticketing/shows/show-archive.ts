@@ -13,6 +13,7 @@ import type { TicketCosts } from "../after-sale/ticket-costs.ts";
 import type { OfficeEvents } from "../office/office-events.ts";
 import type { PaymentBook } from "../payments/payment-book.ts";
 import type { TicketingLimits } from "../ticketing-limits.ts";
+import type { CustomFieldHandlers } from "../extensions/custom-field-handlers.ts";
 
 const day = 86_400_000_000;
 /**
@@ -41,6 +42,7 @@ interface Parts {
   readonly series: Map<number, Series>;
   readonly events: OfficeEvents;
   readonly settlement: Settlement;
+  readonly customFieldHandlers: CustomFieldHandlers;
 }
 
 /**
@@ -110,6 +112,7 @@ export class ShowArchive {
     for (const id of tickets.ofShow(showId)) {
       if (tickets.statusOf(id) === TicketStatus.Valid) soldCount++;
       forgetGuest(this.parts, id, context);
+      this.parts.customFieldHandlers.leave(show, id, context);
       offers.delete(id);
       ticketCosts.byTicket.delete(id);
       charges.byTicket.delete(id);
@@ -118,6 +121,7 @@ export class ShowArchive {
     catalogue.putAway(showId);
     leaveSeries(series, showId);
     payments.forgetWithout(catalogue.shows);
+    this.parts.customFieldHandlers.leavePayments();
     new encoders.ShowPutAway()
       .publish(context)
       .set({ showId, soldCount, startsAt: startsAt || undefined, name });

@@ -43,6 +43,8 @@ export class SoldTickets {
   readonly held: Table<{ readonly seatCount: number }>;
   /** Names of guests, by hold for sales at the window, and by account. Customers can have theirs deleted. */
   private readonly guests: Table<{ readonly name: string }>;
+  /** Custom fields of purchases, by account and hold. They are erased like names. */
+  private readonly purchases: Table<{ readonly holdId: number; readonly customFields: string }>;
   /** Number of seats of each pending hold. */
   private readonly holds: Table<{ readonly seatCount: number }>;
 
@@ -54,6 +56,7 @@ export class SoldTickets {
     this.held = history.table("show-held");
     this.holds = history.table("ticket-holds");
     this.guests = history.table("ticket-guests");
+    this.purchases = history.table("ticket-fields");
   }
 
   named({ accountId, hasHoldId, holdId, name }: Decoder<"GuestNamed">): void {
@@ -65,6 +68,18 @@ export class SoldTickets {
   guestOf({ holdId, accountId }: TicketRow): string {
     const guest = this.guests.get(["hold", holdId]) ?? this.guests.get(["account", accountId]);
     return guest?.name ?? "";
+  }
+
+  fieldsChanged({ accountId, hasHoldId, holdId, customFields }: Decoder<"PurchaseFieldsChanged">): void {
+    if (customFields !== "") return this.purchases.set([accountId, holdId], { holdId, customFields });
+    const all = { from: [accountId, 0], to: [accountId + 1, 0] };
+    const holdIds = hasHoldId ? [holdId] : Array.from(this.purchases.range(all), ({ value }) => value.holdId);
+    for (const each of holdIds) this.purchases.delete([accountId, each]);
+  }
+
+  /** Returns the custom fields of a ticket's purchase. Later holders have none. */
+  customFieldsOf({ accountId, holdId }: TicketRow): string {
+    return this.purchases.get([accountId, holdId])?.customFields ?? "";
   }
 
   holdChanged({ holdId, showId, status, seatCount }: Decoder<"HoldChanged">): void {

@@ -13,6 +13,7 @@ import type { Permissions } from "../office/permissions.ts";
 import type { TicketMoney } from "../payments/ticket-money.ts";
 import type { TicketCosts } from "../after-sale/ticket-costs.ts";
 import type { PaymentBook } from "../payments/payment-book.ts";
+import type { OfficeHooks } from "../extensions/office-hooks.ts";
 
 interface RefundTerms {
   /** Amount that the payee keeps of each price. */
@@ -31,6 +32,7 @@ interface Parts {
   readonly change: OfficeChange;
   readonly permissions: Permissions;
   readonly money: TicketMoney;
+  readonly hooks: OfficeHooks;
 }
 
 /** Refunds tickets and frees their seats. Methods answer as those of `Till` do. Cold path. */
@@ -81,13 +83,32 @@ export class TicketRefunds {
    * tickets paid from the account and other tickets need separate commands.
    */
   refund(ticketIds: readonly number[], terms: RefundTerms, context: Context): number {
-    const { tickets, change, shows, money, charges } = this.parts;
+    const { tickets, change, shows, hooks } = this.parts;
     const [first] = ticketIds;
     const show = shows.get(tickets.showOf(first))!;
-    const accountId = tickets.accountOf(first);
     const way = tickets.refundMethodOf(first);
     const other = ticketIds.find((id) => tickets.refundMethodOf(id) !== way);
     if (other !== undefined) return change.refuse(RejectionCode.NotOnePurchase, other);
+    const amountOf = (): number => sumOf(ticketIds.flatMap((ticketId) => this.partsOf(ticketId, terms)));
+    const code =
+      hooks.approveRefund(show, ticketIds, amountOf, context) ||
+      this.payBack(show, ticketIds, terms, context);
+    if (code === 0) hooks.keep(context);
+    else hooks.drop();
+    return code;
+  }
+
+  /** Divides the refund of a ticket among its charges. */
+  private partsOf(ticketId: number, { keptAmount, isFeeRefunded }: RefundTerms): Charge[] {
+    const { tickets, charges } = this.parts;
+    const keptFee = isFeeRefunded ? 0 : tickets.pageOf(ticketId).fee[tickets.rowOf(ticketId)];
+    return charges.refundOf(ticketId, keptFee, keptAmount);
+  }
+
+  private payBack(show: Show, ticketIds: readonly number[], terms: RefundTerms, context: Context): number {
+    const { tickets, change, money } = this.parts;
+    const accountId = tickets.accountOf(ticketIds[0]);
+    const way = tickets.refundMethodOf(ticketIds[0]);
     change.refunded.length = 0;
     change.refundShares.length = 0;
     change.refundMethod = way;
@@ -98,15 +119,13 @@ export class TicketRefunds {
       this.payBackAtFirst();
       return 0;
     }
-    const { keptAmount, isFeeRefunded } = terms;
     const paidBack: Charge[] = [];
     let fee = 0;
     for (const ticketId of ticketIds) {
-      const ticketFee = tickets.pageOf(ticketId).fee[tickets.rowOf(ticketId)];
-      const parts = charges.refundOf(ticketId, isFeeRefunded ? 0 : ticketFee, keptAmount);
+      const parts = this.partsOf(ticketId, terms);
       change.refunded.push({ ticketId, amount: sumOf(parts), paymentId: 0 });
       paidBack.push(...parts);
-      if (isFeeRefunded) fee += ticketFee;
+      if (terms.isFeeRefunded) fee += tickets.pageOf(ticketId).fee[tickets.rowOf(ticketId)];
     }
     const code = money.payBack(show, paidBack, fee, context);
     if (code !== 0) return code;

@@ -2,14 +2,15 @@ import { AccountsRejection, EXTERNAL_ACCOUNT, type Accounts } from "../../accoun
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import { noSection, type OfficeChange } from "../office/office-change.ts";
-import { holdFee, seatFee, seatPrice } from "../prices/seat-price.ts";
+import { categoryOf, holdFee, officePrice, seatFee, seatPrice } from "../prices/seat-price.ts";
 import { normalPriceType } from "../prices/tariff.ts";
-import { noSeat } from "../halls/show.ts";
+import { noSeat, type Show } from "../halls/show.ts";
 import { TicketFlag, ticketTime, type TicketTable } from "./ticket-table.ts";
 import { encoders, HoldStatus, RejectionCode } from "../ticketing-messages.ts";
 import type { HoldTable } from "../holds/hold-table.ts";
 import type { HoldChecks } from "../holds/hold-checks.ts";
 import type { TicketingLimits } from "../ticketing-limits.ts";
+import type { ExtensionRecords } from "../extensions/extension-records.ts";
 
 interface Parts {
   readonly accounts: Accounts;
@@ -18,6 +19,7 @@ interface Parts {
   readonly tickets: TicketTable;
   readonly change: OfficeChange;
   readonly checks: HoldChecks;
+  readonly records: ExtensionRecords;
 }
 
 /**
@@ -54,7 +56,7 @@ export class Till {
    */
   reserve(holdId: number, ticketCount: number, context: Context): number {
     const { holds, accounts, checks, change, tickets, limits } = this.parts;
-    const found = checks.pending(holdId, context);
+    const found = checks.buyable(holdId, context);
     if (found !== 0) return found;
     const { slot, show } = change;
     const accountId = holds.accountId[slot];
@@ -150,10 +152,27 @@ export class Till {
       change.paidFee += fee;
       if (seat !== noSeat) show.sellSeat(seat, ticketId);
     }
+    if (holds.extras.size > 0) this.keepExtras(show, slot);
     holds.end(slot, HoldStatus.Posted);
     if (area === noSection) return;
     show.generalAdmissionHeld[area] -= count;
     show.generalAdmissionSold[area] += count;
+  }
+
+  /** Moves the prices and answers from extensions to the new tickets of a hold. */
+  private keepExtras(show: Show, slot: number): void {
+    const { holds, records, change } = this.parts;
+    const { prices, customFields } = holds.extrasOf(slot);
+    const accountId = holds.accountId[slot];
+    const list = show.tariff.lists[holds.priceList[slot]];
+    for (const [nth, price] of prices.entries()) {
+      const seat = change.area === noSection ? change.seats[nth] : noSeat;
+      const own = officePrice(list, categoryOf(show, seat, change.area), holds.noteOf(slot), nth, seat);
+      records.notePrice(holds.firstTicketId[slot] + nth, own, price);
+    }
+    if (customFields === "") return;
+    records.purchases.set(holds.id[slot], { accountId, customFields });
+    records.accountIds.add(accountId);
   }
 
   /** Sells a hold for money from outside: cash, or a payment through a payment service. */

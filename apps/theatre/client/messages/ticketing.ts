@@ -200,3 +200,12 @@ export interface TakenMails extends JsonOf<Contract, "TakenMails"> {}
 export interface MailNoted extends JsonOf<Contract, "MailNoted"> {}
 export interface MailList extends JsonOf<Contract, "MailList"> {}
 export interface LetterDetails extends JsonOf<Contract, "LetterDetails"> {}
+
+export interface SetCustomFields extends JsonOf<Contract, "SetCustomFields"> {}
+export interface CustomFields extends JsonOf<Contract, "CustomFields"> {}
+export interface HoldFields extends JsonOf<Contract, "HoldFields"> {}
+export interface TicketFields extends JsonOf<Contract, "TicketFields"> {}
+export interface CustomFieldList extends JsonOf<Contract, "CustomFieldList"> {}
+export interface HoldFieldDetails extends JsonOf<Contract, "HoldFieldDetails"> {}
+export interface TicketFieldList extends JsonOf<Contract, "TicketFieldList"> {}
+export interface PurchaseFieldsChanged extends JsonOf<Contract, "PurchaseFieldsChanged"> {}

@@ -1,0 +1,117 @@
+import type { Context } from "../../contract/context.ts";
+import { utf8Length } from "../../contract/values/text.ts";
+import type { Show } from "../halls/show.ts";
+import { noSlot, type HoldTable } from "../holds/hold-table.ts";
+import type { Permissions } from "../office/permissions.ts";
+import type { PaymentBook } from "../payments/payment-book.ts";
+import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { ExtensionRecords } from "./extension-records.ts";
+import type { OfficeHooks } from "./office-hooks.ts";
+
+const listMax = 500;
+/** Bytes of answers after which a list ends, so that it fits into one reply. */
+const listBytesMax = 64_000;
+
+interface Parts {
+  readonly shows: ReadonlyMap<number, Show>;
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+  readonly payments: PaymentBook;
+  readonly records: ExtensionRecords;
+  readonly permissions: Permissions;
+  readonly hooks: OfficeHooks;
+}
+
+/** Answers the queries for custom fields, and erases the fields with other personal data. Cold path. */
+export class CustomFieldHandlers {
+  constructor(private readonly parts: Parts) {}
+
+  onCustomFields(_query: Decoder<"CustomFields">, context: Context): void {
+    new encoders.CustomFieldList().reply(context).set(this.parts.hooks.fields.list());
+  }
+
+  onHoldFields({ holdId }: Decoder<"HoldFields">, context: Context): void {
+    const { holds, records, permissions } = this.parts;
+    const slot = holds.find(holdId);
+    const purchase = records.purchases.get(holdId);
+    const accountId = slot === noSlot ? purchase?.accountId : holds.accountId[slot];
+    if (accountId === undefined || permissions.mayRead(accountId, context) !== 0) {
+      return context.reject(RejectionCode.UnknownHold, holdId);
+    }
+    const { customFields } = purchase ?? holds.extrasOf(slot);
+    new encoders.HoldFieldDetails().reply(context).set({ holdId, customFields });
+  }
+
+  onTicketFields(query: Decoder<"TicketFields">, context: Context): void {
+    const { showId, afterTicketId = 0 } = query.toObject();
+    const { shows, tickets, records, permissions } = this.parts;
+    const show = shows.get(showId);
+    if (!permissions.maySell(show, context)) return context.reject(RejectionCode.Forbidden);
+    if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
+    const found: { ticketId: number; customFields: string }[] = [];
+    const next = (ticketId: number): number => tickets.nextOf("showId", showId, ticketId);
+    let ticketId = records.purchases.size === 0 ? 0 : next(afterTicketId);
+    for (
+      let bytes = 0;
+      ticketId !== 0 && found.length < listMax && bytes < listBytesMax;
+      ticketId = next(ticketId)
+    ) {
+      const customFields = records.customFieldsOf(tickets.holdOf(ticketId), tickets.accountOf(ticketId));
+      if (customFields !== "") found.push({ ticketId, customFields });
+      bytes += utf8Length(customFields);
+    }
+    new encoders.TicketFieldList().reply(context).set({ showId, isLast: ticketId === 0, tickets: found });
+  }
+
+  /** Erases all answers of an account: of holds, payments and purchases, and in the history. Prices stay. */
+  forgetAccount(accountId: number, context: Context): void {
+    const { holds, payments, records } = this.parts;
+    for (const [holdId, { prices }] of holds.extras) {
+      const slot = holds.find(holdId);
+      if (holds.accountId[slot] === accountId) holds.setExtras(slot, { prices, customFields: "" });
+    }
+    for (const [paymentId, places] of records.payments) {
+      if (payments.get(paymentId)!.accountId !== accountId) continue;
+      records.notePayment(
+        paymentId,
+        places.map(({ prices }) => ({ prices, customFields: "" })),
+      );
+    }
+    if (!records.accountIds.delete(accountId)) return;
+    for (const [holdId, purchase] of records.purchases) {
+      if (purchase.accountId === accountId) records.purchases.delete(holdId);
+    }
+    new encoders.PurchaseFieldsChanged().publish(context).set({ accountId, customFields: "" });
+  }
+
+  /** Erases the answers of one purchase, in the history too. */
+  forgetPurchase(holdId: number, context: Context): void {
+    const { purchases } = this.parts.records;
+    const accountId = purchases.get(holdId)?.accountId;
+    if (accountId === undefined) return;
+    purchases.delete(holdId);
+    new encoders.PurchaseFieldsChanged().publish(context).set({ accountId, holdId, customFields: "" });
+  }
+
+  /**
+   * Forgets a ticket that leaves memory. The history keeps the answers of a customer with an account. Those from the window
+   * go, because nobody could find them for an erasure any more.
+   */
+  leave(show: Show, ticketId: number, context: Context): void {
+    const { records, tickets } = this.parts;
+    const holdId = tickets.holdOf(ticketId);
+    if (records.purchases.get(holdId)?.accountId === show.terms.payeeAccountId)
+      this.forgetPurchase(holdId, context);
+    records.purchases.delete(holdId);
+    records.officePrices.delete(ticketId);
+  }
+
+  /** Forgets the extras of payments that have left memory. */
+  leavePayments(): void {
+    const { records, payments } = this.parts;
+    for (const paymentId of records.payments.keys()) {
+      if (payments.get(paymentId) === undefined) records.payments.delete(paymentId);
+    }
+  }
+}

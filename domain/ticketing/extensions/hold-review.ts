@@ -1,0 +1,99 @@
+import type { Context } from "../../contract/context.ts";
+import { discountOf } from "../fairness/voucher-seats.ts";
+import type { Show } from "../halls/show.ts";
+import type { HoldChecks } from "../holds/hold-checks.ts";
+import { emptyNote, type HoldTable } from "../holds/hold-table.ts";
+import type { PaidPlaces } from "../payments/payment-book.ts";
+import { holdAmount, type PriceTerms } from "../prices/seat-price.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import { type HoldExtras, isEmpty } from "./extension-records.ts";
+import { type HeldPlaces, placesOf, withPrices } from "./hook-subjects.ts";
+import type { HoldDraft, OfficeHooks } from "./office-hooks.ts";
+import type { HoldReason } from "./theatre-hooks.ts";
+
+interface Parts {
+  readonly holds: HoldTable;
+  readonly tickets: TicketTable;
+  readonly checks: HoldChecks;
+  readonly hooks: OfficeHooks;
+}
+
+/** A hold that does not exist yet. */
+export interface NewHold extends HeldPlaces {
+  readonly reason: HoldReason;
+  readonly show: Show;
+  readonly accountId: number;
+  readonly customFields: string;
+}
+
+/** Parts of a pending hold that a command changes. */
+export interface HoldChange extends Partial<PriceTerms>, Partial<HeldPlaces> {
+  readonly previousCount?: number;
+  readonly customFields?: string;
+}
+
+/**
+ * Shows extensions a hold before it is placed or changed, and stores their prices with it afterwards. Methods return undefined
+ * after a rejection, which `change` explains.
+ */
+export class HoldReview {
+  constructor(private readonly parts: Parts) {}
+
+  /** True if a change of the hold needs a review. The prices of a removed extension end with the next change. */
+  isNeededFor(slot: number): boolean {
+    const { hooks, holds } = this.parts;
+    return hooks.reviewsHolds || !isEmpty(holds.extrasOf(slot));
+  }
+
+  /** @param terms those that replace the voucher's */
+  ofNew(hold: NewHold, context: Context, terms: Partial<PriceTerms> = {}): HoldExtras | undefined {
+    const { show, accountId } = hold;
+    const discount = discountOf(this.parts, show, accountId, hold, context.version);
+    const places = placesOf(show, hold, show.tariff.at(context.now), { ...emptyNote, ...discount, ...terms });
+    const isByOffice = this.parts.checks.isForVenue;
+    return this.parts.hooks.review({ ...hold, isByOffice, places, previousCount: 0 }, context);
+  }
+
+  ofChange(slot: number, changed: HoldChange, context: Context): HoldExtras | undefined {
+    const { holds, hooks } = this.parts;
+    const show = holds.showAt(slot);
+    const next = { ...holds.placesOf(slot), ...holds.noteOf(slot), ...holds.extrasOf(slot), ...changed };
+    const draft: HoldDraft = {
+      reason: "change",
+      show,
+      accountId: holds.accountId[slot],
+      holdId: holds.id[slot],
+      isByOffice: holds.byOffice[slot] === 1,
+      places: placesOf(show, next, holds.priceList[slot], next),
+      previousCount: changed.previousCount ?? holds.count[slot],
+      customFields: next.customFields,
+    };
+    return hooks.review(draft, context);
+  }
+
+  /** Asks whether a late payment may have its places again, at the prices that it has paid. */
+  allowsAgain(
+    show: Show,
+    accountId: number,
+    paid: PaidPlaces,
+    { prices, customFields }: HoldExtras,
+    context: Context,
+  ): boolean {
+    const { hooks } = this.parts;
+    if (!hooks.reviewsHolds) return true;
+    const places = withPrices(
+      placesOf(show, { ...paid, count: paid.placeCount }, paid.priceList, paid),
+      prices,
+    );
+    const hold = { show, accountId, isByOffice: false, places, previousCount: 0, customFields };
+    return hooks.approve({ reason: "latePayment", ...hold }, context) === 0;
+  }
+
+  /** Gives a hold the result of its review, and keeps the changes of the extensions. */
+  apply(slot: number, extras: HoldExtras, context: Context): void {
+    const { holds, hooks } = this.parts;
+    holds.setExtras(slot, extras);
+    holds.amount[slot] = holdAmount(holds.showAt(slot), holds, slot);
+    hooks.keep(context);
+  }
+}

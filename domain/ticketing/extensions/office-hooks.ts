@@ -1,0 +1,185 @@
+import type { Context } from "../../contract/context.ts";
+import type { CustomFields } from "../../contract/extensions/custom-fields.ts";
+import type { Extensions } from "../../contract/extensions/extensions.ts";
+import type { Hook } from "../../contract/extensions/hook.ts";
+import { customValuesOf } from "../../contract/values/custom-values.ts";
+import type { Show } from "../halls/show.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+import { priceMax } from "../ticketing-limits.ts";
+import { RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import type { TicketTable } from "../tickets/ticket-table.ts";
+import type { ExtensionRecords, HoldExtras } from "./extension-records.ts";
+import { factsOf, placeOf, withPrices } from "./hook-subjects.ts";
+import type {
+  HoldReason,
+  Place,
+  PricedTicket,
+  Refund,
+  Sale,
+  SoldTicket,
+  WantedHold,
+} from "./theatre-hooks.ts";
+
+/** A hold as it would be after a command. Extensions see it before anything changes. */
+export interface HoldDraft {
+  readonly reason: HoldReason;
+  readonly show: Show;
+  readonly accountId: number;
+  readonly holdId?: number;
+  readonly isByOffice: boolean;
+  readonly places: readonly Place[];
+  readonly previousCount: number;
+  readonly customFields: string;
+}
+
+interface Parts {
+  readonly extensions: Extensions;
+  readonly tickets: TicketTable;
+  readonly records: ExtensionRecords;
+  readonly change: OfficeChange;
+}
+
+/**
+ * Calls the hooks of extensions. A rejection is noted in `change` and not sent, because a waiting list or a late payment goes
+ * on after it. After consent, the caller ends with `keep`, or with `drop` if the office rejects the command itself.
+ */
+export class OfficeHooks {
+  readonly fields: CustomFields;
+  private readonly beforeHold: Hook<WantedHold>;
+  private readonly ticketPrice: Hook<PricedTicket>;
+  private readonly afterSale: Hook<Sale>;
+  private readonly beforeRefund: Hook<Refund>;
+  private readonly afterRefund: Hook<Refund>;
+  /** Takes the place of a context, for rejections. */
+  private readonly noting: Pick<Context, "reject">;
+
+  constructor(private readonly parts: Parts) {
+    const { extensions, change } = parts;
+    this.fields = extensions.customFieldsOf("theatre");
+    this.beforeHold = extensions.hook("beforeHold");
+    this.ticketPrice = extensions.hook<PricedTicket>("ticketPrice", {
+      member: "price",
+      min: 0,
+      max: priceMax,
+    });
+    this.afterSale = extensions.hook("afterSale");
+    this.beforeRefund = extensions.hook("beforeRefund");
+    this.afterRefund = extensions.hook("afterRefund");
+    this.noting = { reject: (code, value) => void change.refuse(code, value) };
+  }
+
+  /** True if an extension has a say in holds. Without one, nobody needs to make a draft. */
+  get reviewsHolds(): boolean {
+    return this.beforeHold.isUsed || this.ticketPrice.isUsed || this.fields.isUsed;
+  }
+
+  get setsPrices(): boolean {
+    return this.ticketPrice.isUsed;
+  }
+
+  /** Checks the answers of a request; required ones may follow later. @returns the text to store, or undefined */
+  admit(customFields: string): string | undefined {
+    return this.fields.admit(customFields, RejectionCode.UnknownCustomField, this.noting, false);
+  }
+
+  /** Asks for the prices of a hold, and then for consent. @returns undefined after a rejection */
+  review(draft: HoldDraft, context: Context): HoldExtras | undefined {
+    const prices = this.prices(draft, context);
+    if (prices === undefined) return undefined;
+    const code = this.approve({ ...draft, places: withPrices(draft.places, prices) }, context);
+    return code === 0 ? { prices, customFields: draft.customFields } : undefined;
+  }
+
+  /** @returns a price for each place, or none without the hook; undefined after a rejection */
+  prices(draft: HoldDraft, context: Context): number[] | undefined {
+    if (!this.ticketPrice.isUsed) return [];
+    const prices: number[] = [];
+    for (const [index, place] of draft.places.entries()) {
+      const ticket = { ...holdFactsOf(draft), ...place, index, ticketCount: draft.places.length };
+      if (!this.ticketPrice.ask(ticket, context, this.noting)) return undefined;
+      prices.push(ticket.price);
+    }
+    return prices;
+  }
+
+  /** Asks for consent to places whose prices are final. @returns 0, or the rejection code */
+  approve(draft: HoldDraft, context: Context): number {
+    if (!this.beforeHold.isUsed) return 0;
+    const hold = { ...holdFactsOf(draft), tickets: draft.places, previousCount: draft.previousCount };
+    return this.beforeHold.ask(hold, context, this.noting) ? 0 : this.parts.change.refusedCode;
+  }
+
+  /** Asks for consent to a refund, unless the show is cancelled. @returns 0, or the rejection code */
+  approveRefund(show: Show, ticketIds: readonly number[], amountOf: () => number, context: Context): number {
+    if (!this.beforeRefund.isUsed || show.phase === SalePhase.Cancelled) return 0;
+    const refund = this.refundOf(show, ticketIds, amountOf());
+    return this.beforeRefund.ask(refund, context, this.noting) ? 0 : this.parts.change.refusedCode;
+  }
+
+  keep(context: Context): void {
+    this.parts.extensions.keep(context);
+  }
+
+  drop(): void {
+    this.parts.extensions.drop();
+  }
+
+  /** Reports the purchase of a hold. Hot path. */
+  purchased(show: Show, firstTicketId: number, count: number, amount: number, context: Context): void {
+    if (!this.afterSale.isUsed) return;
+    const ticketIds = Array.from({ length: count }, (_, nth) => firstTicketId + nth);
+    this.sold("purchase", show, ticketIds, amount, context);
+  }
+
+  sold(
+    reason: Sale["reason"],
+    show: Show,
+    ticketIds: readonly number[],
+    amount: number,
+    context: Context,
+  ): void {
+    if (!this.afterSale.isUsed) return;
+    const tickets = ticketIds.map((ticketId) => this.ticketOf(show, ticketId));
+    const accountId = this.parts.tickets.accountOf(ticketIds[0]);
+    const { customFields } = tickets[0];
+    this.afterSale.tell({ reason, ...factsOf(show), accountId, amount, tickets, customFields }, context);
+  }
+
+  refunded(show: Show, ticketIds: readonly number[], amount: number, context: Context): void {
+    if (this.afterRefund.isUsed) this.afterRefund.tell(this.refundOf(show, ticketIds, amount), context);
+  }
+
+  private refundOf(show: Show, ticketIds: readonly number[], amount: number): Refund {
+    return {
+      reason: show.phase === SalePhase.Cancelled ? "cancelledShow" : "return",
+      ...factsOf(show),
+      accountId: this.parts.tickets.accountOf(ticketIds[0]),
+      amount,
+      tickets: ticketIds.map((ticketId) => this.ticketOf(show, ticketId)),
+    };
+  }
+
+  private ticketOf(show: Show, ticketId: number): SoldTicket {
+    const { tickets, records } = this.parts;
+    const { seat, section, priceType, price, fee, holdId, accountId } = tickets.pageOf(ticketId);
+    const at = tickets.rowOf(ticketId);
+    return {
+      ticketId,
+      ...placeOf(show, seat[at], section[at], priceType[at], price[at] - fee[at]),
+      fee: fee[at],
+      holdId: holdId[at],
+      customFields: customValuesOf(records.customFieldsOf(holdId[at], accountId[at])),
+    };
+  }
+}
+
+function holdFactsOf({ reason, show, accountId, holdId, isByOffice, customFields }: HoldDraft) {
+  return {
+    reason,
+    ...factsOf(show),
+    accountId,
+    holdId,
+    isByOffice,
+    customFields: customValuesOf(customFields),
+  };
+}

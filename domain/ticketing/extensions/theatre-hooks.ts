@@ -1,0 +1,106 @@
+import type { CustomValues } from "../../contract/contract.ts";
+import type { Refusal } from "../../contract/declaration/declaration.ts";
+import type { Extensible } from "../../contract/extensions/extension-declaration.ts";
+
+// Hooks of the ticket office, and the plain values that they get. Amounts are minor units of the show's asset.
+
+export interface TheatreHooks {
+  /** Runs before a customer gets seats and before a hold changes, after the office's own checks and `ticketPrice`. */
+  beforeHold(hold: WantedHold): Refusal;
+  /** Returns the price of a ticket without the service fee. The hold keeps it until the hold itself changes. */
+  ticketPrice(ticket: PricedTicket): number | Refusal;
+  afterSale(sale: Sale): void;
+  /** Runs before tickets are taken back, except those of a cancelled show. */
+  beforeRefund(refund: Refund): Refusal;
+  afterRefund(refund: Refund): void;
+}
+
+export const theatreHooks: Extensible<TheatreHooks> = {
+  services: ["ticketing"],
+  hooks: ["beforeHold", "ticketPrice", "afterSale", "beforeRefund", "afterRefund"],
+};
+
+/** Way in which a customer gets seats. */
+export type HoldReason =
+  | "hold"
+  | "change"
+  | "subscription"
+  | "waitingList"
+  | "exchange"
+  | "resale"
+  | "latePayment";
+
+export interface ShowFacts {
+  readonly showId: number;
+  readonly showName: string;
+  /** Cluster time in microseconds; undefined for a show without a date. */
+  readonly startsAt: number | undefined;
+  readonly assetId: number;
+}
+
+/** Seat, or place in a general-admission area, with its price. */
+export interface Place {
+  readonly sectionNumber: number;
+  /** Index in the chart; undefined in a general-admission area, where both names are empty. */
+  readonly seat: number | undefined;
+  readonly rowName: string;
+  readonly label: string;
+  readonly category: number;
+  /** 1 for the normal price. */
+  readonly priceType: number;
+  /** Price with tax, after the discounts of vouchers and subscriptions, without the service fee. */
+  readonly price: number;
+}
+
+interface HoldFacts extends ShowFacts {
+  readonly reason: HoldReason;
+  readonly accountId: number;
+  /** Undefined unless an existing hold changes. */
+  readonly holdId: number | undefined;
+  /** True if staff sell for the venue. */
+  readonly isByOffice: boolean;
+  /** Answers so far. Even a required field may be missing until the purchase. */
+  readonly customFields: CustomValues;
+}
+
+export interface WantedHold extends HoldFacts {
+  /** All places that the hold will have. */
+  readonly tickets: readonly Place[];
+  /** Number of places that these replace, in a change or an exchange. */
+  readonly previousCount: number;
+}
+
+export interface PricedTicket extends HoldFacts, Place {
+  /** Index among the tickets of the hold, from 0. */
+  readonly index: number;
+  readonly ticketCount: number;
+}
+
+export interface SoldTicket extends Place {
+  readonly ticketId: number;
+  /** Service fee that was paid beside the price. */
+  readonly fee: number;
+  /** Hold by which it was first bought. */
+  readonly holdId: number;
+  /** Answers of the purchase; none if they were erased, or the ticket has another holder. */
+  readonly customFields: CustomValues;
+}
+
+export interface Sale extends ShowFacts {
+  readonly reason: "purchase" | "exchange" | "resale";
+  readonly accountId: number;
+  /** Amount paid, with fees. For an exchange it is the difference, below 0 if money went back. */
+  readonly amount: number;
+  readonly tickets: readonly SoldTicket[];
+  /** Answers of the first ticket. All tickets of a purchase have the same. */
+  readonly customFields: CustomValues;
+}
+
+export interface Refund extends ShowFacts {
+  readonly reason: "return" | "cancelledShow";
+  /** Holder of the tickets. */
+  readonly accountId: number;
+  /** Amount that goes back, after the fees that the venue keeps. */
+  readonly amount: number;
+  readonly tickets: readonly SoldTicket[];
+}
