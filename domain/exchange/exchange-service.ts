@@ -1,5 +1,6 @@
 import type { Accounts } from "../accounts/accounts.ts";
 import type { ArrayCopier, Bound, Context, Service, StateReader, StateWriter } from "../contract/context.ts";
+import { checkLayouts } from "../contract/schema/fixed-layouts.ts";
 import type { Lifecycle } from "../contract/service.ts";
 import { type Decoder, encoders, exchangeService, RejectionCode } from "./exchange-messages.ts";
 import { AccountAgreements } from "./commands/account-agreements.ts";
@@ -7,6 +8,8 @@ import { Connections } from "./commands/connections.ts";
 import { STANDING_PRICE } from "./exchange-versions.ts";
 import { Core } from "./core/core.ts";
 import type { CoreMemory } from "./core/core-memory.ts";
+import { exchangeContract } from "./exchange-contract.ts";
+import { exchangeLayouts } from "./output/message-layout.ts";
 import { violations } from "./exchange-invariants.ts";
 import { type ExchangeLimits, exchangeLimits } from "./exchange-limits.ts";
 import { ExchangeQueries } from "./exchange-queries.ts";
@@ -57,6 +60,7 @@ export class Exchange implements Lifecycle {
   private readonly marketAdded = new encoders.MarketAdded();
 
   constructor(accounts: Accounts, limits: ExchangeLimits = exchangeLimits) {
+    checkLayouts(exchangeContract, exchangeLayouts);
     this.trading = new Trading(accounts, limits);
     this.compiled = Core.of(this.trading);
     const entry = new OrderEntry(this.trading);

@@ -25,6 +25,8 @@ const ACCOUNTS = 128;
 /** Account of the first trader; the first account gets the fees. */
 const FIRST_TRADER = 2;
 const BATCH_COMMANDS = 256;
+/** Size of the reply to an order without fills, as `OrderAnswers` writes it. */
+const PLACED_BYTES = 56;
 /** Size of the longest command with its header, padded to 8. */
 const COMMAND_BYTES_MAX: number = COMMAND_HEADER_BYTES + ((encoders.PlaceOrder.blockLength + 8 + 7) & ~7);
 /** Intervals of stop orders and icebergs among the new orders that may have further terms. */
@@ -253,7 +255,7 @@ class LoadContext implements Context {
   }
 
   get lastReplyOffset(): number {
-    return this.replies.end - ((decoders.OrderPlaced.blockLength + 8 + 7) & ~7);
+    return this.replies.end - PLACED_BYTES;
   }
 
   beginBatch(): void {

@@ -1,7 +1,15 @@
 import { MessageBuffer } from "../../contract/message-buffer.ts";
+import type { FixedLayout } from "../../contract/schema/fixed-layouts.ts";
 import { encoders, type StatementReason } from "./statement-messages.ts";
 
 const TWO_TO_32 = 4_294_967_296;
+
+export const statementLineLayout: FixedLayout = {
+  message: "StatementLine",
+  version: 1,
+  files: ["domain/accounts/statement/statement-line.ts"],
+  fields: "assetId u32, reason u8 StatementReason, change i53, feeAmount i53, balance u53 optional",
+};
 
 /**
  * Writes the message `StatementLine` in whole words, as the history copies it. Each fill makes three lines, and the
@@ -11,7 +19,7 @@ export class StatementLineWriter {
   private readonly buffer = new MessageBuffer();
 
   constructor() {
-    new encoders.StatementLine().claim(this.buffer); // Writes the header, which stays.
+    new encoders.StatementLine().claim(this.buffer, statementLineLayout.version); // Writes the header, which stays.
   }
 
   /**

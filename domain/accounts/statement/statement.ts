@@ -18,10 +18,11 @@ import {
   ProjectionHandlers,
 } from "../../contract/projection.ts";
 import { protocol } from "../../contract/protocol.ts";
+import { checkLayouts } from "../../contract/schema/fixed-layouts.ts";
 import { BalanceRows } from "./balance-rows.ts";
 import { ClosingBalances } from "./closing-balances.ts";
 import { statementContract } from "./statement-contract.ts";
-import { StatementLineWriter } from "./statement-line.ts";
+import { statementLineLayout, StatementLineWriter } from "./statement-line.ts";
 import {
   type Decoder,
   decoders,
@@ -41,6 +42,7 @@ export type StatementLines = (book: StatementBook, history: History) => readonly
  * @param lines one entry for each other service that moves money in the ledger
  */
 export function statementOf(lines: readonly StatementLines[]): Projection {
+  checkLayouts(statementContract, [statementLineLayout]);
   return {
     name: "statement",
     version: 5,

@@ -16,14 +16,20 @@ const ANY_ROLE = 255;
 
 /**
  * Generates classes in AssemblyScript that read and write messages of a contract, for services whose hot part
- * is compiled to WebAssembly, and the enums of these messages. Commands have the fields of version 1: clients
- * write no later ones without need. Replies and events are of the newest version; an optional field is absent until it is set.
+ * is compiled to WebAssembly, and the enums of these messages. An optional field is absent until it is set.
+ *
+ * @param versions version of each message's fields. By default, commands have version 1, because clients write no later
+ *   fields without need, and replies and events have the newest one
  */
-export function generateCompiledMessages(contract: Contract, names: readonly string[]): string {
+export function generateCompiledMessages(
+  contract: Contract,
+  names: readonly string[],
+  versions: Readonly<Record<string, number>> = {},
+): string {
   const { id, messages } = contractSchema(contract);
   const chosen = names.map((name) => {
     const message = messages.find((each) => each.name === name)!;
-    return name in contract.commands ? firstVersionOf(message) : message;
+    return inVersion(message, versions[name] ?? (name in contract.commands ? 1 : contract.version));
   });
   const classes = chosen.map((message) =>
     message.name in contract.commands
@@ -48,10 +54,16 @@ function enumsOf(messages: readonly Message[]): string[] {
   });
 }
 
-function firstVersionOf(message: Message): Message {
-  const { blockLength, fields } = message;
-  const end = fields.find(({ since }) => since > 1)?.offset ?? blockLength;
-  return { ...message, blockLength: end, fields: fields.filter(({ offset }) => offset < end) };
+/** Leaves out the parts of later versions. */
+function inVersion<Whole extends Block>(block: Whole, version: number): Whole {
+  const isThere = ({ since }: { readonly since: number }): boolean => since <= version;
+  return {
+    ...block,
+    blockLength: block.fields.find((field) => !isThere(field))?.offset ?? block.blockLength,
+    fields: block.fields.filter(isThere),
+    groups: block.groups.filter(isThere).map((group) => inVersion(group, version)),
+    data: block.data.filter(isThere),
+  };
 }
 
 function commandClass({ blockLength, doc, fields, id, name }: Message, schemaId: number, roles: number): string {

@@ -5,26 +5,13 @@ import { expect, test } from "vitest";
 import { generateCompiledMessages } from "../../contract/generator/compiled-messages.ts";
 import { base64Encode } from "../../contract/values/base64.ts";
 import { exchangeContract } from "../exchange-contract.ts";
+import { exchangeLayouts } from "../output/message-layout.ts";
 
 const core = join(import.meta.dirname, "../core");
 const codePath = join(core, "core-code.ts");
 
-const messages = [
-  "PlaceOrder",
-  "CancelOrder",
-  "AmendOrder",
-  "OrderPlaced",
-  "AmendConfirmed",
-  "OrderAmended",
-  "CancelConfirmed",
-  "OrderAccepted",
-  "OrderFilled",
-  "OrderCancelled",
-  "TradeExecuted",
-  "BookLevelChanged",
-  "TopOfBookChanged",
-  "BookChecked",
-];
+const messages = exchangeLayouts.map(({ message }) => message);
+const versions = Object.fromEntries(exchangeLayouts.map(({ message, version }) => [message, version]));
 const compilerOptions = [
   "-O3",
   "--converge",
@@ -36,7 +23,7 @@ const compilerOptions = [
   "1",
 ];
 
-const generated = { "core-messages.ts": generateCompiledMessages(exchangeContract, messages) };
+const generated = { "core-messages.ts": generateCompiledMessages(exchangeContract, messages, versions) };
 
 /** Compares the generated files of the core with its text and the contract. `npm run generate` writes them. */
 test.each(Object.entries(generated))("the core's %s is that of the contract", async (name, text) => {
