@@ -1,8 +1,8 @@
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { repositoryFiles } from "../apps/host/fork/repository-files.ts";
 
-const pages = execFileSync("git", ["ls-files", "*.md"], { encoding: "utf8" }).trim().split("\n");
+const pages = repositoryFiles(".", "*.md");
 
 test("commands to paste have no comment behind them: zsh, the shell of macOS, takes it for arguments", () => {
   expect(pages.length).toBeGreaterThan(20);

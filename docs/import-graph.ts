@@ -1,8 +1,8 @@
-import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { parseSync } from "oxc-parser";
 import { FRAMEWORK, layerOf, layers } from "../apps/host/fork/layers.ts";
+import { repositoryFiles } from "../apps/host/fork/repository-files.ts";
 
 /** A file's use of another file or folder of the repository. */
 export interface Dependency {
@@ -19,11 +19,7 @@ const CALLED_EXAMPLES: Readonly<Record<string, string>> = { atm: "account" };
 
 /** Lists all dependencies between the repository's files, also those of tests, projects and manifests. */
 export function readDependencies(): Dependency[] {
-  const files = execFileSync("git", ["ls-files", "--cached", "--others", "--exclude-standard"], {
-    encoding: "utf8",
-  })
-    .split("\n")
-    .filter((path) => path !== "" && existsSync(path));
+  const files = repositoryFiles(".");
   const manifests = files.filter((path) => path.endsWith("/package.json"));
   const folders = new Map(manifests.map((path) => [nameIn(path), posix.dirname(path)]));
   const known = new Set(files);

@@ -1,6 +1,6 @@
-import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { repositoryFiles } from "../apps/host/fork/repository-files.ts";
 
 /** Comments name the actor: the follower, the client, the disk (docs/style.md). */
 const unnamedActor = /\b(who|whoever|whom|somebody|someone|nobody|anybody|everybody)\b/i;
@@ -50,10 +50,9 @@ const describedPaths = [
   "loadtest/peers/",
 ];
 
-const sources = execFileSync("git", ["ls-files", "*.ts", "*.tsx"], { encoding: "utf8" })
-  .trim()
-  .split("\n")
-  .filter((path) => existsSync(path) && !/-messages\.ts$|\/generated\//.test(path));
+const sources = repositoryFiles(".", "*.ts", "*.tsx").filter(
+  (path) => !/-messages\.ts$|\/generated\//.test(path),
+);
 
 test("comments name their actors", () => {
   expect(sources.length).toBeGreaterThan(500);

@@ -1,17 +1,17 @@
-import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { layers, type Product, products } from "./layers.ts";
 import { pruneManifests, pruneReferences } from "./manifests.ts";
 import { withIntroduction, withoutDeadLinks, withoutDeadRows, withoutSection } from "./pages.ts";
+import { repositoryFiles, unsavedFiles } from "./repository-files.ts";
 
 /**
  * Deletes all other layers from a clone, and every reference to them. A second run changes nothing.
  *
  * @param name of one of the `products`
  * @returns the folders that it deleted
- * @throws CodedError PRODUCT_GONE, UNCOMMITTED before anything is changed
+ * @throws CodedError PRODUCT_GONE, NO_REPOSITORY, UNCOMMITTED before anything is changed
  */
 export function keep(root: string, name: string): string[] {
   const product = products[name];
@@ -35,9 +35,7 @@ export function keep(root: string, name: string): string[] {
   for (const [path, heading] of docs) {
     if (heading !== undefined) rewrite(join(root, path), (text) => withoutSection(text, heading));
   }
-  const files = git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard")
-    .split("\0")
-    .filter((path) => path !== "" && existsSync(join(root, path)));
+  const files = repositoryFiles(root);
   pruneReferences(root, files);
   const former = pruneManifests(root, product);
   rewritePages(root, files, product, former);
@@ -46,14 +44,11 @@ export function keep(root: string, name: string): string[] {
 
 /** Git can bring back only what it knows. */
 function refuseUncommitted(root: string, paths: readonly string[]): void {
-  // Staged files are safe, such as those of a release that `git read-tree` has just brought.
-  const changed = git(root, "ls-files", "--modified", "--others", "--exclude-standard", "--", ...paths)
-    .split("\n")
-    .filter((path) => path !== "" && existsSync(join(root, path)));
+  const changed = unsavedFiles(root, paths);
   if (changed.length === 0) return;
   throw new CodedError(
     "UNCOMMITTED",
-    `these files would be deleted, and have changes that git does not know: commit or move them first\n  ${changed.join("\n  ")}`,
+    `these files would be deleted, and git could not bring them back: commit or move them first\n  ${changed.join("\n  ")}`,
   );
 }
 
@@ -79,14 +74,4 @@ function rewritePages(root: string, files: readonly string[], product: Product, 
 
 function rewrite(path: string, change: (text: string) => string): void {
   if (existsSync(path)) writeFileSync(path, change(readFileSync(path, "utf8")));
-}
-
-/** @throws CodedError NO_REPOSITORY */
-function git(root: string, ...args: readonly string[]): string {
-  try {
-    return execFileSync("git", args, { cwd: root, encoding: "utf8", stdio: "pipe", maxBuffer: 2 ** 26 });
-  } catch (cause) {
-    const advice = "keep deletes files, so it needs a git repository that has them: git init && git add -A";
-    throw new CodedError("NO_REPOSITORY", advice, { cause });
-  }
 }

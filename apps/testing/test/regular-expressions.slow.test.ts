@@ -1,17 +1,15 @@
-import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { type Argument, parseSync, Visitor } from "oxc-parser";
 import { check } from "recheck";
 import { expect, test } from "vitest";
+import { repositoryFiles } from "../../host/fork/repository-files.ts";
 
 /**
  * A node has one thread, so a pattern that backtracks on a request stops the node. Every pattern of the product must take
  * linear time, wherever its input comes from today.
  */
-const sources = execFileSync("git", ["ls-files", "*.ts", "*.tsx"], { encoding: "utf8" })
-  .trim()
-  .split("\n")
-  .filter((path) => existsSync(path) && /^(apps|cluster|domain|gateway)\//.test(path))
+const sources = repositoryFiles(".", "*.ts", "*.tsx")
+  .filter((path) => /^(apps|cluster|domain|gateway)\//.test(path))
   .filter((path) => !/\/test(ing)?\/|\/assembly\//.test(path));
 
 interface Pattern {
