@@ -1,21 +1,21 @@
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { FastifyReply } from "fastify";
 import { type Manual, pageHtml, resultsHtml } from "./manual-page.ts";
-import { builtPage } from "./page-assets.ts";
+import { readBuiltFile } from "./page-assets.ts";
 import { UNLISTED_ROUTE } from "./unlisted-route.ts";
 
 /** Serves the manual of this build at `/manual`, with a search; it needs neither scripts nor the internet. */
 export const manualPlugin: GatewayPlugin = async (app) => {
   if (app.hasRoute({ method: "GET", url: "/manual" })) return; // The application has a manual of its own.
-  let loaded: Promise<Manual> | undefined;
+  let loaded: Manual | undefined;
   const manual = async (): Promise<Manual> => {
-    loaded ??= readFile(join(builtPage, "manual.json"), "utf8").then((text) => JSON.parse(text) as Manual);
-    return loaded.catch(() => {
-      loaded = undefined; // It is being built.
-      return NOT_BUILT;
-    });
+    if (loaded === undefined) {
+      const file = await readBuiltFile("manual.json");
+      if (file === undefined) return NOT_BUILT;
+      loaded = JSON.parse(file.toString()) as Manual;
+    }
+    return loaded;
   };
   const send = (reply: FastifyReply, html: string): FastifyReply =>
     reply
@@ -44,8 +44,7 @@ export const manualPlugin: GatewayPlugin = async (app) => {
   app.get("/manual/", UNLISTED_ROUTE, (_request, reply) => reply.redirect("/manual"));
   app.get<{ Params: { name: string } }>("/manual/files/:name", UNLISTED_ROUTE, async ({ params }, reply) => {
     const { name } = params;
-    const file =
-      /^\w[\w.-]*$/.test(name) && (await readFile(join(builtPage, "manual", name)).catch(() => undefined));
+    const file = /^\w[\w.-]{0,254}$/.test(name) && (await readBuiltFile(join("manual", name)));
     if (!file) return reply.callNotFound();
     return reply.type(name.endsWith(".png") ? "image/png" : "text/plain; charset=utf-8").send(file);
   });

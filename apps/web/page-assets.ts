@@ -24,8 +24,22 @@ export interface BuiltEntries {
  * @returns undefined until the page is built
  */
 export async function readEntries(): Promise<BuiltEntries | undefined> {
-  const text = await readFile(join(builtPage, "entries.json"), "utf8").catch(() => undefined);
-  return text === undefined ? undefined : (JSON.parse(text) as BuiltEntries);
+  const text = await readBuiltFile("entries.json");
+  return text === undefined ? undefined : (JSON.parse(text.toString()) as BuiltEntries);
+}
+
+/**
+ * Reads a file of the built page.
+ *
+ * @returns undefined if it does not exist. Any other error is thrown, because a build would not mend it
+ */
+export async function readBuiltFile(path: string): Promise<Buffer | undefined> {
+  try {
+    return await readFile(join(builtPage, path));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
+    throw error;
+  }
 }
 
 /**

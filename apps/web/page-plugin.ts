@@ -1,8 +1,6 @@
-import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { FastifyReply } from "fastify";
-import { builtPage, readEntries, withScreens } from "./page-assets.ts";
+import { builtPage, readBuiltFile, readEntries, withScreens } from "./page-assets.ts";
 import { UNLISTED_ROUTE } from "./unlisted-route.ts";
 
 declare module "fastify" {
@@ -76,7 +74,7 @@ export function pagePlugin(
 /** @returns undefined until the page is built, with the screens of all these features */
 async function pageHtml(content: PageContent): Promise<string | undefined> {
   const file = content === "contract" ? "contract.html" : "index.html";
-  const html = await readFile(join(builtPage, file), "utf8").catch(() => undefined);
+  const html = (await readBuiltFile(file))?.toString();
   if (html === undefined || content === "contract") return html;
   const { screens } = (await readEntries()) ?? {};
   if (screens === undefined) return undefined;
