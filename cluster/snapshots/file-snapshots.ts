@@ -2,6 +2,7 @@ import { appendFileSync, mkdirSync, rmSync, unlinkSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { assert } from "../assert.ts";
 import { compiledBeside } from "../compiled-beside.ts";
+import { threadOptions } from "../thread-options.ts";
 import { syncDirectory, syncFile } from "../log/disk/directory.ts";
 import type { SupportedVersion } from "../state-machine/services/service-versions.ts";
 import { copiedBytes, copyState } from "../state-machine/state-copy.ts";
@@ -27,9 +28,6 @@ import {
   type SnapshotStore,
 } from "./snapshot-store.ts";
 import type { ServicesModule, SnapshotPaths, SnapshotTask, SnapshotWorkerData } from "./snapshot-worker.ts";
-
-/** Options of a test's process would lead compiled code to sources. */
-const THREAD_OPTIONS: string[] = ["--enable-source-maps"];
 
 export interface FileSnapshotsOptions {
   /** Directory of the node; the snapshots are in a folder of it. */
@@ -119,7 +117,7 @@ export class FileSnapshots implements SnapshotStore {
     if (added.length === 0) return;
     const worker = new Worker(compiledBeside(import.meta.url, "copy-memory-thread.js"), {
       workerData: added,
-      execArgv: THREAD_OPTIONS,
+      execArgv: threadOptions(),
     });
     worker.unref();
     this.memoryWorker = worker;
@@ -240,7 +238,7 @@ export class FileSnapshots implements SnapshotStore {
     const workerData: SnapshotWorkerData = { clusterId, seed, services, versionMax, versions };
     const worker = new Worker(compiledBeside(import.meta.url, "snapshot-thread.js"), {
       workerData,
-      execArgv: THREAD_OPTIONS,
+      execArgv: threadOptions(),
     });
     worker.unref(); // The thread does not keep the process alive: an unfinished snapshot is dropped.
     const fail = (error: Error): void => {

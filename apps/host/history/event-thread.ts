@@ -1,6 +1,7 @@
 import { pathToFileURL } from "node:url";
 import { Worker } from "node:worker_threads";
 import { compiledBeside } from "@lockstep/cluster/compiled-beside";
+import { threadOptions } from "@lockstep/cluster/thread-options";
 import type { HistoryFeed } from "@lockstep/cluster/history/history-feed";
 import type { Logger } from "@lockstep/cluster/node/ports";
 import type { FromTaker, StartData, TakerThreadData, ToTaker } from "./thread-messages.ts";
@@ -86,7 +87,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
     const mainModule = pathToFileURL(path).href;
     const thread = new Worker(compiledBeside(import.meta.url, "yielding-thread.js"), {
       workerData: { ...data(), mainModule, end: this.end } satisfies StartData<TakerThreadData>,
-      execArgv: ["--enable-source-maps"], // Options of a test's process would lead compiled code to sources.
+      execArgv: threadOptions(),
     });
     this.threadEnded = new Promise((resolve) => thread.once("exit", () => resolve()));
     thread.on("message", (word: From | FromTaker) => this.hear(word));

@@ -1,5 +1,6 @@
 import { Worker } from "node:worker_threads";
 import { compiledBeside } from "@lockstep/cluster/compiled-beside";
+import { threadOptions } from "@lockstep/cluster/thread-options";
 import { Problem } from "@lockstep/gateway/problem";
 import { type Application, servicesModuleOf } from "../application.ts";
 import type { PastAnswer, PastRequest, PastThreadData } from "./past-messages.ts";
@@ -70,7 +71,7 @@ export class TimeMachine {
   private startThread(): Worker {
     const thread = new Worker(compiledBeside(import.meta.url, "past-thread.js"), {
       workerData: this.workerData,
-      execArgv: ["--enable-source-maps"], // Options of a test's process would lead compiled code to sources.
+      execArgv: threadOptions(),
     });
     thread.unref();
     thread.on("message", (answer: PastAnswer) => {
