@@ -1,6 +1,5 @@
 import { entitiesWithId, idFrom, type Subject } from "@lockstep/cluster/time-travel/subject";
 import { protocol } from "@lockstep/domain/contract/protocol";
-import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
 import { exchangeCodecs } from "@lockstep/domain/exchange/exchange-messages";
@@ -9,6 +8,7 @@ import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statem
 import { positions } from "@lockstep/domain/exchange/positions/positions";
 import { defineFeature, type Feature } from "@lockstep/host/feature";
 import { booksReport } from "./books-report.ts";
+import { checkedCoreMemory } from "./core/checked-core.ts";
 import { tradingDemo } from "./demo/demo.ts";
 import { marketUnit } from "./markets/market-unit.ts";
 
@@ -30,7 +30,7 @@ export const trading: Feature = defineFeature({
   name: "trading",
   needs: ["accounts"],
   services: ({ ledger, isCompiled }) => [
-    createExchange(ledger, isCompiled ? CoreMemory.reserve() : undefined),
+    createExchange(ledger, isCompiled ? checkedCoreMemory() : undefined),
   ],
   protocols: [protocol(exchangeContract, exchangeCodecs)],
   projections: ({ statement }) => [exchangeHistory, statement, positions],

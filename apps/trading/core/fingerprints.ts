@@ -1,0 +1,1 @@
+export const fingerprints: Readonly<Record<string, string>> = {};

@@ -1,0 +1,85 @@
+// The compiled core executes plain orders without the TypeScript classes, so it would skip a rule that somebody adds to
+// them. Fingerprints tell whether the classes are still those with which the core was compared. They are taken from the
+// compiled modules: these are what runs, and an installed package has no sources.
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { join, posix } from "node:path";
+
+/** Fingerprints by the paths of source files in the repository. */
+export type Fingerprints = Readonly<Record<string, string>>;
+/** Reads the compiled form of a source file. @returns undefined if there is none */
+export type CompiledReader = (source: string) => string | undefined;
+
+/** Modules that make the exchange and its ledger. All that they import counts, too. */
+const ROOTS = [
+  "domain/exchange/exchange-service.ts",
+  "domain/accounts/accounts-service.ts",
+  "domain/accounts/ledger.ts",
+];
+/** Module that gives the exchange to an application, and so could wrap it. */
+const FEATURE = "apps/trading/feature.ts";
+
+/** Takes the fingerprints of all modules whose behaviour the core may mirror. */
+export function takeFingerprints(read: CompiledReader = readCompiled): Fingerprints {
+  const sources = new Set(ROOTS);
+  for (const source of sources) {
+    const code = read(source);
+    if (code === undefined) throw new Error(`${source} is not compiled: run tsc -b`);
+    for (const [, path] of withoutLayout(code).matchAll(
+      /\b(?:from|import\(?)["'](\.[^"']{1,200})\.js["']/g,
+    )) {
+      sources.add(posix.join(source, "..", `${path}.ts`));
+    }
+  }
+  const all = [FEATURE, ...sources].toSorted();
+  return Object.fromEntries(all.map((source) => [source, fingerprintOf(source, read)]));
+}
+
+/**
+ * Lists the files that differ from their fingerprints. A new file needs no fingerprint of its own, because it changes the
+ * file that imports it.
+ */
+export function editedFiles(recorded: Fingerprints, read: CompiledReader = readCompiled): string[] {
+  return Object.keys(recorded).filter((source) => fingerprintOf(source, read) !== recorded[source]);
+}
+
+/** Explains why the exchange runs without its core, and how it gets it back. */
+export function editedText(files: readonly string[]): string {
+  return (
+    `The exchange runs without its compiled core, which would skip the changes in ${files.join(", ")}. ` +
+    "The TypeScript classes execute every command, so your changes apply, but plain orders take longer. " +
+    "To get the core back, move the changes into an extension. Or, if they do not concern plain orders or " +
+    "domain/exchange/core/assembly has them too, run `npm run record:core`."
+  );
+}
+
+/** Reads from the build that this module belongs to. */
+export function readCompiled(source: string): string | undefined {
+  const path = join(source === FEATURE ? trading : domain, source.replace(/^(?:apps\/trading|domain)\//, ""));
+  try {
+    return readFileSync(path.replace(/\.ts$/, ".js"), "utf8");
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
+    throw error;
+  }
+}
+
+// This module is in `apps/trading/dist` of a clone, in `dist/trading` of the package, or is run as a source by a test.
+const trading = join(import.meta.dirname, import.meta.filename.endsWith(".ts") ? "../dist" : "..");
+const isPackaged = existsSync(join(trading, "../domain/exchange"));
+const domain = join(trading, isPackaged ? "../domain" : "../../../domain/dist");
+
+function fingerprintOf(source: string, read: CompiledReader): string {
+  const code = read(source);
+  if (code === undefined) return "missing";
+  // The package exports further names for earlier releases, and imports other parts by relative paths.
+  let text = withoutLayout(code).replaceAll(/export\{\w{1,100}\};/g, "");
+  if (source === FEATURE) text = text.replaceAll(/(?<=")(?:@lockstep|\.\.)\/|\.js(?=")/g, "");
+  return createHash("sha1").update(text).digest("hex").slice(0, 16);
+}
+
+/** Removes comments, white space and trailing commas. Strings stay as they are. */
+function withoutLayout(code: string): string {
+  const tokens = /("(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?|`[^`]*`?|\\.)|\/\/.*|\/\*[^]*?(?:\*\/|$)|\s+/g;
+  return code.replaceAll(tokens, "$1").replaceAll(/,(?=[)\]}])/g, "");
+}
