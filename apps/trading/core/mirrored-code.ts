@@ -5,7 +5,10 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 
-/** Fingerprints by the paths of source files in the repository. */
+/**
+ * Fingerprints by the paths of source files in the repository. Each has two digests: that of the exact text, which is
+ * quick to check, and that of the code without comments and formatting, which decides.
+ */
 export type Fingerprints = Readonly<Record<string, string>>;
 /** Reads the compiled form of a source file. @returns undefined if there is none */
 export type CompiledReader = (source: string) => string | undefined;
@@ -32,7 +35,7 @@ export function takeFingerprints(read: CompiledReader = readCompiled): Fingerpri
     }
   }
   const all = [FEATURE, ...sources].toSorted();
-  return Object.fromEntries(all.map((source) => [source, fingerprintOf(source, read)]));
+  return Object.fromEntries(all.map((source) => [source, fingerprintOf(source, read(source) ?? "")]));
 }
 
 /**
@@ -40,7 +43,11 @@ export function takeFingerprints(read: CompiledReader = readCompiled): Fingerpri
  * file that imports it.
  */
 export function editedFiles(recorded: Fingerprints, read: CompiledReader = readCompiled): string[] {
-  return Object.keys(recorded).filter((source) => fingerprintOf(source, read) !== recorded[source]);
+  return Object.keys(recorded).filter((source) => {
+    const [exact, ofCode] = recorded[source].split(" ");
+    const code = read(source);
+    return code === undefined || (digestOf(code) !== exact && codeDigestOf(source, code) !== ofCode);
+  });
 }
 
 /** Explains why the exchange runs without its core, and how it gets it back. */
@@ -69,13 +76,19 @@ const trading = join(import.meta.dirname, import.meta.filename.endsWith(".ts") ?
 const isPackaged = existsSync(join(trading, "../domain/exchange"));
 const domain = join(trading, isPackaged ? "../domain" : "../../../domain/dist");
 
-function fingerprintOf(source: string, read: CompiledReader): string {
-  const code = read(source);
-  if (code === undefined) return "missing";
+function fingerprintOf(source: string, code: string): string {
+  return `${digestOf(code)} ${codeDigestOf(source, code)}`;
+}
+
+function codeDigestOf(source: string, code: string): string {
   // The package exports further names for earlier releases, and imports other parts by relative paths.
   let text = withoutLayout(code).replaceAll(/export\{\w{1,100}\};/g, "");
   if (source === FEATURE) text = text.replaceAll(/(?<=")(?:@lockstep|\.\.)\/|\.js(?=")/g, "");
-  return createHash("sha1").update(text).digest("hex").slice(0, 16);
+  return digestOf(text);
+}
+
+function digestOf(text: string): string {
+  return createHash("sha1").update(text).digest("hex").slice(0, 12);
 }
 
 /** Removes comments, white space and trailing commas. Strings stay as they are. */
