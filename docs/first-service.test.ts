@@ -17,5 +17,5 @@ test("services in one file are as short as the manual says", () => {
   const linesOf = (name: string): number =>
     readFileSync(`apps/examples/${name}/${name}.ts`, "utf8").trimEnd().split("\n").length;
   expect(linesOf("counter")).toBeLessThanOrEqual(30);
-  expect(linesOf("auction-house")).toBe(79);
+  expect(linesOf("auction-house")).toBe(82);
 });

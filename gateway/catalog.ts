@@ -145,6 +145,11 @@ export class Catalog {
     return this.#channels.get(path);
   }
 
+  /** Finds the protocol of a service by its name. */
+  protocol(service: string): Protocol | undefined {
+    return [...this.#protocols.values()].find(({ contract }) => contract.name === service);
+  }
+
   /** Returns the channel without the events that a later version of its contract added. */
   channelOfFirstEvents(path: string): ChannelEntry | undefined {
     return this.#channelsOfFirstEvents.get(path) ?? this.#channels.get(path);

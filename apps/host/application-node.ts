@@ -25,7 +25,7 @@ import {
 import { ChangedAnswersError } from "./versions/changed-answer.ts";
 import { readableFormsOf } from "./forms/readable-forms.ts";
 import { claimDirectory } from "./files/data-owner.ts";
-import { DEVELOPER } from "./demo/developer.ts";
+import { DEVELOPER, developerOf } from "./demo/developer.ts";
 import { buildOf } from "./build.ts";
 import { codeFingerprintOf } from "./versions/code-fingerprint.ts";
 import { DemoFiller } from "./demo/demo-filler.ts";
@@ -196,7 +196,8 @@ export async function startApplicationNode(
       ? new DemoFiller(application.demo, node, port, caller, protocols)
       : undefined;
   const forClients = {
-    developmentKeys: developmentKey === undefined ? [] : [{ key: developmentKey, ...caller }],
+    developmentKeys:
+      developmentKey === undefined ? [] : [{ key: developmentKey, ...developerOf(application) }],
     production: options.production,
     publicUrl: options.publicUrl,
     forward: options.forward ?? false,

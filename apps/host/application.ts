@@ -19,6 +19,7 @@ import type { NodeOptions } from "./options/options.ts";
 import type { Mailer } from "./sign-in/email-routes.ts";
 import { isOfPackage } from "./versions/package-contracts.ts";
 import { TimeZone } from "./time-zone.ts";
+import type { Roles } from "@lockstep/domain/contract/roles";
 
 /**
  * An application: everything that a cluster runs, as one value. Its module exports it as `application`; node, gateway and
@@ -47,6 +48,8 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   services(isCompiled?: boolean): Service[];
   /** Contracts of the services, with their codecs. */
   readonly protocols: readonly Protocol<Types>[];
+  /** Roles that its requests name, from `defineRoles`. */
+  readonly roles?: Roles;
   /**
    * The highest version of the application's own services that this build supports, unless a contract names a higher
    * one. The log activates versions (`context.version`). Services of the package have versions of their own.

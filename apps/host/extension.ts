@@ -24,10 +24,12 @@ import {
 } from "@lockstep/domain/contract/extensions/extension-numbers";
 import { RunningExtension } from "@lockstep/domain/contract/extensions/running-extension";
 import { type MessageTypes, type Protocol, protocol } from "@lockstep/domain/contract/protocol";
+import type { Roles } from "@lockstep/domain/contract/roles";
 import type { Feature } from "./feature.ts";
 import { noNumbers, numberedAfter, numbersPathOf, readNumbers } from "./versions/numbers-file.ts";
 
 export { Role } from "@lockstep/domain/contract/context";
+export { defineRoles } from "@lockstep/domain/contract/roles";
 export { table } from "@lockstep/domain/contract/declaration/declaration";
 export * from "@lockstep/domain/contract/fields";
 
@@ -82,6 +84,8 @@ export function defineExtension<
   declaration: Behaviour<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N> & {
     /** `import.meta.url` of the module. */
     readonly module: string;
+    /** Roles that its requests name, from `defineRoles`. */
+    readonly roles?: Roles;
     /** Values, and tables by key. */
     readonly state?: S;
     /** Fields that requests may have in `customFields`. The description of each is its label in forms. */
@@ -102,6 +106,7 @@ export function defineExtension<
     needs: [product.name],
     services: ({ extensions }) => [new RunningExtension(extension, numbers, messages, extensions).service],
     protocols: [own as Protocol<never>],
+    ...(declaration.roles !== undefined && { roles: declaration.roles }),
     numbers: { path, text },
     extends: { product: product.name, contract, customFields: allCustomFields(extension, numbers) },
   };

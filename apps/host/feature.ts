@@ -8,12 +8,14 @@ import type { Extensible } from "@lockstep/domain/contract/extensions/extension-
 import { Extensions } from "@lockstep/domain/contract/extensions/extensions";
 import type { Projection } from "@lockstep/domain/contract/projection";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
+import type { Roles } from "@lockstep/domain/contract/roles";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { sharedPlugin } from "@lockstep/gateway/shared-plugin";
 import { pagePlugin } from "@lockstep/web/page-plugin";
 import type { Command } from "commander";
 import type { Application, FirstStepsAt, StateQuery } from "./application.ts";
 import { demoOf, type FeatureDemo } from "./demo/demo-data.ts";
+import { joinedRoles, withRoleNames } from "./features/application-roles.ts";
 import { checkSchemaIds, extendedProtocol } from "./features/extended-protocols.ts";
 import type { Unit } from "./forms/units.ts";
 import type { NodeOption } from "./options/node-option.ts";
@@ -26,6 +28,8 @@ export interface Feature<Hooks = unknown> {
   readonly name: string;
   /** Names of the features that the application must list before this one. */
   readonly needs?: readonly string[];
+  /** Roles that its requests name, from `defineRoles`. */
+  readonly roles?: Roles;
   /** Creates new, empty services. */
   readonly services?: (shared: SharedState) => readonly Service[];
   /** Contracts of the services, with their codecs. */
@@ -93,7 +97,7 @@ export function defineFeature<Hooks = unknown>(feature: Feature<Hooks>): Feature
 
 export interface ApplicationDefinition extends Pick<
   Application,
-  "name" | "description" | "module" | "version" | "dataDirectory" | "startCommand"
+  "name" | "description" | "module" | "version" | "dataDirectory" | "startCommand" | "roles"
 > {
   /** The order is part of the stored data: services and projections follow it. Add new features at the end. */
   readonly features: readonly Feature[];
@@ -126,6 +130,7 @@ export function defineApplication(definition: ApplicationDefinition): Applicatio
       return protocol === projection.protocol ? projection : { ...projection, protocol };
     },
   );
+  const roles = joinedRoles([...features, definition]);
   const routes = all("plugins").map(loaded);
   const screens = all("screens");
   const withSite = features.find(({ site }) => site !== undefined);
@@ -137,7 +142,8 @@ export function defineApplication(definition: ApplicationDefinition): Applicatio
       const shared = { ledger: new Ledger(), extensions: new Extensions(), isCompiled };
       return all("services").flatMap((create) => create(shared));
     },
-    protocols: all("protocols").flat().map(extended),
+    roles,
+    protocols: withRoleNames(all("protocols").flat().map(extended), roles),
     options: all("options").flat(),
     commands: all("commands"),
     units: all("units").flat(),

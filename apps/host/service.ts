@@ -12,10 +12,12 @@ import { declaredService } from "@lockstep/domain/contract/declaration/declared-
 import { withFormerMessages } from "@lockstep/domain/contract/declaration/former-messages";
 import { fromTheBeginning } from "@lockstep/domain/contract/declaration/from-the-beginning";
 import { type Codecs, protocol } from "@lockstep/domain/contract/protocol";
+import type { Roles } from "@lockstep/domain/contract/roles";
 import type { Application } from "./application.ts";
 import { numbersFor, numbersPathOf } from "./versions/numbers-file.ts";
 
 export { Role } from "@lockstep/domain/contract/context";
+export { defineRoles } from "@lockstep/domain/contract/roles";
 export { table } from "@lockstep/domain/contract/declaration/declaration";
 export * from "@lockstep/domain/contract/fields";
 
@@ -50,6 +52,8 @@ export function defineService<
   declaration: Declaration<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N> & {
     /** `import.meta.url` of the module that exports the result as `application`. */
     readonly module: string;
+    /** Roles that its requests name, from `defineRoles`. */
+    readonly roles?: Roles;
   },
 ): Application<MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N>>> {
   const { name, doc, module } = declaration;
@@ -68,6 +72,7 @@ export function defineService<
       return [process.env["LOCKSTEP_DEV"] === "1" ? fromTheBeginning(service, numbers.version) : service];
     },
     protocols: [withFormerMessages(protocol(contract, codecs), any, numbers)],
+    ...(declaration.roles !== undefined && { roles: declaration.roles }),
     numbers: { path: numbersPathOf(module), text },
   };
 }

@@ -242,9 +242,9 @@ export class Scenario<Types extends MessageTypes> {
 /** Optional if the message needs no fields. */
 type Given<Fields> = object extends Fields ? [fields?: Fields] : [fields: Fields];
 
-/** Callers with all roles, and with those of traders. */
+/** Callers with all roles, and with that of ordinary users. */
 const ANYBODY: readonly Caller[] = [
   { name: "an operator", principalId: 1, roles: Object.values(Role).reduce((all, role) => all | role, 0) },
-  { name: "a trader", principalId: 2, roles: Role.Trader },
-  { name: "another trader", principalId: 3, roles: Role.Trader },
+  { name: "a user", principalId: 2, roles: Role.Trader },
+  { name: "another user", principalId: 3, roles: Role.Trader },
 ];

@@ -1,3 +1,4 @@
+import { Role } from "@lockstep/domain/contract/context";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { ticketingStatementLines } from "@lockstep/domain/ticketing/payments/statement-lines";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
@@ -16,6 +17,7 @@ import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
 export const theatre: Feature<TheatreHooks> = defineFeature({
   name: "theatre",
   needs: ["accounts", "email"],
+  roles: { Customer: Role.Trader, Clerk: Role.Clerk, Usher: Role.Usher, Organiser: Role.Organiser },
   services: ({ ledger, extensions }) => [
     ticketingService(new Ticketing(ledger, ticketingLimits, extensions)),
   ],

@@ -1,4 +1,5 @@
 import { entitiesWithId, idFrom, type Subject } from "@lockstep/cluster/time-travel/subject";
+import { Role } from "@lockstep/domain/contract/context";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
@@ -29,6 +30,7 @@ const orderSubject: Subject = {
 export const trading: Feature = defineFeature({
   name: "trading",
   needs: ["accounts"],
+  roles: { Trader: Role.Trader, MarketMaker: Role.MarketMaker },
   services: ({ ledger, isCompiled }) => [
     createExchange(ledger, isCompiled ? checkedCoreMemory() : undefined),
   ],

@@ -178,6 +178,15 @@ export interface SetDefinition<Bits = Readonly<Record<string, number>>> {
   /** Bit numbers, from 0. */
   readonly bits: Bits;
   readonly docs: Readonly<Record<string, string>>;
+  /** Names that an application gives the bits in JSON. They are no part of the contract's shape. */
+  readonly naming?: SetNaming;
+}
+
+export interface SetNaming {
+  /** Bit numbers of all names that are accepted. A bit is shown by its first name. */
+  readonly bits: Readonly<Record<string, number>>;
+  /** Names that documentation and errors list. */
+  readonly offered: readonly string[];
 }
 
 export type IntegerKind = "u8" | "u16" | "u32" | "i32" | "u53" | "i53" | "id" | "u64";

@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { Role } from "@lockstep/domain/contract/context";
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
 import type { FastifyPluginAsync } from "fastify";
+import { masksByName } from "@lockstep/domain/contract/json/set-names";
 import type { GatewayCluster, Reply } from "../requests/gateway-cluster.ts";
 import { LINEARIZABLE } from "../requests/request-options.ts";
 import type { ReadOptions } from "../requests/requests.ts";
@@ -38,7 +39,7 @@ export function accessKeySource(cluster: GatewayCluster): KeySource {
       try {
         if (isSessionId(keyId)) return await keyOfSession(cluster, keyId, read);
         const { body } = await cluster.query(GATEWAY, FIND_QUERY, { keyId }, read);
-        return storedKey(body as unknown as ApiKeyDetails);
+        return storedKey(body as unknown as ApiKeyDetails, cluster);
       } catch (error) {
         if (error instanceof RejectedError && UNKNOWN.includes(error.code)) return undefined;
         if (error instanceof ContractError) return undefined; // The text is too long, or cannot be a key.
@@ -194,10 +195,10 @@ interface ApiKeyDetails extends StoredLimits {
   readonly encryptedSecret: string;
 }
 
-function storedKey(details: ApiKeyDetails): StoredKey | undefined {
+function storedKey(details: ApiKeyDetails, cluster: GatewayCluster): StoredKey | undefined {
   if (!details.isEnabled || details.isRevoked) return undefined;
   const { principalId, rights, accounts, addresses, expiresAtUs = 0 } = details;
-  const roles = bitsOf(details.roles);
+  const roles = bitsOf(details.roles, cluster);
   const sealedSecret = Buffer.from(details.encryptedSecret, "base64");
   const isUnlimited = rights.length === 0 && accounts === "" && addresses === "" && expiresAtUs === 0;
   if (isUnlimited) return { principalId, roles, sealedSecret };
@@ -222,20 +223,13 @@ async function keyOfSession(
   const { body } = await ask(read).catch(() => ask(LINEARIZABLE));
   const { principalId, roles } = body as unknown as BrowserSession;
   if (principalId === 0 || roles.length === 0) return undefined;
-  return { principalId, roles: bitsOf(roles), sealedSecret: undefined };
+  return { principalId, roles: bitsOf(roles, cluster), sealedSecret: undefined };
 }
 
-const bitsOf = (roles: readonly string[]): number =>
-  roles.reduce((bits, name) => bits | (ROLE_BITS[name] ?? 0), 0);
-
-const ROLE_BITS: Readonly<Record<string, number>> = {
-  trader: Role.Trader,
-  marketMaker: Role.MarketMaker,
-  operator: Role.Operator,
-  viewer: Role.Viewer,
-  clerk: Role.Clerk,
-  usher: Role.Usher,
-  organiser: Role.Organiser,
-};
+/** Reads the roles of a reply, which has them by the application's names. */
+function bitsOf(roles: readonly string[], { catalog }: GatewayCluster): number {
+  const masks = masksByName(catalog.protocol("access")!.contract.sets["Roles"]!);
+  return roles.reduce((bits, name) => bits | (masks.get(name) ?? 0), 0);
+}
 
 const SECRET_BYTES = 32;

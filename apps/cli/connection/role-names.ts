@@ -1,23 +1,36 @@
 import { Role } from "@lockstep/domain/contract/context";
+import type { SetNaming } from "@lockstep/domain/contract/contract";
+import { masksByName, namesOfBits } from "@lockstep/domain/contract/json/set-names";
+import { roleNaming } from "@lockstep/domain/contract/roles";
 import { InvalidArgumentError } from "commander";
 
 /** Roles without `gateway`, which only gateways use. */
-const ROLES: ReadonlyMap<string, number> = new Map(
-  Object.entries(Role).flatMap(([name, bit]) => (bit === Role.Gateway ? [] : [[name.toLowerCase(), bit]])),
-);
+const { Gateway: _gateway, ...granted } = Role;
+const RELEASED = roleNaming(granted);
 
-/** Reads an option's value, `trader,operator`, as bits. @throws InvalidArgumentError */
+/** Reads an option's value, `viewer,operator`, as bits. @throws InvalidArgumentError */
 export function rolesOf(text: string): number {
-  return text.split(",").reduce((roles, name) => {
-    const role = ROLES.get(name.trim().toLowerCase());
-    if (role === undefined) {
-      throw new InvalidArgumentError(`"${name}" is not one of ${[...ROLES.keys()].join(", ")}`);
-    }
-    return roles | role;
-  }, 0);
+  return roleParser(RELEASED)(text);
+}
+
+/** Makes the function that does the same with the names of an application. */
+export function roleParser(naming: SetNaming): (text: string) => number {
+  const masks = [...masksByName(naming)];
+  return (text) =>
+    text.split(",").reduce((roles, name) => {
+      const role = masks.find(([known]) => known.toLowerCase() === name.trim().toLowerCase());
+      if (role === undefined)
+        throw new InvalidArgumentError(`"${name}" is not one of ${roleChoices(naming)}`);
+      return roles | role[1];
+    }, 0);
+}
+
+/** Lists the roles that an application offers. */
+export function roleChoices({ offered }: SetNaming): string {
+  return offered.join(", ").toLowerCase();
 }
 
 /** Formats roles for `rolesOf`. */
-export function rolesText(roles: number): string {
-  return [...ROLES].flatMap(([name, bit]) => ((roles & bit) === 0 ? [] : [name])).join(",");
+export function rolesText(roles: number, naming: SetNaming = RELEASED): string {
+  return namesOfBits(naming)(roles).join(",").toLowerCase();
 }

@@ -1,4 +1,6 @@
-import { defineService, Role, table, u32, u53, utf8 } from "@lockstep/host/service";
+import { defineRoles, defineService, table, u32, u53, utf8 } from "@lockstep/host/service";
+
+export const Role = defineRoles(["Bidder"]);
 
 const lotId = u32("number of the lot");
 const amount = u53("amount of the bid", "cents");
@@ -18,6 +20,7 @@ const standing = {
 export const application = defineService({
   name: "auction-house",
   module: import.meta.url,
+  roles: Role,
   doc: "Sells each lot to the highest bidder.",
   state: { lots: table(lotId, { ...terms, ...standing }) },
   commands: {
@@ -34,7 +37,7 @@ export const application = defineService({
       },
     },
     PlaceBid: {
-      roles: Role.Trader,
+      roles: Role.Bidder,
       fields: { lotId, amount },
       reply: { closesAtUs },
       handle({ lotId, amount }, { state, now, principalId, publish, reject, schedule }) {

@@ -2,11 +2,11 @@ import type { CommandContext } from "@lockstep/domain/contract/declaration/decla
 import type { FirstStepsAt } from "@lockstep/host/application";
 import {
   bool,
+  defineRoles,
   defineService,
   enumeration,
   enumOf,
   group,
-  Role,
   table,
   u16,
   u32,
@@ -14,6 +14,8 @@ import {
   u8,
 } from "@lockstep/host/service";
 import { lobbyPage } from "./lobby-page.ts";
+
+export const Role = defineRoles(["Player"]);
 
 const SECOND_US = 1_000_000;
 const ROOMS_MAX = 1_000;
@@ -100,13 +102,14 @@ export const application = {
   ...defineService({
     name: "lobby",
     module: import.meta.url,
+    roles: Role,
     doc: "Rooms in which a game of dice is played: roll as often as you dare, or keep your points. A one loses them.",
     enums,
     state,
     commands: {
       OpenRoom: {
         doc: "Opens a room and takes its first seat. The game begins when all seats are taken.",
-        roles: Role.Trader,
+        roles: Role.Player,
         fields: { seatCount, goal, turnSeconds: u16("time to think", "seconds") },
         reply: { roomId, seat },
         handle({ seatCount, goal, turnSeconds }, game) {
@@ -122,7 +125,7 @@ export const application = {
       },
       JoinRoom: {
         doc: "Takes the next seat of a room.",
-        roles: Role.Trader,
+        roles: Role.Player,
         fields: { roomId },
         reply: { roomId, seat },
         handle({ roomId }, game) {
@@ -142,7 +145,7 @@ export const application = {
       },
       Roll: {
         doc: "Rolls the die: a one ends the turn with nothing, any other number is added to the turn's points.",
-        roles: Role.Trader,
+        roles: Role.Player,
         fields: { roomId },
         reply: { face, turnPoints, endsAtUs },
         handle({ roomId }, game) {
@@ -161,7 +164,7 @@ export const application = {
       },
       Keep: {
         doc: "Keeps the points of this turn, and ends it.",
-        roles: Role.Trader,
+        roles: Role.Player,
         fields: { roomId },
         reply: { points },
         handle({ roomId }, game) {
@@ -234,7 +237,7 @@ export const application = {
   plugins: [lobbyPage],
   firstSteps: ({ tool }: FirstStepsAt) => [
     `${tool} send open-room '{"seatCount": 2, "goal": 20, "turnSeconds": 600}'`,
-    `${tool} send join-room '{"roomId": 1}' --principal 2 --roles trader`,
+    `${tool} send join-room '{"roomId": 1}' --principal 2 --roles player`,
     `${tool} send roll '{"roomId": 1}'`,
   ],
   startCommand: "npm start -w apps/examples/lobby",

@@ -1,6 +1,6 @@
 import { protocol } from "@lockstep/domain/contract/protocol";
 import type { Application } from "@lockstep/host/application";
-import { templateContract } from "./template-contract.ts";
+import { Role, templateContract } from "./template-contract.ts";
 import { templateHistory } from "./template-history.ts";
 import type { TemplateHistoryMessages } from "./template-history-messages.ts";
 import { templateCodecs, type TemplateMessages, templateService } from "./template-messages.ts";
@@ -10,6 +10,7 @@ export const application: Application<TemplateMessages | TemplateHistoryMessages
   name: "template",
   description: "Adds amounts to a total.",
   module: import.meta.url,
+  roles: Role,
   services: () => [templateService(new Template())],
   protocols: [protocol(templateContract, templateCodecs)],
   projections: [templateHistory],

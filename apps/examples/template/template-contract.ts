@@ -1,6 +1,9 @@
-import { Role } from "@lockstep/domain/contract/context";
 import { defineContract } from "@lockstep/domain/contract/define-contract";
 import { u53 } from "@lockstep/domain/contract/fields";
+import { defineRoles } from "@lockstep/domain/contract/roles";
+
+/** The application's roles, besides Operator and Viewer. Add new ones at the end. */
+export const Role = defineRoles(["User"]);
 
 const total = u53("sum of all amounts");
 
@@ -14,7 +17,7 @@ export const templateContract = defineContract({
     Add: {
       id: 1,
       doc: "Adds an amount to the total.",
-      roles: Role.Trader,
+      roles: Role.User,
       reply: "Added",
       fields: { amount: u53("amount to add, more than zero") },
     },

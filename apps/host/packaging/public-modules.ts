@@ -25,6 +25,7 @@ export const publicModules: readonly string[] = [
   "domain/contract/define-contract",
   "domain/contract/fields",
   "domain/contract/context",
+  "domain/contract/roles",
   "domain/contract/outcome",
   "domain/contract/protocol",
   "domain/contract/runtime",

@@ -6,7 +6,7 @@ import { editedFiles, editedText } from "./mirrored-code.ts";
 let edited: readonly string[] | undefined;
 
 /**
- * Reserves the memory of a compiled core, unless somebody has edited the code that the core mirrors. A process warns of
+ * Reserves the memory of a compiled core, unless the code that the core mirrors was edited. A process warns of
  * that once.
  *
  * @returns undefined if the exchange must run without its core

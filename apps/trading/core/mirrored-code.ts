@@ -1,4 +1,4 @@
-// The compiled core executes plain orders without the TypeScript classes, so it would skip a rule that somebody adds to
+// The compiled core executes plain orders without the TypeScript classes, so it would skip a rule that a fork adds to
 // them. Fingerprints tell whether the classes are still those with which the core was compared. They are taken from the
 // compiled modules: these are what runs, and an installed package has no sources.
 import { createHash } from "node:crypto";

@@ -40,7 +40,9 @@ function typeLines(contract: Contract): string[] {
   const { enums, sets } = contract;
   const names = [
     ...Object.entries(enums).map(([name, { values }]) => [name, Object.keys(values)] as const),
-    ...Object.entries(sets).map(([name, { bits }]) => [name, Object.keys(bits)] as const),
+    ...Object.entries(sets).map(
+      ([name, { bits, naming }]) => [name, naming?.offered ?? Object.keys(bits)] as const,
+    ),
   ].map(
     ([name, values]) => `export type ${name} = ${values.map((each) => quoted(camel(each))).join(" | ")};`,
   );

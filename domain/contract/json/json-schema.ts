@@ -3,6 +3,7 @@ import { camel } from "../schema/names.ts";
 import { integerRange } from "../values/integer-kinds.ts";
 import { MOMENT } from "../values/moment.ts";
 import { customFieldsSchema } from "./custom-fields-form.ts";
+import { offeredNames } from "./set-names.ts";
 
 /** JSON Schema 2020-12, which OpenAPI 3.1 uses. */
 export interface JsonSchema {
@@ -64,7 +65,7 @@ function fieldSchema(contract: Contract, field: FieldDefinition, direction: "in"
       return { ...typed("string", field), enum: field.optional === true ? [...names, null] : names };
     }
     case "set": {
-      const names = Object.keys(contract.sets[field.of].bits).map(camel);
+      const names = offeredNames(contract.sets[field.of]);
       return { type: "array", items: { type: "string", enum: names }, uniqueItems: true };
     }
     case "ascii":

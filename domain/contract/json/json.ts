@@ -1,5 +1,5 @@
 import { base64Decode, base64Encode } from "../values/base64.ts";
-import type { Contract, FieldDefinition, FixedText } from "../contract.ts";
+import type { Contract, FieldDefinition, FixedText, SetDefinition } from "../contract.ts";
 import { ContractError, type ContractErrorCode } from "../errors/contract-error.ts";
 import { camel } from "../schema/names.ts";
 import { integerRange } from "../values/integer-kinds.ts";
@@ -8,6 +8,7 @@ import { isMoney } from "../values/money.ts";
 import { customFieldsForm } from "./custom-fields-form.ts";
 import { writtenDecimal } from "./parse-json.ts";
 import { isFixedText, isUtf8Text } from "../values/text.ts";
+import { masksByName, namesOfBits, offeredNames } from "./set-names.ts";
 
 /**
  * The JSON form of messages. Numbers are numbers. Identities and 64-bit hashes are decimal strings, because
@@ -207,7 +208,7 @@ export function fieldForm(contract: Contract, path: string, field: FieldDefiniti
     case "enum":
       return enumForm(path, contract.enums[field.of].values);
     case "set":
-      return setForm(path, contract.sets[field.of].bits);
+      return setForm(path, contract.sets[field.of]);
     case "ascii":
       return fixedTextForm(path, field);
     case "utf8":
@@ -307,11 +308,10 @@ function lettersOf(name: string): string {
 
 const SPELLING_MAX = 100;
 
-function setForm(path: string, bits: Readonly<Record<string, number>>): FieldForm {
-  const masks = new Map(Object.entries(bits).map(([name, bit]) => [camel(name), (1 << bit) >>> 0]));
-  const expected = `an array of different ones of ${[...masks.keys()].join(", ")}`;
-  const namesIn = (value: unknown): string[] =>
-    [...masks].filter(([, mask]) => ((value as number) & mask) !== 0).map(([name]) => name);
+function setForm(path: string, set: SetDefinition): FieldForm {
+  const masks = masksByName(set);
+  const expected = `an array of different ones of ${offeredNames(set).join(", ")}`;
+  const namesIn = namesOfBits(set) as (value: unknown) => string[];
   return {
     toJson: namesIn,
     toText: (value) => JSON.stringify(namesIn(value)),
@@ -319,7 +319,7 @@ function setForm(path: string, bits: Readonly<Record<string, number>>): FieldFor
       if (!Array.isArray(json)) return wrongType(path, json, expected);
       if (new Set(json).size !== json.length) return outOfRange(path, json, expected);
       return json.reduce(
-        (sum: number, name) => sum + (masks.get(name) ?? outOfRange(path, name, expected)),
+        (sum: number, name) => (sum | (masks.get(name) ?? outOfRange(path, name, expected))) >>> 0,
         0,
       );
     },

@@ -12,7 +12,10 @@ export function contractShape(extended: Contract): string {
     ([, { extension }]) => extension === undefined,
   );
   const contract = { ...extended, rejections: Object.fromEntries(rejections) };
-  const withoutDocs = ([name, definition]: [string, object]) => [name, { ...definition, docs: undefined }];
+  const withoutDocs = ([name, definition]: [string, object]) => [
+    name,
+    { ...definition, docs: undefined, naming: undefined },
+  ];
   const shape = {
     ...contract,
     calls: undefined, // Callers of this service do not depend on the services that it calls.

@@ -2,15 +2,17 @@ import { randomBytes } from "node:crypto";
 import { existsSync, writeFileSync } from "node:fs";
 import type { Credentials } from "@lockstep/gateway/client";
 import { AccessClient, RejectionCode, Roles } from "@lockstep/domain/access/access-messages";
+import type { SetNaming } from "@lockstep/domain/contract/contract";
 import type { SecretBox } from "@lockstep/gateway/access/secret-box";
 import { accepted, ClusterChannel } from "@lockstep/host/cluster-channel";
 import { DEVELOPER } from "@lockstep/host/demo/developer";
+import { roleNamingOf } from "@lockstep/host/features/application-roles";
 import { shellWord } from "@lockstep/host/options/command-lines";
 import type { Command } from "commander";
 import { keyFileText } from "../../connection/credentials.ts";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { limitsText, rightsOf } from "../../connection/key-limits.ts";
-import { rolesOf, rolesText } from "../../connection/role-names.ts";
+import { roleChoices, roleParser, rolesText } from "../../connection/role-names.ts";
 import { momentOf } from "../../input/moment-option.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { secretBoxOf } from "../../node-data/node-directory.ts";
@@ -34,6 +36,7 @@ interface CreateOptions {
  * key does.
  */
 export function addCommands(program: Command, cluster: NamedCluster): void {
+  const naming = roleNamingOf(cluster.application);
   program
     .command("create-key")
     .description("create an API key, on a node's machine; its secret is shown only once")
@@ -43,7 +46,11 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       positiveInteger,
     )
     .option("--name <name>", "name of a new principal", "Operator")
-    .option("--roles <names>", "roles of a new principal: trader, or trader,viewer", rolesOf)
+    .option(
+      "--roles <names>",
+      `roles of a new principal, with commas: ${roleChoices(naming)}`,
+      roleParser(naming),
+    )
     .option("--rights <names>", "rights of the key: read, or read,trade,move-money,operate", rightsOf)
     .option("--accounts <numbers>", "accounts that the key may use: 1, or 1,4")
     .option("--from <addresses>", "addresses from which the key is accepted: 192.0.2.7, or 10.0.0.0/8")
@@ -69,7 +76,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .command("keys")
     .description("list all principals with their roles and API keys, on a node's machine")
     .action(async () => {
-      const rows = await askAccess(cluster, keyRows);
+      const rows = await askAccess(cluster, (access) => keyRows(access, naming));
       const head = ["principal", "name", "roles", "key", "state", "limits"];
       console.log(rows.length === 0 ? "no keys yet: lockstep create-key 1" : textTable(head, rows));
     });
@@ -129,13 +136,13 @@ async function createKey(
 }
 
 /** Lists a row for each key, and one for each principal without a key. */
-async function keyRows(access: AccessClient): Promise<(string | number)[][]> {
+async function keyRows(access: AccessClient, naming: SetNaming): Promise<(string | number)[][]> {
   const rows: (string | number)[][] = [];
   for (let afterPrincipalId = 0; ;) {
     const { principals, isLast } = accepted(await access.principals({ afterPrincipalId }));
     for (const { principalId, name, roles, isEnabled } of principals) {
       const { keys } = accepted(await access.apiKeys({ principalId }));
-      const who = [principalId, name, rolesText(roles)];
+      const who = [principalId, name, rolesText(roles, naming)];
       if (keys.length === 0) rows.push([...who, "", "", ""]);
       for (const each of keys) {
         const state = each.isRevoked ? "revoked" : isEnabled ? "good" : "disabled";

@@ -1,5 +1,7 @@
-import type { Contract, FieldDefinition } from "@lockstep/domain/contract/contract";
+import type { Contract, FieldDefinition, SetNaming } from "@lockstep/domain/contract/contract";
 import { Role } from "@lockstep/domain/contract/context";
+import { masksByName, offeredNames } from "@lockstep/domain/contract/json/set-names";
+import { roleNamingOf } from "@lockstep/host/features/application-roles";
 import { replyNames } from "@lockstep/domain/contract/define-contract";
 import { generateXml } from "@lockstep/domain/contract/generator/generate";
 import { generateApplicationTypes } from "@lockstep/domain/contract/generator/json-types";
@@ -42,7 +44,11 @@ function typesOf({ protocols, projections = [] }: Application): string {
 /** @throws UnknownNameError when nothing has the name */
 export function contractText(application: Application, name?: string): string {
   const { name: applicationName } = application;
-  const all = allProtocolsOf(application).map(({ contract }) => ({ contract, entries: entriesOf(contract) }));
+  const naming = roleNamingOf(application);
+  const all = allProtocolsOf(application).map(({ contract }) => ({
+    contract,
+    entries: entriesOf(contract, naming),
+  }));
   if (name === undefined) {
     const head = `${applicationName}, behaviour version ${versionOf(application)}`;
     return [head, ...all.map(({ contract, entries }) => serviceText(contract, entries))].join("\n\n");
@@ -89,7 +95,7 @@ function serviceText(
   ].join("\n");
 }
 
-function entriesOf(contract: Contract): Entry[] {
+function entriesOf(contract: Contract, naming: SetNaming): Entry[] {
   const entry = (kind: string, name: string, lines: readonly string[]): Entry => {
     const shown = kebab(name);
     return { kind, name: shown, path: `${contract.name}.${shown}`, text: lines.join("\n") };
@@ -97,7 +103,7 @@ function entriesOf(contract: Contract): Entry[] {
   const requests = (kind: "commands" | "queries"): Entry[] =>
     Object.entries(contract[kind]).map(([name, request]) =>
       entry(kind, name, [
-        `${kebab(name)}  ${request.doc}${rolesText(request.roles ?? 0)}`,
+        `${kebab(name)}  ${request.doc}${rolesText(request.roles ?? 0, naming)}`,
         ...fieldLines(contract, request.fields, "  "),
         ...replyNames(request).flatMap((reply) => [
           `  -> ${kebab(reply)}  ${contract.replies[reply]!.doc}`,
@@ -135,8 +141,8 @@ function typeText(contract: Contract, field: FieldDefinition): string {
         .map((name) => JSON.stringify(camel(name)))
         .join(" | ");
     case "set":
-      return `list of ${Object.keys(contract.sets[field.of]!.bits)
-        .map((name) => JSON.stringify(camel(name)))
+      return `list of ${offeredNames(contract.sets[field.of]!)
+        .map((name) => JSON.stringify(name))
         .join(", ")}`;
     case "ascii":
       return `text, ${field.length} ${field.unicodeSince === undefined ? "characters" : "bytes"} at most`;
@@ -156,8 +162,10 @@ function typeText(contract: Contract, field: FieldDefinition): string {
   }
 }
 
-function rolesText(roles: number): string {
-  const names = Object.entries(Role).flatMap(([name, bit]) => ((roles & bit) === 0 ? [] : [camel(name)]));
+function rolesText(roles: number, naming: SetNaming): string {
+  const masks = masksByName(naming);
+  const names = naming.offered.map(camel).filter((name) => (roles & masks.get(name)!) !== 0);
+  if ((roles & Role.Gateway) !== 0) names.push("gateway");
   return names.length === 0 ? "" : ` For: ${names.join(", ")}.`;
 }
 

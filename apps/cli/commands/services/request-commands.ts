@@ -1,7 +1,8 @@
 import { Catalog, type RequestEntry } from "@lockstep/gateway/catalog";
 import { ClusterChannel } from "@lockstep/host/cluster-channel";
 import { allProtocolsOf } from "@lockstep/host/application";
-import { DEVELOPER } from "@lockstep/host/demo/developer";
+import { developerOf } from "@lockstep/host/demo/developer";
+import { roleNamingOf } from "@lockstep/host/features/application-roles";
 import { type Api, LockstepError } from "@lockstep/gateway/client";
 import type { Command } from "commander";
 import type { Caller } from "@lockstep/domain/contract/cluster-port";
@@ -9,7 +10,7 @@ import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { pathOf, requestNamed } from "../../input/named-request.ts";
 import { encoded, fieldError, type Fields, parametersOf, parseFields } from "../../input/request-fields.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
-import { rolesOf } from "../../connection/role-names.ts";
+import { roleChoices, roleParser } from "../../connection/role-names.ts";
 import { shownJson } from "../../output/terminal-text.ts";
 
 interface RequestOptions {
@@ -27,6 +28,7 @@ const TIMEOUT_MS = 10_000;
 
 /** Adds the commands that send any command or query of a contract, with fields in JSON. */
 export function addCommands(program: Command, cluster: NamedCluster): void {
+  const naming = roleNamingOf(cluster.application);
   const add = (kind: RequestEntry["kind"], name: string, description: string): void => {
     program
       .command(name)
@@ -41,7 +43,11 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         "send it as this principal, through the native port; works only on a node's machine",
         positiveInteger,
       )
-      .option("--roles <names>", "roles of that principal: trader,operator; default: all", rolesOf)
+      .option(
+        "--roles <names>",
+        `roles of that principal, with commas: ${roleChoices(naming)}; default: all`,
+        roleParser(naming),
+      )
       .action(async (text: string, json: string, options: RequestOptions) => {
         const catalog = new Catalog(allProtocolsOf(cluster.application));
         const entry = requestNamed(catalog.requests, kind, text);
@@ -86,7 +92,10 @@ async function overNativePort(
   }
   const { protocols } = cluster.application;
   const { contract } = protocols.find((each) => each.contract.name === entry.service)!;
-  const caller: Caller = { principalId: options.principal!, roles: options.roles ?? DEVELOPER.roles };
+  const caller: Caller = {
+    principalId: options.principal!,
+    roles: options.roles ?? developerOf(cluster.application).roles,
+  };
   return cluster.connected(async ({ client: port }) => {
     const channel = new ClusterChannel({ port, caller, protocols, timeoutMs: TIMEOUT_MS });
     const answer = catalog.answer(await channel.request(contract.schemaId, message));

@@ -1,12 +1,11 @@
-import { Role } from "@lockstep/domain/contract/context";
 import { testKit } from "@lockstep/test-kit/test-kit";
 import { test } from "vitest";
-import { application } from "../auction-house.ts";
+import { application, Role } from "../auction-house.ts";
 
 const scenario = testKit(application);
 const seller = { name: "the seller", principalId: 1, roles: Role.Operator };
-const bob = { name: "Bob", principalId: 2, roles: Role.Trader };
-const eve = { name: "Eve", principalId: 3, roles: Role.Trader };
+const bob = { name: "Bob", principalId: 2, roles: Role.Bidder };
+const eve = { name: "Eve", principalId: 3, roles: Role.Bidder };
 const clock = {
   title: "a clock",
   startingPrice: 100,

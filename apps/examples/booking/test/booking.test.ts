@@ -1,11 +1,10 @@
-import { Role } from "@lockstep/domain/contract/context";
 import { testKit } from "@lockstep/test-kit/test-kit";
 import { test } from "vitest";
 import { application } from "../booking.ts";
 
 const scenario = testKit(application);
-const ada = { name: "Ada", principalId: 1, roles: Role.Trader };
-const bob = { name: "Bob", principalId: 2, roles: Role.Trader };
+const ada = { name: "Ada", principalId: 1, roles: 0 };
+const bob = { name: "Bob", principalId: 2, roles: 0 };
 const HOUR_US = 3_600_000_000;
 
 test("a room is booked once at a time, and free again after a cancellation or its end", () =>

@@ -1,10 +1,9 @@
-import { Role } from "@lockstep/domain/contract/context";
 import { testKit } from "@lockstep/test-kit/test-kit";
 import { test } from "vitest";
 import { application } from "../counter.ts";
 
 const scenario = testKit(application);
-const ada = { name: "Ada", principalId: 1, roles: Role.Trader };
+const ada = { name: "Ada", principalId: 1, roles: 0 };
 
 test("amounts are added up", () =>
   scenario(({ given, when, ask }) => {

@@ -1,12 +1,11 @@
-import { Role } from "@lockstep/host/service";
 import { testKit } from "@lockstep/test-kit/test-kit";
 import { describe, expect, test } from "vitest";
-import { application, Phase, TurnEnd } from "../lobby.ts";
+import { application, Phase, TurnEnd, Role } from "../lobby.ts";
 
 const scenario = testKit(application);
-const ann = { name: "ann", principalId: 11, roles: Role.Trader };
-const ben = { name: "ben", principalId: 12, roles: Role.Trader };
-const cid = { name: "cid", principalId: 13, roles: Role.Trader };
+const ann = { name: "ann", principalId: 11, roles: Role.Player };
+const ben = { name: "ben", principalId: 12, roles: Role.Player };
+const cid = { name: "cid", principalId: 13, roles: Role.Player };
 type Each = Parameters<Parameters<typeof scenario>[0]>[0];
 
 /** Starts a game of Ann and Ben; Ann begins. */

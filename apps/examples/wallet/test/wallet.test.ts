@@ -5,8 +5,8 @@ import { application } from "../wallet.ts";
 
 const scenario = testKit(application);
 const bank = { name: "the bank", principalId: 9, roles: Role.Operator };
-const ada = { name: "Ada", principalId: 1, roles: Role.Trader };
-const bob = { name: "Bob", principalId: 2, roles: Role.Trader };
+const ada = { name: "Ada", principalId: 1, roles: 0 };
+const bob = { name: "Bob", principalId: 2, roles: 0 };
 const payment = { accountId: 1, toAccountId: 2, amountCents: 30_00 };
 
 test("held money is paid once, or is free again after ten minutes", () =>
