@@ -1,6 +1,6 @@
 // Written by `npm run record:core`. Do not edit; after a merge conflict, take either side and run it again.
 export const fingerprints: Readonly<Record<string, string>> = {
-  "apps/trading/feature.ts": "36728bd47e14 89a2ac846be9",
+  "apps/trading/feature.ts": "65343fbd8a96 f36f6e2576e9",
   "domain/accounts/accounts-contract.ts": "c43894ce1736 00305a18ba72",
   "domain/accounts/accounts-limits.ts": "43ee47545b95 fd4a73abe031",
   "domain/accounts/accounts-messages.ts": "a3d0307d85ab 874330bfc73b",
