@@ -19,8 +19,9 @@ export function roleParser(naming: SetNaming): (text: string) => number {
   return (text) =>
     text.split(",").reduce((roles, name) => {
       const role = masks.find(([known]) => known.toLowerCase() === name.trim().toLowerCase());
-      if (role === undefined)
+      if (role === undefined) {
         throw new InvalidArgumentError(`"${name}" is not one of ${roleChoices(naming)}`);
+      }
       return roles | role[1];
     }, 0);
 }
