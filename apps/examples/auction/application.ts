@@ -1,6 +1,6 @@
 import { protocol } from "@lockstep/domain/contract/protocol";
 import type { Application } from "@lockstep/host/application";
-import { auctionContract } from "./auction-contract.ts";
+import { auctionContract, Role } from "./auction-contract.ts";
 import { auctionHistory } from "./auction-history.ts";
 import type { AuctionHistoryMessages } from "./auction-history-messages.ts";
 import { auctionCodecs, type AuctionMessages, auctionService } from "./auction-messages.ts";
@@ -10,6 +10,7 @@ export const application: Application<AuctionMessages | AuctionHistoryMessages> 
   name: "auction",
   description: "Sells each lot to the highest bidder. A late bid extends the bidding.",
   module: import.meta.url,
+  roles: Role,
   services: () => [auctionService(new Auction())],
   protocols: [protocol(auctionContract, auctionCodecs)],
   projections: [auctionHistory],

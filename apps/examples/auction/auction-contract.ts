@@ -1,6 +1,8 @@
-import { Role } from "@lockstep/domain/contract/context";
 import { defineContract } from "@lockstep/domain/contract/define-contract";
 import { bool, u32, u53, utf8 } from "@lockstep/domain/contract/fields";
+import { defineRoles } from "@lockstep/domain/contract/roles";
+
+export const Role = defineRoles(["Bidder"]);
 
 const lotId = u32("number of the lot");
 const amount = u53("amount of the bid", "cents");
@@ -28,7 +30,7 @@ export const auctionContract = defineContract({
     PlaceBid: {
       id: 2,
       doc: "Bids for a lot.",
-      roles: Role.Trader,
+      roles: Role.Bidder,
       reply: "BidPlaced",
       fields: { lotId, amount },
     },

@@ -4,7 +4,7 @@ import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import type { Application } from "@lockstep/host/application";
-import { bettingContract } from "./betting-contract.ts";
+import { bettingContract, Role } from "./betting-contract.ts";
 import { bettingCodecs, type BettingMessages, bettingService } from "./betting-messages.ts";
 import { Betting } from "./betting-service.ts";
 import { demo } from "./demo.ts";
@@ -14,6 +14,7 @@ export const application: Application<AccountsMessages | BettingMessages> = {
   name: "betting",
   description: "A betting exchange: back, lay, and be paid when the race is run.",
   module: import.meta.url,
+  roles: Role,
   services() {
     const ledger = new Ledger();
     return [createAccounts(ledger), bettingService(new Betting(ledger))];

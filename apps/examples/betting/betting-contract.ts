@@ -1,5 +1,4 @@
 import { accountsRejections } from "@lockstep/domain/accounts/accounts-rejections";
-import { Role } from "@lockstep/domain/contract/context";
 import { defineContract } from "@lockstep/domain/contract/define-contract";
 import {
   ascii,
@@ -13,6 +12,9 @@ import {
   u53,
   utf8,
 } from "@lockstep/domain/contract/fields";
+import { defineRoles } from "@lockstep/domain/contract/roles";
+
+export const Role = defineRoles(["Player"]);
 
 const marketId = u32("the market");
 const accountId = u32("the account that bets");
@@ -57,14 +59,14 @@ export const bettingContract = defineContract({
     PlaceBet: {
       id: 2,
       doc: "Takes what others offer at these odds or better ones, and offers the rest.",
-      roles: Role.Trader,
+      roles: Role.Player,
       reply: "BetPlaced",
       fields: { marketId, accountId, runner, side, odds, stake },
     },
     CancelBet: {
       id: 3,
       doc: "Takes back what is not matched of a bet.",
-      roles: Role.Trader,
+      roles: Role.Player,
       reply: "BetCancelled",
       fields: { marketId, betId: id("the bet") },
     },

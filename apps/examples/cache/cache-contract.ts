@@ -1,6 +1,8 @@
-import { Role } from "@lockstep/domain/contract/context";
 import { defineContract } from "@lockstep/domain/contract/define-contract";
 import { enumOf, enumeration, group, id, optional, u32, u53, utf8 } from "@lockstep/domain/contract/fields";
+import { defineRoles } from "@lockstep/domain/contract/roles";
+
+export const Role = defineRoles(["User"]);
 
 const key = utf8(250, "not empty");
 const value = utf8(4_096, "whatever it stands for");
@@ -10,7 +12,7 @@ const leaseId = id("the lease");
 const ofLease = optional(id("the lease that it lives with; absent: until it is deleted"));
 const endsAtUs = u53("when it ends unless it is renewed", "microseconds since 1970");
 
-const everyone: number = Role.Trader | Role.Operator;
+const everyone: number = Role.User | Role.Operator;
 
 export const cacheContract = defineContract({
   name: "cache",

@@ -1,12 +1,12 @@
-import { Role } from "@lockstep/domain/contract/context";
 import { testKit } from "@lockstep/test-kit/test-kit";
 import { test } from "vitest";
 import { application } from "../application.ts";
+import { Role } from "../auction-contract.ts";
 
 const scenario = testKit(application);
 const seller = { name: "the seller", principalId: 1, roles: Role.Operator };
-const alice = { name: "alice", principalId: 11, roles: Role.Trader };
-const bob = { name: "bob", principalId: 12, roles: Role.Trader };
+const alice = { name: "alice", principalId: 11, roles: Role.Bidder };
+const bob = { name: "bob", principalId: 12, roles: Role.Bidder };
 const clock = {
   startingPrice: 100,
   increment: 10,

@@ -1,11 +1,11 @@
-import { Role } from "@lockstep/domain/contract/context";
 import { test } from "vitest";
 import { application } from "../application.ts";
+import { Role } from "../auction-contract.ts";
 import { testKit } from "@lockstep/test-kit/test-kit";
 
 const scenario = testKit(application);
 const seller = { principalId: 1, roles: Role.Operator };
-const alice = { principalId: 11, roles: Role.Trader };
+const alice = { principalId: 11, roles: Role.Bidder };
 
 test("timers fire at their deadlines, one after the other, also under a leader that has just begun to lead", () =>
   scenario(

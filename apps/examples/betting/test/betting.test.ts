@@ -1,17 +1,17 @@
-import { Role } from "@lockstep/domain/contract/context";
 import { drawTable } from "@lockstep/test-kit/drawing/table-drawing";
 import { type ScenarioOf, testKit } from "@lockstep/test-kit/test-kit";
 import { describe, expect, test } from "vitest";
 import { application } from "../application.ts";
+import { Role } from "../betting-contract.ts";
 import { MarketStatus, Side } from "../betting-messages.ts";
 
 const scenario = testKit(application);
 type BettingScenario = ScenarioOf<typeof scenario>;
 
 const operator = { name: "the house", principalId: 1, roles: Role.Operator };
-const alice = { name: "alice", principalId: 11, roles: Role.Trader, accountId: 2 };
-const bob = { name: "bob", principalId: 12, roles: Role.Trader, accountId: 3 };
-const carol = { name: "carol", principalId: 13, roles: Role.Trader, accountId: 4 };
+const alice = { name: "alice", principalId: 11, roles: Role.Player, accountId: 2 };
+const bob = { name: "bob", principalId: 12, roles: Role.Player, accountId: 3 };
+const carol = { name: "carol", principalId: 13, roles: Role.Player, accountId: 4 };
 const house = { accountId: 1 };
 const market = { marketId: 1 };
 

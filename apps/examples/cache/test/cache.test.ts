@@ -1,12 +1,12 @@
-import { Role } from "@lockstep/domain/contract/context";
 import { testKit } from "@lockstep/test-kit/test-kit";
 import { describe, expect, test } from "vitest";
 import { application } from "../application.ts";
+import { Role } from "../cache-contract.ts";
 import { Removal } from "../cache-messages.ts";
 
 const scenario = testKit(application);
-const ann = { name: "ann", principalId: 11, roles: Role.Trader };
-const ben = { name: "ben", principalId: 12, roles: Role.Trader };
+const ann = { name: "ann", principalId: 11, roles: Role.User };
+const ben = { name: "ben", principalId: 12, roles: Role.User };
 const viewer = { name: "a viewer", principalId: 13, roles: Role.Viewer };
 
 describe("an entry", () => {
