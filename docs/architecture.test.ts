@@ -32,7 +32,7 @@ describe("layers", () => {
 
   test.each([
     ["apps/host/application.ts", "apps/trading/feature.ts", false],
-    ["apps/testing/test/fuzz.test.ts", "domain/ticketing/ticketing-service.ts", false],
+    ["apps/testing/test/fuzz.thorough.test.ts", "domain/ticketing/ticketing-service.ts", false],
     ["apps/testing/products.ts", "apps/examples/betting/application.ts", false],
     ["domain/accounts/statement/statement.ts", "domain/exchange/exchange-contract.ts", false],
     ["apps/theatre/page/screens.tsx", "apps/trading/client/index.ts", false],

@@ -4,7 +4,7 @@ import type { Reporter, TestCase, TestModule } from "vitest/node";
 const NO_DATA = "no test data in ";
 /** Tests that need the right to mount, to trace or to make namespaces, or a second disk. */
 const NEEDS_RIGHTS =
-  /(\/log-process|\/history-full-disk|\/crash-images)\.slow\.test\.ts$|\/log-archive\.test\.ts$/;
+  /(\/log-process|\/history-full-disk|\/crash-images)\.slow\.test\.ts$|\/log-archive(\.thorough)?\.test\.ts$/;
 
 /** Fails a run in which a test was skipped: a missing tool must not pass for a green test. */
 export class SkipReporter implements Reporter {
