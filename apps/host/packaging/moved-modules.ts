@@ -43,6 +43,12 @@ const keysOf = (fields: string): Moves[string] =>
  * what a module no longer has, and the first one that leads somewhere wins.
  */
 export const movedModules: Moves = {
+  "test-kit/tested#highestVersion": "host/application#versionOf",
+  "web/contract-route#contractRoute": value(
+    "<<web/contract-page#!contractRoute>>({ contracts: [] })",
+    "<<gateway/gateway-plugin#GatewayPlugin>>",
+  ),
+
   // The client, in a part for the framework and one for each business.
   "client/{api, client, client-options, lockstep-error}": "gateway/client/*",
   "client/requests/*": "gateway/client/requests/*",
@@ -637,8 +643,6 @@ export const movedModules: Moves = {
   "test-kit/simulator/raft/{raft-faults, raft-history, raft-mutants, raft-process, raft-simulation}":
     RAFT_SIMULATOR,
   "test-kit/simulator/world/simulated-snapshots#SnapshotCounts": gone("the simulator counts in one place"),
-  "test-kit/tested#highestVersion": gone("each service has a version of its own"),
-  "web/contract-route": gone("the web UI's own plugin serves /v1/contract"),
 
   // What is gone from the parts that docs/packages.md does not list.
   "binance/{caller-counts, rest-routes, usage-headers}": INTERNAL,
