@@ -83,8 +83,11 @@ function valueOf(contract: Contract, field: FieldDefinition, nth: number): Json 
       return field.fallback !== true;
     case "enum":
       return last(contract.enums[field.of]!.values);
-    case "set":
-      return [last(contract.sets[field.of]!.bits)];
+    case "set": {
+      // A bit may have several names, and is read back by the one that is offered.
+      const { bits, naming } = contract.sets[field.of]!;
+      return [naming === undefined ? last(bits) : camel(naming.offered.at(-1)!)];
+    }
     case "ascii":
     case "utf8":
       return "a";
