@@ -1,7 +1,7 @@
 import type { CommandDefinition, FieldDefinition } from "@lockstep/domain/contract/contract";
 import { type UsualJson, Words } from "@lockstep/domain/contract/json/usual-json";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
-import type { MessageProtocol, Protocol } from "@lockstep/domain/contract/protocol";
+import type { MessageProtocol, Protocol, Rejection } from "@lockstep/domain/contract/protocol";
 import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";
 import { clusterRejections } from "./requests/cluster-rejections.ts";
 import { fieldReader, isValueOf } from "./http/field-reader.ts";
@@ -227,11 +227,13 @@ export class Catalog {
 
   /** Lists the labels of all rejections of a service. */
   rejectionNames(service: string): readonly string[] {
+    return this.rejections(service).map(({ label }) => label);
+  }
+
+  rejections(service: string): readonly Rejection[] {
     const protocol = [...this.#protocols.values()].find(({ contract }) => contract.name === service);
     if (protocol === undefined) return [];
-    return Object.values(protocol.contract.rejections).flatMap(
-      ({ code }) => protocol.rejection(code)?.label ?? [],
-    );
+    return Object.values(protocol.contract.rejections).flatMap(({ code }) => protocol.rejection(code) ?? []);
   }
 
   #addRequests(protocol: Protocol, requests: RequestEntry[]): void {

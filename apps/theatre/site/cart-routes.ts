@@ -8,13 +8,14 @@ import { ticketsOf } from "./guest-tickets.ts";
 import type { Guest } from "./guests.ts";
 import type { Html } from "@lockstep/host/pages/html";
 import { notice } from "./layout.ts";
-import type { Texts } from "./language.ts";
 import { cartPage, type HeldPerformance, type HeldPlace } from "./pages/cart.ts";
 import { type Contact, contactIn, isComplete, NO_CONTACT, textOf } from "./pages/contact.ts";
 import { paymentPage, ticketsPage } from "./pages/tickets.ts";
 import { type Performance, kindsIn, priceOf } from "./programme.ts";
 import { FORM, GUEST_FORM, PAGE } from "./route-options.ts";
 import type { Site } from "./site.ts";
+import type { CustomValues } from "@lockstep/domain/contract/contract";
+import { answersIn, type Question } from "./questions.ts";
 
 interface CartRoute {
   readonly Params: { readonly id: string };
@@ -51,8 +52,11 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   const { guests, programme } = site;
 
   const said = (request: FastifyRequest<CartRoute>): Html | undefined => {
+    const { language } = site.visit(request);
     const key = request.query.said as keyof typeof SAID;
-    return Object.hasOwn(SAID, key) ? notice(site.visit(request).language.say(key), SAID[key]) : undefined;
+    return Object.hasOwn(SAID, key)
+      ? notice(language.say(key), SAID[key])
+      : notice(site.questions.explain(key, language));
   };
 
   async function sendCart(
@@ -62,8 +66,33 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     contact: Contact,
     text = said(request),
   ): Promise<FastifyReply> {
-    const { nowUs } = site;
-    return site.send(request, reply, cartPage(site.visit(request), held, { contact, said: text, nowUs }));
+    const questions = held.length === 0 ? [] : await site.questions.list();
+    const answers =
+      request.method === "POST"
+        ? answersIn(request.body, questions)
+        : await storedAnswers(await guests.find(request), held, questions);
+    const details = { contact, said: text, nowUs: site.nowUs, questions, answers };
+    return site.send(request, reply, cartPage(site.visit(request), held, details));
+  }
+
+  /** Chooses the sentence for a refusal. A hold that is gone has usually timed out. */
+  function sayingOf(request: FastifyRequest, error: unknown): string {
+    if (!(error instanceof RejectedError)) throw error;
+    if (site.questions.explain(error.code, site.visit(request).language) !== undefined) return error.code;
+    return /^(HOLD_|UNKNOWN_HOLD)/.test(error.code) ? "timedOut" : "refused";
+  }
+
+  /** Answers a refused form of the cart. After the rejection of an extension, the guest keeps what was typed. */
+  async function refuse(
+    request: FastifyRequest<CartRoute>,
+    reply: FastifyReply,
+    guest: Guest,
+    error: unknown,
+  ): Promise<FastifyReply> {
+    const saying = sayingOf(request, error);
+    const text = site.questions.explain(saying, site.visit(request).language);
+    if (text === undefined) return reply.redirect(`/cart?said=${saying}`, 303);
+    return sendCart(request, reply, await heldBy(site, guest), contactIn(request.body), notice(text));
   }
 
   app.get<CartRoute>("/cart", PAGE, async (request, reply) => {
@@ -86,7 +115,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
       try {
         if (guest !== undefined) await act(guest, request);
       } catch (error) {
-        return reply.redirect(`/cart?said=${sayingOf(error)}`, 303);
+        return reply.redirect(`/cart?said=${sayingOf(request, error)}`, 303);
       }
       return reply.redirect("/cart", 303);
     });
@@ -98,7 +127,22 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   change("/cart/extend/:id", ({ office }, { params: { id: holdId } }) =>
     office.command("ticketing.extend-hold", { holdId }),
   );
-  change("/cart/guests", (guest, { body }) => chooseKinds(guest, body));
+  change("/cart/guests", (guest, { body }) => updateHolds(site, guest, body));
+
+  app.post<CartRoute>("/cart/answers", FORM, async (request, reply) => {
+    const guest = await guests.find(request);
+    if (guest === undefined) return reply.redirect("/cart", 303);
+    try {
+      await updateHolds(site, guest, request.body);
+    } catch (error) {
+      return refuse(request, reply, guest, error);
+    }
+    return sendCart(request, reply, await heldBy(site, guest), contactIn(request.body));
+  });
+  // The address stays in the browser after the form.
+  for (const path of ["/cart/answers", "/cart/pay"]) {
+    app.get(path, PAGE, (_request, reply) => reply.redirect("/cart", 303));
+  }
 
   app.post<CartRoute>("/cart/pay", FORM, async (request, reply) => {
     const { body: form } = request;
@@ -108,7 +152,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     const { office } = guest;
     const contact = contactIn(form);
     try {
-      await chooseKinds(guest, form);
+      await updateHolds(site, guest, form);
       const held = await heldBy(site, guest);
       if (held.length === 0) return await reply.redirect("/cart?said=timedOut", 303);
       const total = held.reduce((sum, { hold }) => sum + hold.amount, 0);
@@ -137,7 +181,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
       if (error instanceof RejectedError && error.code === "PAYMENT_UNDER_WAY") {
         return reply.redirect(`/payments/${String(error.problem["value"])}`, 303);
       }
-      return reply.redirect(`/cart?said=${sayingOf(error)}`, 303);
+      return refuse(request, reply, guest, error);
     }
   });
 
@@ -261,23 +305,47 @@ async function placesOf(
   if (kindsIn(performance, category).length < 2) {
     return [{ name: `${name} × ${seatCount}`, category, price: amount }];
   }
-  return Array.from({ length: seatCount }, (_, at) => ({
+  const listed = Array.from({ length: seatCount }, (_, at) =>
+    priceOf(performance, category, guests[at]?.priceType),
+  );
+  // A voucher or an extension may have changed the prices.
+  const areListed = listed.reduce((sum, price) => sum + price, 0) === amount;
+  return listed.map((price, at) => ({
     name: `${name} ${at + 1}`,
     category,
-    price: priceOf(performance, category, guests[at]?.priceType),
+    price: areListed ? price : undefined,
   }));
 }
 
-/** Applies the price types that a form has for its holds. */
-async function chooseKinds({ office }: Guest, form: URLSearchParams): Promise<void> {
+/** Applies the answers and price types of a form to its holds. Each change sets their prices anew, so it sends no other. */
+async function updateHolds(site: Site, { office }: Guest, form: URLSearchParams): Promise<void> {
+  const questions = await site.questions.list();
+  const answers = answersIn(form, questions);
   for (const holdId of form.getAll("hold")) {
+    if (questions.length > 0) {
+      const { customFields: stored = {} } = await office.query("ticketing.hold-fields", { holdId });
+      const isChanged = questions.some(({ name }) => stored[name] !== answers[name]);
+      if (isChanged) await office.command("ticketing.set-custom-fields", { holdId, customFields: answers });
+    }
     const guests = form.getAll(`guest-${holdId}`).map((priceType) => ({ priceType: Number(priceType) }));
-    if (guests.length > 0) await office.command("ticketing.choose-price-types", { holdId, guests });
+    if (guests.length === 0) continue;
+    const hold = await office.query("ticketing.hold", { holdId });
+    const isChanged = guests.some(({ priceType }, at) => priceType !== (hold.guests[at]?.priceType ?? 1));
+    if (isChanged) await office.command("ticketing.choose-price-types", { holdId, guests });
   }
 }
 
-/** Chooses the sentence for a refusal. A hold that is gone has usually timed out. */
-function sayingOf(error: unknown): keyof Texts {
-  if (!(error instanceof RejectedError)) throw error;
-  return /^(HOLD_|UNKNOWN_HOLD)/.test(error.code) ? "timedOut" : "refused";
+/** Returns the answers of a cart. Those of an earlier hold count for later ones, too. */
+async function storedAnswers(
+  guest: Guest | undefined,
+  held: readonly HeldPerformance[],
+  questions: readonly Question[],
+): Promise<CustomValues> {
+  if (guest === undefined || questions.length === 0) return {};
+  const all = await Promise.all(
+    held.map(({ hold: { holdId } }) => guest.office.query("ticketing.hold-fields", { holdId })),
+  );
+  return Object.fromEntries(
+    all.toReversed().flatMap(({ customFields = {} }) => Object.entries(customFields)),
+  );
 }

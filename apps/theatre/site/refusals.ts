@@ -2,7 +2,8 @@ import { RejectedError } from "@lockstep/gateway/problem";
 import { type Html } from "@lockstep/host/pages/html";
 import type { Texts } from "./language.ts";
 import { notice, type Visit } from "./layout.ts";
-import type { Performance, Programme } from "./programme.ts";
+import type { Performance } from "./programme.ts";
+import type { Site } from "./site.ts";
 
 /** Refusals about one seat, whose value is the seat's index. */
 const ABOUT_A_SEAT: Readonly<Record<string, keyof Texts>> = {
@@ -36,7 +37,7 @@ export function refusalQuery(error: unknown): URLSearchParams {
 export async function explain(
   { language }: Visit,
   query: Readonly<Record<string, unknown>>,
-  programme: Programme,
+  { programme, questions }: Site,
   performance: Performance,
 ): Promise<Html | undefined> {
   const { refused, value } = query;
@@ -54,5 +55,5 @@ export async function explain(
     const { onSaleAt } = performance.show;
     return notice(language.say("onSaleFrom", { time: language.moment(onSaleAt, performance.timeZone) }));
   }
-  return notice(language.say(OTHERS[refused] ?? "refused"));
+  return notice(questions.explain(refused, language) ?? language.say(OTHERS[refused] ?? "refused"));
 }

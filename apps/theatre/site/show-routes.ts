@@ -137,7 +137,7 @@ async function showOf(site: Site, request: ShowRequest, performance: Performance
     picked: new Set([query["seat"] ?? []].flat().map(Number)),
     said: isAccepted
       ? notice(visit.language.say("codeUsed"), true)
-      : await explain(visit, query, programme, performance),
+      : await explain(visit, query, site, performance),
     isInCart: guest !== undefined && (await hasSeats(guest, performance)),
     exchangedIds: [query["ticket"] ?? []].flat().filter((id) => /^\d+$/.test(id)),
     offers: await programme.offers(performance.show.showId),

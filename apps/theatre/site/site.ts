@@ -19,6 +19,7 @@ import { layout, type Page, type Visit } from "./layout.ts";
 import { type Office, officeFor } from "./office.ts";
 import { Programme } from "./programme.ts";
 import { SeatsByAddress } from "./seats-by-address.ts";
+import { Questions } from "./questions.ts";
 
 /** Most seats that the guests of one connection may hold at a time without paying. */
 const HELD_PER_CONNECTION_MAX = 60;
@@ -29,6 +30,7 @@ export class Site {
   readonly venue: Venue;
   readonly programme: Programme;
   readonly guests: Guests;
+  readonly questions: Questions;
   readonly codes: TicketCodes;
   readonly heldSeats: SeatsByAddress = new SeatsByAddress(HELD_PER_CONNECTION_MAX);
   readonly proofs: ProofOfWork;
@@ -53,6 +55,7 @@ export class Site {
     app.addHook("onClose", sendEmails(this, isLeader, app.log));
     this.programme = new Programme(officeFor(app.cluster, ANONYMOUS), () => this.nowUs, venue.timeZone);
     this.guests = new Guests(app.cluster, app.secretFor("sessions of guests"));
+    this.questions = new Questions(app.cluster);
     this.codes = new TicketCodes(app.secretFor("ticket codes"));
     this.proofs = new ProofOfWork(app.secretFor("proofs of customers"));
   }

@@ -92,7 +92,7 @@ export function printable(ticket: OfficeTicket): PrintableTicket {
 const guestOf = ({ guestName, accountId }: OfficeTicket): string =>
   guestName === "" ? `account ${accountId}` : guestName;
 const textOf = (ticket: OfficeTicket): string =>
-  `${placeOf(ticket)} ${guestOf(ticket)} ticket ${ticket.ticketId}`;
+  `${placeOf(ticket)} ${guestOf(ticket)} ticket ${ticket.ticketId} ${ticket.answers}`;
 
 interface TicketRowProps {
   readonly ticket: OfficeTicket;
@@ -104,7 +104,10 @@ function TicketRow({ ticket, feed }: TicketRowProps): JSX.Element {
   return (
     <tr data-status={status}>
       <td>{placeOf(ticket)}</td>
-      <td>{guestOf(ticket)}</td>
+      <td>
+        {guestOf(ticket)}
+        {ticket.answers !== "" && <div class="dim">{ticket.answers}</div>}
+      </td>
       <td>
         {ticketId}
         {isInside && " · inside"}

@@ -8,8 +8,12 @@ import { refusalText } from "../box-office/refusal-text.ts";
 import type { ShowFeed } from "../box-office/show-feed.ts";
 import { type Answer, answered } from "@lockstep/web/page/session/answered.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { answersOf } from "./ticket-answers.ts";
 
-export type OfficeTicket = ticketing.ShowTicketList["tickets"][number];
+export type OfficeTicket = ticketing.ShowTicketList["tickets"][number] & {
+  /** Custom fields of its purchase, such as `Membership number: 7`; empty for none. */
+  readonly answers: string;
+};
 
 /** Request of a guest at the window. */
 export interface GuestWish {
@@ -75,8 +79,13 @@ export async function findPlaces({ show }: ShowFeed, wish: GuestWish): Promise<s
   return "";
 }
 
-export async function chooseGuests({ holdId }: Hold, guests: Guests): Promise<string> {
-  await client.peek()!.command("ticketing.choose-price-types", { holdId, guests });
+export async function chooseGuests(hold: Hold, guests: Guests): Promise<string> {
+  await client.peek()!.command("ticketing.choose-price-types", { holdId: hold.holdId, guests });
+  return reloadOffer(hold);
+}
+
+/** Reads the price of the held places again. */
+export async function reloadOffer({ holdId }: Hold): Promise<string> {
   offer.value = await client.peek()!.query("ticketing.hold", { holdId });
   return "";
 }
@@ -148,6 +157,7 @@ export async function loadTickets(showId: number): Promise<void> {
 }
 
 async function ticketsOf(from: LockstepClient, showId: number): Promise<OfficeTicket[]> {
+  const answers = await answersOf(from, showId);
   const list: OfficeTicket[] = [];
   for (let isLast = false; !isLast;) {
     const after = list.at(-1)?.ticketId;
@@ -155,7 +165,7 @@ async function ticketsOf(from: LockstepClient, showId: number): Promise<OfficeTi
       showId,
       ...(after === undefined ? {} : { afterTicketId: after }),
     });
-    list.push(...page.tickets);
+    list.push(...page.tickets.map((ticket) => ({ ...ticket, answers: answers.get(ticket.ticketId) ?? "" })));
     ({ isLast } = page);
   }
   return list.toReversed();

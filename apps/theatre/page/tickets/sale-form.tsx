@@ -12,8 +12,9 @@ import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { useClusterNow } from "@lockstep/web/page/session/cluster-clock.ts";
 import { isOnline } from "@lockstep/web/page/session/session.ts";
 import { countdownText } from "@lockstep/web/page/units/time.ts";
-import { act, chooseGuests, findPlaces, handOver, offer, release, sell } from "./office.ts";
+import { act, chooseGuests, findPlaces, handOver, offer, release, reloadOffer, sell } from "./office.ts";
 import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { QuestionInputs, useHoldQuestions } from "../box-office/purchase/hold-questions.tsx";
 
 const ANYWHERE = 0;
 /** Greatest number of guests in one hold. */
@@ -77,7 +78,9 @@ function Payment({ feed, hold }: { readonly feed: ShowFeed; readonly hold: Hold 
       guestName.value = "";
       return text;
     });
-  const isBarred = !isOnline.value || leftUs <= 0;
+  const questions = useHoldQuestions(hold.holdId);
+  const storeAnswers = (): Promise<void> => act(() => questions.store().then(() => reloadOffer(hold)));
+  const isBarred = !isOnline.value || leftUs <= 0 || questions.isChanged;
   return (
     <form class="form-column" aria-label="Payment" onSubmit={submitted(() => void take(false))}>
       <div class="offered-places">
@@ -87,6 +90,7 @@ function Payment({ feed, hold }: { readonly feed: ShowFeed; readonly hold: Hold 
         <span>Held for the guest</span>
         <b class="warning countdown">{countdownText(leftUs)}</b>
       </p>
+      <QuestionInputs questions={questions} onStore={() => void storeAnswers()} />
       <TextField label="Guest" placeholder="name, if wanted" {...typedInto(guestName)} />
       <ActionButton type="submit" class="buying" disabled={isBarred}>
         Take {moneyText(feed, hold.amount)} in cash

@@ -53,7 +53,10 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
       said:
         said === undefined
           ? undefined
-          : notice(visit.language.say(said === "none" ? "noneChosen" : "refused")),
+          : notice(
+              site.questions.explain(said, visit.language) ??
+                visit.language.say(said === "none" ? "noneChosen" : "refused"),
+            ),
       returnableUntil: returnableUntil(venue, held.performance, site.nowUs),
       isChangeable: isChangeable(held.performance, site.nowUs),
       fee: returnFee(venue, held.performance),
@@ -76,7 +79,11 @@ export function ticketRoutes(app: FastifyInstance, site: Site, gifts: Gifts): vo
         return await reply.redirect(await act(choice, request), 303);
       } catch (error) {
         if (!(error instanceof RejectedError)) throw error;
-        return reply.redirect(`/tickets/${request.params.showId}?said=refused`, 303);
+        const said =
+          site.questions.explain(error.code, site.visit(request).language) === undefined
+            ? "refused"
+            : error.code;
+        return reply.redirect(`/tickets/${request.params.showId}?said=${said}`, 303);
       }
     });
   };

@@ -73,6 +73,7 @@ export const de: Texts = {
   take: "Karten holen",
   badContact: "Bitte geben Sie Ihren Namen und eine vollständige E-Mail-Adresse ein.",
   badMail: "„{mail}“ ist keine vollständige E-Mail-Adresse.",
+  badAnswer: "Bitte prüfen Sie Ihre Angabe zu „{question}“.",
   priceChanged: "Die Summe ist jetzt {amount}. Bitte prüfen Sie Ihre Plätze, und bezahlen Sie dann.",
   backToSeats: "Zurück zum Warenkorb",
   paying: "Bezahlung",

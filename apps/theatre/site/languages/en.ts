@@ -73,6 +73,7 @@ export const en = {
   take: "Get the tickets",
   badContact: "Please enter your name and a complete email address.",
   badMail: "“{mail}” is not a complete email address.",
+  badAnswer: "Please check your answer to “{question}”.",
   priceChanged: "The total is now {amount}. Please check your seats, and pay.",
   backToSeats: "Back to your cart",
   paying: "Payment",

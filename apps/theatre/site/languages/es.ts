@@ -73,6 +73,7 @@ export const es: Texts = {
   take: "Obtener las entradas",
   badContact: "Escriba su nombre y una dirección de correo completa, por favor.",
   badMail: "«{mail}» no es una dirección de correo completa.",
+  badAnswer: "Compruebe su respuesta a «{question}», por favor.",
   priceChanged: "El total es ahora {amount}. Compruebe sus asientos y pague, por favor.",
   backToSeats: "Volver a la cesta",
   paying: "Pago",

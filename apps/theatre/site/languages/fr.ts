@@ -73,6 +73,7 @@ export const fr: Texts = {
   take: "Obtenir les billets",
   badContact: "Veuillez indiquer votre nom et une adresse e-mail complète.",
   badMail: "« {mail} » n’est pas une adresse e-mail complète.",
+  badAnswer: "Vérifiez votre réponse à « {question} ».",
   priceChanged: "Le total est maintenant de {amount}. Vérifiez vos places, puis payez.",
   backToSeats: "Retour au panier",
   paying: "Paiement",

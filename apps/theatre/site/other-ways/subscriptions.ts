@@ -87,7 +87,7 @@ export function subscriptionRoutes(app: FastifyInstance, site: Site): void {
       ({ show: { startsAt = Infinity, phase } }) => startsAt > site.nowUs && phase !== "cancelled",
     );
     const visit = site.visit(request);
-    const said = coming[0] && (await explain(visit, request.query, programme, coming[0]));
+    const said = coming[0] && (await explain(visit, request.query, site, coming[0]));
     return site.send(request, reply, seriesPage(visit, series, coming, said));
   });
 

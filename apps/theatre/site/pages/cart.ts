@@ -3,6 +3,9 @@ import { type Html, html } from "@lockstep/host/pages/html";
 import type { Page, Visit } from "../layout.ts";
 import { type Performance, kindsIn } from "../programme.ts";
 import { type Contact, contactFields, signedIn } from "./contact.ts";
+import type { CustomValues } from "@lockstep/domain/contract/contract";
+import type { Question } from "../questions.ts";
+import { questionFields } from "./questions.ts";
 
 /** Seats that a guest holds for a show. */
 export interface HeldPerformance {
@@ -14,18 +17,23 @@ export interface HeldPerformance {
 export interface HeldPlace {
   readonly name: string;
   readonly category: number;
-  readonly price: number;
+  /** Undefined if only the total of the hold is known. */
+  readonly price: number | undefined;
+}
+
+interface CartDetails {
+  readonly contact: Contact;
+  readonly said: Html | undefined;
+  readonly nowUs: number;
+  readonly questions: readonly Question[];
+  readonly answers: CustomValues;
 }
 
 /** Cart: held seats with their deadline, price types, and payment. */
 export function cartPage(
   visit: Visit,
   held: readonly HeldPerformance[],
-  {
-    contact,
-    said,
-    nowUs,
-  }: { readonly contact: Contact; readonly said: Html | undefined; readonly nowUs: number },
+  { contact, said, nowUs, questions, answers }: CartDetails,
 ): Page {
   const { language } = visit;
   const title = language.say("yourSeats");
@@ -43,6 +51,13 @@ export function cartPage(
       <form class="cart" method="post" action="/cart/pay">
         <input type="hidden" name="total" value="${total}" />
         ${held.map((one) => heldPart(visit, one, nowUs))}
+        ${
+          questions.length > 0 &&
+          html`${questionFields(questions, answers)}
+            <button class="quiet" formaction="/cart/answers" formnovalidate>
+              ${language.say("updatePrices")}
+            </button>`
+        }
         <p class="total"><span>${language.say("total")}</span> <b>${amount}</b></p>
         ${contactFields(visit, contact)}
         <button>${total === 0 ? language.say("take") : language.say("pay", { amount })}</button>
@@ -97,7 +112,7 @@ function heldPart({ language }: Visit, { hold, performance, places }: HeldPerfor
               )}
             </select>`
           }
-          <span>${language.money(price, asset)}</span>
+          <span>${price !== undefined && language.money(price, asset)}</span>
         </li>`;
       })}
     </ul>

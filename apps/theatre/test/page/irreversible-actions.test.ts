@@ -18,13 +18,13 @@ const WITHOUT_QUESTION = `
   ticketing: assign-seats build-chart buy-hold change-capacity change-prices change-sale choose-price-types create-show
     create-voucher extend-hold hold-best-available hold-places hold-seats join-queue join-waiting-list leave-waiting-list
     open-queue prove release-hold repeat-show request-payment reserve-hold scan sell-hold set-time-zone store-series
-    use-voucher`;
+    set-custom-fields use-voucher`;
 
 /** Forms of the pages without scripts that cannot be undone, by the end of their address. */
 const CONFIRMED_FORMS = ["/return", "/refunds/:id", "/accounts/:id", "/invoices/:id", "/forget"];
 /** The other forms. Purchases and exchanges have a page of their own that names the price. */
 const OTHER_FORMS = `/bank /invoices /hold /code /queue /release/:id /extend/:id /guests /pay /give-up /send /sign-out /offer
-  /withdraw /exchange /gift /gifts/:key /buy-offer /series/:seriesId /join-list /leave-list`;
+  /withdraw /exchange /gift /gifts/:key /buy-offer /series/:seriesId /join-list /leave-list /answers`;
 
 test("every command of the web UI asks a question first, or is known to need none", () => {
   expectQuestions(new URL("../../page/", import.meta.url), QUESTIONS, WITHOUT_QUESTION);

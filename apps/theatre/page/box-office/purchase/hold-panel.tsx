@@ -6,6 +6,7 @@ import { useClusterNow } from "@lockstep/web/page/session/cluster-clock.ts";
 import { isOnline } from "@lockstep/web/page/session/session.ts";
 import { countdownText } from "@lockstep/web/page/units/time.ts";
 import {
+  act,
   answer,
   chooseGuests,
   extend,
@@ -23,6 +24,7 @@ import { HeldPlaces } from "./held-places.tsx";
 import { moneyText } from "./money.ts";
 import { PayButtons } from "./pay-buttons.tsx";
 import { PaymentNotes } from "./payment-notes.tsx";
+import { QuestionInputs, useHoldQuestions } from "./hold-questions.tsx";
 
 /** Panel with the picked seats, the holds with their remaining time, and the payment methods. */
 export function HoldPanel({ feed }: { readonly feed: ShowFeed }): JSX.Element {
@@ -61,6 +63,7 @@ function HeldSeats({ feed, hold }: { readonly feed: ShowFeed; readonly hold: Hol
   const { payLaterUs = 0, holdDurationUs, extensionUs } = feed.show;
   // A hold that lasts longer is reserved already.
   const isReservable = payLaterUs > 0 && leftUs <= holdDurationUs + extensionUs;
+  const questions = useHoldQuestions(holdId);
   const isPaying = payment !== undefined && isPending(payment);
   return (
     <div class="held">
@@ -73,7 +76,13 @@ function HeldSeats({ feed, hold }: { readonly feed: ShowFeed; readonly hold: Hol
         <span>Held for you</span>
         <b class="warning countdown">{countdownText(leftUs)}</b>
       </p>
-      <PayButtons feed={feed} hold={hold} isOver={leftUs <= 0} />
+      {!isPaying && (
+        <QuestionInputs
+          questions={questions}
+          onStore={() => void act(() => questions.store().then(() => undefined))}
+        />
+      )}
+      <PayButtons feed={feed} hold={hold} isBlocked={leftUs <= 0 || questions.isChanged} />
       <p class="hold-more">
         {!isPaying && <LinkButton onClick={() => void giveBack(holdId)}>Release</LinkButton>}
         {isReservable && <LinkButton onClick={() => void reserve(holdId)}>Pay later</LinkButton>}

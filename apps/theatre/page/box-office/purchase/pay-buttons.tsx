@@ -26,11 +26,12 @@ const card = signal("");
 interface PayButtonsProps {
   readonly feed: ShowFeed;
   readonly hold: Hold;
-  readonly isOver: boolean;
+  /** True if the hold is over, or has answers that are not stored yet. */
+  readonly isBlocked: boolean;
 }
 
 /** Buttons for both payment methods for held seats, or the progress of a payment by card. */
-export function PayButtons({ feed, hold: { holdId, amount }, isOver }: PayButtonsProps): JSX.Element {
+export function PayButtons({ feed, hold: { holdId, amount }, isBlocked }: PayButtonsProps): JSX.Element {
   const price = moneyText(feed, amount);
   const payment = paymentOf(holdId);
   if (payment !== undefined && isPending(payment)) {
@@ -49,7 +50,7 @@ export function PayButtons({ feed, hold: { holdId, amount }, isOver }: PayButton
     );
   }
   const isAtWindow = roles.value?.some((role) => role === "operator" || role === "clerk") ?? false;
-  const isBarred = isBusy.value || !isOnline.value || isOver;
+  const isBarred = isBusy.value || !isOnline.value || isBlocked;
   return (
     <>
       {payment?.status === "failed" && (

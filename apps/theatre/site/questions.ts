@@ -1,0 +1,64 @@
+import type { CustomValues } from "@lockstep/domain/contract/contract";
+import { rejectionOf } from "@lockstep/domain/contract/extensions/custom-field-rules";
+import { failureOf } from "@lockstep/domain/contract/extensions/extension-numbers";
+import { upperSnake } from "@lockstep/domain/contract/schema/names";
+import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/gateway-plugin";
+import { Problem } from "@lockstep/gateway/problem";
+import type { ticketing } from "../client/index.ts";
+import type { Language } from "./language.ts";
+import { officeFor, type Office } from "./office.ts";
+
+/** Custom field that the checkout asks for. */
+export type Question = ticketing.CustomFieldList["fields"][number];
+
+/** Questions and rejections that extensions add to the site. */
+export class Questions {
+  readonly #office: Office;
+  /** Labels of the fields that the application's extensions declare, by the code that rejects an answer. */
+  readonly #labels: ReadonlyMap<string, string>;
+  /** Texts of their rejections, by code. */
+  readonly #texts: ReadonlyMap<string, string>;
+
+  constructor(cluster: GatewayCluster) {
+    const { catalog } = cluster;
+    const field = catalog.request("command", "ticketing.set-custom-fields").fields["customFields"]!;
+    const declared = "format" in field ? (field.declared ?? []) : [];
+    const added = catalog.rejections("ticketing").filter(({ extension }) => extension !== undefined);
+    const isFailure = ({ name, extension = "" }: (typeof added)[number]): boolean =>
+      name === failureOf({ name: extension });
+    this.#office = officeFor(cluster, ANONYMOUS);
+    this.#labels = new Map(declared.map((each) => [upperSnake(rejectionOf(each)), each.doc]));
+    this.#texts = new Map(added.filter((each) => !isFailure(each)).map(({ label, doc }) => [label, doc]));
+  }
+
+  /** Lists the questions of the active extensions. */
+  async list(): Promise<readonly Question[]> {
+    if (this.#labels.size === 0) return [];
+    try {
+      return (await this.#office.query("ticketing.custom-fields", {})).fields;
+    } catch (error) {
+      // During an upgrade, the active version of the office may not know the query yet.
+      if (error instanceof Problem && error.code === "INVALID_MESSAGE") return [];
+      throw error;
+    }
+  }
+
+  /** Explains the rejection of an extension; undefined for any other code, and for a failure, which no guest can mend. */
+  explain(code: unknown, language: Language): string | undefined {
+    const question = this.#labels.get(String(code));
+    if (question !== undefined) return language.say("badAnswer", { question });
+    const text = this.#texts.get(String(code));
+    return text && text.charAt(0).toUpperCase() + text.slice(1) + (/[.!?]$/.test(text) ? "" : ".");
+  }
+}
+
+/** Reads the answers of a form that `questionFields` wrote. The office rejects those that do not fit. */
+export function answersIn(form: URLSearchParams, questions: readonly Question[]): CustomValues {
+  const answers = questions.flatMap(({ name, type }): [string, string | number | boolean][] => {
+    const text = (form.get(`answer-${name}`) ?? "").trim();
+    if (type === "flag") return [[name, text !== ""]];
+    if (text === "") return [];
+    return [[name, type === "integer" && /^-?\d+$/.test(text) ? Number(text) : text]];
+  });
+  return Object.fromEntries(answers);
+}
