@@ -72,8 +72,9 @@ function claimHolds(office: BoxOffice, claims: Map<number, Claims>, found: strin
     if (seats !== count) found.push(`hold ${holdId} has ${seats} seats, not ${count}`);
   }
   for (const holdId of holds.extras.keys()) {
-    if (holds.status[holds.find(holdId)] !== HoldStatus.Pending)
+    if (holds.status[holds.find(holdId)] !== HoldStatus.Pending) {
       found.push(`ended hold ${holdId} has extras`);
+    }
   }
   if (pendingCount !== holds.pendingCount) found.push(`${pendingCount} holds, counted ${holds.pendingCount}`);
 }

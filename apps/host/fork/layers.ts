@@ -36,6 +36,7 @@ export const layers: readonly Layer[] = [
     uses: [],
     docs: [
       "theatre.md",
+      "customise-theatre.md",
       "ticketing.md",
       "tickets.md",
       "payments.md",

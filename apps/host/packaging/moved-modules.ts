@@ -520,6 +520,7 @@ export const movedModules: Moves = {
   "domain/ticketing/customers/contact-desk#ContactDesk": "#ContactHandlers",
   "domain/ticketing/door/door-desk#DoorDesk": "#DoorHandlers",
   "domain/ticketing/fairness/queue-desk#QueueDesk": "#QueueHandlers",
+  "domain/ticketing/fairness/voucher-seats#seatsOfAllocation": INTERNAL,
   "domain/ticketing/fairness/voucher-desk#VoucherDesk": "#VoucherHandlers",
   "domain/ticketing/fairness/waiting-list-desk#WaitingListDesk": "#WaitingListHandlers",
   "domain/ticketing/halls/chart-desk#ChartDesk": "#ChartHandlers",

@@ -5,9 +5,13 @@ import { isCount, type Simulation } from "@lockstep/test-kit/simulator/simulatio
 import { decoders } from "@lockstep/domain/ticketing/ticketing-messages";
 import { seatMapModel } from "./models/seat-map-model.ts";
 import { TicketingWorkload } from "./workloads/ticketing-workload.ts";
+import { ExtendedTicketingWorkload } from "./workloads/extended-workload.ts";
 
 export const simulation: Simulation = {
-  workloads: [{ name: "ticketing", turn: 2, create: () => new TicketingWorkload() }],
+  workloads: [
+    { name: "ticketing", turn: 2, create: () => new TicketingWorkload() },
+    { name: "ticketing-extensions", turn: 6, create: () => new ExtendedTicketingWorkload() },
+  ],
   mutants: [{ name: "shows the seats of another show", service: "ticketing", breakOne: showOtherSeats }],
   models: {
     "seat map": ({ seatCount, holdsTimeOut }, wrong) => {

@@ -96,13 +96,14 @@ export class CustomFieldHandlers {
 
   /**
    * Forgets a ticket that leaves memory. The history keeps the answers of a customer with an account. Those from the window
-   * go, because nobody could find them for an erasure any more.
+   * go, because no command could find them for an erasure any more.
    */
   leave(show: Show, ticketId: number, context: Context): void {
     const { records, tickets } = this.parts;
     const holdId = tickets.holdOf(ticketId);
-    if (records.purchases.get(holdId)?.accountId === show.terms.payeeAccountId)
+    if (records.purchases.get(holdId)?.accountId === show.terms.payeeAccountId) {
       this.forgetPurchase(holdId, context);
+    }
     records.purchases.delete(holdId);
     records.officePrices.delete(ticketId);
   }

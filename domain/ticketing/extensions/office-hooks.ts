@@ -68,7 +68,7 @@ export class OfficeHooks {
     this.noting = { reject: (code, value) => void change.refuse(code, value) };
   }
 
-  /** True if an extension has a say in holds. Without one, nobody needs to make a draft. */
+  /** True if an extension has a say in holds. Without one, callers make no draft. */
   get reviewsHolds(): boolean {
     return this.beforeHold.isUsed || this.ticketPrice.isUsed || this.fields.isUsed;
   }

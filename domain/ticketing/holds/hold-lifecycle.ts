@@ -150,8 +150,9 @@ export class HoldLifecycle {
     }
     const free = section < 0 ? show.freeCount : show.sectionFree[section];
     if (free < count) return change.refuse(RejectionCode.SoldOut, free);
-    if (context.version >= FOUND_SEATS)
+    if (context.version >= FOUND_SEATS) {
       return this.holdFound(show, accountId, request, wheelchairs, customFields, context);
+    }
     if (!this.bestAvailable.find(show, request)) return change.refuse(RejectionCode.NotTogether, free);
     return this.placeReviewed(
       "hold",

@@ -109,8 +109,9 @@ export class OfficeEvents {
     receipts.purchase(context);
     this.places(holds.firstTicketId[slot], holds.count[slot], context);
     const purchase = records.purchases.size === 0 ? undefined : records.purchases.get(holds.id[slot]);
-    if (purchase !== undefined)
+    if (purchase !== undefined) {
       this.fieldsChanged.publish(context).set({ holdId: holds.id[slot], ...purchase });
+    }
     hooks.purchased(change.show, holds.firstTicketId[slot], holds.count[slot], change.paidAmount, context);
   }
 

@@ -96,8 +96,9 @@ export class SubscriptionHandlers {
     const section = sectionNumber - 1;
     if (sectionNumber > plan.sectionCount) return refuse(RejectionCode.UnknownSection, sectionNumber);
     if (seatCount > seatsPerHoldMax) return refuse(RejectionCode.CountOutOfRange, seatCount);
-    if (plan.sectionCapacity[section] > 0)
+    if (plan.sectionCapacity[section] > 0) {
       return { area: section, count: seatCount, seats: new Int32Array(0), wheelchairs };
+    }
     const seats = request.seats.map(({ seat }) => seat);
     if (readSeatNames(plan.chart, seatNames, seats, change, version) !== 0) return undefined;
     if (seats.length === 0 && seatCount > 0) {

@@ -6,7 +6,7 @@ import { Ledger } from "@lockstep/domain/accounts/ledger";
 import type { Service } from "@lockstep/domain/contract/context";
 import { demoHallPlan } from "@lockstep/domain/ticketing/halls/demo-hall";
 import { chartCommands } from "@lockstep/domain/ticketing/halls/hall-plan";
-import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
+import { type TicketingLimits, ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
 import {
   decodeTicketingReply,
   ticketingService,
@@ -34,7 +34,12 @@ const HOLD_US = 3_000_000;
 const EXTENSION_US = 2_000_000;
 const REMEMBERED_MAX = 100;
 /** Refunds concern only the latest purchases. */
-const limits = { ...ticketingLimits, holdsMax: 4_096, ticketsMax: 200_000, outageUs: Infinity };
+export const limits: TicketingLimits = {
+  ...ticketingLimits,
+  holdsMax: 4_096,
+  ticketsMax: 200_000,
+  outageUs: Infinity,
+};
 
 interface KnownHold {
   readonly accountId: number;
@@ -50,7 +55,7 @@ interface KnownTickets {
 export class TicketingWorkload implements Workload {
   readonly builds: number = 2;
   readonly setup: readonly WorkloadCommand[];
-  private readonly holds: KnownHold[] = [];
+  protected readonly holds: KnownHold[] = [];
   private readonly tickets: KnownTickets[] = [];
   private readonly office = new OfficeCommands();
 

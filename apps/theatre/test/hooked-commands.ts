@@ -1,0 +1,38 @@
+import type { TheatreHooks } from "@lockstep/domain/ticketing/extensions/theatre-hooks";
+
+type Hook = keyof TheatreHooks;
+
+const HOLD: readonly Hook[] = ["ticketPrice", "beforeHold"];
+const REFUND: readonly Hook[] = ["beforeRefund", "afterRefund"];
+const each = (hooks: readonly Hook[], names: string): [string, readonly Hook[]][] =>
+  names.split(/\s+/).map((name) => [name, hooks]);
+
+/** Hooks that each command and timer of the ticket office calls for its own work. */
+export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
+  ...each(
+    HOLD,
+    "HoldSeats HoldBestAvailable HoldPlaces HoldSeries ExchangeHold ChoosePriceTypes SetCustomFields",
+  ),
+  ...each(["afterSale"], "BuyHold BuyHolds SellHold"),
+  ...each([...HOLD, "afterSale"], "ExchangeTickets"),
+  ...each(["beforeHold", "afterSale"], "BuyOffer ReportPayment"),
+  ...each(REFUND, "RefundTickets ReturnTickets"),
+  ...each(["afterRefund"], "CancelShow RefundsGoOn"),
+  // These hold no seat, and set no ticket's price.
+  ...each(
+    [],
+    `CreateChart AddSection AddSeats SealChart BuildChart SetTimeZone CreateShow ChangeSale ExtendHold
+    ReleaseHold ReserveHold ChangeShow ChangePrices ChangeCapacity AssignSeats RepeatShow SettleShow
+    SettleOrganiser CheckIn CheckOut StoreContact ForgetCustomer ForgetGuest WriteToGuests
+    SendTicketsAgain TakeMails ChooseLanguage ReportMail TransferTickets OfferTicket RequestPayment
+    ReportRefund WriteInvoice CancelInvoice PayRefund ReopenRefund OpenQueue JoinQueue CreateVoucher
+    UseVoucher JoinWaitingList ConfirmCustomer LeaveWaitingList WithdrawVoucher LimitVoucher StoreSeries
+    ShowLeaves SaleEnds SaleBegins HoldEnds OutageWatch QueueAdmits OffersGoOn`,
+  ),
+]);
+
+/** Commands and timers after which the waiting list may get seats, through the hooks of a hold. */
+export const offering: readonly string[] =
+  "JoinWaitingList ReleaseHold ExchangeHold RefundTickets ReturnTickets ExchangeTickets ReportPayment ChangeSale ChangeShow ChangeCapacity AssignSeats HoldEnds OffersGoOn".split(
+    " ",
+  );

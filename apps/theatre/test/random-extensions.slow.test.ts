@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { hooksOf } from "./hooked-commands.ts";
+import { playRandomExtensions } from "./random-extensions.ts";
+import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
+import { decodeTicketingReply } from "@lockstep/domain/ticketing/ticketing-messages";
+import { simulateCluster } from "@lockstep/test-kit/simulator/cluster-simulation";
+import type { WorkloadCommand } from "@lockstep/test-kit/simulator/workloads/workload";
+import { ExtendedTicketingWorkload } from "../testing/workloads/extended-workload.ts";
+
+const seedCount = Number(process.env["EXTENSION_SEEDS"] ?? 8);
+
+test("many random extensions meet every command that has hooks", () => {
+  const seen = Array.from({ length: seedCount }, (_, at) => [...playRandomExtensions(at + 2, 300)]).flat();
+  const hooked = [...hooksOf].flatMap(([name, hooks]) =>
+    hooks.length > 0 && name !== "RefundsGoOn" ? [name] : [],
+  );
+  const wanted = [...hooked, "Noone", "Notwo", "OneFailed", "BadTwoSize"];
+  expect(wanted.filter((name) => !seen.includes(name))).toEqual([]);
+}, 900_000);
+
+test.each([1, 2])(
+  "real nodes with random extensions keep all invariants through faults (seed %i)",
+  (seed) => {
+    const codes: number[] = [];
+    class Watched extends ExtendedTicketingWorkload {
+      override onReply(command: WorkloadCommand, reply: Uint8Array): void {
+        super.onReply(command, reply);
+        const isOwn =
+          new DataView(reply.buffer, reply.byteOffset).getUint16(4, true) === ticketingContract.schemaId;
+        const answer = isOwn ? decodeTicketingReply(reply) : undefined;
+        if (answer?.template === "Rejected") codes.push(answer.code);
+      }
+    }
+    const result = simulateCluster(seed, { workload: new Watched(), seconds: 8, nodes: 3 });
+    expect(result.violation?.message).toBeUndefined();
+    expect(result.judged).toBeGreaterThan(0);
+    const own = Object.values(ticketingContract.rejections).map(({ code }): number => code);
+    expect(new Set(codes.filter((code) => !own.includes(code))).size).toBeGreaterThan(1);
+  },
+  120_000,
+);

@@ -1,0 +1,110 @@
+import type { ApplicationNode } from "@lockstep/host/application-node";
+import { makeDirectory } from "@lockstep/test-kit/processes/program";
+import { buildPage } from "@lockstep/web/page-build";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { LockstepClient } from "../client/index.ts";
+import { application } from "../testing/extended-application.ts";
+import { SiteVisitor } from "./site-visitor.ts";
+
+const SHOW = "/shows/1";
+const contact = { name: "Ann Lee", mail: "ann@example.org" };
+
+let node: ApplicationNode;
+let client: LockstepClient;
+
+function api(path: string, body?: object, accept = "application/json"): Promise<Response> {
+  const headers = { "x-lockstep-key": DEVELOPMENT_KEY, "content-type": "application/json", accept };
+  return fetch(node.url + path, { headers, ...(body && { method: "POST", body: JSON.stringify(body) }) });
+}
+
+beforeAll(async () => {
+  await buildPage();
+  node = await startNodeInProcess(application, { site: makeDirectory() });
+  client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
+  await api("/v1/members-discount/store-member", {
+    memberNumber: 1_234,
+    validUntilUs: 2 * Date.now() * 1_000,
+  });
+}, 300_000);
+afterAll(async () => {
+  client.close();
+  await node.stop();
+});
+
+/** Sends a form of the cart. @returns the page, or the address of the next one */
+async function post(
+  visitor: SiteVisitor,
+  url: string,
+  fields: Readonly<Record<string, string>>,
+): Promise<string> {
+  const headers = { "content-type": "application/x-www-form-urlencoded" };
+  const answer = await visitor.send({
+    url,
+    method: "POST",
+    headers,
+    payload: new URLSearchParams(fields).toString(),
+  });
+  return answer.headers.location ?? answer.body;
+}
+const fieldOf = (page: string, name: string): string =>
+  new RegExp(`name="${name}"\\s+value="([^"]*)"`).exec(page)![1]!;
+
+test("a guest answers at checkout, sees the new price before paying it, and staff see the answers as text", async () => {
+  const ann = new SiteVisitor(node);
+  await ann.submit(`${SHOW}/hold`, { seat: ["20", "21"] });
+  const cart = (await ann.open("/cart")).body;
+  for (const label of ["Membership number", "Diet &#60;b&#62;", "Wine", "by train"]) {
+    expect(cart).toContain(label);
+  }
+  const form = {
+    ...contact,
+    hold: fieldOf(cart, "hold"),
+    total: "13000",
+    "answer-diet": "=1+1",
+    "answer-arrival": "byTrain",
+  };
+
+  const unknown = await post(ann, "/cart/pay", { ...form, "answer-memberNumber": "99" });
+  expect(unknown).toContain("This membership number is unknown or has expired.");
+  expect([fieldOf(unknown, "answer-diet"), fieldOf(unknown, "name")]).toEqual(["=1+1", "Ann Lee"]);
+  expect(await post(ann, "/cart/answers", { ...form, "answer-memberNumber": "x" })).toContain(
+    "your answer to “Membership number”",
+  );
+  expect(await post(ann, "/cart/pay", { ...form, "answer-diet": "" })).toContain("your answer to “Diet");
+
+  const member = { ...form, "answer-memberNumber": "1234", "answer-wine": "on" };
+  expect(await post(ann, "/cart/pay", member)).toContain("The total is now $104.00.");
+  expect(fieldOf((await ann.open("/cart")).body, "answer-memberNumber")).toBe("1234");
+  const paymentId = (await post(ann, "/cart/pay", { ...member, total: "10400" })).replace("/payments/", "");
+  await client.command("ticketing.report-payment", { paymentId, outcome: "captured", reference: "1" });
+
+  const customFields = { memberNumber: 1_234, diet: "=1+1", wine: true, arrival: "byTrain" };
+  const { tickets } = await client.query("ticketing.ticket-fields", { showId: 1 });
+  expect(tickets.map((ticket) => ticket.customFields)).toEqual([customFields, customFields]);
+  const csv = async (): Promise<string> =>
+    (await api("/v1/ticketing/sold-tickets?showId=1", undefined, "text/csv")).text();
+  await expect.poll(csv, { timeout: 60_000 }).toContain(",Ann Lee,1234,'=1+1,true,byTrain\r\n");
+  expect(await csv()).toContain(",customFields.memberNumber,customFields.diet,");
+
+  const refused = await ann.submit("/tickets/1/return", { ticket: tickets[0]!.ticketId });
+  expect((await ann.open(refused)).body).toContain("Tickets with wine are final.");
+});
+
+test("the rejection of a hold has its own name in the API, and its text on the show's page", async () => {
+  const ben = new SiteVisitor(node, "192.0.2.2");
+  expect((await ben.open(await ben.submit(`${SHOW}/hold`, { count: "7" }))).body).toContain(
+    "A table seats at most six.",
+  );
+  const party = { showId: 1, accountId: 1, seatCount: 7, attributesAllowed: [] };
+  await expect(client.command("ticketing.hold-best-available", party)).rejects.toMatchObject({
+    code: "TABLE_TOO_SMALL",
+    message: "The request was rejected: a table seats at most six.",
+  });
+});
+
+test("OpenAPI describes the custom fields and the rejections", async () => {
+  const text = await (await api("/docs/openapi.json")).text();
+  expect(text).toMatch(/"memberNumber":\s*\{[^}]*"Membership number"/);
+  expect(text).toContain("NOT_A_MEMBER");
+});

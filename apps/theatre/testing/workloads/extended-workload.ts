@@ -1,0 +1,37 @@
+import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
+import { Ledger } from "@lockstep/domain/accounts/ledger";
+import type { Service } from "@lockstep/domain/contract/context";
+import { Extensions } from "@lockstep/domain/contract/extensions/extensions";
+import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
+import { ticketingService } from "@lockstep/domain/ticketing/ticketing-messages";
+import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
+import type { Random } from "@lockstep/test-kit/drawing/random";
+import type { WorkloadCommand } from "@lockstep/test-kit/simulator/workloads/workload";
+import { by } from "../requests.ts";
+import { randomAnswers, randomExtension } from "./random-extension.ts";
+import { limits, TicketingWorkload } from "./ticketing-workload.ts";
+
+/** The theatre with two random extensions, in all its versions. The second one has every hook. */
+export class ExtendedTicketingWorkload extends TicketingWorkload {
+  override readonly builds: number = ticketingContract.version;
+  readonly firstBuild: number = ticketingContract.version;
+  private readonly features = [randomExtension("one", 1), randomExtension("two", 2)];
+
+  override makeServices(): Service[] {
+    const shared = { ledger: new Ledger(), extensions: new Extensions(), isCompiled: false };
+    const office = new Ticketing(shared.ledger, limits, shared.extensions);
+    const added = this.features.flatMap((feature) => feature.services!(shared));
+    // The simulator counts one version for all services and adds none, so the extensions run from the beginning.
+    for (const service of added) {
+      service.optional!.switchTo(1);
+      Object.assign(service, { optional: undefined });
+    }
+    return [createAccounts(shared.ledger), ticketingService(office), ...added];
+  }
+
+  override draw(random: Random): WorkloadCommand {
+    if (this.holds.length === 0 || random.chance(0.9)) return super.draw(random);
+    const { accountId, holdId } = random.pick(this.holds);
+    return by(accountId, "SetCustomFields", { holdId, customFields: randomAnswers("two", random) });
+  }
+}
