@@ -72,6 +72,7 @@ export class TicketingHistorian implements Historian {
     const asked = readMessage(ticketing, message);
     const answer = readMessage(ticketing, reply);
     if (asked === undefined || answer === undefined) return [];
+    if (answer.name === "Rejected" && answer.rejection === undefined) return []; // The code is an extension's.
     this.noteDeadline(asked, answer);
     const parts = this.parts(asked, answer, nowUs);
     return parts.map(([object, input, output]) => {
