@@ -1,5 +1,5 @@
 import { ContractMessages } from "@lockstep/domain/contract/codec/binding/contract-messages";
-import type { Contract } from "@lockstep/domain/contract/contract";
+import type { Contract, TypedContract } from "@lockstep/domain/contract/contract";
 import type { MessagesOf } from "@lockstep/domain/contract/contract-types";
 import type {
   Behaviour,
@@ -23,7 +23,8 @@ import {
   withImpliedRejections,
 } from "@lockstep/domain/contract/extensions/extension-numbers";
 import { RunningExtension } from "@lockstep/domain/contract/extensions/running-extension";
-import { type MessageTypes, type Protocol, protocol } from "@lockstep/domain/contract/protocol";
+import type { ApiOf } from "@lockstep/domain/contract/json/api-types";
+import { type Protocol, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
 import type { Feature } from "./feature.ts";
 import { noNumbers, numberedAfter, numbersPathOf, readNumbers } from "./versions/numbers-file.ts";
@@ -33,11 +34,11 @@ export { defineRoles } from "@lockstep/domain/contract/roles";
 export { table } from "@lockstep/domain/contract/declaration/declaration";
 export * from "@lockstep/domain/contract/fields";
 
-/** Feature that `defineExtension` makes. @typeParam Values its custom fields */
-export interface Extension<Types extends MessageTypes = MessageTypes, Values = {}> extends Feature {
-  readonly protocols: readonly Protocol<Types>[];
-  /** Carries the type of the custom fields, for clients. No value has it. */
-  readonly customFields?: Values;
+/** Feature that `defineExtension` makes. @typeParam C its contract, and `Values` its custom fields */
+export interface Extension<C extends Contract = Contract, Values = {}> extends Feature {
+  readonly protocols: readonly Protocol<MessagesOf<C>>[];
+  /** Carries the types for `ExtendedApi` of the client. No value has it. */
+  readonly types?: { readonly customFields: Values; readonly api: ApiOf<C> };
 }
 
 /** Members of a declaration beside its hooks. */
@@ -66,6 +67,7 @@ const MEMBERS =
  */
 export function defineExtension<
   Hooks,
+  const Name extends string,
   const S extends StateFields = {},
   CN extends string = never,
   const C extends Messages = {},
@@ -82,6 +84,7 @@ export function defineExtension<
 >(
   product: Feature<Hooks>,
   declaration: Behaviour<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N> & {
+    readonly name: Name;
     /** `import.meta.url` of the module. */
     readonly module: string;
     /** Roles that its requests name, from `defineRoles`. */
@@ -91,7 +94,10 @@ export function defineExtension<
     /** Fields that requests may have in `customFields`. The description of each is its label in forms. */
     readonly customFields?: F;
   } & NoInfer<HookHandlers<Hooks, CustomValuesOf<F, N>, S, E, T, TN, R, N>>,
-): Extension<MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N>>, CustomValuesOf<F, N>> {
+): Extension<
+  DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N> & TypedContract<{ readonly name: Name }>,
+  CustomValuesOf<F, N>
+> {
   const { name, module } = declaration;
   const path = numbersPathOf(module, name);
   const known = readNumbers(path) ?? noNumbers(schemaIdFor(name));
@@ -108,7 +114,7 @@ export function defineExtension<
     protocols: [own as Protocol<never>],
     ...(declaration.roles !== undefined && { roles: declaration.roles }),
     numbers: { path, text },
-    extends: { product: product.name, contract, customFields: allCustomFields(extension, numbers) },
+    extends: { product: product.name, contract, customFields: allCustomFields(extension, numbers), module },
   };
 }
 
@@ -130,6 +136,7 @@ function untyped(
     customFields: {},
     ...declaration,
     product,
+    needs: extensible.needs ?? {},
     hooks: Object.fromEntries(hooks),
   } as unknown as AnyExtension;
 }

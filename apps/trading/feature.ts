@@ -5,6 +5,7 @@ import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
 import { exchangeCodecs } from "@lockstep/domain/exchange/exchange-messages";
 import { createExchange } from "@lockstep/domain/exchange/exchange-service";
+import { exchangeExtensible, type ExchangeHooks } from "@lockstep/domain/exchange/extensions/exchange-hooks";
 import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statement-lines";
 import { positions } from "@lockstep/domain/exchange/positions/positions";
 import { defineFeature, type Feature } from "@lockstep/host/feature";
@@ -27,15 +28,16 @@ const orderSubject: Subject = {
 };
 
 /** The exchange: markets, orders, trades and positions. */
-export const trading: Feature = defineFeature({
+export const trading: Feature<ExchangeHooks> = defineFeature({
   name: "trading",
   needs: ["accounts"],
   roles: { Trader: Role.Trader, MarketMaker: Role.MarketMaker },
-  services: ({ ledger, isCompiled }) => [
-    createExchange(ledger, isCompiled ? checkedCoreMemory() : undefined),
+  services: ({ ledger, extensions, isCompiled }) => [
+    createExchange(ledger, isCompiled ? checkedCoreMemory() : undefined, extensions),
   ],
   protocols: [protocol(exchangeContract, exchangeCodecs)],
   projections: ({ statement }) => [exchangeHistory, statement, positions],
+  extensible: exchangeExtensible,
   statementLines: exchangeStatementLines,
   units: [marketUnit],
   screens: "trading",

@@ -193,6 +193,10 @@ export class Activation {
         message: `version ${active}${ofName} is active, and no version can be lowered: version ${version} is not activated`,
       };
     }
+    const unmet = raised
+      .map((one) => this.unmetNeed(one, version, schemaId))
+      .find((each) => each !== undefined);
+    if (unmet !== undefined) return unmet;
     if (this.parts.isChanging()) {
       return {
         code: "CHANGE_PENDING",
@@ -263,6 +267,25 @@ export class Activation {
   private get isEachCounted(): boolean {
     const isProposed = [...this.proposed.keys()].some((schemaId) => schemaId !== ALL);
     return isProposed || this.parts.activeVersion() === EACH_ITS_OWN;
+  }
+
+  /** Refuses to add an extension before the version of its product that has the hooks. */
+  private unmetNeed(
+    { schemaId, name }: CountedService,
+    version: number,
+    askedId: number,
+  ): ActivationRefusal | undefined {
+    const { needs = {} } =
+      this.parts.services().find(({ service }) => service.schemaId === schemaId)?.service.optional ?? {};
+    const versionOf = (one: CountedService): number =>
+      Math.max(this.atLogEnd(one), askedId === ALL ? this.goalOf(one, version) : 0);
+    const other = this.each.find((one) => versionOf(one) < (needs[one.name] ?? 0));
+    if (other === undefined) return undefined;
+    const step = `${other.name} ${needs[other.name]}`;
+    return {
+      code: "VERSION_UNSUPPORTED",
+      message: `${name} needs a newer ${other.name}: run lockstep upgrade activate ${step} first`,
+    };
   }
 
   /** Returns the version that a build must support to apply the whole log. */

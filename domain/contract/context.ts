@@ -251,6 +251,8 @@ export interface Service {
 }
 
 export interface OptionalService {
+  /** Versions of other services, by name, that must be active before it is added. */
+  readonly needs: Readonly<Record<string, number>>;
   /** Follows the active version, from the log or from a snapshot. With 0 the service is removed, and drops its state. */
   switchTo(version: number): void;
 }

@@ -12,6 +12,8 @@ export interface ExchangeLimits {
    * command.
    */
   readonly datedOrdersMax: number;
+  /** Open orders with custom fields. */
+  readonly customOrdersMax: number;
   /** Resting orders that one command may match: the output of a command is bounded at 65,536 records. */
   readonly matchesMax: number;
   /**
@@ -72,6 +74,7 @@ export const exchangeLimits: ExchangeLimits = {
   marketsMax: 1_000,
   ordersMax: 2 ** 24 - 1,
   datedOrdersMax: 900_000,
+  customOrdersMax: 1_000_000,
   matchesMax: 8_192,
   triggeredMax: 100,
   trailingOrdersMax: 1_000,

@@ -18,7 +18,6 @@ import { BUY, SELL } from "./markets/order-book.ts";
 import type { OrderChanges } from "./commands/order-changes.ts";
 import type { Trading } from "./trading/trading.ts";
 import { writeConditions } from "./orders/order-conditions.ts";
-import type { OrderPool } from "./orders/order-pool.ts";
 import {
   hasTerms,
   isPostOnly,
@@ -44,9 +43,9 @@ export class ExchangeQueries {
   onOrder(query: Decoder<"Order">, context: Context): void {
     const slot = this.changes.find(query, context);
     if (slot === 0) return;
-    const { closed, pool } = this.trading.orders;
+    const { closed } = this.trading.orders;
     const reply = new encoders.OrderState().reply(context);
-    if (slot > 0) return writeOpenOrder(reply, pool, slot);
+    if (slot > 0) return writeOpenOrder(reply, this.trading, slot);
     writeOrder(reply, closed.records, -slot);
     const reason = closed.records.closeReason(-slot);
     if (reason > 0) reply.reason = (reason - 1) as CancelReason;
@@ -61,9 +60,13 @@ export class ExchangeQueries {
     reply.accountId = accountId;
     const list = reply.orders;
     for (let slot = orders.firstOpenOf(accountId); slot !== 0;) {
-      writeOpenOrder(list.add(), orders.pool, slot);
+      writeOpenOrder(list.add(), this.trading, slot);
       slot = orders.pool.accountNext(slot);
     }
+  }
+
+  onOrderFields(_query: Decoder<"OrderFields">, context: Context): void {
+    new encoders.OrderFieldList().reply(context).set(this.trading.hooks.declared.list());
   }
 
   onBook(query: Decoder<"Book">, context: Context): void {
@@ -158,13 +161,15 @@ export class ExchangeQueries {
 
 function writeOpenOrder(
   order: Encoder<"OrderState"> | Encoder<"OpenOrderList">["orders"],
-  pool: OrderPool,
+  { hooks, orders: { pool } }: Trading,
   slot: number,
 ): void {
   writeOrder(order, pool, slot);
-  if (!hasTerms(pool.flags(slot))) return;
-  order.remainingLots = pool.openLots(slot);
-  writeConditions(order, pool, slot);
+  if (hasTerms(pool.flags(slot))) {
+    order.remainingLots = pool.openLots(slot);
+    writeConditions(order, pool, slot);
+  }
+  order.customFields = hooks.customFields.textOf(slot);
 }
 
 function writeOrder(

@@ -1,5 +1,6 @@
 import type { Accounts } from "../accounts/accounts.ts";
 import type { ArrayCopier, Bound, Context, Service, StateReader, StateWriter } from "../contract/context.ts";
+import type { Extensions } from "../contract/extensions/extensions.ts";
 import { checkLayouts } from "../contract/schema/fixed-layouts.ts";
 import type { Lifecycle } from "../contract/service.ts";
 import { type Decoder, encoders, exchangeService, RejectionCode } from "./exchange-messages.ts";
@@ -42,9 +43,9 @@ import { AlgoOrderCommands } from "./algo-orders/algo-order-commands.ts";
  * @param memory memory in which compiled code executes plain orders, for the nodes that serve clients. Without it, the
  *   classes of the exchange execute every command
  */
-export function createExchange(accounts: Accounts, memory?: CoreMemory): Service {
+export function createExchange(accounts: Accounts, memory?: CoreMemory, extensions?: Extensions): Service {
   if (memory !== undefined) accounts.moveTo?.(memory);
-  return exchangeService(new Exchange(accounts));
+  return exchangeService(new Exchange(accounts, exchangeLimits, extensions));
 }
 
 /** Keeps the state of the exchange, and lists the objects that handle its messages. */
@@ -59,9 +60,9 @@ export class Exchange implements Lifecycle {
   private readonly marketCreated = new encoders.MarketCreated();
   private readonly marketAdded = new encoders.MarketAdded();
 
-  constructor(accounts: Accounts, limits: ExchangeLimits = exchangeLimits) {
+  constructor(accounts: Accounts, limits: ExchangeLimits = exchangeLimits, extensions?: Extensions) {
     checkLayouts(exchangeContract, exchangeLayouts);
-    this.trading = new Trading(accounts, limits);
+    this.trading = new Trading(accounts, limits, extensions);
     this.compiled = Core.of(this.trading);
     const entry = new OrderEntry(this.trading);
     const changes = new OrderChanges(this.trading);
@@ -123,11 +124,16 @@ export class Exchange implements Lifecycle {
   }
 
   bounds(): readonly Bound[] {
-    const { limits, markets, orders, algoOrders } = this.trading;
+    const { limits, markets, orders, algoOrders, hooks } = this.trading;
     return [
       { name: "markets", count: markets.nextId - 1, max: markets.max },
       { name: "open orders", count: orders.pool.used, max: limits.ordersMax },
       { name: "open orders that expire", count: orders.datedCount, max: limits.datedOrdersMax },
+      {
+        name: "open orders with custom fields",
+        count: hooks.customFields.byOrderId.size,
+        max: limits.customOrdersMax,
+      },
       { name: "orders in parts, ended ones included", count: algoOrders.count, max: algoOrders.max },
     ];
   }

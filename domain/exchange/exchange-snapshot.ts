@@ -10,11 +10,13 @@ import {
   StoredEntity,
   type StoredField,
   type StateOf,
+  text,
 } from "../contract/state/stored-entity.ts";
 import { partOf, StoredState } from "../contract/state/stored-state.ts";
 import { bracketFields } from "./orders/brackets.ts";
 import {
   EXACT_BRACKET_LEGS,
+  EXTENSIONS,
   KEPT_PROTECTION,
   STANDING_PRICE,
   WIDER_STATE,
@@ -228,6 +230,25 @@ const state = new StoredState<Trading>([
     ({ algoOrders }: Trading) => algoOrders.all(),
     ({ algoOrders }, order) => algoOrders.add(order),
     { since: ALGO_ORDERS },
+  ),
+  partOf(
+    new StoredEntity("workedOrderFields", { workedOrderId: key, customFields: text }),
+    ({ algoOrders }: Trading) =>
+      algoOrders
+        .all()
+        .flatMap(({ workedOrderId, customFields }) =>
+          customFields ? [{ workedOrderId, customFields }] : [],
+        ),
+    ({ algoOrders }, { workedOrderId, customFields }) =>
+      void (algoOrders.get(workedOrderId)!.customFields = customFields),
+    { since: EXTENSIONS },
+  ),
+  partOf(
+    new StoredEntity("orderFields", { orderId: key, customFields: text }),
+    ({ hooks }: Trading) =>
+      Array.from(hooks.customFields.byOrderId, ([orderId, customFields]) => ({ orderId, customFields })),
+    ({ hooks }, { orderId, customFields }) => void hooks.customFields.byOrderId.set(orderId, customFields),
+    { since: EXTENSIONS },
   ),
 ]);
 

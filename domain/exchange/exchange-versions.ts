@@ -49,3 +49,5 @@ export const SHORT_AMOUNTS = 4;
 export const CHECKED_LINKS = 4;
 /** An account has a share of the orders of a market that every trade visits. */
 export const SHARES = 4;
+/** Orders have custom fields, and fills have rebates. */
+export const EXTENSIONS = 4;

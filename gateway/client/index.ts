@@ -1,6 +1,7 @@
 export type { Api, ChannelTypes, FieldsOf, RequestTypes } from "./api.ts";
 export { LockstepClient, type ClientState, type LockstepClientOptions } from "./client.ts";
 export type { ClientOptions } from "./client-options.ts";
+export type { ExtendedApi } from "./extended-api.ts";
 export type { access, accounts, LockstepApi, statement } from "./lockstep-api.ts";
 export { isTransient, LockstepError } from "./lockstep-error.ts";
 export type { Credentials } from "./requests/credentials.ts";

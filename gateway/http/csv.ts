@@ -1,3 +1,4 @@
+import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type { RequestEntry } from "../catalog.ts";
 import type { FieldForms } from "./field-forms.ts";
 
@@ -10,6 +11,8 @@ const DECIMAL = /^-\d+(\.\d+)?$/;
 
 /** Names of fields with points in time: microseconds since 1970, which a table shows as dates. */
 const MOMENT = /^(time|begins|until)Us$|AtUs$/;
+
+const CUSTOM = "customFields.";
 
 /** Returns the rows of an answer: its only list of objects; `undefined` when it has none, or several. */
 export function rowsIn(body: Row): readonly Row[] | undefined {
@@ -30,7 +33,15 @@ export function csvTable(columns: readonly string[], rows: readonly Row[], mayGo
 
 /** @param columns columns in this order; a value that a row lacks is empty */
 function csvLines(columns: readonly string[], rows: readonly Row[]): string {
-  return rows.map((row) => `${columns.map((column) => cellOf(column, row[column])).join(",")}\r\n`).join("");
+  return rows
+    .map((row) => `${columns.map((column) => cellOf(column, valueIn(row, column))).join(",")}\r\n`)
+    .join("");
+}
+
+/** Finds a value. The column of a custom field is `customFields.NAME`. */
+function valueIn(row: Row, column: string): unknown {
+  if (!column.startsWith(CUSTOM)) return row[column];
+  return (row["customFields"] as Row | undefined)?.[column.slice(CUSTOM.length)];
 }
 
 /**
@@ -39,7 +50,7 @@ function csvLines(columns: readonly string[], rows: readonly Row[]): string {
  */
 function cellOf(column: string, value: unknown): string {
   if (value === undefined || value === null) return "";
-  if (typeof value === "number" && MOMENT.test(column)) return dateOf(value);
+  if (typeof value === "number" && MOMENT.test(column) && !column.startsWith(CUSTOM)) return dateOf(value);
   if (typeof value === "number" || typeof value === "boolean") return String(value);
   const text = typeof value === "string" ? value : JSON.stringify(value);
   const safe = FORMULA.test(text) && !DECIMAL.test(text) ? `'${text}` : text;
@@ -55,8 +66,14 @@ export function dateOf(us: number): string {
 /** Returns true if rows of a query's table have text in any language. */
 export function hasNames({ replies }: RequestEntry): boolean {
   return Object.values(replies[0].definition.fields).some(
-    (field) => field.kind === "group" && Object.values(field.fields).some(({ kind }) => kind === "utf8"),
+    (field) => field.kind === "group" && Object.values(field.fields).some(isText),
   );
+}
+
+function isText(field: FieldDefinition): boolean {
+  return "format" in field
+    ? (field.declared ?? []).some(({ type }) => type === "text")
+    : field.kind === "utf8";
 }
 
 /**
@@ -69,8 +86,9 @@ export function columnsOf({ replies }: RequestEntry, forms?: FieldForms): readon
   if (replies.length !== 1 || groups.length !== 1) return undefined;
   const [{ fields }] = groups;
   const others = forms?.describe(fields, "reply") ?? [];
-  return Object.keys(fields).flatMap((name) => [
-    name,
-    ...others.filter(({ field }) => field === name).map((other) => other.name),
-  ]);
+  return Object.entries(fields).flatMap(([name, definition]) =>
+    "format" in definition
+      ? (definition.declared ?? []).map((custom) => CUSTOM + custom.name)
+      : [name, ...others.filter(({ field }) => field === name).map((other) => other.name)],
+  );
 }

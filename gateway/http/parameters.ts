@@ -20,7 +20,7 @@ export function checkEscapes(url: string): void {
 
 /**
  * Converts text from a URL to the JSON form of a message: numbers where its schema has integers, true and false where
- * it has booleans, arrays where it has arrays (repeated, with commas, or as JSON). Text that is not such a value stays text, and
+ * it has booleans, arrays where it has arrays (repeated, with commas, or as JSON), and objects from JSON. Text that is not such a value stays text, and
  * the contract refuses it by name. A number has only one spelling, that of events: a subscription to the key 01 would
  * not find the events of shelf 1.
  */
@@ -43,6 +43,8 @@ function convert(name: string, type: unknown, value: unknown): unknown {
     return value.split(",").filter((part) => part !== "");
   }
   if (typeof value !== "string") return value;
+  if (includes(type, "object") && value.startsWith("{"))
+    return readJson(Buffer.from(value), `parameter ${name}`);
   if (includes(type, "integer") && /^(0|-?[1-9]\d{0,19})$/.test(value)) return Number(value);
   if (includes(type, "boolean") && (value === "true" || value === "false")) return value === "true";
   return value;

@@ -41,6 +41,9 @@ export class OrderReports {
   /** Last reports of orders that were open when their market was delisted, by id. */
   readonly #delisted = new Map<string, FixMessage>();
 
+  /** Name of an extension's rejection of a triggered order, for the report of the cancellation that follows. */
+  #rejection: string | undefined;
+
   constructor(options: OrderReportsOptions) {
     this.#options = options;
   }
@@ -112,6 +115,8 @@ export class OrderReports {
   async #report(event: OrderEvent): Promise<void> {
     const { accountId, events, ids, lists, markets, outbox, pending } = this.#options;
     if (event.event === "self-trade-prevented") return this.#reportPrevention(event.body, event.place);
+    const rejection = this.#rejection;
+    this.#rejection = event.event === "order-rejected" ? event.body.code : undefined;
     const { orderId, marketId } = event.body;
     const before = this.#orders.get(orderId);
     const market = before?.market ?? markets.knownById(marketId) ?? (await markets.byId(marketId));
@@ -141,6 +146,8 @@ export class OrderReports {
         waits = events.takeConditions(orderId);
       }
       report = reportOf(event, before, request, waits?.body);
+      if (report !== undefined && rejection !== undefined)
+        report = { ...report, fields: [[Tag.Text, rejection]] };
     }
     outbox.together(() => {
       if (report !== undefined) this.#send(report, event.place, before !== undefined || report.type === "0");

@@ -44,6 +44,8 @@ export class AnyRequest<Host> {
     if (field.kind === "bool") return random.chance(0.5);
     const usual = this.#draws.find(([names]) => names.test(name));
     const drawn = usual?.[1](host, random);
+    // Any other text would get nearly every request rejected.
+    if ("format" in field) return drawn ?? "";
     if (field.kind === "ascii" || field.kind === "utf8") return drawn ?? random.pick(TEXTS);
     if (field.kind === "data") return drawn ?? new Uint8Array(random.below(3));
     if (field.kind === "group") {

@@ -40,6 +40,7 @@ export type OpenOrder = Pick<
   | "trailsFromPriceTicks"
   | "triggerSide"
   | "visibleLots"
+  | "customFields"
 > & {
   /** Reason for the cancellation, in `onOrderEvent`. */
   readonly reason?: exchange.Api["channels"]["exchange.orders"]["events"]["order-cancelled"]["reason"];

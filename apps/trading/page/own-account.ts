@@ -29,6 +29,9 @@ export const balances: Signal<readonly Balance[]> = signal([]);
 export const openOrders: Signal<readonly OpenOrder[]> = signal([]);
 /** Closed orders, the newest first. */
 export const closedOrders: Signal<readonly ClosedOrder[]> = signal([]);
+/** Last rejection of a triggered order by an extension. */
+export const lastRejection: Signal<{ readonly code: string } | undefined> = signal();
+
 /** Fills, the newest first. */
 export const fills: Signal<readonly Fill[]> = signal([]);
 
@@ -55,6 +58,7 @@ export function followOwnAccount(): void {
         if (event === "order-filled") {
           fills.value = [{ ...body, position: parseInt(place) }, ...fills.peek()].slice(0, KEPT_MAX);
         }
+        if (event === "order-rejected") lastRejection.value = body;
         if (order === undefined || !isClosed(order)) return;
         const closed = { ...order, closedAtUs: clusterNowUs() };
         closedOrders.value = [closed, ...closedOrders.peek()].slice(0, KEPT_MAX);

@@ -17,7 +17,10 @@ const assetId = u32("the asset");
 const line = {
   reason: enumOf("StatementReason", "reason of the change"),
   change: i53("amount added to the balance; negative if it was taken from it", "minor units of the asset"),
-  feeAmount: i53("fee included in the change; negative if it was returned", "minor units of the asset"),
+  feeAmount: i53(
+    "fee included in the change; negative if it was returned, and for a rebate",
+    "minor units of the asset",
+  ),
   balance: optional(
     u53(
       "balance after the change, free and held; absent if earlier changes are unknown",

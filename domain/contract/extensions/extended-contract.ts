@@ -12,6 +12,8 @@ import { codeInProduct } from "./extension-numbers.ts";
 export interface Additions {
   /** Name of the feature that it extends. */
   readonly product: string;
+  /** URL of the module that defines it. */
+  readonly module: string;
   /** The extension's own contract. */
   readonly contract: Contract;
   readonly customFields: readonly CustomField[];

@@ -12,6 +12,8 @@ export interface Extensible<Hooks = {}> {
   /** Names of the services that call the hooks. Their contracts get the rejections and custom fields of extensions. */
   readonly services: readonly string[];
   readonly hooks: readonly string[];
+  /** Versions of these services, by name, that must be active before an extension is added. */
+  readonly needs?: Readonly<Record<string, number>>;
   /** Carries the types of the hooks. No value has it. */
   readonly types?: Hooks;
 }
@@ -67,6 +69,7 @@ export type HookHandlers<Hooks, Values, S, E, T, TN, R, N> = {
 export interface AnyExtension extends AnyDeclaration {
   /** Name of the feature that it extends. */
   readonly product: string;
+  readonly needs: Readonly<Record<string, number>>;
   readonly hooks: Readonly<Record<string, AnyHandler>>;
   readonly customFields: CustomFieldDefinitions;
 }

@@ -1,7 +1,6 @@
 import type { Context } from "../context.ts";
 import { CustomFields } from "./custom-fields.ts";
-import { Hook, type HookResult } from "./hook.ts";
-import type { RunningExtension } from "./running-extension.ts";
+import { Hook, type HookOwner, type HookResult } from "./hook.ts";
 
 /**
  * Events and timers that hooks may add to one position of the log. A position has 65,536 steps, and a mass cancel calls a
@@ -11,16 +10,16 @@ export const HOOK_OUTPUTS_MAX = 12_288;
 
 /** Connects the hooks of one state machine's products with its extensions. Products take their hooks when they are made. */
 export class Extensions {
-  private readonly all: RunningExtension[] = [];
-  private readonly hooks = new Map<string, Pick<Hook<object>, "set">>();
+  private readonly all: HookOwner[] = [];
+  private readonly hooks = new Map<string, Hook<never>>();
   private readonly fields = new Map<string, CustomFields>();
   private outputsPosition = 0;
   private outputsCount = 0;
 
   /** @param name unique among the hooks of all products */
   hook<Subject extends object>(name: string, result?: HookResult<Subject>): Hook<Subject> {
-    if (!this.hooks.has(name)) this.hooks.set(name, new Hook(name, this, result));
-    return this.hooks.get(name) as Hook<Subject>;
+    if (!this.hooks.has(name)) this.hooks.set(name, new Hook(name, this, result) as Hook<never>);
+    return this.hooks.get(name) as unknown as Hook<Subject>;
   }
 
   /** @param product name of the feature */
@@ -39,8 +38,17 @@ export class Extensions {
     for (const extension of this.all) extension.drop();
   }
 
-  add(extension: RunningExtension): void {
-    this.all.push(extension);
+  /** Adds an extension, or replaces the one with its name. */
+  add(extension: HookOwner): void {
+    const at = this.all.findIndex(({ name }) => name === extension.name);
+    this.all[at < 0 ? this.all.length : at] = extension;
+  }
+
+  /** Makes a registry with the same hooks and no extensions, for a trial that the product does not notice. */
+  forTrial(): Extensions {
+    const trial = new Extensions();
+    for (const [name, { result }] of this.hooks) trial.hook(name, result);
+    return trial;
   }
 
   /** Connects the hooks and fields of the extensions' active versions. */

@@ -1,8 +1,7 @@
 import type { Context } from "../context.ts";
-import type { AnyHandler } from "../declaration/any-declaration.ts";
 import { Refusal } from "../declaration/declaration.ts";
+import type { ActiveField } from "./custom-fields.ts";
 import type { Extensions } from "./extensions.ts";
-import type { RunningExtension } from "./running-extension.ts";
 
 /** Integer that the handlers of a hook may replace, such as a price. */
 export interface HookResult<Subject> {
@@ -12,9 +11,30 @@ export interface HookResult<Subject> {
   readonly max?: number;
 }
 
+/** Extension as hooks see it: a `RunningExtension`, or its stand-in in a backtest. */
+export interface HookOwner {
+  readonly name: string;
+  /** Name of the feature that it extends. */
+  readonly product: string;
+  /** Rejection of a request whose hook has thrown. */
+  readonly failure: Refusal;
+  /** Custom fields of the active version. */
+  readonly customFields: readonly ActiveField[];
+  /** Number of pending events and timers. */
+  readonly pendingCount: number;
+  /** Returns its handler of a hook, if the active version has one. */
+  handlerOf(hook: string): HookHandler | undefined;
+  /** Returns the code that a rejection has in the product's contract. */
+  codeOf(refusal: Refusal): number;
+  /** Keeps the pending changes. @param context that of the product */
+  keep(context: Context): void;
+  drop(): void;
+}
+
 export interface HookHandler {
-  readonly extension: RunningExtension;
-  readonly handle: AnyHandler;
+  readonly extension: HookOwner;
+  /** Calls the handler, whose changes are then pending. */
+  readonly call: (subject: object, context: Context, mayReject: boolean) => unknown;
 }
 
 /**
@@ -23,12 +43,14 @@ export interface HookHandler {
  */
 export class Hook<Subject extends object> {
   isUsed = false;
+  /** Last refusal that `ask` has met. */
+  refusal: Refusal | undefined;
   private handlers: readonly HookHandler[] = [];
 
   constructor(
     private readonly name: string,
     private readonly extensions: Extensions,
-    private readonly result: HookResult<Subject> | undefined,
+    readonly result: HookResult<Subject> | undefined,
   ) {}
 
   set(handlers: readonly HookHandler[]): void {
@@ -48,6 +70,7 @@ export class Hook<Subject extends object> {
       const refusal = this.call(handler, subject, context, true);
       if (refusal === undefined) continue;
       this.extensions.drop();
+      this.refusal = refusal;
       rejecter.reject(handler.extension.codeOf(refusal), refusal.value);
       return false;
     }
@@ -65,15 +88,20 @@ export class Hook<Subject extends object> {
     }
   }
 
-  /** Computes the result in a query, as `tell` would, and changes nothing. */
-  foretell(subject: Subject, context: Context): void {
+  /** Calls the handlers as `tell` does, and leaves their changes pending for the product to drop: for queries and rehearsals. */
+  rehearse(subject: Subject, context: Context): void {
     for (const handler of this.handlers) this.call(handler, subject, context, false);
+  }
+
+  /** Computes the result in a query, and changes nothing. */
+  foretell(subject: Subject, context: Context): void {
+    this.rehearse(subject, context);
     this.extensions.drop();
   }
 
   /** @returns the handler's refusal, or that of its failure */
   private call(
-    { extension, handle }: HookHandler,
+    { extension, call }: HookHandler,
     subject: Subject,
     context: Context,
     mayReject: boolean,
@@ -82,7 +110,7 @@ export class Hook<Subject extends object> {
     const values = subject as Record<string, unknown>;
     let value = result && values[result.member];
     try {
-      const answer = extension.call(handle, subject, context);
+      const answer = call(subject, context, mayReject);
       if (answer instanceof Refusal) {
         if (mayReject) return answer;
         throw new TypeError(`${this.name} runs too late to reject`);

@@ -12,14 +12,14 @@ import type { ActiveField } from "./custom-fields.ts";
 import type { AnyExtension } from "./extension-declaration.ts";
 import { codeInProduct, failureOf } from "./extension-numbers.ts";
 import type { Extensions } from "./extensions.ts";
-import type { HookHandler } from "./hook.ts";
+import type { HookHandler, HookOwner } from "./hook.ts";
 
 /** An extension in one state machine: a declared service, whose hooks run inside the commands of its product. */
-export class RunningExtension implements OptionalService {
+export class RunningExtension implements OptionalService, HookOwner {
   readonly name: string;
   readonly product: string;
+  readonly needs: OptionalService["needs"];
   readonly service: Service;
-  /** Rejection of a request whose hook has thrown. */
   readonly failure: Refusal;
   /** Active version; 0 until the log adds the extension, and after its removal. */
   private version = 0;
@@ -29,11 +29,12 @@ export class RunningExtension implements OptionalService {
   constructor(
     private readonly declaration: AnyExtension,
     private readonly numbers: Numbers,
-    messages: ContractMessages<Contract>,
-    private readonly extensions: Extensions,
+    private readonly messages: ContractMessages<Contract>,
+    readonly extensions: Extensions,
   ) {
     this.name = declaration.name;
     this.product = declaration.product;
+    this.needs = declaration.needs;
     this.failure = new Refusal(failureOf(declaration), undefined);
     this.turn = new Turn(messages, new DeclaredState(declaration, numbers), this.failure.name);
     this.service = Object.assign(declaredService(declaration, numbers, messages, this.turn), {
@@ -44,20 +45,25 @@ export class RunningExtension implements OptionalService {
     extensions.add(this);
   }
 
+  /** Makes a new, empty instance in another registry. */
+  twinIn(extensions: Extensions): RunningExtension {
+    return new RunningExtension(this.declaration, this.numbers, this.messages, extensions);
+  }
+
   switchTo(version: number): void {
     this.version = version;
     if (version === 0) this.turn.model.clear();
     this.extensions.connect();
   }
 
-  /** Returns its handler of a hook, if the active version has one. */
   handlerOf(hook: string): HookHandler | undefined {
     const handle = this.declaration.hooks[hook];
     const isActive = handle !== undefined && this.version >= this.numbers.hooks![hook]!;
-    return isActive ? { extension: this, handle } : undefined;
+    return isActive
+      ? { extension: this, call: (subject, context) => this.call(handle, subject, context) }
+      : undefined;
   }
 
-  /** Custom fields of the active version. */
   get customFields(): ActiveField[] {
     const { fields = [] } = this.numbers.customFields?.findLast(({ since }) => since <= this.version) ?? {};
     return fields.map((field) => ({
@@ -67,18 +73,16 @@ export class RunningExtension implements OptionalService {
     }));
   }
 
-  /** Returns the code that a rejection has in the product's contract. */
   codeOf(refusal: Pick<Refusal, "name">): number {
     return codeInProduct(this.numbers.schemaId, this.turn.codeOf(refusal));
   }
 
-  /** Number of pending events and timers. */
   get pendingCount(): number {
     return this.turn.waitingCount;
   }
 
   /** Calls a hook, whose changes are then pending. A refusal counts even if the hook forgets to return it. */
-  call(handle: AnyHandler, subject: object, context: Context): unknown {
+  private call(handle: AnyHandler, subject: object, context: Context): unknown {
     const { turn } = this;
     this.isPending = true;
     const answer = turn.call(handle, subject, context, this.version);
@@ -86,7 +90,6 @@ export class RunningExtension implements OptionalService {
     return answer instanceof Promise ? answer : (turn.refusal ?? answer);
   }
 
-  /** @param context that of the product */
   keep(context: Context): void {
     if (!this.isPending) return;
     this.isPending = false;

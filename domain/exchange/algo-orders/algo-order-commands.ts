@@ -13,6 +13,7 @@ import {
   SelfTradePrevention,
   TimeInForce,
 } from "../exchange-messages.ts";
+import { limitTerms } from "../extensions/hook-subjects.ts";
 import type { Market } from "../markets/market.ts";
 import { BUY } from "../markets/order-book.ts";
 import { refuse } from "../trading/order-rules.ts";
@@ -48,7 +49,9 @@ export class AlgoOrderCommands {
     const shortestUs = partCount * CHILD_INTERVAL_US_MIN;
     if (durationUs < shortestUs) return context.reject(RejectionCode.BadDuration, shortestUs);
     if (durationUs > DURATION_US_MAX) return context.reject(RejectionCode.BadDuration, DURATION_US_MAX);
-    const order = newOrder({ ...terms, priceTicks, toPriceTicks: 0 }, context);
+    const customFields = this.trading.hooks.admitFields(command.customFields, context);
+    if (customFields === undefined) return;
+    const order = newOrder({ ...terms, priceTicks, toPriceTicks: 0, customFields }, context);
     this.placeChild(order, context);
     if (order.rejection !== 0) return context.reject(order.rejection, this.children.context.value);
     this.begin(order, context);
@@ -65,7 +68,9 @@ export class AlgoOrderCommands {
 
   onPlaceLadder(command: Decoder<"PlaceLadder">, context: Context): void {
     if (!this.allow(command, LADDER_PARTS_MAX, context)) return;
-    const order = newOrder({ ...command.toObject(), durationUs: 0 }, context);
+    const customFields = this.trading.hooks.admitFields(command.customFields, context);
+    if (customFields === undefined) return;
+    const order = newOrder({ ...command.toObject(), durationUs: 0, customFields }, context);
     const market = this.trading.markets.find(order.marketId);
     if (market === undefined) return context.reject(RejectionCode.UnknownMarket, order.marketId);
     if (!this.allowLadder(order, market, context)) return;
@@ -143,7 +148,11 @@ export class AlgoOrderCommands {
       return refuse(context, RejectionCode.TooManyOpenOrders, openOrdersMax);
     }
     const free = accounts.freeOf(accountId, side === BUY ? quoteAssetId : baseAssetId);
-    return need <= free || refuse(context, RejectionCode.InsufficientFunds, free);
+    if (need > free) return refuse(context, RejectionCode.InsufficientFunds, free);
+    const children = stepsOf(order).map(({ lots, priceTicks }) =>
+      limitTerms(accountId, side, priceTicks, lots, market),
+    );
+    return this.trading.hooks.rehearse("algo", [], children, market, order.customFields ?? "", context);
   }
 
   private begin(order: AlgoOrder, context: Context): void {
@@ -177,7 +186,7 @@ export class AlgoOrderCommands {
     timeInForce: TimeInForce,
     context: Context,
   ): Decoder<"OrderPlaced"> | undefined {
-    const { accountId, marketId, side } = order;
+    const { accountId, customFields, marketId, side } = order;
     const message: Message<"PlaceOrder"> = {
       accountId,
       marketId,
@@ -187,10 +196,11 @@ export class AlgoOrderCommands {
       selfTradePrevention: SelfTradePrevention.CancelNewest,
       postOnly: false,
       quantityLots,
+      customFields,
       ...(priceTicks === 0 ? {} : { priceTicks }),
     };
     const owner = this.trading.accounts.ownerOf(accountId);
-    const placed = this.children.place(message, context, undefined, owner);
+    const placed = this.children.place("algo", message, context, undefined, owner);
     order.rejection = this.children.context.rejection;
     return placed;
   }
@@ -222,6 +232,7 @@ type Terms = Pick<
   | "priceTicks"
   | "toPriceTicks"
   | "durationUs"
+  | "customFields"
 >;
 
 const newOrder = (terms: Terms, { now }: Context): AlgoOrder => ({

@@ -9,7 +9,7 @@ import type {
 import { Role } from "../../contract/context.ts";
 import { bool, group, id, optional, u16, u32, u53 } from "../../contract/fields.ts";
 import { ALGO_ORDERS as since } from "../exchange-versions.ts";
-import { accountId, marketId, side } from "../messages/exchange-fields.ts";
+import { accountId, customFields, marketId, side } from "../messages/exchange-fields.ts";
 
 /** Algo orders that the exchange remembers of one account, ended ones included. One reply lists them all. */
 export const ALGO_ORDERS_OF_ACCOUNT_MAX = 100;
@@ -24,6 +24,7 @@ const terms = {
   side,
   quantityLots: u32("quantity of all parts together", "lots"),
   partCount: u32("number of orders into which the quantity is divided"),
+  customFields,
 };
 
 const state = {

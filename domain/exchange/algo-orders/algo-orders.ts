@@ -35,7 +35,10 @@ export const storedAlgoOrders = new StoredEntity("workedOrder", {
   /** Orders of a ladder that were open after its placement. */
   orderIds: numbers("orderId", "ordersCount"),
 });
-export type AlgoOrder = StoredIn<typeof storedAlgoOrders>;
+export type AlgoOrder = StoredIn<typeof storedAlgoOrders> & {
+  /** Those of its child orders; snapshots have them in a part of their own. */
+  customFields?: string;
+};
 
 /**
  * Algo orders: parent orders that the exchange divides into child orders, over time (TWAP) with a timer for the next

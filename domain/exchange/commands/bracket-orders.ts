@@ -2,6 +2,7 @@ import type { Context } from "../../contract/context.ts";
 import type { Bracket } from "../orders/brackets.ts";
 import { type LegIds, LegPlacement } from "../trading/leg-placement.ts";
 import { type Decoder, RejectionCode, SelfTradePrevention, Side } from "../exchange-messages.ts";
+import { type IncomingTerms, limitTerms } from "../extensions/hook-subjects.ts";
 import type { Market } from "../markets/market.ts";
 import type { OrderEntry, OrdersBehind } from "./order-entry.ts";
 import { selfTradePreventionOf } from "../orders/order-flags.ts";
@@ -48,6 +49,20 @@ export class BracketOrders implements OrdersBehind {
       return refuse(context, RejectionCode.TooManyOpenOrders, openOrdersMax);
     }
     return orders.pool.used + 3 <= limits.ordersMax || refuse(context, RejectionCode.BookFull);
+  }
+
+  termsOf(
+    { accountId, side: entrySide }: Decoder<"PlaceOrder">,
+    lots: number,
+    market: Market,
+  ): IncomingTerms[] {
+    const { stopPriceTicks, takeProfitPriceTicks } = this.exits;
+    const legAt = (price: number): IncomingTerms => ({
+      ...limitTerms(accountId, 1 - entrySide, price, lots, market),
+      isWaiting: true,
+      isBracketLeg: true,
+    });
+    return [legAt(takeProfitPriceTicks), { ...legAt(stopPriceTicks), priceTicks: 0 }];
   }
 
   place(slot: number, market: Market, context: Context): void {

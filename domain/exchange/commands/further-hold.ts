@@ -1,7 +1,8 @@
 import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
-import { RejectionCode } from "../exchange-messages.ts";
+import { OrderStatus, OrderType, RejectionCode } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
+import { statusOf, typeOf } from "../orders/order-flags.ts";
 import { refuse } from "../trading/order-rules.ts";
 import type { Trading } from "../trading/trading.ts";
 
@@ -26,4 +27,30 @@ export function holdFor(
   if (more <= 0) return true;
   const code = settlement.hold(slot, market, more);
   return code === 0 || refuse(context, code, accounts.freeOf(accountId, settlement.assetOf(slot, market)));
+}
+
+/**
+ * Asks the extensions about an amendment, after `holdFor`.
+ * @param held amount that the order held before, and holds again if they reject it
+ */
+export function passesHooks(
+  { hooks, orders: { pool }, settlement }: Trading,
+  slot: number,
+  price: number,
+  remaining: number,
+  held: number,
+  market: Market,
+  context: Context,
+): boolean {
+  if (!hooks.beforeOrder.isUsed) return true;
+  const flags = pool.flags(slot);
+  const terms = {
+    priceTicks: typeOf(flags) === OrderType.Limit ? price : 0,
+    quantityLots: remaining,
+    notional: market.notionalOf(price, remaining),
+    isWaiting: statusOf(flags) === OrderStatus.Waiting,
+  };
+  if (hooks.allowOpen("amend", slot, terms, market, context)) return true;
+  settlement.keep(slot, market, held);
+  return false;
 }

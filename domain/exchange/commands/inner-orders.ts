@@ -1,6 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { MessageBuffer } from "../../contract/message-buffer.ts";
 import { type Decoder, decoders, encoders, type Message } from "../exchange-messages.ts";
+import type { OrderCause } from "../extensions/exchange-hooks.ts";
 import { InnerContext } from "./inner-context.ts";
 import type { OrderEntry, OrdersBehind } from "./order-entry.ts";
 
@@ -18,6 +19,7 @@ export class InnerOrders {
    * @returns the reply to the order; undefined if it was rejected, with the reason in `context`
    */
   place(
+    cause: OrderCause,
     order: Message<"PlaceOrder">,
     context: Context,
     behind?: OrdersBehind,
@@ -25,7 +27,7 @@ export class InnerOrders {
   ): Decoder<"OrderPlaced"> | undefined {
     const inner = this.context.begin(context, principalId);
     new encoders.PlaceOrder().claim(this.buffer).set(order);
-    this.entry.onPlaceOrder(new decoders.PlaceOrder().wrap(this.buffer.view, 0), inner, behind);
+    this.entry.onPlaceOrder(new decoders.PlaceOrder().wrap(this.buffer.view, 0), inner, behind, cause);
     return inner.rejection === 0 ? this.placed.wrap(inner.replies.view, 0) : undefined;
   }
 }

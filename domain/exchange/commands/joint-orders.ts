@@ -15,6 +15,7 @@ import {
   TimeInForce,
   Trigger,
 } from "../exchange-messages.ts";
+import { rehearseQuote, rehearseReplace } from "../extensions/rehearsals.ts";
 import type { InnerContext } from "./inner-context.ts";
 import { InnerOrders } from "./inner-orders.ts";
 import type { OrderChanges } from "./order-changes.ts";
@@ -56,6 +57,7 @@ export class JointOrders {
   onReplaceOrder(command: Decoder<"ReplaceOrder">, context: Context): void {
     const { cancelOrderId, cancelClientOrderId, ifCancelFails, ...order } = command.toObject();
     if (this.isKnown(order, context)) return this.answerAgain(order, context);
+    if (!rehearseReplace(this.trading, command, context)) return;
     const inner = this.inner.begin(context);
     const cancel = new encoders.CancelOrder().claim(this.buffer);
     cancel.accountId = order.accountId;
@@ -69,7 +71,7 @@ export class JointOrders {
     }
     const cancelledLots =
       rejection === 0 ? new decoders.CancelConfirmed().wrap(inner.replies.view, 0).cancelledLots : 0;
-    const placed = objectOf(this.parts.place(order, context));
+    const placed = objectOf(this.parts.place("replace", order, context));
     // Neither part was done, so nothing has changed.
     if (rejection !== 0 && placed === undefined) return context.reject(inner.rejection, inner.value);
     new encoders.OrderReplaced().reply(context).set({
@@ -81,7 +83,7 @@ export class JointOrders {
 
   /** Repeats the reply for an order that is already placed. The repetition cancels nothing. */
   private answerAgain(order: Message<"PlaceOrder">, context: Context): void {
-    const placed = objectOf(this.parts.place(order, context));
+    const placed = objectOf(this.parts.place("replace", order, context));
     if (placed === undefined) return context.reject(this.inner.rejection, this.inner.value);
     new encoders.OrderReplaced().reply(context).set({ cancelledLots: 0, placedRejection: 0, ...placed });
   }
@@ -106,6 +108,7 @@ export class JointOrders {
     if (isWhole && bidPriceTicks >= offerPriceTicks && context.version >= WHOLE_QUOTES) {
       return context.reject(RejectionCode.BadPrice, bidPriceTicks);
     }
+    if (!rehearseQuote(this.trading, command, market, context)) return;
     const isLast = (slot: number): boolean => isQuote(orders.pool.flags(slot));
     this.changes.cancelOf(accountId, marketId, isLast, CancelReason.Replaced, context);
     const bid = this.placeSide(command, Side.Buy, command.bidPriceTicks, command.bidQuantityLots, context);
@@ -127,7 +130,7 @@ export class JointOrders {
   }
 
   private placeSide(
-    { accountId, marketId }: Decoder<"PlaceQuote">,
+    { accountId, marketId, customFields }: Decoder<"PlaceQuote">,
     side: Side,
     priceTicks: number,
     quantityLots: number,
@@ -135,6 +138,7 @@ export class JointOrders {
   ): { readonly orderId: number; readonly rejection: number } {
     if (quantityLots === 0) return { orderId: 0, rejection: 0 };
     const placed = this.parts.place(
+      "quote",
       {
         accountId,
         marketId,
@@ -145,6 +149,7 @@ export class JointOrders {
         postOnly: true,
         priceTicks: orderPrice(priceTicks),
         quantityLots,
+        customFields,
       },
       context,
     );
@@ -174,7 +179,7 @@ export class JointOrders {
     };
     const exits = { takeProfitPriceTicks, stopPriceTicks, stopTriggerSide, ids };
     const behind = new BracketOrders(this.trading, this.entry, exits);
-    const first = objectOf(this.parts.place(order, context, behind));
+    const first = objectOf(this.parts.place("bracket", order, context, behind));
     if (first === undefined) return context.reject(this.inner.rejection, this.inner.value);
     const { orderId, executedLots, quoteAmount, feeAmount, status, furtherFillCount, fills } = first;
     const reply = { orderId, executedLots, quoteAmount, feeAmount, status, furtherFillCount, fills };
@@ -192,7 +197,7 @@ export class JointOrders {
   private bracket2(command: Decoder<"PlaceBracket">, context: Context): void {
     const { takeProfitPriceTicks, stopPriceTicks, ...order } = command.toObject();
     const isKnown = this.isKnown(order, context); // Then the two orders behind it are known, too.
-    const first = objectOf(this.parts.place(order, context));
+    const first = objectOf(this.parts.place("bracket", order, context));
     if (first === undefined) return context.reject(this.inner.rejection, this.inner.value);
     const { orderId, executedLots, quoteAmount, feeAmount, status, furtherFillCount, fills } = first;
     const reply = { orderId, executedLots, quoteAmount, feeAmount, status, furtherFillCount, fills };
@@ -243,7 +248,7 @@ export class JointOrders {
     order: Message<"PlaceOrder">,
     context: Context,
   ): { readonly orderId: number | undefined; readonly rejection: number } {
-    const orderId = this.parts.place(order, context)?.orderId;
+    const orderId = this.parts.place("bracket", order, context)?.orderId;
     return { orderId, rejection: this.inner.rejection };
   }
 }

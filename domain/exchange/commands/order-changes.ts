@@ -30,7 +30,7 @@ import {
   PAST_ORDERS_KNOWN,
   SMALLEST_REST_CHECKED,
 } from "../exchange-versions.ts";
-import { holdFor } from "./further-hold.ts";
+import { holdFor, passesHooks } from "./further-hold.ts";
 import { changeWaiting } from "./waiting-changes.ts";
 
 // V8 folds a module's own constants into its code, but loads exported and imported ones each time.
@@ -327,7 +327,9 @@ export class OrderChanges {
     const oldPrice = pool.price(slot);
     const remaining = quantity - pool.executed(slot);
     if (!this.mayReplace(slot, price, quantity, market, context)) return false;
+    const held = pool.held(slot);
     if (!holdFor(this.trading, slot, price, remaining, market, context)) return false;
+    if (!passesHooks(this.trading, slot, price, remaining, held, market, context)) return false;
 
     matching.withdraw(slot, market, context);
     data.levelChanged(market, side, oldPrice, context);

@@ -3,6 +3,9 @@ import type { Context } from "../../contract/context.ts";
 import { MessageBuffer } from "../../contract/message-buffer.ts";
 import { type Decoder, decoders, encoders, RejectionCode } from "../exchange-messages.ts";
 import { CHECKED_LINKS } from "../exchange-versions.ts";
+import { customValuesOf } from "../../contract/values/custom-values.ts";
+import { boundedFee } from "../extensions/extension-fees.ts";
+import { enteringTerms, fillOf, sideName, waitingTerms } from "../extensions/hook-subjects.ts";
 import type { Market } from "../markets/market.ts";
 import { BUY } from "../markets/order-book.ts";
 import { feeOf } from "../orders/fees.ts";
@@ -34,12 +37,15 @@ export class OrderCheck {
     const message = this.message.wrap(this.buffer.view, 0);
     const market = this.entry.marketOfNew(message, this.inner.begin(context));
     if (market === undefined) return this.answerAsEntry(context);
+    const customFields = this.trading.hooks.admitFields(message.customFields, context);
+    if (customFields === undefined) return;
     const assumesParent =
       message.hasAfterOrderId && (message.afterOrderId === 0 || context.version < CHECKED_LINKS);
     const links = assumesParent ? undefined : this.links;
     // A query leaves the price band in place, although an order would let it follow the last trades.
     const { bandMiddle, bandMovesAt } = market;
-    if (this.admission.allow(message, market, links, context)) this.estimate(message, market, links, context);
+    if (this.admission.allow(message, market, links, context))
+      this.estimate(message, market, links, customFields, context);
     market.centreBand(bandMiddle);
     market.bandMovesAt = bandMovesAt;
   }
@@ -56,9 +62,10 @@ export class OrderCheck {
     message: Decoder<"PlaceOrder">,
     market: Market,
     links: OrderLinks | undefined,
+    customFields: string,
     context: Context,
   ): void {
-    const { accounts, rules, settlement, terms } = this.trading;
+    const { accounts, hooks, rules, settlement, terms } = this.trading;
     const { accountId, side, timeInForce, selfTradePrevention: prevention } = message;
     const { quantity, waits } = this.admission;
     // A waiting order that is linked to another one holds its amount only when its turn comes.
@@ -70,6 +77,10 @@ export class OrderCheck {
     const assetId = side === BUY ? market.rules.quoteAssetId : market.rules.baseAssetId;
     const free = accounts.freeOf(accountId, assetId) + (links?.heldByAlternative(side) ?? 0);
     if (heldAmount > free) return context.reject(RejectionCode.InsufficientFunds, free);
+    const asked = waits
+      ? waitingTerms(message, this.admission.triggerPrice, market)
+      : enteringTerms(message, quantity, rules.notional);
+    if (!hooks.rehearse("place", [], [asked], market, customFields, context)) return;
     const order = {
       accountId,
       side,
@@ -79,7 +90,26 @@ export class OrderCheck {
       prevention,
     };
     const forecast = forecastMatch(this.trading, market, order);
-    const feeAmount = feeOf(forecast.quoteAmount, terms.takerFeePpm(accountId, market.rules), true);
+    let feeAmount = feeOf(forecast.quoteAmount, terms.takerFeePpm(accountId, market.rules), true);
+    if (hooks.fee.isUsed && forecast.executedLots > 0) {
+      // The estimate counts all trades as one fill, at their average price.
+      const { executedLots: quantityLots, quoteAmount: notional } = forecast;
+      const executed = {
+        priceTicks: Math.round(notional / market.notionalOf(1, quantityLots)),
+        quantityLots,
+        notional,
+      };
+      const taker = {
+        accountId,
+        orderId: 0,
+        side: sideName(side),
+        feeAmount,
+        customFields: customValuesOf(customFields),
+      };
+      const fill = fillOf({ ...taker, liquidity: "taker" }, executed, market);
+      hooks.fee.foretell(fill, context);
+      feeAmount = Math.max(0, boundedFee(fill.feeAmount, feeAmount, notional, context));
+    }
     new encoders.OrderChecked().reply(context).set({ heldAmount, ...forecast, feeAmount });
   }
 }

@@ -2,6 +2,10 @@ import { AMOUNT_MAX, type Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { type Decoder, OrderStatus, OrderType, RejectionCode } from "../exchange-messages.ts";
 import { ORDER_TIMES, STANDING_PRICE } from "../exchange-versions.ts";
+import { invariant } from "../../contract/values/invariant.ts";
+import type { OrderCause } from "../extensions/exchange-hooks.ts";
+import { enteringTerms, type IncomingTerms, waitingTerms } from "../extensions/hook-subjects.ts";
+import type { OrderHooks } from "../extensions/order-hooks.ts";
 import { laterTriggerPriceOf } from "../trading/conditional-rules.ts";
 import type { Market } from "../markets/market.ts";
 import type { Markets } from "../markets/markets.ts";
@@ -9,7 +13,7 @@ import type { Matching } from "../trading/matching.ts";
 import { LAYOUT } from "../output/message-layout.ts";
 import { OrderAnswers } from "../output/order-answers.ts";
 import { BUY } from "../markets/order-book.ts";
-import { conditionsHash, readConditions } from "../orders/order-conditions.ts";
+import { conditionsHash, customTextOf, readConditions } from "../orders/order-conditions.ts";
 import type { OrderEvents } from "../output/order-events.ts";
 import type { OrderExecution } from "../trading/order-execution.ts";
 import { ASKED_MASK, hasTerms, isExpiryMoved, orderFlags, withStatus } from "../orders/order-flags.ts";
@@ -34,8 +38,18 @@ const { Cancelled, Filled, Waiting } = OrderStatus;
 export interface OrdersBehind {
   /** @returns false if one of the orders is rejected; then none is placed */
   allow(message: Decoder<"PlaceOrder">, lots: number, market: Market, context: Context): boolean;
+  /** Lists the orders for extensions. @param lots of the first order */
+  termsOf(message: Decoder<"PlaceOrder">, lots: number, market: Market): readonly IncomingTerms[];
   /** Places the orders behind the first one, which has an id and has not traded yet. */
   place(slot: number, market: Market, context: Context): void;
+}
+
+/** Parts of a request that a plain order lacks. */
+interface Further {
+  readonly cause: OrderCause;
+  /** Checked text; empty for none. */
+  readonly customFields: string;
+  readonly behind?: OrdersBehind | undefined;
 }
 
 /** Places orders: it checks every rule, holds the amount, then enters the book. Hot path. */
@@ -52,6 +66,7 @@ export class OrderEntry {
   private readonly answers: OrderAnswers;
   private readonly admission: OrderAdmission;
   private readonly links: OrderLinks;
+  private readonly hooks: OrderHooks;
 
   constructor(private readonly trading: Trading) {
     this.accounts = trading.accounts;
@@ -65,18 +80,28 @@ export class OrderEntry {
     this.execution = trading.execution;
     this.answers = new OrderAnswers(trading.orders.pool, trading.trades);
     this.links = new OrderLinks(trading);
+    this.hooks = trading.hooks;
     this.admission = new OrderAdmission(trading);
   }
 
-  onPlaceOrder(message: Decoder<"PlaceOrder">, context: Context, behind?: OrdersBehind): void {
+  onPlaceOrder(
+    message: Decoder<"PlaceOrder">,
+    context: Context,
+    behind?: OrdersBehind,
+    cause: OrderCause = "place",
+  ): void {
     const market = this.marketOfNew(message, context);
     if (market === undefined) return;
     const { accountId } = message;
     const clientOrderId = message.hasClientOrderId ? message.clientOrderId : 0;
     // An order without later terms is as short as in version 1, which had none of them.
     const isPlain = market.isPlain && message.view.getUint16(message.offset, true) <= plainBlockLength;
-    if (!isPlain || behind !== undefined) {
-      return this.placeFurther(message, market, clientOrderId, context, behind);
+    if (!isPlain || behind !== undefined || this.hooks.declared.isUsed) {
+      // The fields of an algo order were checked once for all its child orders.
+      const text = customTextOf(message);
+      const customFields = cause === "algo" ? text : this.hooks.admitFields(text, context);
+      if (customFields === undefined) return;
+      return this.placeFurther(message, market, clientOrderId, context, { cause, customFields, behind });
     }
     market.followTrades(context.now);
     const quantity = message.quantityLots;
@@ -84,6 +109,11 @@ export class OrderEntry {
     if (this.orders.isFull(context)) return context.reject(RejectionCode.BookFull);
     const need = this.hold(accountId, message.side, market, context);
     if (need < 0) return;
+    if (
+      this.hooks.beforeOrder.isUsed &&
+      !this.passesHooks(message, quantity, false, need, market, context, { cause, customFields: "" })
+    )
+      return;
     const { limit } = this.rules;
     const slot = this.enter(message, quantity, market, clientOrderId, need, context);
     this.events.accepted(slot, context);
@@ -126,17 +156,20 @@ export class OrderEntry {
     market: Market,
     clientOrderId: number,
     context: Context,
-    behind: OrdersBehind | undefined,
+    further: Further,
   ): void {
     const { accountId, side } = message;
+    const { behind, customFields } = further;
     if (!this.admission.allow(message, market, this.links, context, behind)) return;
     const { endsAt, quantity, waits } = this.admission;
-    if (waits) return this.wait(message, market, clientOrderId, context, behind);
+    if (waits) return this.wait(message, market, clientOrderId, context, further);
     this.links.giveWay(market);
     const need = this.hold(accountId, side, market, context);
-    if (need < 0) return this.links.takeBack(market);
+    if (need < 0 || !this.passesHooks(message, quantity, false, need, market, context, further))
+      return this.links.takeBack(market);
     const { limit } = this.rules;
     const slot = this.enter(message, quantity, market, clientOrderId, need, context);
+    this.hooks.customFields.set(slot, customFields);
     this.orders.unfilled.onPlaced(accountId, market.rules, context.now);
     if (message.view.getUint16(message.offset, true) > plainBlockLength) {
       readConditions(message, 0, endsAt, this.pool, slot);
@@ -163,15 +196,26 @@ export class OrderEntry {
     market: Market,
     clientOrderId: number,
     context: Context,
-    behind: OrdersBehind | undefined,
+    further: Further,
   ): void {
     const { accountId, side } = message;
+    const { behind, customFields } = further;
     const { endsAt, triggerPrice } = this.admission;
     // An order that is linked to another one holds its amount when its turn comes.
     const need = this.links.isBound ? 0 : this.hold(accountId, side, market, context);
-    if (need < 0) return;
+    if (need < 0 || !this.passesHooks(message, message.quantityLots, true, need, market, context, further))
+      return;
     const { bought } = this.links; // Orders behind this one overwrite the links.
-    const slot = this.enterWaiting(message, market, clientOrderId, triggerPrice, endsAt, need, context);
+    const slot = this.enterWaiting(
+      message,
+      market,
+      clientOrderId,
+      triggerPrice,
+      endsAt,
+      need,
+      customFields,
+      context,
+    );
     behind?.place(slot, market, context);
     this.answers.first(slot, Waiting, market, context);
     if (bought === 0) return;
@@ -187,7 +231,16 @@ export class OrderEntry {
   placeBehind(message: Decoder<"PlaceOrder">, market: Market, context: Context): number {
     this.links.find(message, market, true, context);
     const clientOrderId = message.hasClientOrderId ? message.clientOrderId : 0;
-    return this.enterWaiting(message, market, clientOrderId, laterTriggerPriceOf(message), 0, 0, context);
+    return this.enterWaiting(
+      message,
+      market,
+      clientOrderId,
+      laterTriggerPriceOf(message),
+      0,
+      0,
+      customTextOf(message),
+      context,
+    );
   }
 
   /** @returns the slot of the waiting order */
@@ -198,10 +251,12 @@ export class OrderEntry {
     triggerPrice: number,
     endsAt: number,
     held: number,
+    customFields: string,
     context: Context,
   ): number {
     const { pool } = this;
     const slot = this.enter(message, message.quantityLots, market, clientOrderId, held, context);
+    this.hooks.customFields.set(slot, customFields);
     this.orders.unfilled.onPlaced(message.accountId, market.rules, context.now);
     readConditions(message, triggerPrice, endsAt, pool, slot);
     if (context.version >= STANDING_PRICE) pool.terms.set(slot, "waitsFrom", market.tradeId);
@@ -213,6 +268,35 @@ export class OrderEntry {
     this.matching.open(slot, context);
     triggersOf(market, pool).add(slot);
     return slot;
+  }
+
+  /** Asks the extensions, as the last check. @param held amount that is released if they reject the order */
+  private passesHooks(
+    message: Decoder<"PlaceOrder">,
+    quantity: number,
+    waits: boolean,
+    held: number,
+    market: Market,
+    context: Context,
+    { cause, customFields, behind }: Further,
+  ): boolean {
+    const { hooks } = this;
+    if (!hooks.beforeOrder.isUsed) return true;
+    const terms = waits
+      ? waitingTerms(message, this.admission.triggerPrice, market)
+      : enteringTerms(message, quantity, this.rules.notional);
+    const isAllowed =
+      hooks.ask(cause, terms, market, customFields, context) &&
+      (behind
+        ?.termsOf(message, quantity, market)
+        .every((leg) => hooks.ask(cause, leg, market, customFields, context)) ??
+        true);
+    if (isAllowed) hooks.extensions.keep(context);
+    else if (held > 0) {
+      const assetId = message.side === buy ? market.rules.quoteAssetId : market.rules.baseAssetId;
+      invariant(this.accounts.release(message.accountId, assetId, held) === 0);
+    }
+    return isAllowed;
   }
 
   /** Takes a slot for an order whose amount is held. */
@@ -269,7 +353,7 @@ export class OrderEntry {
     if (!same) return context.reject(RejectionCode.ClientOrderIdTaken, pool.idOf(slot));
     const market = this.markets.find(pool.market(slot));
     const ratePpm = market === undefined ? 0 : this.rules.terms.takerFeePpm(message.accountId, market.rules);
-    this.answers.again(pool, slot, ratePpm, market, context);
+    this.answers.again(pool, slot, this.hooks.fee.isUsed ? undefined : ratePpm, market, context);
   }
 }
 

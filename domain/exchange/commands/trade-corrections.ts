@@ -2,7 +2,8 @@ import type { Context } from "../../contract/context.ts";
 import { type Decoder, encoders, RejectionCode, Side } from "../exchange-messages.ts";
 import type { Market } from "../markets/market.ts";
 import type { RecentTrade } from "../output/recent-trades.ts";
-import { STANDING_PRICE } from "../exchange-versions.ts";
+import { EXTENSIONS, STANDING_PRICE } from "../exchange-versions.ts";
+import { feeFields } from "../extensions/extended-events.ts";
 import type { Trading } from "../trading/trading.ts";
 
 interface Payment {
@@ -34,13 +35,15 @@ export class TradeCorrections {
     const what = { marketId, tradeId, priceTicks, quantityLots };
     new encoders.TradeBustConfirmed().reply(context).set({ ...what, quoteAmount });
     new encoders.TradeBusted().publish(context).set({ ...what, timeUs: context.now });
-    const tell = (accountId: number, orderId: number, side: number, feeAmount: number): void => {
-      const fill = { ...what, accountId, orderId, side: side as Side, quoteAmount, feeAmount };
-      new encoders.FillBusted().publish(context).set({ ...fill, timeUs: context.now });
+    const tell = (accountId: number, orderId: number, side: number, fee: number): void => {
+      const fill = { ...what, accountId, orderId, side: side as Side, quoteAmount, ...feeFields(fee) };
+      const version = fee < 0 ? EXTENSIONS : EXTENSIONS - 1; // Without a rebate, the event keeps its shorter form.
+      new encoders.FillBusted().claim(context.events, version).set({ ...fill, timeUs: context.now });
     };
     tell(trade.makerId, trade.makerOrderId, 1 - trade.takerSide, trade.makerFee);
     tell(trade.takerId, trade.takerOrderId, trade.takerSide, trade.takerFee);
     this.trading.balances.tell([trade.makerId, trade.takerId, market.rules.feeAccountId], market, context);
+    this.trading.hooks.busted(trade, market, context);
     market.triggers?.onExecuted(trade.makerOrderId, -quantityLots);
     market.triggers?.onExecuted(trade.takerOrderId, -quantityLots);
     if (context.version < STANDING_PRICE) return;
@@ -99,9 +102,12 @@ function paymentsFor(trade: RecentTrade, market: Market): readonly Payment[] {
   const [buyerId, sellerId, sellerFee] =
     takerSide === Side.Buy ? [takerId, makerId, makerFee] : [makerId, takerId, takerFee];
   const proceeds = market.notionalOf(priceTicks, quantityLots) - sellerFee;
+  const fees = makerFee + takerFee; // Negative if a rebate was the larger part.
   return [
     { from: buyerId, to: sellerId, assetId: baseAssetId, amount: quantityLots * lotSize },
     { from: sellerId, to: buyerId, assetId: quoteAssetId, amount: proceeds },
-    { from: feeAccountId, to: buyerId, assetId: quoteAssetId, amount: makerFee + takerFee },
+    fees < 0
+      ? { from: buyerId, to: feeAccountId, assetId: quoteAssetId, amount: -fees }
+      : { from: feeAccountId, to: buyerId, assetId: quoteAssetId, amount: fees },
   ];
 }

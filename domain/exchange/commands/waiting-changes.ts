@@ -8,7 +8,7 @@ import type { OrderPool } from "../orders/order-pool.ts";
 import { isPrice } from "../trading/conditional-rules.ts";
 import { allowNotional, refuse } from "../trading/order-rules.ts";
 import type { Trading } from "../trading/trading.ts";
-import { holdFor } from "./further-hold.ts";
+import { holdFor, passesHooks } from "./further-hold.ts";
 
 /**
  * Changes price, quantity and trigger of an order that waits for its trigger. The order waits without a break,
@@ -49,8 +49,13 @@ export function changeWaiting(
   if (!isAllowed) return false;
   // An order that is linked to another one holds its amount when its turn comes.
   const remaining = quantity - pool.executed(slot);
-  const holds = pool.held(slot) > 0;
-  if (holds && !holdFor(trading, slot, costPrice, remaining, market, context)) return false;
+  const held = pool.held(slot);
+  if (held > 0 && !holdFor(trading, slot, costPrice, remaining, market, context)) return false;
+  const onlyShrinks =
+    price === pool.price(slot) &&
+    triggerPrice === terms.triggerPrice(slot) &&
+    quantity <= pool.quantity(slot);
+  if (!onlyShrinks && !passesHooks(trading, slot, costPrice, remaining, held, market, context)) return false;
 
   const triggers = market.triggers!;
   triggers.remove(slot);

@@ -11,6 +11,8 @@ export interface Fill {
   readonly quantityLots: number;
   readonly quoteAmount: number;
   readonly feeAmount: number;
+  readonly hasRebateAmount: boolean;
+  readonly rebateAmount: number;
 }
 
 export interface NewFill extends Fill {
@@ -33,5 +35,18 @@ export function onFill(handle: (fill: NewFill, at: EventTime) => void): EventHan
 function read(event: Decoder<"OrderFilled">): NewFill {
   const { accountId, marketId, side, priceTicks, quantityLots, quoteAmount, feeAmount } = event;
   const isTaker = event.liquidity === Liquidity.Taker;
-  return { accountId, marketId, side, priceTicks, quantityLots, quoteAmount, feeAmount, isTaker };
+  const { hasRebateAmount } = event;
+  const rebateAmount = hasRebateAmount ? event.rebateAmount : 0;
+  return {
+    accountId,
+    marketId,
+    side,
+    priceTicks,
+    quantityLots,
+    quoteAmount,
+    feeAmount,
+    hasRebateAmount,
+    rebateAmount,
+    isTaker,
+  };
 }

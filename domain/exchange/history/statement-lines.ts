@@ -47,7 +47,8 @@ class TradeLines {
 
   /** @param factor -1 for a busted trade */
   filled(fill: Fill, factor: 1 | -1, at: EventTime): void {
-    const { accountId, quoteAmount, feeAmount } = fill;
+    const { accountId, quoteAmount } = fill;
+    const feeAmount = fill.hasRebateAmount ? -fill.rebateAmount : fill.feeAmount;
     const terms = this.markets.get([fill.marketId]);
     // Before version 2, a market's events did not name its assets: any balance may have changed.
     if (terms === undefined) return this.book.balances.forget(accountId);

@@ -20,6 +20,7 @@ import {
   tradeId,
   marketId,
   clientOrderId,
+  customFields,
   side,
   quantityLots,
   orderReference,
@@ -78,6 +79,7 @@ export const orderTerms = {
     clientOrderName: ascii(36, "client's name for the order, besides its id; the account's owner sees both"),
     clientOrderNote: ascii(64, "client's note on the order; the account's owner sees it"),
   }),
+  customFields,
 };
 
 export const exchangeCommands = {
@@ -363,6 +365,7 @@ export const exchangeCommands = {
       bidQuantityLots: u32("quantity of the bid; 0 for none", "lots"),
       offerPriceTicks: u32("price of the offer", "ticks"),
       offerQuantityLots: u32("quantity of the offer; 0 for none", "lots"),
+      customFields,
     },
   },
 } as const satisfies Readonly<Record<string, CommandDefinition>>;

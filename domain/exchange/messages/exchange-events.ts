@@ -1,11 +1,13 @@
 import type { ChannelDefinition, EventDefinition } from "../../contract/contract.ts";
-import { ascii, bool, enumOf, id, optional, since, u32, u53 } from "../../contract/fields.ts";
-import { FIXED_UNITS } from "../exchange-versions.ts";
+import { ascii, bool, enumOf, i53, id, optional, since, u16, u32, u53, utf8 } from "../../contract/fields.ts";
+import { EXTENSIONS, FIXED_UNITS } from "../exchange-versions.ts";
 import {
   accountId,
   marketId,
   orderId,
   clientOrderId,
+  customFields,
+  rebateAmount,
   side,
   priceTicks,
   quantityLots,
@@ -92,6 +94,7 @@ export const exchangeEvents = {
       selfTradePrevention: since(2, orderFields.selfTradePrevention, 0),
       postOnly: since(2, orderFields.postOnly, false),
       expiresAtUs: since(2, orderFields.expiresAtUs),
+      customFields,
     },
   },
   OrderFilled: {
@@ -112,6 +115,8 @@ export const exchangeEvents = {
       side,
       liquidity: enumOf("Liquidity", "maker or taker"),
       timeUs: since(2, u53("cluster time", "microseconds since 1970"), 0),
+      rebateAmount,
+      customFields,
     },
   },
   OrderCancelled: {
@@ -217,6 +222,7 @@ export const exchangeEvents = {
       quantityLots,
       side,
       timeUs: now,
+      rebateAmount,
     },
   },
   BalanceTraded: {
@@ -274,6 +280,21 @@ export const exchangeEvents = {
     doc: "A waiting order enters the market, usually because a trade has triggered it; the events of its immediate execution follow.",
     channel: "orders",
     fields: { accountId, marketId, orderId, clientOrderId, triggerPriceTicks: priceTicks },
+  },
+  OrderRejected: {
+    id: 130,
+    since: EXTENSIONS,
+    doc: "An extension has rejected a triggered order; the event of its cancellation follows.",
+    channel: "orders",
+    fields: {
+      accountId,
+      marketId,
+      orderId,
+      clientOrderId,
+      value: optional(i53("number that explains the rejection")),
+      rejection: u16("code of the rejection"),
+      code: utf8(200, "name of the rejection, as an answer has it: DAILY_LIMIT_EXCEEDED"),
+    },
   },
   OrderNamed: {
     id: 74,

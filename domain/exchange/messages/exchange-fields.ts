@@ -1,4 +1,5 @@
 import type { Fields } from "../../contract/contract.ts";
+import { customFields as customFieldsSince } from "../../contract/extensions/custom-field-messages.ts";
 import {
   ascii,
   bool,
@@ -12,6 +13,7 @@ import {
   u32,
   u53,
 } from "../../contract/fields.ts";
+import { EXTENSIONS } from "../exchange-versions.ts";
 
 // Fields that several messages of the exchange share.
 export const accountId = u32("the account");
@@ -25,6 +27,16 @@ export const executedLots = u32("executed quantity", "lots");
 export const remainingLots = u32("open quantity", "lots");
 export const quoteAmount = u53("price times quantity", "minor units of the quote asset");
 export const feeAmount = u53("fee charged", "minor units of the quote asset");
+export const rebateAmount = since(
+  EXTENSIONS,
+  optional(
+    u53("rebate that an extension has paid; absent if there was none", "minor units of the quote asset"),
+  ),
+);
+export const customFields = customFieldsSince(
+  EXTENSIONS,
+  "values of the fields that extensions add to orders",
+);
 export const connectionId = id("id of the connection, from the reply to CancelOnDisconnect");
 export const tradeId = id("number of the trade in its market, from 1");
 export const reason = enumOf("CancelReason", "reason for the cancellation");

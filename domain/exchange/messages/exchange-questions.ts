@@ -1,5 +1,6 @@
 import type { QueryDefinition } from "../../contract/contract.ts";
 import { Role } from "../../contract/context.ts";
+import { EXTENSIONS } from "../exchange-versions.ts";
 import { orderTerms } from "./exchange-commands.ts";
 import { accountId, laterConditions, marketId, orderReference } from "./exchange-fields.ts";
 
@@ -51,6 +52,13 @@ export const exchangeQueries = {
     doc: "Single orders of a market's book, if the market shows them.",
     reply: "BookOrderList",
     fields: { marketId },
+  },
+  OrderFields: {
+    id: 131,
+    since: EXTENSIONS,
+    doc: "Custom fields that the active extensions add to orders.",
+    reply: "OrderFieldList",
+    fields: {},
   },
   CheckOrder: {
     id: 27,

@@ -1,5 +1,7 @@
 import type { MessageDefinition } from "../../contract/contract.ts";
 import { bool, enumOf, group, id, optional, since, u16, u32, u53 } from "../../contract/fields.ts";
+import { customFieldList } from "../../contract/extensions/custom-field-messages.ts";
+import { EXTENSIONS } from "../exchange-versions.ts";
 import { BOOK_LEVELS_MAX } from "../exchange-limits.ts";
 import {
   accountId,
@@ -20,6 +22,7 @@ import {
   feeAmount,
   marketFields,
   laterConditions,
+  customFields,
   orderFields,
   hours,
   hoursParts,
@@ -101,6 +104,7 @@ export const exchangeReplies = {
         optional(enumOf("CancelReason", "reason for the cancellation; absent if there was none")),
       ),
       ...laterConditions,
+      customFields,
     },
   },
   OpenOrderList: {
@@ -108,9 +112,10 @@ export const exchangeReplies = {
     doc: "Open orders of an account.",
     fields: {
       accountId,
-      orders: group(10_000, "orders, the oldest first", { ...orderFields, ...laterConditions }),
+      orders: group(10_000, "orders, the oldest first", { ...orderFields, ...laterConditions, customFields }),
     },
   },
+  OrderFieldList: { id: 132, since: EXTENSIONS, ...customFieldList },
   BookImage: {
     id: 47,
     doc: "Image of a market's book; changes with a higher sequence follow it.",

@@ -1,4 +1,5 @@
 import type { Decoder, Side, Trigger, Validity } from "../exchange-messages.ts";
+import { LAYOUT } from "../output/message-layout.ts";
 import { withMovedExpiry, withTerms } from "./order-flags.ts";
 import type { OrderPool } from "./order-pool.ts";
 
@@ -64,7 +65,15 @@ export function conditionsHash(message: Decoder<"PlaceOrder">): number {
   hash = mix(hash, message.hasValidFor ? message.validFor + 1 : 0);
   if (message.hasTrailsFromPriceTicks) hash = mix(hash, message.trailsFromPriceTicks);
   if (message.hasTriggerSide) hash = mix(hash, message.triggerSide + 1);
+  for (const letter of customTextOf(message)) hash = mix(hash, letter.codePointAt(0)!);
   return mix(hash, message.hasQuoteAmount ? message.quantityLots : 0); // For other orders, the quantity is compared by itself.
+}
+
+/** Returns the order's custom fields. The core reads no further than the block of a plain order, so neither do the classes. */
+export function customTextOf(message: Decoder<"PlaceOrder">): string {
+  return message.view.getUint16(message.offset, true) > LAYOUT.placeOrderBlock1
+    ? (message.customFields ?? "")
+    : "";
 }
 
 function mix(hash: number, value: number): number {

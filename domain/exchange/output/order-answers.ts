@@ -45,19 +45,22 @@ export class OrderAnswers {
 
   /**
    * Repeats the first reply, without its trades if they are no longer remembered.
-   * @param ratePpm rate of the fee that was charged then
+   * @param ratePpm rate of the fee that was charged then; undefined if an extension sets the fees
    */
   again(
     pool: OrderFields,
     slot: number,
-    ratePpm: number,
+    ratePpm: number | undefined,
     market: Market | undefined,
     context: Context,
   ): void {
     const lots = context.version >= FILLS_IN_ANSWERS && market !== undefined ? pool.firstExecuted(slot) : 0;
     const { age, count } = lots === 0 ? NO_TRADES : this.trades.firstOf(pool.idOf(slot), lots);
     const isAsThen = pool.firstExecuted(slot) === pool.executed(slot);
-    const fee = isAsThen ? pool.fee(slot) : feeOf(pool.firstNotional(slot), ratePpm, isRoundedUp(pool, slot));
+    let fee = 0;
+    if (isAsThen) fee = pool.fee(slot);
+    else if (ratePpm !== undefined) fee = feeOf(pool.firstNotional(slot), ratePpm, isRoundedUp(pool, slot));
+    else for (let nth = 0; nth < count; nth++) fee += Math.max(0, this.trades.at(age - nth).takerFee);
     this.write(pool, slot, fee, age, count, market, context);
   }
 

@@ -6,6 +6,8 @@ import {
   encoders,
   type Liquidity,
 } from "../exchange-messages.ts";
+import { ExtendedEvents } from "../extensions/extended-events.ts";
+import type { OrderCustomFields } from "../extensions/order-custom-fields.ts";
 import type { Market } from "../markets/market.ts";
 import { writeConditions } from "../orders/order-conditions.ts";
 import { LAYOUT } from "./message-layout.ts";
@@ -29,13 +31,19 @@ const absent = -1; // All bits.
 
 /** Publishes the events of orders, which only their accounts receive. Hot path. */
 export class OrderEvents {
+  readonly extended: ExtendedEvents;
   private readonly orderExpired = new encoders.OrderExpired();
   private readonly orderAmended = new encoders.OrderAmended();
   private readonly selfTradePrevented = new encoders.SelfTradePrevented();
   private readonly orderWaits = new encoders.OrderWaits();
   private readonly orderTriggered = new encoders.OrderTriggered();
 
-  constructor(private readonly pool: OrderPool) {}
+  constructor(
+    private readonly pool: OrderPool,
+    private readonly customFields: OrderCustomFields,
+  ) {
+    this.extended = new ExtendedEvents(pool);
+  }
 
   /**
    * Publishes the client's name and note for the order that is accepted next, if the command has them. Cold.
@@ -53,6 +61,8 @@ export class OrderEvents {
   }
 
   accepted(slot: number, context: Context): void {
+    const customFields = this.customFields.textOf(slot);
+    if (customFields !== "") return this.extended.accepted(slot, customFields, context);
     const output = context.events;
     const isWhole = context.version >= WHOLE_ORDER_EVENTS;
     const at = this.begin(output, isWhole ? 53 : 43, isWhole ? acceptedHeader : acceptedHeader1, slot);
@@ -93,6 +103,18 @@ export class OrderEvents {
     fee: number,
     context: Context,
   ): void {
+    const customFields = this.customFields.textOf(slot);
+    if (customFields !== "" || amounts[fee] < 0) {
+      const fill = {
+        liquidity,
+        priceTicks: price,
+        quantityLots: quantity,
+        tradeId: market.tradeId,
+        quoteAmount: amounts[0],
+        customFields,
+      };
+      return this.extended.filled(slot, fill, amounts[fee], context);
+    }
     const output = context.events;
     const isTimed = context.version >= ORDER_TIMES;
     const at = this.begin(output, isTimed ? 78 : 70, isTimed ? filledHeader : filledHeader1, slot);

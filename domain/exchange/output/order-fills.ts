@@ -20,7 +20,7 @@ export function fillsOf(trades: RecentTrades, market: Market): Fill[] {
   return Array.from({ length: Math.min(FILLS_MAX, ofOrder) }, (_, nth) => {
     const { priceTicks, quantityLots, takerFee, tradeId } = trades.at(ofOrder - nth);
     const quoteAmount = market.notionalOf(priceTicks, quantityLots);
-    return { tradeId, priceTicks, quantityLots, quoteAmount, feeAmount: takerFee };
+    return { tradeId, priceTicks, quantityLots, quoteAmount, feeAmount: Math.max(0, takerFee) };
   });
 }
 

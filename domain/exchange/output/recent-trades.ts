@@ -6,7 +6,7 @@ import type { OrderPool } from "../orders/order-pool.ts";
 
 const twoTo32 = 4_294_967_296;
 
-/** Fields of a trade, with the accounts and orders of both sides by id. A busted trade has market id 0. */
+/** Fields of a trade, with the accounts and orders of both sides by id. A busted trade has market id 0; a rebate is a negative fee. */
 export const tradeFields = {
   marketId: number,
   priceTicks: number,
@@ -129,7 +129,7 @@ export class RecentTrades {
       const price = ints[(place << 4) | 1];
       const quantity = ints[(place << 4) | 2];
       const tradeId = floats[(place << 3) | 3];
-      const fee = floats[(place << 3) | 5];
+      const fee = Math.max(0, floats[(place << 3) | 5]);
       const notional = market.notionalOf(price, quantity);
       words[at] = tradeId; // tradeId
       words[at + 1] = tradeId / twoTo32;

@@ -37,6 +37,7 @@ const smallLimits: ExchangeLimits = {
   marketsMax: 6,
   ordersMax: 130,
   datedOrdersMax: 6,
+  customOrdersMax: 20,
   matchesMax: 2,
   pagesMax: 3,
   pagesOfAccountMax: 1,

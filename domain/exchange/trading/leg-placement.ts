@@ -59,6 +59,7 @@ export class LegPlacement {
       selfTradePrevention,
       postOnly: false,
       quantityLots,
+      customFields: this.trading.hooks.customFields.byOrderId.get(bracket.orderIds[0]),
       ...(afterOrderId === undefined ? {} : { afterOrderId }),
     };
     const takeProfit = this.placeOne(

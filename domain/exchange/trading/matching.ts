@@ -1,5 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { CancelReason, encoders, Liquidity, OrderStatus, SelfTradePrevention } from "../exchange-messages.ts";
+import type { ExtensionFees } from "../extensions/extension-fees.ts";
+import type { OrderHooks } from "../extensions/order-hooks.ts";
 import type { AccountTerms } from "../orders/account-terms.ts";
 import { EXACT_BRACKET_LEGS, FILLS_IN_ANSWERS, PAGES_OF_ACCOUNTS } from "../exchange-versions.ts";
 import type { Market } from "../markets/market.ts";
@@ -54,6 +56,8 @@ export class Matching {
     terms: AccountTerms,
     trades: RecentTrades,
     matchesMax: number,
+    private readonly hooks: OrderHooks,
+    private readonly extensionFees: ExtensionFees,
   ) {
     this.terms = terms;
     this.trades = trades;
@@ -232,6 +236,7 @@ export class Matching {
     }
     pool.setFlags(slot, withStatus(pool.flags(slot), status));
     this.settlement.release(slot, market);
+    this.hooks.closed(slot, status, market, context);
     this.orders.close(slot, context);
   }
 
@@ -273,6 +278,8 @@ export class Matching {
     market.book.fill(maker, quantity);
     pool.setRemaining(taker, wanted - quantity);
     const amounts = this.settlement.lastFill;
+    if (this.hooks.fee.isUsed)
+      this.extensionFees.correct(maker, taker, price, quantity, amounts, market, context);
     this.executed(maker, quantity, amounts[0]);
     this.executed(taker, quantity, amounts[0]);
     const isPlain = market.isPlain && !hasTerms(pool.flags(maker) | pool.flags(taker));
@@ -284,6 +291,8 @@ export class Matching {
     if (context.version >= FILLS_IN_ANSWERS) {
       this.trades.add(market.id, market.tradeId, price, quantity, maker, taker, amounts);
     }
+    if (this.hooks.afterTrade.isUsed)
+      this.hooks.traded(maker, taker, price, quantity, amounts, market, context);
     if (!market.isPlain) this.showTraded(maker, market, context);
     if (quantity === available && (isPlain || !this.showMore(maker, market))) {
       this.forgetOpen(maker, market, context);

@@ -1,5 +1,8 @@
 import type { Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
+import { Extensions } from "../../contract/extensions/extensions.ts";
+import { ExtensionFees } from "../extensions/extension-fees.ts";
+import { OrderHooks } from "../extensions/order-hooks.ts";
 import { AccountTerms } from "../orders/account-terms.ts";
 import { BalanceEvents } from "./balance-events.ts";
 import { CallAuctions } from "./call-auctions.ts";
@@ -31,6 +34,7 @@ export class Trading {
   /** Connections whose loss cancels the orders of an account, by account. */
   readonly connections: Map<number, Connection> = new Map<number, Connection>();
   readonly orders: Orders;
+  readonly hooks: OrderHooks;
   readonly algoOrders: AlgoOrders;
   readonly rules: OrderRules;
   readonly settlement: Settlement;
@@ -43,18 +47,19 @@ export class Trading {
   readonly balances: BalanceEvents = new BalanceEvents(this);
   private readonly triggered: TriggeredOrders;
 
-  constructor(accounts: Accounts, limits: ExchangeLimits) {
+  constructor(accounts: Accounts, limits: ExchangeLimits, extensions: Extensions = new Extensions()) {
     this.limits = limits;
     this.accounts = accounts;
     const { memory } = accounts;
     this.orders = new Orders(limits, memory);
     const { pool } = this.orders;
+    this.hooks = new OrderHooks(extensions, pool, limits.customOrdersMax);
     this.algoOrders = new AlgoOrders(pool, limits.workedOrdersMax);
     this.markets = new Markets(limits, pool, memory);
     this.trades = new RecentTrades(pool, limits.tradesMax, memory);
     this.rules = new OrderRules(this.orders, limits, accounts, this.terms);
     this.settlement = new Settlement(accounts, pool, this.terms);
-    this.events = new OrderEvents(pool);
+    this.events = new OrderEvents(pool, this.hooks.customFields);
     this.matching = new Matching(
       this.orders,
       this.settlement,
@@ -63,6 +68,8 @@ export class Trading {
       this.terms,
       this.trades,
       limits.matchesMax,
+      this.hooks,
+      new ExtensionFees(accounts, pool, this.hooks),
     );
     this.execution = new OrderExecution(
       pool,

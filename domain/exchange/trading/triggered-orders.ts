@@ -7,6 +7,8 @@ import {
   OrderType,
   TimeInForce,
 } from "../exchange-messages.ts";
+import { InnerContext } from "../commands/inner-context.ts";
+import { limitPriceOf } from "../extensions/hook-subjects.ts";
 import { withoutFee } from "./conditional-rules.ts";
 import { BracketLegs } from "./bracket-legs.ts";
 import { PHASED_TRIGGERS, STANDING_PRICE } from "../exchange-versions.ts";
@@ -100,7 +102,12 @@ export class TriggeredOrders {
     events.triggered(slot, context);
     status = OrderStatus.Cancelled;
     const isOwned = !pool.terms.isBracketLeg(slot) || this.sellsWhatIsOwned(slot, market);
-    if (isOwned && this.isAllowed(slot, market, context) && this.holdsEnough(slot, market)) {
+    if (
+      isOwned &&
+      this.isAllowed(slot, market, context) &&
+      this.holdsEnough(slot, market) &&
+      this.passesHooks(slot, market, context)
+    ) {
       status = execution.run(slot, market, rules.limit, context);
     } else {
       events.cancelled(slot, CancelReason.Refused, context);
@@ -169,6 +176,23 @@ export class TriggeredOrders {
       pool.setRemaining(slot, rules.lots);
     }
     return true;
+  }
+
+  /** Asks the extensions. The command that has triggered the order is another trader's, and goes on. */
+  private passesHooks(slot: number, market: Market, context: Context): boolean {
+    const { hooks, orders, rules } = this.trading;
+    if (!hooks.beforeOrder.isUsed) return true;
+    const { pool } = orders;
+    const terms = {
+      priceTicks: limitPriceOf(pool, slot),
+      quantityLots: pool.openLots(slot),
+      notional: rules.notional,
+    };
+    const accountId = pool.account(slot);
+    const inner = new InnerContext().begin(context, this.trading.accounts.ownerOf(accountId));
+    if (hooks.allowOpen("trigger", slot, terms, market, inner)) return true;
+    this.trading.events.extended.rejected(slot, inner.rejection, hooks.beforeOrder.refusal!, context);
+    return false;
   }
 
   /** Holds the additional amount that the order needs. @returns false if the account has too little */

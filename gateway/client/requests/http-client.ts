@@ -181,5 +181,5 @@ const urlPath = (path: string): string => `/v1/${path.replace(".", "/")}`;
 
 /** True for a list whose entries have fields: a URL takes it as JSON, and other lists with commas. */
 function hasObjects(value: unknown): boolean {
-  return Array.isArray(value) && typeof value[0] === "object";
+  return typeof (Array.isArray(value) ? value[0] : value) === "object";
 }

@@ -3,6 +3,7 @@ import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { chosenInto, submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { CustomFieldInputs } from "@lockstep/web/page/controls/custom-fields.tsx";
 import { optionsOf, Segments } from "@lockstep/web/page/controls/segments.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { accountId } from "@lockstep/web/page/session/reference-data.ts";
@@ -10,6 +11,7 @@ import type { Market } from "../../markets.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { readCount } from "@lockstep/web/page/controls/typed-number.ts";
 import { feed } from "../market/market-feed.ts";
+import { orderFields } from "../ticket/order-fields.ts";
 import { orderRefusal } from "../ticket/order-refusal.ts";
 
 const ALGORITHMS = optionsOf({ twap: "Over time", ladder: "Over prices" });
@@ -56,6 +58,7 @@ export function AlgoOrderForm(): JSX.Element | null {
           <TextField label="To" unit={quote} inputMode="decimal" {...typedInto(texts.to)} />
         </>
       )}
+      <CustomFieldInputs draft={orderFields} />
       <SmallButton type="submit" disabled={!isOnline.value}>
         {side.value === "buy" ? "Buy" : "Sell"} in parts
       </SmallButton>
@@ -78,6 +81,7 @@ async function send(market: Market): Promise<void> {
       side: side.peek(),
       quantityLots: typed("quantity", units.lotsOf.bind(units)),
       partCount: typed("childOrders", readCount),
+      ...orderFields.request,
     };
     if (algorithm.peek() === "twap") {
       const durationUs = typed("minutes", readCount) * MINUTE_US;

@@ -84,7 +84,11 @@ export function FillRows({ fills }: { readonly fills: readonly Fill[] }): JSX.El
               <td>{texts?.price}</td>
               <td>{texts?.quantity}</td>
               <td>{units?.amountText(quoteAmount)}</td>
-              <td class="dim">{units?.amountText(feeAmount)}</td>
+              <td class="dim">
+                {fill.rebateAmount === undefined
+                  ? units?.amountText(feeAmount)
+                  : `${units?.amountText(fill.rebateAmount)} rebate`}
+              </td>
             </tr>
           );
         })}

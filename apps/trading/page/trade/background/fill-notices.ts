@@ -1,6 +1,6 @@
 import { effect } from "@preact/signals";
 import { clusterNowUs } from "@lockstep/web/page/session/cluster-clock.ts";
-import { fills, type Fill, openOrders } from "../../own-account.ts";
+import { fills, type Fill, lastRejection, openOrders } from "../../own-account.ts";
 import { markets } from "../../markets.ts";
 import { notify } from "./notices.tsx";
 
@@ -22,6 +22,14 @@ export function followFills(): void {
       const isNew = order?.placedAtUs === fill.timeUs; // It traded with the command that placed it.
       if (order !== undefined && !isNew) notify(fillText(fill));
     }
+  });
+}
+
+/** Reports a stop that an extension has rejected at its trigger. */
+export function followRejections(): void {
+  lastRejection.subscribe((rejection) => {
+    if (rejection === undefined) return;
+    notify(`A triggered order was rejected: ${rejection.code.toLowerCase().replaceAll("_", " ")}.`);
   });
 }
 

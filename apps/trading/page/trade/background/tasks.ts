@@ -1,5 +1,5 @@
 import { followMarketAddress } from "../market/market-address.ts";
-import { followFills } from "./fill-notices.ts";
+import { followFills, followRejections } from "./fill-notices.ts";
 import { followKeys } from "./keys.ts";
 import { showNotices } from "./notices.tsx";
 import { followAlerts } from "./price-alerts.ts";
@@ -11,6 +11,7 @@ export function startBackgroundTasks(): void {
   showNotices();
   followAlerts();
   followFills();
+  followRejections();
   followKeys();
   followMarketAddress();
 }

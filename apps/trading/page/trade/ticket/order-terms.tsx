@@ -1,6 +1,8 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { Choice } from "@lockstep/web/page/controls/choice.tsx";
+import { CustomFieldInputs } from "@lockstep/web/page/controls/custom-fields.tsx";
+import { isOnline } from "@lockstep/web/page/session/session.ts";
 import { Tick } from "@lockstep/web/page/controls/tick.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { openOrders } from "../../own-account.ts";
@@ -11,6 +13,8 @@ import { hasHours } from "../market/market-day.ts";
 import type { CheckedOrder } from "./order-check.ts";
 import { Costs } from "./order-costs.tsx";
 import { draft } from "./order-draft.ts";
+import { loadOrderFields, orderFields } from "./order-fields.ts";
+import { outcome } from "./send-order.ts";
 import { PhaseNote } from "./phase-note.tsx";
 import { chosenInto, typedInto } from "@lockstep/web/page/controls/bound.ts";
 
@@ -67,11 +71,14 @@ export function OrderTerms({ market, checked }: OrderTermsProps): JSX.Element {
     // Cleared, because the exchange would refuse the order, and the choice is hidden.
     if (isOtherGone) draft.ocoOrderId.value = "";
   }, [isOtherGone]);
+  // A rejection may be the first sign of an extension that was added or removed.
+  useEffect(() => void loadOrderFields(), [isOnline.value, outcome.value?.tone === "complaint"]);
   return (
     <>
       <PhaseNote marketId={market.marketId} />
       {hasPrice && type !== "market" && <Times />}
       {canPair && draft.ocoOrderId.value !== "" && <OcoChoice options={others} />}
+      <CustomFieldInputs draft={orderFields} />
       <div class="ticks">
         {type === "limit" && <Tick label="Post only" value={draft.postOnly} />}
         {type === "market" && !isBracket && <Tick label="By amount" value={draft.isByAmount} />}

@@ -23,6 +23,7 @@ export const isSending: Signal<boolean> = signal(false);
 let askedMs = 0;
 
 const farPrice = import("./far-price.ts");
+const customFields = import("./order-fields.ts");
 
 /**
  * Sends the order of the form; does nothing while it is incomplete. An order far from the market is sent the second
@@ -39,7 +40,7 @@ export async function sendOrder(market: Market, checked: CheckedOrder, prices: P
     outcome.value = { tone: "complaint", text: question };
     return;
   }
-  const order = orderOf(market, checked);
+  const order = { ...orderOf(market, checked), ...(await customFields).orderFields.request };
   if (order.timeInForce === "goodTillDate" && Number.isNaN(order.expiresAtUs)) {
     outcome.value = { tone: "complaint", text: "Enter the date until which the order is valid." };
     return;

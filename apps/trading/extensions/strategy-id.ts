@@ -1,0 +1,9 @@
+import { defineExtension, optional, u32 } from "@lockstep/host/extension";
+import { trading } from "@lockstep/trading/feature";
+
+export const strategyId = defineExtension(trading, {
+  name: "strategy-id",
+  doc: "Lets an order name the strategy that sent it. The id comes back on its fills.",
+  module: import.meta.url,
+  customFields: { strategyId: optional(u32("Strategy")) },
+});
