@@ -65,6 +65,7 @@ const GROUPS: readonly CommandGroup[] = [
       { names: ["log"], load: () => import("./commands/log/log-commands.ts") },
       { names: ["snapshot"], load: () => import("./commands/cluster/snapshot-commands.ts") },
       { names: ["replay"], load: () => import("./commands/log/replay-command.ts") },
+      { names: ["backtest"], load: () => import("./commands/log/backtest-command.ts") },
       { names: ["state-at", "diff"], load: () => import("./commands/log/state-commands.ts") },
       { names: ["history", "export"], load: () => import("./commands/log/history-command.ts") },
       { names: ["capture"], load: () => import("./commands/log/capture-command.ts") },

@@ -105,6 +105,7 @@ export class DevLoop {
       print(`${source.name} answers ${compared - count} of ${compared} commands as before (${seconds} s).`);
       for (const line of changed) print(`  ${line}`);
       if (count > changed.length) print(`  and ${count - changed.length} more`);
+      for (const line of report.backtests) print(line);
       if (count > 0 && !(await ask("Use the state of the new code?", signal))) {
         this.replaceSpare(next);
         if (signal.aborted) return;

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { Capture } from "@lockstep/cluster/time-travel/capture-file";
 import type { Application } from "../application.ts";
 import { runApplication } from "../run-application.ts";
+import { backtestsOf } from "./backtests.ts";
 import { type ChangedAnswers, changedAnswers } from "./changed-answers.ts";
 import { recordPast } from "./record-past.ts";
 
@@ -17,7 +18,7 @@ export interface DevRequest {
 
 export type DevReport =
   | { readonly recorded: true }
-  | { readonly answers: ChangedAnswers }
+  | { readonly answers: ChangedAnswers; readonly backtests: readonly string[] }
   | { readonly failed: string };
 
 /**
@@ -35,7 +36,10 @@ async function answer({ compare, record, run }: DevRequest): Promise<void> {
   if (compare === undefined && record === undefined && run === undefined) return; // The node has other messages.
   loading ??= import(module) as Promise<{ readonly application: Application }>;
   const { application } = await loading;
-  if (compare !== undefined) report({ answers: changedAnswers(application, Capture.open(compare)) });
+  if (compare !== undefined) {
+    const past = Capture.open(compare);
+    report({ answers: changedAnswers(application, past), backtests: backtestsOf(application, past) });
+  }
   if (record !== undefined) {
     await recordPast(application, join(data, "node-1"), record);
     report({ recorded: true });

@@ -1,13 +1,5 @@
-import { existsSync } from "node:fs";
-import { Batch } from "@lockstep/cluster/log/batches/batch";
-import {
-  machineBefore,
-  type Replayable,
-  newMachine,
-  type Past,
-  PositionError,
-} from "@lockstep/cluster/time-travel/past";
-import { findSkips, replay } from "@lockstep/cluster/state-machine/replay";
+import { type Replayable, PositionError } from "@lockstep/cluster/time-travel/past";
+import { replay } from "@lockstep/cluster/state-machine/replay";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { Service } from "@lockstep/domain/contract/context";
@@ -32,14 +24,11 @@ import { NotedAnswersComparison } from "../../node-data/noted-answers.ts";
 import { type OpenedPast, withPast } from "../../node-data/open-past.ts";
 import { progressBar } from "../../output/progress.ts";
 import { OutputComparison, SnapshotComparison } from "../../node-data/replay-comparison.ts";
-import { headOf, loadFrom } from "../../node-data/snapshot-files.ts";
+import { machineToBeginWith, type ReplayRange } from "../../node-data/replay-start.ts";
 import { shownText } from "../../output/terminal-text.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 
-interface ReplayOptions {
-  readonly from?: string;
-  readonly to?: number;
-  readonly breakAt?: number;
+interface ReplayOptions extends ReplayRange {
   readonly core: CoreChoice;
   /** True for the default address. */
   readonly inspect?: string | true;
@@ -98,7 +87,7 @@ async function replayPast(
   const replayable = replayableOf(await withCore(application, core), past);
   const replayed = breakPoint === undefined ? replayable : stoppingAt(breakPoint, replayable);
   const target = breakAt === undefined ? undefined : decodedCommandAt(past, breakAt, protocols);
-  const machine = machineToBeginWith(past, replayed, options);
+  const machine = machineToBeginWith(past, replayed, options, console.log);
   if (
     core === "webassembly" &&
     machine.services.served.every(({ service }) => service.compiled === undefined)
@@ -162,61 +151,6 @@ async function replayPast(
 function stoppingAt(breakPoint: BreakPoint, replayable: Replayable): Replayable {
   const services = (): Service[] => replayable.services().map((service) => stopping(service, breakPoint));
   return { ...replayable, services };
-}
-
-/**
- * Returns a machine at the start of the replay: the first command if log and archive have it, else the oldest snapshot
- * from which they continue. A replay for one position starts as close to it as possible.
- */
-function machineToBeginWith(past: Past, replayed: Replayable, options: ReplayOptions): StateMachine {
-  const { log, snapshots } = past;
-  const { from, to = Infinity, breakAt } = options;
-  if (from !== undefined && !/^\d+$/.test(from)) return machineFrom(past, replayed, from, to);
-  const position = from !== undefined ? Number(from) : breakAt !== undefined ? breakAt - 1 : undefined;
-  if (position !== undefined) {
-    const machine = machineBefore(past, replayed, Math.min(position, to));
-    console.log(`from position ${machine.appliedPosition}`);
-    return machine;
-  }
-  if (log.firstIndex === 1) return newMachine(past, replayed, findSkips(log, log.lastIndex));
-  const oldest = snapshots.list.findLast(({ index }) => index + 1 >= log.firstIndex);
-  if (oldest !== undefined) {
-    console.log(`from ${snapshots.nameOf(oldest)}, position ${oldest.position}`);
-    return machineBefore(past, replayed, oldest.position);
-  }
-  throw new RangeError(
-    `log and archive begin at index ${log.firstIndex}, and ${past.name} has no snapshot to start from: name one with --from`,
-  );
-}
-
-/** @throws RangeError when the log does not continue from it; SnapshotCorruptError, StateFormatError */
-function machineFrom(past: Past, replayed: Replayable, path: string, to: number): StateMachine {
-  if (!existsSync(path)) throw new RangeError(`${path} is neither a snapshot's file nor a position`);
-  const { log } = past;
-  const { index, position, hash } = headOf(path);
-  const reason =
-    whyNotFrom(log, index, hash) ?? (position > to ? `it ends at position ${position}` : undefined);
-  if (reason !== undefined) throw new RangeError(`${path} cannot start this replay: ${reason}`);
-  const skips = findSkips(log, log.lastIndex, index + 1);
-  if (skips.firstPosition <= position) {
-    throw new RangeError(
-      `position ${skips.firstPosition} was skipped later, but ${path} includes it: start from an older snapshot`,
-    );
-  }
-  const machine = newMachine(past, replayed, skips);
-  loadFrom(path, machine);
-  console.log(`from ${path}, position ${position}`);
-  return machine;
-}
-
-function whyNotFrom(log: Past["log"], index: number, hash: number): string | undefined {
-  if (index + 1 < log.firstIndex || index > log.lastIndex) {
-    return `it ends at index ${index}, and log and archive go from ${log.firstIndex} to ${log.lastIndex}`;
-  }
-  if (index === log.lastIndex) return undefined; // No batch follows, so none has to match.
-  let isNext = false;
-  log.read(index + 1, 1, (bytes) => (isNext = new Batch(bytes).previousHash === hash));
-  return isNext ? undefined : `the log has another batch at index ${index}`;
 }
 
 /** Lets a report query the state by the names of the contracts. */
