@@ -97,7 +97,8 @@ timed(load("binary", measureBinary, binaryText, plot))
   .option("--no-log-off", "leave out the exchange with its log switched off")
   .option("--log <url>", "measure it with its log on NATS servers, too: nats://host:4222, with --nodes 3")
   .option("--no-catch-up", "do not wait for the history after the load")
-  .option("--history-off", "measure the exchange without its history, too");
+  .option("--history-off", "measure the exchange without its history, too")
+  .option("--daily-limit", "measure the exchange with an extension, the daily limit, too");
 
 timed(load("http", measureHttp, httpText))
   .description("autocannon against the route that places orders, and against plain Fastify")

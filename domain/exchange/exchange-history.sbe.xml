@@ -21,6 +21,10 @@
       <type name="numInGroup" primitiveType="uint16" maxValue="1000"/>
     </composite>
     <type name="u53" primitiveType="uint64" maxValue="9007199254740991"/>
+    <composite name="utf8Max1024">
+      <type name="length" primitiveType="uint32" maxValue="1024"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <enum name="bool" encodingType="uint8" semanticType="Boolean">
       <validValue name="False">0</validValue>
       <validValue name="True">1</validValue>
@@ -221,7 +225,7 @@
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="cursor" id="2" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
     <field name="completeSinceUs" id="3" description="beginning of the known history; absent if the history is complete (microseconds since 1970)" type="u53Optional" presence="optional"/>
-    <group name="fills" id="4" description="fills, in the order of the query" dimensionType="groupSizeMax1000" blockLength="106">
+    <group name="fills" id="4" description="fills, in the order of the query" dimensionType="groupSizeMax1000" blockLength="114">
       <field name="marketId" id="1" description="the market" type="u32"/>
       <field name="orderId" id="2" description="exchange's id of the order" type="id"/>
       <field name="clientOrderId" id="3" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
@@ -240,6 +244,8 @@
       <field name="tradedLotSize" id="16" description="lot size at the time of the trade; absent in the same case" type="u53Optional" presence="optional" sinceVersion="4"/>
       <field name="tradedTickCount" id="17" description="exact price, in the ticks of that time; `priceTicks` is the nearest in the present ones" type="u32Optional" presence="optional" sinceVersion="4"/>
       <field name="tradedLotCount" id="18" description="exact quantity, in the lots of that time; `quantityLots` is the nearest in the present ones" type="u32Optional" presence="optional" sinceVersion="4"/>
+      <field name="rebateAmount" id="19" description="rebate that an extension has paid; absent if there was none (minor units of the quote asset)" type="u53Optional" presence="optional" sinceVersion="4"/>
+      <data name="customFields" id="20" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
     </group>
   </sbe:message>
   <sbe:message name="ClosedOrderList" id="44" description="Page of an account's closed orders." blockLength="44">
@@ -272,6 +278,7 @@
       <field name="validFor" id="23" description="part of the day in which the order is valid; absent: all" type="Validity" presence="optional" sinceVersion="2"/>
       <field name="trailsFromPriceTicks" id="24" description="price at which a trailing order begins to follow: a sell waits for a rise to it, a buy for a fall; absent: it follows at once (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
       <field name="triggerSide" id="25" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
+      <data name="customFields" id="26" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
     </group>
   </sbe:message>
   <sbe:message name="PlacedOrderList" id="47" description="Page of an account's orders in a market, by the time of their acceptance." sinceVersion="2" blockLength="48">
@@ -301,6 +308,7 @@
       <field name="visibleLots" id="19" description="quantity that the book shows at a time; each further part goes behind the other orders at the price; absent: all (lots)" type="u32Optional" presence="optional" sinceVersion="2"/>
       <field name="trailsFromPriceTicks" id="20" description="price at which a trailing order begins to follow: a sell waits for a rise to it, a buy for a fall; absent: it follows at once (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
       <field name="triggerSide" id="21" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
+      <data name="customFields" id="22" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
     </group>
   </sbe:message>
   <sbe:message name="CandleList" id="42" description="Candles of a market, the newest first." blockLength="12">

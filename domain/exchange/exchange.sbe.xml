@@ -19,6 +19,10 @@
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
     <type name="ascii36Optional" primitiveType="char" length="36" presence="optional" characterEncoding="US-ASCII"/>
     <type name="ascii64Optional" primitiveType="char" length="64" presence="optional" characterEncoding="US-ASCII"/>
+    <composite name="utf8Max1024">
+      <type name="length" primitiveType="uint32" maxValue="1024"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <type name="id" primitiveType="uint64" maxValue="9007199254740991" semanticType="id"/>
     <type name="u16" primitiveType="uint16" maxValue="65535"/>
     <composite name="groupSizeMax1000">
@@ -29,18 +33,32 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="10000"/>
     </composite>
+    <type name="ascii40" primitiveType="char" length="40" characterEncoding="US-ASCII"/>
+    <type name="ascii8" primitiveType="char" length="8" characterEncoding="US-ASCII"/>
+    <type name="i53" primitiveType="int64" minValue="-9007199254740991" maxValue="9007199254740991"/>
+    <composite name="groupSizeMax254">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="254"/>
+    </composite>
+    <composite name="utf8Max200">
+      <type name="length" primitiveType="uint32" maxValue="200"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <composite name="utf8Max400">
+      <type name="length" primitiveType="uint32" maxValue="400"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <composite name="groupSizeMax20000">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="20000"/>
     </composite>
-    <type name="i53" primitiveType="int64" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <composite name="groupSizeMax100">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="100"/>
     </composite>
+    <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <type name="ascii36" primitiveType="char" length="36" characterEncoding="US-ASCII"/>
     <type name="ascii64" primitiveType="char" length="64" characterEncoding="US-ASCII"/>
-    <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <enum name="Side" encodingType="uint8">
       <validValue name="Buy">0</validValue>
       <validValue name="Sell">1</validValue>
@@ -154,6 +172,7 @@
       <validValue name="OtherOrderStatus" description="the order is open, but does not meet the condition for the cancellation; value is its executed quantity, in lots">123</validValue>
       <validValue name="MarketHasOrders" description="fees may rise (and, before version 4, tick size and lot size change) only while the market has no open orders; value is their number">124</validValue>
       <validValue name="UnitsAreFixed" description="a market's tick size and lot size never change, because its prices and quantities are counted in them; delist the market (delist-market) and create it again with the same symbol (create-market); value is its id">160</validValue>
+      <validValue name="UnknownCustomField" description="customFields is no object, or has a field that no active extension declares; value is the number of that field in it, from 1">161</validValue>
       <validValue name="BadTrigger" description="a waiting order needs a trigger, and a trigger price or distance that the last price has not reached; value is the last price">125</validValue>
       <validValue name="CannotBeAmended" description="the order waits for its trigger or shows only a part; cancel it and place another one; value is its id">126</validValue>
       <validValue name="BadTerms" description="the terms of the order contradict each other: a quote amount is for market orders without a quantity, and visible lots are for limit orders that may rest">127</validValue>
@@ -221,6 +240,7 @@
     <field name="reusesClientOrderId" id="22" description="true to accept the client order id of a closed order; absent: an id stays taken for ten minutes after its order has closed" type="bool" presence="optional" sinceVersion="2"/>
     <field name="trailsFromPriceTicks" id="23" description="price at which a trailing order begins to follow: a sell waits for a rise to it, a buy for a fall; absent: it follows at once (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
     <field name="triggerSide" id="24" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
+    <data name="customFields" id="25" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="CancelOrder" id="3" description="Cancels the open quantity of an order. Give exactly one of its two ids." blockLength="21">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -350,6 +370,7 @@
     <field name="clientOrderNote" id="24" description="client's note on the order; the account's owner sees it" type="ascii64Optional" presence="optional" sinceVersion="2"/>
     <field name="trailsFromPriceTicks" id="25" description="price at which a trailing order begins to follow: a sell waits for a rise to it, a buy for a fall; absent: it follows at once (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
     <field name="triggerSide" id="26" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
+    <data name="customFields" id="27" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="PlaceBracket" id="16" description="Places an entry order and, behind it, two orders on the other side: one takes the profit, the other stops the loss. When one of the two trades, the other is cancelled." sinceVersion="2" blockLength="272">
     <field name="takeProfitPriceTicks" id="1" description="limit price of the order that takes the profit (ticks)" type="u32"/>
@@ -380,6 +401,7 @@
     <field name="stopClientOrderId" id="26" description="client's id of the stop" type="idOptional" presence="optional" sinceVersion="3"/>
     <field name="stopClientOrderName" id="27" description="client's name for the stop, besides its id" type="ascii36Optional" presence="optional" sinceVersion="3"/>
     <field name="stopTriggerSide" id="28" description="side of the book whose best price triggers the stop: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
+    <data name="customFields" id="29" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="PlaceQuote" id="15" description="Places a bid and an offer, in place of the account's last quote in the market. Both are post-only; a side with 0 lots is left out." sinceVersion="2" blockLength="24">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -388,6 +410,7 @@
     <field name="bidQuantityLots" id="4" description="quantity of the bid; 0 for none (lots)" type="u32"/>
     <field name="offerPriceTicks" id="5" description="price of the offer (ticks)" type="u32"/>
     <field name="offerQuantityLots" id="6" description="quantity of the offer; 0 for none (lots)" type="u32"/>
+    <data name="customFields" id="7" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="PlaceTwap" id="120" description="Spreads an order over time, for its time-weighted average price. Each part trades at once or not at all; the later parts make up for the rest." sinceVersion="3" blockLength="29">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -397,6 +420,7 @@
     <field name="partCount" id="5" description="number of orders into which the quantity is divided" type="u32"/>
     <field name="durationUs" id="6" description="time over which the parts are spread (microseconds)" type="u53"/>
     <field name="priceTicks" id="7" description="limit price of each part; absent for market orders (ticks)" type="u32Optional" presence="optional"/>
+    <data name="customFields" id="8" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="PlaceLadder" id="121" description="Spreads an order over prices: limit orders at equal distances, from one price to another." sinceVersion="3" blockLength="25">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -406,6 +430,7 @@
     <field name="partCount" id="5" description="number of orders into which the quantity is divided" type="u32"/>
     <field name="priceTicks" id="6" description="price of the first order (ticks)" type="u32"/>
     <field name="toPriceTicks" id="7" description="price of the last order (ticks)" type="u32"/>
+    <data name="customFields" id="8" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="CancelWorkedOrder" id="122" description="Ends a worked order: no further part follows, and the open orders of a ladder are cancelled." sinceVersion="3" blockLength="12">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -441,6 +466,7 @@
   <sbe:message name="BookOrders" id="30" description="Single orders of a market's book, if the market shows them." sinceVersion="2" blockLength="4">
     <field name="marketId" id="1" description="the market" type="u32"/>
   </sbe:message>
+  <sbe:message name="OrderFields" id="131" description="Custom fields that the active extensions add to orders." sinceVersion="4" blockLength="0"/>
   <sbe:message name="CheckOrder" id="27" description="Result that an order would have if it were placed now. The query is rejected if the order would be. An `afterOrderId` of 0 stands for an order that is not placed yet." sinceVersion="2" blockLength="180">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
@@ -465,6 +491,7 @@
     <field name="clientOrderNote" id="21" description="client's note on the order; the account's owner sees it" type="ascii64Optional" presence="optional" sinceVersion="2"/>
     <field name="trailsFromPriceTicks" id="22" description="price at which a trailing order begins to follow: a sell waits for a rise to it, a buy for a fall; absent: it follows at once (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
     <field name="triggerSide" id="23" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
+    <data name="customFields" id="24" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="WorkedOrders" id="123" description="Orders of an account that the exchange divides into parts, the newest first." sinceVersion="3" blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -546,6 +573,7 @@
     <field name="reason" id="25" description="reason for the cancellation; absent if there was none" type="CancelReason" presence="optional" sinceVersion="2"/>
     <field name="trailsFromPriceTicks" id="26" description="price at which a trailing order begins to follow: a sell waits for a rise to it, a buy for a fall; absent: it follows at once (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
     <field name="triggerSide" id="27" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
+    <data name="customFields" id="28" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="OpenOrderList" id="46" description="Open orders of an account." blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -576,6 +604,20 @@
       <field name="validFor" id="24" description="part of the day in which the order is valid; absent: all" type="Validity" presence="optional" sinceVersion="2"/>
       <field name="trailsFromPriceTicks" id="25" description="price at which a trailing order begins to follow: a sell waits for a rise to it, a buy for a fall; absent: it follows at once (ticks)" type="u32Optional" presence="optional" sinceVersion="3"/>
       <field name="triggerSide" id="26" description="side of the book whose best price triggers the order: buy for the best bid, sell for the best offer; absent: the last trade's price does" type="Side" presence="optional" sinceVersion="3"/>
+      <data name="customFields" id="27" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="OrderFieldList" id="132" description="Custom fields that the active extensions declare." sinceVersion="4" blockLength="0">
+    <group name="fields" id="1" description="fields in the order of their declaration" dimensionType="groupSizeMax1000" blockLength="65">
+      <field name="name" id="1" description="member of customFields" type="ascii40"/>
+      <field name="type" id="2" description="integer, flag, text, ascii or choice" type="ascii8"/>
+      <field name="isRequired" id="3" description="true if a request without the field is rejected" type="bool"/>
+      <field name="min" id="4" description="smallest integer" type="i53"/>
+      <field name="max" id="5" description="largest integer, or the length of a text in bytes" type="i53"/>
+      <group name="choices" id="6" description="values of a choice" dimensionType="groupSizeMax254" blockLength="0">
+        <data name="value" id="1" description="value in JSON" type="utf8Max200"/>
+      </group>
+      <data name="label" id="7" description="label in forms" type="utf8Max400"/>
     </group>
   </sbe:message>
   <sbe:message name="BookImage" id="47" description="Image of a market's book; changes with a higher sequence follow it." blockLength="17">
@@ -895,8 +937,9 @@
     <field name="selfTradePrevention" id="10" description="treatment of matches with the account's own orders" type="SelfTradePrevention" sinceVersion="2"><?lockstep fallback="0"?></field>
     <field name="postOnly" id="11" description="true if the order may only be a maker" type="bool" sinceVersion="2"><?lockstep fallback="0"?></field>
     <field name="expiresAtUs" id="12" description="expiry of the order (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="2"/>
+    <data name="customFields" id="13" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
-  <sbe:message name="OrderFilled" id="65" description="A part of an order, or the rest of it, was executed." blockLength="70">
+  <sbe:message name="OrderFilled" id="65" description="A part of an order, or the rest of it, was executed." blockLength="78">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -910,6 +953,8 @@
     <field name="side" id="11" description="buy or sell" type="Side"/>
     <field name="liquidity" id="12" description="maker or taker" type="Liquidity"/>
     <field name="timeUs" id="13" description="cluster time (microseconds since 1970)" type="u53" sinceVersion="2"><?lockstep fallback="0"?></field>
+    <field name="rebateAmount" id="14" description="rebate that an extension has paid; absent if there was none (minor units of the quote asset)" type="u53Optional" presence="optional" sinceVersion="4"/>
+    <data name="customFields" id="15" description="values of the fields that extensions add to orders" type="utf8Max1024" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="OrderCancelled" id="66" description="The open quantity of an order was cancelled." blockLength="29">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -990,7 +1035,7 @@
     <field name="quantityLots" id="4" description="quantity (lots)" type="u32"/>
     <field name="timeUs" id="5" description="cluster time (microseconds since 1970)" type="u53"/>
   </sbe:message>
-  <sbe:message name="FillBusted" id="78" description="An operator has busted a fill: lots, money and fee were returned. The order stays as it is." sinceVersion="2" blockLength="57">
+  <sbe:message name="FillBusted" id="78" description="An operator has busted a fill: lots, money and fee were returned. The order stays as it is." sinceVersion="2" blockLength="65">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="marketId" id="2" description="the market" type="u32"/>
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
@@ -1001,6 +1046,7 @@
     <field name="quantityLots" id="8" description="quantity (lots)" type="u32"/>
     <field name="side" id="9" description="buy or sell" type="Side"/>
     <field name="timeUs" id="10" description="cluster time (microseconds since 1970)" type="u53"/>
+    <field name="rebateAmount" id="11" description="rebate that an extension has paid; absent if there was none (minor units of the quote asset)" type="u53Optional" presence="optional" sinceVersion="4"/>
   </sbe:message>
   <sbe:message name="BalanceTraded" id="112" description="Balance of an account in an asset after a command in which it traded, if the account's terms ask for this event." sinceVersion="2" blockLength="36">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -1047,6 +1093,15 @@
     <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
     <field name="clientOrderId" id="4" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
     <field name="triggerPriceTicks" id="5" description="price (ticks)" type="u32"/>
+  </sbe:message>
+  <sbe:message name="OrderRejected" id="130" description="An extension has rejected a triggered order; the event of its cancellation follows." sinceVersion="4" blockLength="34">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="marketId" id="2" description="the market" type="u32"/>
+    <field name="orderId" id="3" description="exchange's id of the order" type="id"/>
+    <field name="clientOrderId" id="4" description="client's id of the order, unique in the account, not 0" type="idOptional" presence="optional"/>
+    <field name="value" id="5" description="number that explains the rejection" type="i53Optional" presence="optional"/>
+    <field name="rejection" id="6" description="code of the rejection" type="u16"/>
+    <data name="code" id="7" description="name of the rejection, as an answer has it: DAILY_LIMIT_EXCEEDED" type="utf8Max200"/>
   </sbe:message>
   <sbe:message name="OrderNamed" id="74" description="Client's name for the order with this id; the event of its acceptance follows." sinceVersion="2" blockLength="48">
     <field name="accountId" id="1" description="the account" type="u32"/>

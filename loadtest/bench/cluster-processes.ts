@@ -18,6 +18,12 @@ export const exchangeNode: NodeProgram = nodeProgram(
 /** Program of nodes without a history. */
 export const historyOffNode: NodeProgram = { ...exchangeNode, args: [...exchangeNode.args, "--no-history"] };
 
+/** Program of nodes with the daily limit, an extension. */
+export const dailyLimitNode: NodeProgram = {
+  ...exchangeNode,
+  script: "loadtest/dist/binary/limited/main.js",
+};
+
 /** Makes the program of a node that takes a snapshot after every so many commands, and logs its work. */
 export function snapshotNode(commands: number): NodeProgram {
   const policy = ["--snapshot-commands", `${commands}`, "--snapshot-bytes", "0", "--snapshot-minutes", "0"];

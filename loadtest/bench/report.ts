@@ -13,7 +13,8 @@ import type { WsReport } from "../gateway/ws.ts";
 /** Formats the report of a binary load for display. */
 export function binaryText(report: BinaryReport): string {
   const { machine, options, lap, exchange, echo, ratioToEcho, diskSyncUs, p50ToDiskSync } = report;
-  const { sweep, logOff, ratioToLogOff, historyOff, ratioToHistoryOff } = report;
+  const { sweep, logOff, ratioToLogOff, historyOff, ratioToHistoryOff, dailyLimit, ratioOfDailyLimit } =
+    report;
   const { lmdbCommitUs, p50ToLmdbCommit, engineNs, sharedLog } = report;
   const { nodes, rate, window, runCommands, markets, accounts, liveOrders, warmupSeconds } = options;
   const all = lap.adds + lap.cancels + lap.takers;
@@ -26,6 +27,7 @@ export function binaryText(report: BinaryReport): string {
     binaryRow("exchange", exchange),
     ...(logOff === undefined ? [] : [binaryRow("log switched off", logOff)]),
     ...(historyOff === undefined ? [] : [binaryRow("without history", historyOff)]),
+    ...(dailyLimit === undefined ? [] : [binaryRow("with daily limit", dailyLimit)]),
     ...(echo === undefined ? [] : [binaryRow("echo service", echo)]),
     ...sweep.map(({ rate, measured }) => binaryRow(`${thousands(rate)}/s offered`, measured)),
   ];
@@ -54,6 +56,7 @@ export function binaryText(report: BinaryReport): string {
     `p50 to LMDB commit     ${p50ToLmdbCommit.toFixed(1)}`,
     ...historyLines(exchange.historyLag),
     ...(ratioToLogOff === undefined ? [] : [`ratio to log off       ${ratioToLogOff.toFixed(2)}`]),
+    ...(ratioOfDailyLimit === undefined ? [] : [`with the daily limit   ${ratioOfDailyLimit.toFixed(2)}`]),
     ...(ratioToHistoryOff === undefined ? [] : [`ratio to no history    ${ratioToHistoryOff.toFixed(2)}`]),
     ...(ratioToEcho === undefined ? [] : [`ratio to echo service  ${ratioToEcho.toFixed(2)}`]),
     ...(sharedLog === undefined ? [] : sharedLogLines(sharedLog, exchange)),

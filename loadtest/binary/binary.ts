@@ -3,6 +3,7 @@ import { latenciesBetween, type StageLatency } from "@lockstep/cluster/node/watc
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import type { NodeProgram } from "@lockstep/test-kit/processes/node-program";
 import {
+  dailyLimitNode,
   echoNode,
   exchangeNode,
   historyOffNode,
@@ -13,6 +14,7 @@ import {
 import type { LatencyPoint, LatencySummary } from "../bench/latency.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import { type HistoryLag, measureHistoryLag } from "./history-lag.ts";
+import { liftLimit } from "./limited/lift-limit.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { measureLmdbCommit } from "../baselines/lmdb-commit.ts";
 import { measureMatching } from "../matching/matching.ts";
@@ -51,6 +53,8 @@ export interface BinaryOptions {
   readonly logOff: boolean;
   /** the exchange without its history; */
   readonly historyOff?: boolean;
+  /** the exchange with an extension; */
+  readonly dailyLimit?: boolean;
   /** and the exchange with its log on these NATS servers. */
   readonly log?: string;
   /** False to end without waiting for the nodes' histories to catch up. */
@@ -102,6 +106,9 @@ export interface BinaryReport extends Report<BinaryOptions> {
   readonly ratioToLogOff: number | undefined;
   /** The same exchange without its history. */
   readonly historyOff: BinaryMeasurement | undefined;
+  /** The same exchange with the daily limit, and its rate divided by that without it. */
+  readonly dailyLimit: BinaryMeasurement | undefined;
+  readonly ratioOfDailyLimit: number | undefined;
   /** The same exchange with its log on NATS servers. */
   readonly sharedLog: BinaryMeasurement | undefined;
   readonly ratioToHistoryOff: number | undefined;
@@ -139,6 +146,10 @@ export async function measureBinary(
   const historyOff = options.historyOff
     ? (await measureExchange(workplace, historyOffNode, lap, alone, tell)).main
     : undefined;
+  if (options.dailyLimit) tell("the same with the daily limit");
+  const dailyLimit = options.dailyLimit
+    ? (await measureExchange(workplace, dailyLimitNode, lap, alone, tell)).main
+    : undefined;
   if (options.log !== undefined) tell(`the same with the log at ${options.log}`);
   const sharedLog =
     options.log === undefined
@@ -162,6 +173,8 @@ export async function measureBinary(
     historyOff,
     ratioToHistoryOff:
       historyOff === undefined ? undefined : exchange.committedPerSecond / historyOff.committedPerSecond,
+    dailyLimit,
+    ratioOfDailyLimit: dailyLimit && dailyLimit.committedPerSecond / exchange.committedPerSecond,
     sharedLog,
     p50ToDiskSync: exchange.latencyUs.p50 / diskSyncUs.p50,
     lmdbCommitUs,
@@ -191,6 +204,7 @@ async function measureExchange(
   try {
     tell(`opening ${options.markets} markets and funding ${options.accounts} accounts`);
     const venue = await setUpVenue(client, options);
+    if (program === dailyLimitNode) await liftLimit(client);
     return await measure({ client, cluster, workplace }, venue, lap, options, tell);
   } finally {
     client.stop();

@@ -50,7 +50,7 @@ export function requestOf(script: TroubleScript): SeedRequest {
 async function runOnce(request: SeedRequest): Promise<ClusterSimulationResult> {
   const { seed, service, seconds, nodes, script } = request;
   const result = simulateCluster(seed, {
-    workload: WORKLOADS[service]!(),
+    workload: WORKLOADS[service]!(seed),
     seconds,
     ...(nodes === undefined ? {} : { nodes }),
     ...(script === undefined

@@ -18,7 +18,8 @@ export interface NamedWorkload {
   readonly name: string;
   /** Seeds take the workloads in the order of these numbers. A new workload takes a higher number than all others. */
   readonly turn: number;
-  readonly create: () => Workload;
+  /** @param seed of the run, for a workload whose services are drawn */
+  readonly create: (seed?: number) => Workload;
 }
 
 /** True for a whole number from 1, as most parameters of models are. */

@@ -5,6 +5,7 @@ import { isCount, type Simulation } from "@lockstep/test-kit/simulator/simulatio
 import { decoders } from "@lockstep/domain/exchange/exchange-messages";
 import { orderBookModel } from "./models/order-book-model.ts";
 import { ExchangeWorkload } from "./workloads/exchange-workload.ts";
+import { ExtendedWorkload } from "./workloads/extended-workload.ts";
 import { QuotingWorkload } from "./workloads/quoting-workload.ts";
 import { TradingWorkload } from "./workloads/trading-workload.ts";
 
@@ -13,6 +14,7 @@ export const simulation: Simulation = {
     { name: "exchange", turn: 0, create: () => new ExchangeWorkload() },
     { name: "trading", turn: 1, create: () => new TradingWorkload() },
     { name: "quoting", turn: 4, create: () => new QuotingWorkload() },
+    { name: "extended", turn: 9, create: (seed = 1) => new ExtendedWorkload(seed) },
   ],
   mutants: [
     { name: "takes post-only orders that trade", service: "exchange", breakOne: forgetPostOnly },

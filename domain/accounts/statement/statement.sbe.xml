@@ -70,7 +70,7 @@
       <field name="timeUs" id="1" description="cluster time of the event (microseconds since 1970)" type="u53"/>
       <field name="reason" id="2" description="reason of the change" type="StatementReason"/>
       <field name="change" id="3" description="amount added to the balance; negative if it was taken from it (minor units of the asset)" type="i53"/>
-      <field name="feeAmount" id="4" description="fee included in the change; negative if it was returned (minor units of the asset)" type="i53"/>
+      <field name="feeAmount" id="4" description="fee included in the change; negative if it was returned, and for a rebate (minor units of the asset)" type="i53"/>
       <field name="balance" id="5" description="balance after the change, free and held; absent if earlier changes are unknown (minor units of the asset)" type="u53Optional" presence="optional"/>
     </group>
   </sbe:message>
@@ -78,7 +78,7 @@
     <field name="assetId" id="1" description="the asset" type="u32"/>
     <field name="reason" id="2" description="reason of the change" type="StatementReason"/>
     <field name="change" id="3" description="amount added to the balance; negative if it was taken from it (minor units of the asset)" type="i53"/>
-    <field name="feeAmount" id="4" description="fee included in the change; negative if it was returned (minor units of the asset)" type="i53"/>
+    <field name="feeAmount" id="4" description="fee included in the change; negative if it was returned, and for a rebate (minor units of the asset)" type="i53"/>
     <field name="balance" id="5" description="balance after the change, free and held; absent if earlier changes are unknown (minor units of the asset)" type="u53Optional" presence="optional"/>
   </sbe:message>
   <sbe:message name="ClosingBalances" id="42" description="Balances of an account from before its first change in an hour, as the history stores them." blockLength="1">

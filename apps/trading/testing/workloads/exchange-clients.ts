@@ -1,6 +1,7 @@
 import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
 import type { Service } from "@lockstep/domain/contract/context";
+import { Extensions } from "@lockstep/domain/contract/extensions/extensions";
 import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
 import { decodeExchangeReply } from "@lockstep/domain/exchange/exchange-messages";
 import { createExchange } from "@lockstep/domain/exchange/exchange-service";
@@ -65,12 +66,16 @@ export class ExchangeClients {
     this.setup = [...accountsSetup(["BASE", "QUOTE"]), ...markets];
   }
 
-  /** Makes the exchange with its core and without it by turns, so that nodes compare the two. */
   makeServices(): Service[] {
+    return this.makeProducts(new Extensions());
+  }
+
+  /** Makes the exchange with its core and without it by turns, so that nodes compare the two. */
+  protected makeProducts(extensions: Extensions): Service[] {
     const isCompiled = this.exchangesCount++ % 2 === 0;
     const ledger = new Ledger();
     const memory = isCompiled ? CoreMemory.reserve(CORE_BYTES) : undefined;
-    return [createAccounts(ledger), createExchange(ledger, memory)];
+    return [createAccounts(ledger, extensions), createExchange(ledger, memory, extensions)];
   }
 
   newHistorian(): Historian {

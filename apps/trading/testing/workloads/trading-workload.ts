@@ -64,7 +64,12 @@ export class TradingWorkload extends ExchangeClients implements Workload {
       ...(!isMarket && random.chance(0.1) ? { visibleLots: 5 } : {}),
       ...(random.chance(0.15) ? { validFor: random.pick(Object.values(Validity)) } : {}),
       ...(linked === undefined ? {} : random.pick([{ insteadOfOrderId: linked }, { afterOrderId: linked }])),
+      ...this.customFields(random),
     };
+  }
+
+  protected customFields(_random: Random): { readonly customFields?: string } {
+    return {};
   }
 
   private change(random: Random, accountId: number): WorkloadCommand {
