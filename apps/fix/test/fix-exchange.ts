@@ -1,3 +1,4 @@
+import type { Application } from "@lockstep/host/application";
 import { beforeAll } from "vitest";
 import {
   type ExchangeInMemory,
@@ -41,10 +42,10 @@ export interface FixExchange {
 }
 
 /** Starts the exchange in memory with two FIX gateways, for all tests of a file. */
-export function fixExchange(): FixExchange {
+export function fixExchange(version = 3, application?: Application): FixExchange {
   const exchange = { addresses: [] } as unknown as FixExchange;
   beforeAll(async () => {
-    const { cluster, gateway, run } = await startExchangeInMemory(3);
+    const { cluster, gateway, run } = await startExchangeInMemory(version, [], application);
     exchange.cluster = cluster;
     exchange.run = run;
     exchange.send = (path, body) => gateway.app.cluster.send(OPERATOR, path, body);

@@ -1,10 +1,11 @@
 import type { Context, Service } from "@lockstep/domain/contract/context";
 import { Role } from "@lockstep/domain/contract/context";
-import { application } from "../application.ts";
+import { application as usual } from "../application.ts";
 import { createGateway, type Gateway, type GatewayOptions } from "@lockstep/gateway/gateway";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import { allProtocolsOf } from "@lockstep/host/application";
+import { allProtocolsOf, type Application } from "@lockstep/host/application";
 import { MachineRun } from "@lockstep/test-kit/machine/machine-run";
+import type { Tested } from "@lockstep/test-kit/machine/tested";
 import type { Step } from "@lockstep/test-kit/step";
 import { Vocabulary } from "@lockstep/test-kit/drawing/vocabulary";
 import { pino } from "pino";
@@ -31,6 +32,7 @@ export interface ExchangeInMemory {
 export async function startExchangeInMemory(
   activeVersion = 2,
   plugins: readonly GatewayPlugin[] = [],
+  application: Application & Tested = usual,
 ): Promise<ExchangeInMemory> {
   const protocols = allProtocolsOf(application);
   const run = new MachineRun({ ...application, activeVersion }, new Vocabulary(protocols));

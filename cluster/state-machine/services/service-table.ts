@@ -29,7 +29,7 @@ export class ServedService {
 export class ServiceTable {
   /** Services of the build, in the order of their schema ids: they are notified of sessions and activations in this order. */
   readonly all: readonly ServedService[];
-  /** Those that are running, in the same order. */
+  /** Running services, in the same order. */
   served: readonly ServedService[];
   /** Running services by schema id. Dense in memory as long as ids are small. Hot path. */
   readonly bySchemaId: (ServedService | undefined)[];

@@ -40,7 +40,7 @@ export function valuesEncoder(shape: Shape): ValuesEncoder | undefined {
     return since > first ? [{ at, since }] : [];
   });
   return (values, output) => {
-    const text = (values[fields.length] ?? "") as string;
+    const text = tail === undefined ? "" : ((values[fields.length] ?? "") as string);
     let version = text === "" ? first : Math.max(first, tail!.since);
     for (const { at, since } of texts) if (since > version && needsUnicode(values[at])) version = since;
     for (let i = 0; i < fields.length; i++) {

@@ -116,4 +116,7 @@ export interface OrderWaits extends JsonOf<Contract, "OrderWaits"> {}
 export interface OrderTriggered extends JsonOf<Contract, "OrderTriggered"> {}
 export interface OrderNamed extends JsonOf<Contract, "OrderNamed"> {}
 export interface OrderNoted extends JsonOf<Contract, "OrderNoted"> {}
+export interface OrderRejected extends JsonOf<Contract, "OrderRejected"> {}
+export interface OrderFields extends JsonOf<Contract, "OrderFields"> {}
+export interface OrderFieldList extends JsonOf<Contract, "OrderFieldList"> {}
 export interface WorkedOrderChanged extends JsonOf<Contract, "WorkedOrderChanged"> {}
