@@ -18,10 +18,10 @@ export const exchangeNode: NodeProgram = nodeProgram(
 /** Program of nodes without a history. */
 export const historyOffNode: NodeProgram = { ...exchangeNode, args: [...exchangeNode.args, "--no-history"] };
 
-/** Program of nodes with the daily limit, an extension. */
-export const dailyLimitNode: NodeProgram = {
+/** Program of nodes with the example extensions. */
+export const extendedNode: NodeProgram = {
   ...exchangeNode,
-  script: "loadtest/dist/binary/limited/main.js",
+  script: "apps/trading/dist/extensions/main.js",
 };
 
 /** Makes the program of a node that takes a snapshot after every so many commands, and logs its work. */

@@ -3,7 +3,7 @@ import { latenciesBetween, type StageLatency } from "@lockstep/cluster/node/watc
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import type { NodeProgram } from "@lockstep/test-kit/processes/node-program";
 import {
-  dailyLimitNode,
+  extendedNode,
   echoNode,
   exchangeNode,
   historyOffNode,
@@ -14,7 +14,7 @@ import {
 import type { LatencyPoint, LatencySummary } from "../bench/latency.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import { type HistoryLag, measureHistoryLag } from "./history-lag.ts";
-import { liftLimit } from "./limited/lift-limit.ts";
+import { keepDailyLimit } from "./daily-limit.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { measureLmdbCommit } from "../baselines/lmdb-commit.ts";
 import { measureMatching } from "../matching/matching.ts";
@@ -148,7 +148,7 @@ export async function measureBinary(
     : undefined;
   if (options.dailyLimit) tell("the same with the daily limit");
   const dailyLimit = options.dailyLimit
-    ? (await measureExchange(workplace, dailyLimitNode, lap, alone, tell)).main
+    ? (await measureExchange(workplace, extendedNode, lap, alone, tell)).main
     : undefined;
   if (options.log !== undefined) tell(`the same with the log at ${options.log}`);
   const sharedLog =
@@ -203,8 +203,8 @@ async function measureExchange(
   const client = cluster.client();
   try {
     tell(`opening ${options.markets} markets and funding ${options.accounts} accounts`);
+    if (program === extendedNode) await keepDailyLimit(cluster);
     const venue = await setUpVenue(client, options);
-    if (program === dailyLimitNode) await liftLimit(client);
     return await measure({ client, cluster, workplace }, venue, lap, options, tell);
   } finally {
     client.stop();

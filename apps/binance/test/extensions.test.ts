@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ALICE, OPERATOR, startExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
-import { withExamples } from "../../trading/test/extensions/with-examples.ts";
+import { application as withExamples } from "../../trading/extensions/application.ts";
 import { binance } from "../feature.ts";
 import { BinanceClient } from "./binance-client.ts";
 

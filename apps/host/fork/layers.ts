@@ -22,6 +22,7 @@ export const layers: readonly Layer[] = [
     docs: [
       "exchange.md",
       "markets.md",
+      "customise-exchange.md",
       "trade.png",
       "limits.md#Exchange",
       "web-ui.md#Trade",

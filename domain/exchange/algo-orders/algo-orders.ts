@@ -36,7 +36,7 @@ export const storedAlgoOrders = new StoredEntity("workedOrder", {
   orderIds: numbers("orderId", "ordersCount"),
 });
 export type AlgoOrder = StoredIn<typeof storedAlgoOrders> & {
-  /** Those of its child orders; snapshots have them in a part of their own. */
+  /** Custom fields of its child orders; snapshots have them in a part of their own. */
   customFields?: string;
 };
 

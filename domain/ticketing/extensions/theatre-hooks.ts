@@ -18,6 +18,7 @@ export interface TheatreHooks {
 export const theatreHooks: Extensible<TheatreHooks> = {
   services: ["ticketing"],
   hooks: ["beforeHold", "ticketPrice", "afterSale", "beforeRefund", "afterRefund"],
+  needs: { ticketing: 4 },
 };
 
 /** Way in which a customer gets seats. */

@@ -4,7 +4,7 @@ import { type ExtendedApi, HttpClient, type LockstepApi, LockstepClient } from "
 import type { dailyLimit } from "../../extensions/daily-limit.ts";
 import type { strategyId } from "../../extensions/strategy-id.ts";
 import { type ExchangeInMemory, startExchangeInMemory } from "../exchange-in-memory.ts";
-import { withExamples } from "./with-examples.ts";
+import { application as withExamples } from "../../extensions/application.ts";
 
 type Api = ExtendedApi<LockstepApi, [typeof strategyId, typeof dailyLimit]>;
 
@@ -81,7 +81,7 @@ test("forms and OpenAPI know the field and the rejections", async () => {
   expect(fields).toMatchObject([
     { name: "strategyId", label: "Strategy", type: "integer", isRequired: false },
   ]);
-  const { paths } = (await (await get("/openapi.json")).json()) as { paths: Record<string, object> };
+  const { paths } = (await (await get("/docs/openapi.json")).json()) as { paths: Record<string, object> };
   const route = JSON.stringify(paths["/v1/exchange/place-order"]);
   expect(route).toContain('"strategyId":{"type":"integer"');
   expect(route).toContain("DAILY_LIMIT_EXCEEDED");

@@ -12,7 +12,7 @@ import { ExtendedWorkload } from "../../testing/workloads/extended-workload.ts";
 import { by, byOperator } from "../../testing/requests.ts";
 
 /** A larger number finds more: `EXTENSION_SEEDS=500`. */
-const seeds = Array.from({ length: Number(process.env["EXTENSION_SEEDS"] ?? 2) }, (_, at) => at + 1);
+const seeds = Array.from({ length: Number(process.env["EXTENSION_SEEDS"] ?? 6) }, (_, at) => at + 1);
 
 test.each(seeds)(
   "core and classes agree while random extension %i is added and removed, and across snapshots",

@@ -1,0 +1,73 @@
+import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
+import { stopProcesses } from "@lockstep/test-kit/processes/program";
+import { until } from "@lockstep/test-kit/until";
+import { afterAll, expect, test } from "vitest";
+import { application } from "../../application.ts";
+
+const PLAIN = "apps/trading/dist/main.js";
+const EXTENDED = "apps/trading/dist/extensions/main.js";
+
+afterAll(stopProcesses);
+
+test("an extension is added by a rolling upgrade, outlives its leader, and leaves the build after its removal", async () => {
+  const program = { ...nodeProgram(PLAIN) };
+  const cluster = await ClusterProcesses.start(3, { application, program, demo: true });
+  const restart = async (nodeId: number, script: string): Promise<void> => {
+    program.script = script;
+    await cluster.terminate(nodeId);
+    await cluster.startNodes(nodeId);
+    await cluster.caughtUp(nodeId);
+  };
+  const askLeader = async (request: Parameters<ClusterProcesses["ask"]>[1]): Promise<unknown> =>
+    cluster.ask(await cluster.leader(), request);
+  const snapshotEverywhere = async (): Promise<void> => {
+    await askLeader({ ask: "snapshot" });
+    const position = await cluster.commitPosition();
+    const has = async (nodeId: number): Promise<boolean> =>
+      ((await cluster.status(nodeId))?.snapshotPosition ?? 0) >= position - 3;
+    for (const nodeId of cluster.nodeIds) await until(() => has(nodeId), `a snapshot of node ${nodeId}`);
+  };
+  /** Bids 120,000.00 USD, which is above the daily limit. */
+  const bid = async (): Promise<unknown> => {
+    const order = {
+      accountId: 2,
+      market: "BTC-USD",
+      side: "buy",
+      price: "60000",
+      quantity: "2",
+      timeInForce: "immediateOrCancel",
+    };
+    const { body } = await cluster.command(await cluster.leader(), "exchange/place-order", order);
+    return body["code"] ?? "accepted";
+  };
+  const activation = { ask: "activateVersion", service: "daily-limit", version: 1 } as const;
+
+  for (const nodeId of [1, 2, 3]) {
+    await expect(askLeader(activation)).rejects.toThrow(/NO_SERVICE|VERSION_UNSUPPORTED/);
+    await restart(nodeId, EXTENDED);
+    expect(await bid()).toBe("accepted");
+    await cluster.equalDigests();
+  }
+  await askLeader(activation);
+  expect(await bid()).toBe("DAILY_LIMIT_EXCEEDED");
+
+  await snapshotEverywhere();
+  const leaderId = await cluster.leader();
+  await cluster.kill(leaderId);
+  expect(await bid()).toBe("DAILY_LIMIT_EXCEEDED");
+  program.script = PLAIN;
+  await cluster.startAndFail(leaderId);
+  expect(cluster.outputOf(leaderId)).toContain("this build lacks it");
+  program.script = EXTENDED;
+  await cluster.startNodes(leaderId);
+  await cluster.equalDigests();
+
+  await askLeader({ ask: "removeService", service: "daily-limit" });
+  expect(await bid()).toBe("accepted");
+  await expect(askLeader(activation)).rejects.toThrow("daily-limit was removed");
+  await snapshotEverywhere();
+  await restart(1, PLAIN);
+  expect(await bid()).toBe("accepted");
+  await cluster.equalDigests();
+});

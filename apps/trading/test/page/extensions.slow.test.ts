@@ -1,0 +1,30 @@
+import { stopProcesses } from "@lockstep/test-kit/processes/program";
+import { expect, onTestFinished, test } from "vitest";
+import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
+
+test.skipIf(!hasBrowser)(
+  "the order form sends a custom field, and shows an extension's rejection",
+  async () => {
+    const exchange = await PageInBrowser.start("apps/trading/dist/extensions/main.js", ["--nodes", "1"]);
+    onTestFinished(async () => {
+      await exchange.close();
+      await stopProcesses();
+    });
+    const page = await exchange.open("trade/BTC-USD");
+    const form = page.getByRole("form", { name: "Order", exact: true });
+    await form.getByLabel("Strategy").fill("7");
+    await form.getByLabel("Quantity").fill("0.05");
+    await form.getByRole("button", { name: "Buy 0.05 BTC at" }).click();
+    await form.getByText(/^Bought 0\.05 BTC/).waitFor();
+    await form.getByLabel("Quantity").fill("2");
+    await form.getByRole("button", { name: "Buy 2.00 BTC at" }).click();
+    await form.getByText("The order exceeds the account's daily limit.").waitFor();
+
+    await page.getByRole("tab", { name: "Fills" }).click();
+    await page.getByRole("button", { name: "Download" }).click();
+    const saved = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save CSV" }).click();
+    const table = Buffer.concat(await (await (await saved).createReadStream()).toArray()).toString();
+    expect(table).toMatch(/,customFields\.strategyId\r\n.*,7\r\n/);
+  },
+);
