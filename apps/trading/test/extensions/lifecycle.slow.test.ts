@@ -25,7 +25,7 @@ test("an extension is added by a rolling upgrade, outlives its leader, and leave
     await askLeader({ ask: "snapshot" });
     const position = await cluster.commitPosition();
     const has = async (nodeId: number): Promise<boolean> =>
-      ((await cluster.status(nodeId))?.snapshotPosition ?? 0) >= position - 3;
+      ((await cluster.status(nodeId))?.snapshot?.position ?? 0) >= position - 3;
     for (const nodeId of cluster.nodeIds) await until(() => has(nodeId), `a snapshot of node ${nodeId}`);
   };
   /** Bids 120,000.00 USD, which is above the daily limit. */
