@@ -37,3 +37,8 @@ test("the manual shows the whole example, which has fewer than 60 lines", () => 
   expect(read("../../../docs/customise-theatre.md")).toContain(source);
   expect(source.split("\n").length).toBeLessThan(60);
 });
+
+test("the numbers of the example are committed", () => {
+  const { path, text } = membersDiscount.numbers!;
+  expect(readFileSync(path, "utf8")).toBe(text);
+});
