@@ -85,8 +85,12 @@ export function restore(options: RestoreOptions, toIndex: number): StateMachine 
   const foreign: SnapshotInfo[] = [];
   const newestFirst = snapshots?.list ?? [];
   const isBeginningNear = log.firstIndex === 1 && (newestFirst.at(-1)?.position ?? 0) <= NEAR_COMMANDS;
-  const candidates = !fromAfar ? newestFirst : isBeginningNear ? [] : newestFirst.toReversed();
-  for (const snapshot of candidates) {
+  if (fromAfar && isBeginningNear) {
+    const skips = findSkips(log, toIndex);
+    const machine = makeMachine(skips);
+    if (!lacksService(machine, skips)) return machine;
+  }
+  for (const snapshot of fromAfar ? newestFirst.toReversed() : newestFirst) {
     const reason = tryToUse(snapshot);
     if (typeof reason !== "string") return reason;
     reasons.push(`${snapshots!.nameOf(snapshot)} is not used: ${reason}`);
@@ -110,6 +114,9 @@ export function restore(options: RestoreOptions, toIndex: number): StateMachine 
       return `position ${skips.firstPosition} is in it, which was skipped later`;
     }
     const machine = makeMachine(skips);
+    if (fromAfar && snapshot !== newestFirst[0] && lacksService(machine, skips)) {
+      return "the log after it needs an extension that this build lacks";
+    }
     try {
       snapshots!.load(snapshot, machine);
     } catch (error) {
@@ -120,6 +127,11 @@ export function restore(options: RestoreOptions, toIndex: number): StateMachine 
     }
     return machine;
   }
+}
+
+/** True if the log adds, changes or removes a service that the machine lacks: a later snapshot may do without it. */
+function lacksService({ services }: StateMachine, { statedVersions }: Skips): boolean {
+  return [...statedVersions.keys()].some((schemaId) => services.find(schemaId) === undefined);
 }
 
 /** Thrown when the log does not begin at the beginning, and no snapshot stands for the missing part. */
