@@ -102,6 +102,9 @@ export const limits = {
   /** Requests to a service of another cluster that are not answered; one more is rejected Overloaded. */
   linkRequestsMax: 4096,
   linkBytesMax: 4_194_304,
+  /** Unfinished effects of all kinds, and their fields, from which commands that start more are rejected. */
+  effectsMax: 500_000,
+  effectBytesMax: 134_217_728,
   /** Requests to the other cluster that are sent at a time: so few that it can keep all their replies. */
   linkWindowRequestsMax: 256,
   /** Steps of one position that its timers may use; the remaining timers fire before the next command. */

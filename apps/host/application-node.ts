@@ -54,6 +54,7 @@ import { answerWhileStarting, LONG_BALANCED_START_MS } from "./demo/start-page.t
 
 const HISTORY_START_MS_MAX = 30_000;
 const HISTORY_STOP_MS_MAX = 2_000;
+const EFFECTS_STOP_MS_MAX = 3_000;
 const GATEWAY_OWNER = { principalId: 0, roles: Role.Gateway };
 
 export interface ApplicationNode {
@@ -266,6 +267,7 @@ export async function startApplicationNode(
         logger.info({ drainSeconds }, "draining before the stop");
         await drain(gateway, gateways, drainSeconds);
       }
+      await finishEffects(node);
       await node.node.leadershipTransfer.handOver(); // First: another node takes writes while connections end here.
       await Promise.all([gateways?.stop(), gateway.close()]);
       ownPort.stop();
@@ -277,6 +279,13 @@ export async function startApplicationNode(
       rmSync(pidPath, { force: true });
     },
   };
+}
+
+/** Lets running attempts end, so that the next leader need not repeat them. */
+async function finishEffects({ node: { effects } }: RunningNode): Promise<void> {
+  effects.drain();
+  const giveUpMs = performance.now() + EFFECTS_STOP_MS_MAX;
+  while (!effects.isIdle && performance.now() < giveUpMs) await delay(10);
 }
 
 /** Returns the addresses of the other members' native protocol, which serve when this node is in quarantine. */

@@ -13,6 +13,7 @@ import type { HistoryDefinition } from "@lockstep/cluster/history/history";
 import { fingerprintOf, shapeOf } from "./versions/contract-fingerprint.ts";
 import type { LinkOption } from "./options/links.ts";
 import type { CommandGroup, Feature } from "./feature.ts";
+import type { EffectsLoader } from "./effects/effect-functions.ts";
 import type { Unit } from "./forms/units.ts";
 import type { NodeOption } from "./options/node-option.ts";
 import type { NodeOptions } from "./options/options.ts";
@@ -61,6 +62,8 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   readonly linkTargets?: (links: readonly LinkOption[]) => LinkTarget[];
   /** Projections of the history, whose rows every node keeps beside its log. */
   readonly projections?: readonly Projection[];
+  /** Loaders of the functions of its services' effects. */
+  readonly effects?: readonly EffectsLoader[];
   /** Additional routes of every node's gateway: a page, another API. */
   readonly plugins?: readonly GatewayPlugin[];
   /** Makes the routes that take the place of `plugins` when `--site` names the directory of a public site. */

@@ -2,6 +2,7 @@ import { REMOVED } from "@lockstep/cluster/state-machine/services/service-versio
 import {
   decodeActivateVersion,
   decodeCloseSession,
+  decodeEffectReport,
   decodeLinkOpened,
   decodeLinkReply,
   decodeOpenLink,
@@ -10,6 +11,7 @@ import {
   decodeSkipCommand,
   SystemTemplate,
   templateIdOf,
+  Verdict,
 } from "@lockstep/cluster/state-machine/system-messages";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
 import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
@@ -87,6 +89,18 @@ const SYSTEM_FIELDS: Readonly<Record<string, ReadFields>> = {
     const answer = unknownReason === 0 ? decodedMessageAt(body, 0, protocols) : { unknownReason };
     return { schemaId, sessionId, number, answer };
   },
+  EffectReport(view, offset) {
+    const { effectId, verdict, delayMs, data } = decodeEffectReport(view, offset);
+    const [name] = Object.entries(Verdict).find(([, value]) => value === verdict) ?? [];
+    const reason = verdict === Verdict.Succeeded ? "" : new TextDecoder().decode(data);
+    return {
+      effectId,
+      verdict: name ?? verdict,
+      ...(reason !== "" && { reason }),
+      ...(delayMs > 0 && { delayMs }),
+    };
+  },
+  ResumeEffects: none,
   SessionOpened: none,
   SessionClosed: none,
   Done: none,

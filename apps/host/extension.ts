@@ -26,9 +26,11 @@ import { RunningExtension } from "@lockstep/domain/contract/extensions/running-e
 import type { ApiOf } from "@lockstep/domain/contract/json/api-types";
 import { type Protocol, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
+import { defineEffects, type EffectCall } from "./effects/effect-functions.ts";
 import type { Feature } from "./feature.ts";
 import { noNumbers, numberedAfter, numbersPathOf, readNumbers } from "./versions/numbers-file.ts";
 
+export { type EffectCall, EffectFailed, EffectPostponed, EffectUnknown } from "./effects/effect-functions.ts";
 export { Role } from "@lockstep/domain/contract/context";
 export { defineRoles } from "@lockstep/domain/contract/roles";
 export { table } from "@lockstep/domain/contract/declaration/declaration";
@@ -43,7 +45,7 @@ export interface Extension<C extends Contract = Contract, Values = {}> extends F
 
 /** Members of a declaration beside its hooks. */
 const MEMBERS =
-  "name doc module version state commands queries events timers channels rejections enums sets customFields".split(
+  "name doc module version state commands queries events timers effects channels rejections enums sets customFields".split(
     " ",
   );
 
@@ -81,9 +83,12 @@ export function defineExtension<
   const R extends Texts = {},
   const N extends Enums = {},
   const F extends CustomFieldDefinitions = {},
+  XN extends string = never,
+  const X extends Messages = {},
+  const XR extends Messages = {},
 >(
   product: Feature<Hooks>,
-  declaration: Behaviour<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N> & {
+  declaration: Behaviour<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR, EffectCall> & {
     readonly name: Name;
     /** `import.meta.url` of the module. */
     readonly module: string;
@@ -93,9 +98,9 @@ export function defineExtension<
     readonly state?: S;
     /** Fields that requests may have in `customFields`. The description of each is its label in forms. */
     readonly customFields?: F;
-  } & NoInfer<HookHandlers<Hooks, CustomValuesOf<F, N>, S, E, T, TN, R, N>>,
+  } & NoInfer<HookHandlers<Hooks, CustomValuesOf<F, N>, S, E, T, TN, R, N, XN, X>>,
 ): Extension<
-  DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N> & TypedContract<{ readonly name: Name }>,
+  DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR> & TypedContract<{ readonly name: Name }>,
   CustomValuesOf<F, N>
 > {
   const { name, module } = declaration;
@@ -112,6 +117,7 @@ export function defineExtension<
     needs: [product.name],
     services: ({ extensions }) => [new RunningExtension(extension, numbers, messages, extensions).service],
     protocols: [own as Protocol<never>],
+    effects: async () => defineEffects(contract, extension.effects ?? {}),
     ...(declaration.roles !== undefined && { roles: declaration.roles }),
     numbers: { path, text },
     extends: { product: product.name, contract, customFields: allCustomFields(extension, numbers), module },

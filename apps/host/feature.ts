@@ -17,6 +17,7 @@ import type { Application, FirstStepsAt, StateQuery } from "./application.ts";
 import { demoOf, type FeatureDemo } from "./demo/demo-data.ts";
 import { joinedRoles, withRoleNames } from "./features/application-roles.ts";
 import { checkSchemaIds, extendedProtocol } from "./features/extended-protocols.ts";
+import type { EffectsLoader } from "./effects/effect-functions.ts";
 import type { Unit } from "./forms/units.ts";
 import type { NodeOption } from "./options/node-option.ts";
 
@@ -45,6 +46,8 @@ export interface Feature<Hooks = unknown> {
   readonly statementLines?: StatementLines;
   /** Options of the nodes. Plugins find their values in `app.nodeOptions`. */
   readonly options?: readonly NodeOption[];
+  /** Loads the functions of its effects, from `defineEffects`. */
+  readonly effects?: EffectsLoader;
   /** Loads its routes and hooks for every node's gateway. */
   readonly plugins?: () => Promise<readonly GatewayPlugin[]>;
   /** Loads the public site that `--site` puts at `/`; the web UI then moves to `/staff`. */
@@ -146,6 +149,7 @@ export function defineApplication(definition: ApplicationDefinition): Applicatio
     protocols: withRoleNames(all("protocols").flat().map(extended), roles),
     options: all("options").flat(),
     commands: all("commands"),
+    effects: all("effects"),
     units: all("units").flat(),
     subjects: all("subjects").flat(),
     labelOf: (entity) =>

@@ -8,6 +8,9 @@ import { clusterMetrics } from "./cluster-metrics.ts";
 import { clusterRoutes } from "./cluster-routes.ts";
 import type { LogServers } from "./jetstream/log-servers.ts";
 import { logMetrics } from "./jetstream/log-metrics.ts";
+import { effectMetrics } from "./effects/effect-metrics.ts";
+import { NodeEffects } from "./effects/node-effects.ts";
+import { WorkerPool } from "./workers/worker-pool.ts";
 import { openSecretBox } from "./files/key-file.ts";
 import { refuseWhileMisconfigured } from "./misconfigured-node.ts";
 import type { NodeOptions } from "./options/options.ts";
@@ -28,6 +31,9 @@ declare module "fastify" {
     nodeOptions: NodeOptions;
     /** Sends emails; undefined for an application without a mailer. */
     mailer: Mailer | undefined;
+    effects: NodeEffects;
+    /** Threads for CPU-heavy work of routes and effects. */
+    workers: WorkerPool;
   }
 }
 
@@ -47,12 +53,19 @@ export function nodePlugin(
     app.decorate("nodeOptions", options);
     const secrets = openSecretBox(options.data);
     app.decorate("secretFor", (purpose) => secrets.derive(purpose));
+    const workers = new WorkerPool();
+    app.decorate("workers", workers);
+    app.addHook("onClose", () => workers.close());
+    app.decorate("effects", new NodeEffects(app, node, application));
+    await app.effects.load();
+    app.addHook("onReady", async () => node.node.effects.complete());
     app.addHook("onRequest", refuseWhileMisconfigured(node));
     const nodeUrls = (): string[] => node.status().members.flatMap(({ gatewayUrl }) => gatewayUrl ?? []);
     app.decorate("nodeUrls", nodeUrls);
     await app.register(clusterRoutes(node, options));
     const directory = join(options.data, `node-${options.node}`);
     await app.register(clusterMetrics(node, directory));
+    await app.register(effectMetrics(node));
     await app.register(backupMetrics(directory));
     await app.register(logMetrics(logServers));
     await app.register(pastRoutes(application, options));

@@ -14,8 +14,10 @@ import { fromTheBeginning } from "@lockstep/domain/contract/declaration/from-the
 import { type Codecs, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
 import type { Application } from "./application.ts";
+import { defineEffects, type EffectCall } from "./effects/effect-functions.ts";
 import { numbersFor, numbersPathOf } from "./versions/numbers-file.ts";
 
+export { type EffectCall, EffectFailed, EffectPostponed, EffectUnknown } from "./effects/effect-functions.ts";
 export { Role } from "@lockstep/domain/contract/context";
 export { defineRoles } from "@lockstep/domain/contract/roles";
 export { table } from "@lockstep/domain/contract/declaration/declaration";
@@ -48,20 +50,23 @@ export function defineService<
   const T extends Messages = {},
   const R extends Readonly<Record<string, string>> = {},
   const N extends Readonly<Record<string, EnumDefinition>> = {},
+  XN extends string = never,
+  const X extends Messages = {},
+  const XR extends Messages = {},
 >(
-  declaration: Declaration<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N> & {
+  declaration: Declaration<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR, EffectCall> & {
     /** `import.meta.url` of the module that exports the result as `application`. */
     readonly module: string;
     /** Roles that its requests name, from `defineRoles`. */
     readonly roles?: Roles;
   },
-): Application<MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N>>> {
+): Application<MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR>>> {
   const { name, doc, module } = declaration;
   const any = declaration as unknown as AnyDeclaration;
   const { contract, numbers, text } = numbersFor(any, numbersPathOf(module));
   const messages = new ContractMessages<Contract>(contract);
   const codecs = messages.codecs() as Codecs<
-    MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N>>
+    MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR>>
   >;
   return {
     name,
@@ -72,6 +77,7 @@ export function defineService<
       return [process.env["LOCKSTEP_DEV"] === "1" ? fromTheBeginning(service, numbers.version) : service];
     },
     protocols: [withFormerMessages(protocol(contract, codecs), any, numbers)],
+    effects: [async () => defineEffects(contract, any.effects ?? {})],
     ...(declaration.roles !== undefined && { roles: declaration.roles }),
     numbers: { path: numbersPathOf(module), text },
   };

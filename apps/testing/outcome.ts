@@ -15,7 +15,7 @@ export type Some<T> = T extends readonly (infer Entry)[]
 type Distribute<Types, Part extends keyof MessageTypes> = Types extends MessageTypes ? Types[Part] : never;
 type KeyOf<T> = T extends object ? keyof T & string : never;
 /** Names of commands, queries, replies or events, of all contracts. */
-export type NameIn<Types, Part extends "commands" | "queries" | "replies" | "events"> = KeyOf<
+export type NameIn<Types, Part extends "commands" | "queries" | "replies" | "events" | "effects"> = KeyOf<
   Distribute<Types, Part>
 >;
 /** The contract's definition of the name. */

@@ -1,5 +1,6 @@
 import type { ServedService } from "@lockstep/cluster/state-machine/services/service-table";
 import { REMOVED } from "@lockstep/cluster/state-machine/services/service-versions";
+import { reasonBytes, Verdict } from "@lockstep/cluster/state-machine/system-messages";
 import { Role } from "@lockstep/domain/contract/context";
 import type { Contract } from "@lockstep/domain/contract/contract";
 import type { MessageTypes } from "@lockstep/domain/contract/protocol";
@@ -17,6 +18,7 @@ import { type Caller, callerName, instantInWords, type Step, stepInWords, type S
 import { stateOf } from "./machine/services-state.ts";
 import type { Tested } from "./machine/tested.ts";
 import type { Message, Vocabulary } from "./drawing/vocabulary.ts";
+import type { WaitingEffect } from "./waiting-effect.ts";
 
 /** Greatest length of a costly step's description: its values may be the largest ones. */
 const WORDS_MAX = 300;
@@ -116,6 +118,49 @@ export class Scenario<Types extends MessageTypes> {
       throw new ScenarioError(`it is ${instantInWords(this.now)}: time cannot go on to ${us} microseconds`);
     }
     return this.outcome({ kind: "time", toUs: us });
+  };
+
+  /** Lists the effects of a kind that have not ended, the oldest first. */
+  readonly effects = <Name extends NameIn<Types, "effects">>(name: Name): WaitingEffect<Types, Name>[] => {
+    const { effects, services } = this.run.machine;
+    if (!services.all.some(({ service }) => service.effectKinds?.has(name))) {
+      throw new ScenarioError(`no effect is called ${name}`);
+    }
+    return [...effects].flatMap(({ id, schemaId, message, isUnknown, name: own }) => {
+      if (own !== name) return [];
+      const served = services.find(schemaId)!;
+      const kind = served.service.effectKinds!.get(name)!;
+      const end = (verdict: Verdict, data: Uint8Array, how: string): Outcome<Types, never> => {
+        const waiting = [...effects];
+        const nth = waiting.findIndex((effect) => effect.id === id);
+        if (nth < 0) throw new ScenarioError(`this ${name} has ended already`);
+        if (verdict !== Verdict.Abandoned && effects.find(kind)!.isBlocked(waiting[nth])) {
+          throw new ScenarioError(
+            `this ${name} cannot run yet: an earlier one has the same ${kind.definition.orderBy}`,
+          );
+        }
+        return this.outcome({ kind: "effect", nth, verdict, data, words: () => `${name} ${how}` });
+      };
+      return {
+        effectId: id,
+        fields: kind.decodeFields(message) as never,
+        isUnknown,
+        succeed: (result?: unknown) =>
+          end(Verdict.Succeeded, kind.encodeResult(result as object, served.version), "succeeds"),
+        fail: (reason) => end(Verdict.Failed, reasonBytes(reason), "fails"),
+        unknown: (reason = "no answer") =>
+          end(Verdict.Unknown, reasonBytes(reason), "has an unknown outcome"),
+        abandon: (reason = "abandoned by an operator") =>
+          end(Verdict.Abandoned, reasonBytes(reason), "is abandoned"),
+      };
+    });
+  };
+
+  /** Returns the oldest effect of a kind that has not ended. @throws ScenarioError if there is none */
+  readonly effect = <Name extends NameIn<Types, "effects">>(name: Name): WaitingEffect<Types, Name> => {
+    const [oldest] = this.effects(name);
+    if (oldest === undefined) throw new ScenarioError(`no ${name} is waiting`);
+    return oldest;
   };
 
   /** Opens the caller's session; otherwise its first command does so. */

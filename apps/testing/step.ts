@@ -1,4 +1,6 @@
 import { REMOVED } from "@lockstep/cluster/state-machine/services/service-versions";
+import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
+import { encodeEffectReport, type Verdict } from "@lockstep/cluster/state-machine/system-messages";
 
 /** Caller of a request: a principal with the roles that a gateway would assign. */
 export interface Caller {
@@ -29,6 +31,14 @@ export type Step =
     }
   /** Activates a version of the services, or of one. */
   | { readonly kind: "activate"; readonly version: number; readonly service?: string }
+  /** Reports the outcome of a waiting effect. Ids follow positions, so `nth` counts from the oldest. */
+  | {
+      readonly kind: "effect";
+      readonly nth: number;
+      readonly verdict: Verdict;
+      readonly data: Uint8Array;
+      readonly words: () => string;
+    }
   /** Advances the time to an instant; timers may be due. */
   | { readonly kind: "time"; readonly toUs: number };
 
@@ -36,6 +46,15 @@ export type Step =
 export interface StepOutputs {
   readonly reply: Uint8Array | undefined;
   readonly events: readonly Uint8Array[];
+}
+
+/** Makes the command that the leader appends for the step. */
+export function reportOf(
+  { nth, verdict, data }: Step & { kind: "effect" },
+  machine: StateMachine,
+): Uint8Array {
+  const { id: effectId, reports: number } = [...machine.effects][nth];
+  return encodeEffectReport({ effectId, number, verdict, delayMs: 0, data });
 }
 
 /** Identifies the session that a caller uses in a scenario. */
@@ -55,6 +74,8 @@ export function stepInWords(step: Step): string {
     case "activate":
       if (step.version === REMOVED) return `${step.service} is removed`;
       return `version ${step.version}${step.service === undefined ? "" : ` of ${step.service}`} is activated`;
+    case "effect":
+      return step.words();
     case "time":
       return `time goes on to ${instantInWords(step.toUs)}`;
     default:

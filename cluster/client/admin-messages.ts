@@ -1,5 +1,6 @@
 import type { SharedSetting } from "../consistency/shared-settings.ts";
 import type { ClusterStatus } from "@lockstep/domain/contract/cluster-port";
+import type { EffectFigures, EffectFilter, EffectList } from "../effects/effect-listing.ts";
 import type { LinkFigures } from "../remote-services/courier.ts";
 import type { ContractFingerprint, Member } from "../node/ports.ts";
 import type { Quarantine } from "../consistency/quarantine.ts";
@@ -38,6 +39,14 @@ export type AdminRequest =
    * about the snapshot there.
    */
   | { readonly ask: "snapshot"; readonly position?: number }
+  /** Lists effects that have not ended. */
+  | { readonly ask: "effects"; readonly filter: EffectFilter }
+  /** Makes the oldest selected effects due now, with all their attempts; answered when the log has it. */
+  | { readonly ask: "retryEffects"; readonly filter: EffectFilter }
+  /** Ends the oldest selected effects with the outcome `abandoned`. */
+  | { readonly ask: "abandonEffects"; readonly filter: EffectFilter; readonly reason?: string }
+  /** Declares a restored cluster the successor, whose effects then run. */
+  | { readonly ask: "resumeEffects" }
   /** Transfers the leadership to a node, or to the follower with the longest log. */
   | { readonly ask: "transferLeader"; readonly nodeId?: number }
   /** Asks for the members; only the leader knows how long their logs are. */
@@ -58,6 +67,9 @@ export type AdminReply =
   | { readonly members: readonly MemberStatus[]; readonly lastIndex: number }
   | { readonly snapshot: SnapshotFacts }
   | { readonly versions: VersionReport }
+  | { readonly effects: EffectList }
+  /** With `lastId`, more effects may be selected behind it. */
+  | { readonly changed: { readonly count: number; readonly lastId?: number } }
   | { readonly done: true }
   | { readonly error: { readonly code: string; readonly message: string } };
 
@@ -81,6 +93,8 @@ export interface NodeStatus extends ClusterStatus {
   readonly sessions: number;
   /** Links to other clusters, on the leader. */
   readonly links: readonly LinkFigures[];
+  /** Absent in earlier builds. */
+  readonly effects?: readonly EffectFigures[];
   readonly connections: number;
   /**
    * Place and reason of a difference from the other nodes, because of which this one serves no client; `undefined`

@@ -20,6 +20,8 @@ interface LeaderTasksParts extends NodeCore {
   readonly activation: Activation;
   readonly activate: ActivationPolicy;
   readonly restoredPosition: number | undefined;
+  /** Returns an integer in [0, bound). */
+  readonly random: (bound: number) => number;
 }
 
 /** Appends the leader's own commands, which have no client: passing time, ended sessions, new versions, a restore. */
@@ -41,7 +43,7 @@ export class LeaderTasks {
     const isRestored = sequencer.lastPosition === restoredPosition;
     if (isRestored) {
       logger.info({ position: restoredPosition }, "the cluster was restored: ids jump beyond the lost ones");
-      builder.addOwn(encodeRestored());
+      builder.addOwn(encodeRestored(1 + this.parts.random(2 ** 30)));
     }
     this.activateWhatMayBe();
   }

@@ -6,6 +6,7 @@ import { NodeConsistency } from "../consistency/node-consistency.ts";
 import { SettingsCheck } from "../consistency/shared-settings.ts";
 import { MemoryQuarantineMark } from "../consistency/quarantine.ts";
 import { type RunningCode, Seniority, UNKNOWN_CODE } from "../consistency/seniority.ts";
+import { EffectRunner } from "../effects/effect-runner.ts";
 import { assertLimits } from "../limits.ts";
 import { BatchBuilder } from "../log/batches/batch-builder.ts";
 import { ClusterTime } from "../log/batches/cluster-time.ts";
@@ -72,6 +73,7 @@ export interface NodeParts extends NodeCore {
   readonly snapshotTransfer: SnapshotTransfer | undefined;
   /** `undefined` if no service calls one of another cluster. */
   readonly links: LinkTasks | undefined;
+  readonly effects: EffectRunner;
   /** Measures where the time of commands goes while this node leads. */
   readonly stages: StageWatch;
 }
@@ -176,7 +178,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     }),
     turnClientsAway,
   });
-  const leaderTasks = new LeaderTasks({ ...core, activation, activate, restoredPosition });
+  const leaderTasks = new LeaderTasks({ ...core, activation, activate, restoredPosition, random });
   const stages = new StageWatch({ log, raft, clock });
 
   const egress = new Egress(events);
@@ -250,17 +252,20 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
         if (isOldBuild) nodeState.standBack(cause, applier.machine.appliedIndex + 1);
       },
     });
+  const append = (command: Uint8Array): void => {
+    builder.addOwn(command);
+    wake();
+  };
+  const nowMs = (): number => clock.monotonicUs() / 1_000;
+  const effects = new EffectRunner({ machine: () => applier.machine, append, nowMs, random, logger });
   const links =
     options.links &&
     new LinkTasks({
       ...options.links,
       clusterId,
       machine: () => applier.machine,
-      append: (command) => {
-        builder.addOwn(command);
-        wake();
-      },
-      nowMs: () => clock.monotonicUs() / 1_000,
+      append,
+      nowMs,
       random: () => random(2 ** 30) / 2 ** 30,
       logger,
     });
@@ -275,9 +280,9 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     agree: () => loop.agree(),
     wake,
   });
-  const reported = { nodeState, members, ingress, majority, snapshots, links };
+  const reported = { nodeState, members, ingress, majority, snapshots, links, effects };
   const report = new NodeReport({ ...core, ...reported, options });
-  const asked = { nodeState, members, activation, leadershipTransfer, snapshots, stages, report };
+  const asked = { nodeState, members, activation, leadershipTransfer, snapshots, stages, report, effects };
   const admin = new AdminRequests({ ...core, ...asked, wake });
   options.completions.onNews = wake;
   if (options.snapshots !== undefined) options.snapshots.completions.onNews = wake;

@@ -157,6 +157,7 @@ export class Node {
     this.isStopped = true;
     this.stopTicking?.();
     this.links?.stop();
+    this.effects.stop();
   }
 
   /** Waits for a condition, checked once per tick, but not longer than given; then continues. */
@@ -221,7 +222,10 @@ export class Node {
     const timeUs = time.advance(this.options.clock.monotonicUs());
     if (this.nodeState.haltedReason === undefined) {
       this.leaderTasks.work(this.applier.machine, this.nodeState.nowMs, timeUs);
-      if (this.nodeState.shortage === undefined) this.links?.work();
+      if (this.nodeState.shortage === undefined) {
+        this.links?.work();
+        if (!this.report.isPaused) this.effects.work(timeUs);
+      }
     }
     if (this.leaderTasks.isMeetingVoters(this.nodeState.nowMs)) return;
     for (;;) {
@@ -399,8 +403,12 @@ export class Node {
       this.time.takeOver(this.options.clock.monotonicUs());
       this.leaderTasks.takeOver(this.nodeState.nowMs);
       this.links?.takeOver(raft.lastIndex);
+      this.effects.takeOver(raft.lastIndex);
     }
-    if (!raft.isLeader && this.wasLeader) this.links?.stop();
+    if (!raft.isLeader && this.wasLeader) {
+      this.links?.stop();
+      this.effects.stop();
+    }
     if (raft.isLeader !== this.wasLeader) this.stages.reset();
     this.wasLeader = raft.isLeader;
     if (raft.leader === this.knownLeader) return;

@@ -9,6 +9,7 @@ import { restoredPositionOf } from "../maintenance/restore-note.ts";
 import { FileConfirmedSettings } from "../consistency/confirmed-settings.ts";
 import type { SharedSetting } from "../consistency/shared-settings.ts";
 import { FileQuarantineMark } from "../consistency/quarantine.ts";
+import { effectFigures } from "../effects/effect-listing.ts";
 import { HistoryFeed } from "../history/history-feed.ts";
 import { inlineMore } from "../inlining.ts";
 import type { DamagedLog } from "../log/recovery/damaged-log.ts";
@@ -198,6 +199,13 @@ async function startOn(
     throw error;
   }
   node.start();
+  if (node.report.isPaused) {
+    const waiting = effectFigures(machine).filter((kind) => kind.waiting > 0);
+    logger.warn(
+      { waiting },
+      "this cluster was restored, so effects such as emails and refunds are paused: if it replaces the original, run lockstep effects resume",
+    );
+  }
   agreement?.start();
   const stopWatching = watchDiskSpace(options.dataDirectory, space, logger);
   const stopSkipping = watch?.skipWhenWanted(node, processScheduler);

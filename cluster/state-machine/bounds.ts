@@ -7,7 +7,14 @@ export interface NamedBound extends Bound {
 }
 
 /** Lists the limits of the cluster and its services, for operators. */
-export function boundsOf({ idempotency, limits, services, sessions, timers }: StateMachine): NamedBound[] {
+export function boundsOf({
+  effects,
+  idempotency,
+  limits,
+  services,
+  sessions,
+  timers,
+}: StateMachine): NamedBound[] {
   return [
     { service: "cluster", name: "sessions", count: sessions.count, max: limits.sessionsMax },
     { service: "cluster", name: "timers", count: timers.count, max: limits.timersMax },
@@ -17,6 +24,15 @@ export function boundsOf({ idempotency, limits, services, sessions, timers }: St
       count: idempotency.count,
       max: limits.idempotencyKeysMax,
     },
+    { service: "cluster", name: "effects", count: effects.count, max: limits.effectsMax },
+    ...services.inOrder.flatMap((service) =>
+      Array.from(service.effectKinds?.values() ?? [], (kind) => ({
+        service: service.name,
+        name: `${kind.name} effects`,
+        count: effects.countOf(kind),
+        max: kind.queueMax,
+      })),
+    ),
     ...services.inOrder.flatMap(
       (service) => service.bounds?.().map((bound) => ({ service: service.name, ...bound })) ?? [],
     ),

@@ -1,6 +1,7 @@
 import type { ArrayCopier } from "@lockstep/domain/contract/context";
 import type { RingPieces } from "./tables/byte-ring.ts";
 import type { IdempotencyCopy } from "./tables/idempotency.ts";
+import { adoptEffects, copyEffects, type EffectsCopy } from "../effects/effect-state.ts";
 import { adoptLinks, copyLinks, type LinkCopy } from "../remote-services/link-state.ts";
 import type { ServiceTable } from "./services/service-table.ts";
 import type { SessionOptions } from "./tables/session.ts";
@@ -25,6 +26,7 @@ export interface StateCopy {
   readonly timers: TimersCopy;
   readonly idempotency: IdempotencyCopy;
   readonly links: readonly LinkCopy[];
+  readonly effects: EffectsCopy;
   readonly versions: ServiceTable["versions"];
   /** Running services in schema order. */
   readonly services: readonly ServiceCopy[];
@@ -76,6 +78,7 @@ export function copyState(machine: StateMachine, copy: ArrayCopier, nowUs: () =>
     timers: machine.timers.copyState(copy),
     idempotency: machine.idempotency.copyState(copy),
     links: copyLinks(machine.links),
+    effects: copyEffects(machine.effects),
     versions: machine.services.versions,
     services: machine.services.served.map((served) => {
       const { service } = served;
@@ -105,6 +108,7 @@ export function adoptState(machine: StateMachine, copy: StateCopy): void {
   machine.timers.adoptState(copy.timers);
   machine.idempotency.adoptState(copy.idempotency);
   adoptLinks(machine.links, copy.links);
+  adoptEffects(machine.effects, copy.effects);
   for (const [schemaId, version] of copy.versions) machine.services.setVersion(schemaId, version);
   machine.services.served.forEach((served, at) => {
     const { copied, written } = copy.services[at]!;

@@ -1,4 +1,5 @@
 import { type ClusterStateWriter, StateHasher } from "./tables/digest.ts";
+import { readEffects, writeEffects } from "../effects/effect-state.ts";
 import { readLinks, writeLinks } from "../remote-services/link-state.ts";
 import type { ServedService } from "./services/service-table.ts";
 import { EACH_ITS_OWN, REMOVED } from "./services/service-versions.ts";
@@ -183,6 +184,7 @@ export function writeClusterState(machine: StateMachine, writer: ClusterStateWri
     if (machine.hasShares) writer.number("principalId", entry.principalId);
   }
   writeLinks(machine.links, writer);
+  writeEffects(machine.effects, writer);
 }
 
 function writeVersions({ services }: StateMachine, writer: ClusterStateWriter): void {
@@ -248,4 +250,5 @@ function readCluster(machine: StateMachine, reader: StateBytesReader): void {
     });
   }
   readLinks(machine.links, reader);
+  readEffects(machine.effects, reader);
 }

@@ -12,6 +12,7 @@ import {
   MESSAGE_HEADER_BYTES,
   RUN_HEADER_BYTES,
 } from "../log/batches/batch.ts";
+import { type EffectLimits, EffectTable } from "../effects/effect-table.ts";
 import { LinkCommands } from "../remote-services/link-commands.ts";
 import { LinkTable } from "../remote-services/link-table.ts";
 import { IdempotencyTable } from "./tables/idempotency.ts";
@@ -53,6 +54,7 @@ export class StateMachine {
   readonly idempotency: IdempotencyTable;
   /** Links to services of other clusters. */
   readonly links: LinkTable;
+  readonly effects: EffectTable;
   readonly outputs: Outputs;
   /** Last id given to services so far. */
   readonly ids: IdCounter = { lastId: 0 };
@@ -109,6 +111,7 @@ export class StateMachine {
     this.timers = new Timers(this.limits.timersMax + 2 * this.limits.timersPerCommandMax);
     this.idempotency = new IdempotencyTable(this.limits);
     this.links = new LinkTable(this.services.inOrder, this.limits);
+    this.effects = new EffectTable(this.limits);
     this.compiled = this.services.served.find(({ service }) => service.compiled !== undefined);
     this.sharing = this.services.served.find(({ service }) => service.sharesSince !== undefined);
     this.outputs = new Outputs(this.stamp, this.compiled?.service.compiled?.memory);
@@ -125,6 +128,7 @@ export class StateMachine {
     const { services, links, timers, context } = this;
     this.calls = new ServiceCalls({ services, links, timers, context, limits: this.limits });
     context.calls = this.calls;
+    context.effects = this.effects;
     const linkCommands = new LinkCommands(links, this.calls);
     this.systemCommands = new SystemCommands(this, context, this.skips, this.calls, linkCommands);
     this.queries = new QueryRunner(this, options.seed, options.onQueryError, options.onHandlerError);
@@ -536,7 +540,7 @@ export class StateMachine {
 }
 
 /** Bounds on which the replicated state depends: equal on all members, and changed only with the log in mind. */
-export interface StateMachineLimits {
+export interface StateMachineLimits extends EffectLimits {
   sessionsMax: number;
   replyRingBytesDefault: number;
   replyRingBytesMax: number;

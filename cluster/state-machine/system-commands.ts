@@ -2,6 +2,7 @@ import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { Service } from "@lockstep/domain/contract/context";
 import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { clockId } from "@lockstep/domain/contract/values/restored-ids";
+import { applyReport } from "../effects/effect-commands.ts";
 import { COMMAND_HEADER_BYTES, CommandFlag, IDEMPOTENCY_BYTES } from "../log/batches/batch.ts";
 import type { LinkCommands } from "../remote-services/link-commands.ts";
 import type { ServiceCalls } from "./services/service-calls.ts";
@@ -14,7 +15,9 @@ import type { StateMachine } from "./state-machine.ts";
 import {
   decodeActivateVersion,
   decodeCloseSession,
+  decodeEffectReport,
   decodeOpenSession,
+  decodeRestoredEpoch,
   decodeSkipCommand,
   encodeDone,
   encodeRejected,
@@ -80,7 +83,13 @@ export class SystemCommands {
         this.reply(encodeDone());
         return;
       case SystemTemplate.Restored:
-        this.restored();
+        this.restored(decodeRestoredEpoch(view, message));
+        return;
+      case SystemTemplate.EffectReport:
+        this.reportEffect(view, message, true);
+        return;
+      case SystemTemplate.ResumeEffects:
+        this.resumeEffects();
         return;
       case SystemTemplate.OpenLink:
       case SystemTemplate.LinkOpened:
@@ -93,8 +102,8 @@ export class SystemCommands {
   }
 
   /**
-   * Answers a command that the log skips. A session is closed all the same, and a link continues, without calling the
-   * services: otherwise no later command could close it, or answer the requests behind it.
+   * Answers a command that the log skips. A session is closed all the same, a link continues and an effect ends, without
+   * calling the services: otherwise nothing could close the session or answer later requests, and the effect would run again.
    */
   skip(view: DataView, offset: number): void {
     const message = messageOffset(view, offset);
@@ -102,6 +111,9 @@ export class SystemCommands {
     switch (templateId) {
       case SystemTemplate.CloseSession:
         this.closeSession(view, message, false);
+        return;
+      case SystemTemplate.EffectReport:
+        this.reportEffect(view, message, false);
         return;
       case SystemTemplate.OpenLink:
       case SystemTemplate.LinkReply:
@@ -194,6 +206,7 @@ export class SystemCommands {
     if (version === REMOVED && service.optional !== undefined) {
       machine.services.setVersion(schemaId, REMOVED);
       machine.timers.cancelAllOf(schemaId);
+      machine.effects.removeAllOf(schemaId);
       this.reply(encodeDone());
       return;
     }
@@ -209,11 +222,37 @@ export class SystemCommands {
   }
 
   /** Moves the ids of the cluster, and lets the services move theirs, beyond those that the lost time gave out. */
-  private restored(): void {
+  private restored(epoch: number): void {
     const { context } = this;
-    const { ids } = this.machine;
+    const { ids, effects } = this.machine;
+    if (epoch !== 0) {
+      effects.epoch = epoch;
+      effects.isPaused = true;
+    }
     ids.lastId = Math.max(ids.lastId, clockId(context, IDS_PER_SECOND));
     this.notifyServices(undefined, (service) => service.onRestored?.(context));
+    this.reply(encodeDone());
+  }
+
+  private resumeEffects(): void {
+    const { effects } = this.machine;
+    effects.isPaused = false;
+    if (effects.lastId === 0) effects.epoch = 0; // Snapshots have nothing of an unused table.
+    this.reply(encodeDone());
+  }
+
+  private reportEffect(view: DataView, message: number, tell: boolean): void {
+    const { machine, context } = this;
+    const report = decodeEffectReport(view, message);
+    const delivery = applyReport(machine.effects, machine.services, report, context.now);
+    if (delivery === "stale") {
+      this.reject(SystemRejection.EFFECT_MOVED_ON, report.effectId);
+      return;
+    }
+    if (delivery !== undefined && tell) {
+      const { served, outcome } = delivery;
+      this.notifyServices(undefined, (service) => service.onEffect?.(outcome, context), [served]);
+    }
     this.reply(encodeDone());
   }
 

@@ -32,6 +32,8 @@ export const SystemTemplate = {
   LinkOpened: 12,
   LinkReply: 13,
   Restored: 14,
+  EffectReport: 15,
+  ResumeEffects: 16,
   SessionOpened: 101,
   SessionClosed: 102,
   Done: 103,
@@ -43,6 +45,24 @@ export type CloseReason = (typeof CloseReason)[keyof typeof CloseReason];
 
 /** Lasting: the session has no time-out. It belongs to a cluster, which may be without a leader for any time. */
 export const SessionFlag = { Lasting: 1 } as const;
+
+/** End of an attempt of an effect, or an operator's decision. */
+export const Verdict = {
+  Succeeded: 1,
+  Failed: 2,
+  Unknown: 3,
+  /** The attempt counts, and another follows after the delay. */
+  Error: 4,
+  Postponed: 5,
+  AllPostponed: 6,
+  Retried: 7,
+  Abandoned: 8,
+} as const;
+export type Verdict = (typeof Verdict)[keyof typeof Verdict];
+
+/** Largest result of an effect: it has to fit into a command. */
+export const EFFECT_DATA_BYTES_MAX = 65_000;
+const REASON_CHARACTERS_MAX = 300;
 
 export const NONCE_BYTES = 16;
 export const REJECTED_BLOCK_BYTES = 16;
@@ -93,8 +113,21 @@ export const systemBlocks = {
     unknownReason: u8("reason why the outcome is unknown; 0 with an answer"),
     length: at(20, u32("of the answer")),
   }),
-  /** First command after a restore or a forced recovery: the log has lost its end, and ids jump. */
-  Restored: nothing,
+  /** First command after a restore or a forced recovery: the log has lost its end, ids jump, and effects pause. */
+  Restored: block({ epoch: u53("random, above 0; absent in logs of builds without effects") }),
+  /** Behind these fields is the effect's result as an SBE message, or a reason in UTF-8. */
+  EffectReport: block(
+    {
+      effectId: u53("of the effect"),
+      delayMs: u53("until the next attempt"),
+      number: u53("of earlier reports of attempts"),
+      length: u32("of the result or reason"),
+      verdict: valued<Verdict>(u8("of the attempt")),
+    },
+    32,
+  ),
+  /** Declares a restored cluster the successor of the one that was backed up. */
+  ResumeEffects: nothing,
   SessionOpened: block({
     sessionId: u53("new"),
     nonce: bytes(NONCE_BYTES),
@@ -130,7 +163,8 @@ export const encodeSessionClosed = encoderOf("SessionClosed");
 export const decodeSessionClosed = decoderOf("SessionClosed");
 export const encodeTimePassed = (): Uint8Array => newMessage("TimePassed", {});
 export const encodeTakeSnapshot = (): Uint8Array => newMessage("TakeSnapshot", {});
-export const encodeRestored = (): Uint8Array => newMessage("Restored", {});
+export const encodeRestored = (epoch: number = 0): Uint8Array => newMessage("Restored", { epoch });
+export const encodeResumeEffects = (): Uint8Array => newMessage("ResumeEffects", {});
 export const encodeDone = (): Uint8Array => newMessage("Done", {});
 
 /** Makes the function that encodes a whole message, a multiple of 8 bytes: put a command header before it. */
@@ -196,6 +230,34 @@ export function encodeLinkReply({ message, ...reply }: LinkReply): Uint8Array {
 export function decodeLinkReply(view: DataView, offset: number): LinkReply {
   const { length, ...reply } = systemBlocks.LinkReply.read(view, offset + MESSAGE_HEADER_BYTES);
   return { ...reply, message: bytesAt(view, offset + LINK_REPLY_BYTES, length).slice() };
+}
+
+/** @returns 0 if the restore pauses nothing */
+export function decodeRestoredEpoch(view: DataView, offset: number): number {
+  if (view.getUint16(offset, true) === 0) return 0;
+  return systemBlocks.Restored.read(view, offset + MESSAGE_HEADER_BYTES).epoch;
+}
+
+export interface EffectReport extends Omit<Message<"EffectReport">, "length"> {
+  data: Uint8Array;
+}
+
+const EFFECT_REPORT_BYTES = MESSAGE_HEADER_BYTES + systemBlocks.EffectReport.bytes;
+
+export function encodeEffectReport({ data, ...report }: EffectReport): Uint8Array {
+  const made = newMessage("EffectReport", { ...report, length: data.length }, data.length);
+  made.set(data, EFFECT_REPORT_BYTES);
+  return made;
+}
+
+export function decodeEffectReport(view: DataView, offset: number): EffectReport {
+  const { length, ...report } = systemBlocks.EffectReport.read(view, offset + MESSAGE_HEADER_BYTES);
+  return { ...report, data: bytesAt(view, offset + EFFECT_REPORT_BYTES, length).slice() };
+}
+
+/** Encodes the beginning of a reason: at most 900 bytes. */
+export function reasonBytes(reason: string): Uint8Array {
+  return new TextEncoder().encode(reason.slice(0, REASON_CHARACTERS_MAX));
 }
 
 export interface Rejected {
@@ -289,8 +351,9 @@ export function validateSystemCommand(view: DataView, offset: number, length: nu
     const isKnown = reason >= CloseReason.Client && reason <= CloseReason.Administrator;
     return isKnown ? undefined : `no reason for closing is ${reason}`;
   }
-  if (template !== SystemTemplate.LinkReply) return undefined;
-  const answer = systemBlocks.LinkReply.read(view, offset + MESSAGE_HEADER_BYTES).length;
+  if (template !== SystemTemplate.LinkReply && template !== SystemTemplate.EffectReport) return undefined;
+  const withData = template === SystemTemplate.LinkReply ? systemBlocks.LinkReply : systemBlocks.EffectReport;
+  const answer = withData.read(view, offset + MESSAGE_HEADER_BYTES).length;
   const room = available - size;
   return answer > room ? `a message of ${answer} bytes does not fit into ${room}` : undefined;
 }

@@ -99,6 +99,26 @@ groups:
           {
             summary: "the archive of {{ $labels.instance }} does not take {{ $value }} segments: its log says why",
           }
+      - alert: LockstepEffectUnknown
+        expr: max by (cluster, partition, effect) (lockstep_effects_unknown) > 0
+        annotations:
+          {
+            summary: "the outcome of {{ $value }} {{ $labels.effect }} is unknown: see lockstep effects --unknown",
+          }
+      - alert: LockstepEffectsStuck
+        expr: max by (cluster, partition, effect) (lockstep_effects_oldest_seconds) > 900
+        for: 5m
+        annotations:
+          {
+            summary: "{{ $labels.effect }} has been waiting for {{ $value | humanizeDuration }}: lockstep effects says why",
+          }
+      - alert: LockstepEffectsPaused
+        expr: max by (cluster, partition) (lockstep_effects_paused) > 0
+        for: 15m
+        annotations:
+          {
+            summary: "the cluster was restored, and sends no emails or refunds until lockstep effects resume",
+          }
       - alert: LockstepBackupOld
         expr: >
           time() - max by (cluster, partition) (lockstep_backup_timestamp_seconds) > 2 * 86400

@@ -157,6 +157,11 @@ export interface ClusterStatus {
   readonly shortage: string | undefined;
   /** True if this node differs from the others, and serves no client; `halted` has the reason. */
   readonly isQuarantined: boolean;
+  /**
+   * True in a restored cluster until an operator declares it the successor: it may be a copy beside the running one, so
+   * nothing may act on the outside.
+   */
+  readonly isPaused?: boolean | undefined;
   /** Number of batches that this node had lost, and got from others when it started. */
   readonly repairedBatches: number;
   /** Clock of this machine minus the median of the voters' clocks; absent while it is unknown. */

@@ -1,3 +1,5 @@
+import type { EffectKind } from "./effects/effect-kind.ts";
+import type { EffectQueues, EncodedOutcome } from "./effects/effect-types.ts";
 import type { Memory } from "./memory.ts";
 import type { UnknownReason } from "./outcome.ts";
 
@@ -25,6 +27,8 @@ export interface Context {
   readonly events: RecordOutput;
   /** Output for the fields of the timer set last. Use an encoder's `schedule(context, …)`. */
   readonly timers: Output;
+  /** Queues of effects; absent where none can start, as in queries and backtests. Use an effect's `start(context, …)`. */
+  readonly effects?: EffectQueues | undefined;
 
   /**
    * Refuses the command: its one reply is a rejection.
@@ -205,6 +209,10 @@ export interface Service {
     offset: number,
     length: number,
   ): string | undefined;
+  /** Kinds of effects that it starts, by name. */
+  readonly effectKinds?: ReadonlyMap<string, EffectKind>;
+  /** Receives the outcome of an effect. There is no caller to reply to. */
+  onEffect?(outcome: EncodedOutcome, context: Context): void;
   /** Describes a command with its fields, for the log of a node whose process it ended. */
   describe?(view: DataView, offset: number): string;
   /** Handles the activation of `context.version`, which applies from here on. May publish and set timers. */

@@ -11,6 +11,7 @@ import type {
 import type { OutcomeHandler } from "./codec/binding/service-types.ts";
 import type { Context, Service } from "./context.ts";
 import type { builtInRejections, Contract, Field, Group } from "./contract.ts";
+import type { EffectOutcome, EffectStarter } from "./effects/effect-types.ts";
 import type { Optional } from "./fields.ts";
 import type { Handled, Lifecycle } from "./service.ts";
 
@@ -183,6 +184,12 @@ export interface MessagesOf<C extends Contract> {
   };
   readonly replies: { readonly [Name in keyof Part<C, "replies"> & NameOf<C>]: MessageOf<C, Name> };
   readonly events: { readonly [Name in keyof Part<C, "events"> & NameOf<C>]: MessageOf<C, Name> };
+  readonly effects: {
+    readonly [Name in EffectNameOf<C>]: {
+      readonly fields: EffectFieldsOf<C, Name>;
+      readonly result: EffectResultOf<C, Name, "written">;
+    };
+  };
   readonly rejection: RejectionOf<C>;
 }
 
@@ -201,7 +208,38 @@ export type RepliesTo<Request> = Request extends { readonly reply: infer Reply }
  */
 export type HandlersOf<C extends Contract> = Lifecycle & {
   [Name in Handleable<C> as `on${Name}`]: Handler<DecoderOf<C, Name>>;
-} & CalledOutcomes<C>;
+} & CalledOutcomes<C> & {
+    [Name in EffectNameOf<C> as `on${Name}Outcome`]: Handler<OutcomeOf<C, Name>>;
+  };
+
+export type EffectNameOf<C extends Contract> = keyof Part<C, "effects"> & string;
+
+export type EffectFieldsOf<
+  C extends Contract,
+  Name extends EffectNameOf<C>,
+  How extends Use = "read",
+> = FieldValues<Part<C, "enums">, FieldsOf<Part<C, "effects">[Name]>, How>;
+
+export type EffectResultOf<
+  C extends Contract,
+  Name extends EffectNameOf<C>,
+  How extends Use = "read",
+> = FieldValues<
+  Part<C, "enums">,
+  Part<C, "effects">[Name] extends { readonly result: infer Result } ? Result : {},
+  How
+>;
+
+/** Outcome of an effect, as its handler gets it. */
+export type OutcomeOf<C extends Contract, Name extends EffectNameOf<C>> = EffectOutcome<
+  EffectFieldsOf<C, Name>,
+  EffectResultOf<C, Name>
+>;
+
+/** Effects of a contract by name: `effects.SendEmail.start(context, { … })`. */
+export type EffectsOf<C extends Contract> = {
+  readonly [Name in EffectNameOf<C>]: EffectStarter<EffectFieldsOf<C, Name, "written">>;
+};
 
 /**
  * Builds a service from an object with a handler for each message, timer and outcome. The objects in its

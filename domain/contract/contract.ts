@@ -51,6 +51,7 @@ export interface ContractDefinition {
   readonly events?: Readonly<Record<string, EventDefinition>>;
   readonly channels?: Readonly<Record<string, ChannelDefinition>>;
   readonly timers?: Readonly<Record<string, TimerDefinition>>;
+  readonly effects?: Readonly<Record<string, EffectDefinition>>;
   readonly rejections?: Readonly<Record<string, RejectionDefinition>>;
   /** Services that this one calls, in the same cluster or in another one. */
   readonly calls?: readonly CalledContract[];
@@ -94,6 +95,8 @@ export interface CommandDefinition extends MessageDefinition {
    * are full, if need be without keeping its idempotency key.
    */
   readonly reducesRisk?: true;
+  /** Effects that the command may start. While the queue of one is full, it is rejected with `Overloaded`. */
+  readonly starts?: readonly string[];
   /** Names of the replies that confirm the command. */
   readonly reply: string | readonly string[];
   /**
@@ -130,6 +133,27 @@ export interface TimerDefinition extends MessageDefinition {
  * header.
  */
 export const TIMER_FIELDS_BYTES_MAX = 248;
+
+/**
+ * Work outside of the cluster, such as an email or a refund, that a handler starts and the leader runs after the commit. Like
+ * timers, effects are in no schema file.
+ */
+export interface EffectDefinition extends MessageDefinition {
+  /** Fields that its function returns. */
+  readonly result?: Fields;
+  /** Template id of the result; by default `id`. */
+  readonly resultId?: number;
+  /** Field whose value orders effects: those with the same value run one at a time, in the order of their start. */
+  readonly orderBy?: string;
+  /** Number of unfinished effects from which commands that start another are rejected. */
+  readonly queueMax?: number;
+}
+
+export const EFFECT_QUEUE_DEFAULT = 100_000;
+
+export function resultNameOf(effect: string): string {
+  return `${effect}Result`;
+}
 
 /**
  * A stream of events that clients subscribe to. With a key there is one stream for each value, such as the

@@ -5,11 +5,11 @@ import type {
   MessageDefinition,
   TypedContract,
 } from "./contract.ts";
-import { REJECTED_TEMPLATE_ID, TIMER_FIELDS_BYTES_MAX, builtInRejections } from "./contract.ts";
+import { REJECTED_TEMPLATE_ID, TIMER_FIELDS_BYTES_MAX, builtInRejections, resultNameOf } from "./contract.ts";
 import { ContractError } from "./errors/contract-error.ts";
 import { timerSchema } from "./schema/contract-schema.ts";
 import type { KnownMembers } from "./json/known-members.ts";
-import { inByteOrder, partOf } from "./schema/field-order.ts";
+import { inByteOrder, ordered, partOf } from "./schema/field-order.ts";
 import { reservedNames, reservedTypeNames } from "./schema/reserved-names.ts";
 
 /**
@@ -40,6 +40,7 @@ export function completeContract(definition: ContractDefinition, takenNames: rea
     queries: inByteOrder(queries),
     replies: inByteOrder(replies),
     events: inByteOrder(events),
+    ...(definition.effects !== undefined && { effects: effectsInByteOrder(definition.effects) }),
     rejections: { ...builtInRejections, ...definition.rejections },
   };
   if (!/^[a-z][a-z0-9-]*$/.test(contract.name)) {
@@ -52,6 +53,7 @@ export function completeContract(definition: ContractDefinition, takenNames: rea
   checkMessages(contract, takenNames);
   checkReferences(contract);
   checkTimers(contract);
+  checkEffects(contract, takenNames);
   checkCalls(contract);
   return contract;
 }
@@ -108,7 +110,10 @@ function checkRejections(definition: ContractDefinition, contract: Contract): vo
 
 function checkMessages(contract: Contract, takenNames: readonly string[]): void {
   const timers = Object.entries(contract.timers).map(([name, timer]) => ["timer", name, timer] as const);
-  const messages = [...messagesOf(contract), ...timers];
+  const effects = Object.entries(contract.effects ?? {}).map(
+    ([name, effect]) => ["effect", name, effect] as const,
+  );
+  const messages = [...messagesOf(contract), ...timers, ...effects];
   checkUnique("template ids", messages.map(([, , { id }]) => id), messages.map(([, name]) => name)); // prettier-ignore
   const reused = messages.find(([, , { id }]) => contract.reserved?.includes(id));
   if (reused !== undefined) bad(`${reused[1]}.id`, reused[2].id, "an id that is not reserved");
@@ -233,6 +238,33 @@ function checkTimers(contract: Contract): void {
   for (const { name, blockLength } of timerSchema(contract).messages) {
     if (blockLength <= TIMER_FIELDS_BYTES_MAX) continue;
     bad(name, blockLength, `at most ${TIMER_FIELDS_BYTES_MAX} bytes of fields`);
+  }
+}
+
+type Effects = NonNullable<Contract["effects"]>;
+
+function effectsInByteOrder(effects: Effects): Effects {
+  const entries = Object.entries(inByteOrder(effects));
+  return Object.fromEntries(
+    entries.map(([name, effect]) => [name, { ...effect, result: ordered(effect.result ?? {}) }]),
+  );
+}
+
+function checkEffects(contract: Contract, takenNames: readonly string[]): void {
+  const { commands, effects = {} } = contract;
+  for (const [name, { fields, result = {}, orderBy, queueMax = 1 }] of Object.entries(effects)) {
+    checkFields(contract, `${name}.result`, result, takenNames);
+    checkInteger(`${name}.queueMax`, queueMax, 1, 500_000);
+    if (effects[resultNameOf(name)] !== undefined) {
+      bad(resultNameOf(name), resultNameOf(name), `another name: the result of ${name} has this one`);
+    }
+    if (orderBy !== undefined && ["group", "data", undefined].includes(fields[orderBy]?.kind)) {
+      bad(`${name}.orderBy`, orderBy, "a field of the effect with a number or a text");
+    }
+  }
+  for (const [name, { starts = [] }] of Object.entries(commands)) {
+    const unknown = starts.find((effect) => effects[effect] === undefined);
+    if (unknown !== undefined) bad(`${name}.starts`, unknown, "an effect of the contract");
   }
 }
 

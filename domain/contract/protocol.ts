@@ -39,6 +39,7 @@ export interface MessageTypes {
   readonly queries: RequestTypes;
   readonly replies: Readonly<Record<string, object>>;
   readonly events: Readonly<Record<string, object>>;
+  readonly effects?: Readonly<Record<string, { readonly fields: object; readonly result: object }>>;
   /** Names of the rejections. */
   readonly rejection: string;
 }

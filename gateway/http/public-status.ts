@@ -5,5 +5,12 @@ export function withoutAddresses(
   status: ClusterStatus & { readonly members?: readonly { readonly nodeId: number }[] },
 ): object {
   const members = status.members?.map(({ nodeId }) => ({ nodeId }));
-  return { ...status, members, leaderGatewayUrl: undefined, majorityLoss: undefined, links: undefined };
+  return {
+    ...status,
+    members,
+    leaderGatewayUrl: undefined,
+    majorityLoss: undefined,
+    links: undefined,
+    effects: undefined,
+  };
 }

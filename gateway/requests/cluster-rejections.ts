@@ -44,6 +44,7 @@ const rejections: Readonly<Record<keyof typeof SystemRejection, readonly [status
       409,
       "An answer of another cluster was a duplicate or too late; value is the number of the next request to be answered.",
     ],
+    EFFECT_MOVED_ON: [409, "The effect has ended, or the log has this report already; value is its id."],
     TIMERS_DUE: [503, "Much was due at the same time and comes first. Nothing was applied; retry."],
   };
 

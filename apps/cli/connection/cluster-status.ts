@@ -5,6 +5,7 @@ import type { Application } from "@lockstep/host/application";
 import type { NamedCluster } from "./named-cluster.ts";
 import { WrongSecretError, connectNatively } from "./native-client.ts";
 import { buildLines, optionWarnings } from "./node-differences.ts";
+import { effectKindsText, pausedText } from "../output/effects-text.ts";
 import { type Cell, textTable } from "../output/text-table.ts";
 
 /** Longest wait for a node; even on a busy machine it answers sooner. */
@@ -87,6 +88,8 @@ export function statusText(application: Application, nodes: readonly NodeReport[
     if (lines.length === 0) {
       const time = new Date(node.clusterTimeUs / 1_000).toISOString();
       lines.push(`cluster ${node.clusterId}, ${versionsText(node)}, time ${time}`);
+      if (node.isPaused === true) lines.push(pausedText(application));
+      lines.push(...effectKindsText(node.effects ?? []));
     }
     if (node.quarantine !== undefined) lines.push(`node ${nodeId}: ${node.quarantine.text}`);
     lines.push(...historyNotes(node));

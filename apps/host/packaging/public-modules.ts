@@ -10,6 +10,7 @@ export const publicModules: readonly string[] = [
   "host/service",
   "host/features",
   "host/extension",
+  "host/effects/effect-functions",
   "trading/feature",
   "binance/feature",
   "fix/feature",

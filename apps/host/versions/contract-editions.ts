@@ -113,7 +113,7 @@ export function contractVersionIn({ shape }: ContractEdition): number | undefine
 function asOfVersion(contract: Contract, version: number): Contract {
   const older = <Definition extends MessageDefinition>(of: Record<string, Definition>): typeof of =>
     Object.fromEntries(Object.entries(of).filter(([, { since = 0 }]) => since <= version));
-  const { commands, queries, replies, events, timers } = contract;
+  const { commands, queries, replies, events, timers, effects = {} } = contract;
   return {
     ...contract,
     commands: older(commands),
@@ -121,6 +121,7 @@ function asOfVersion(contract: Contract, version: number): Contract {
     replies: older(replies),
     events: older(events),
     timers: older(timers),
+    effects: older(effects),
   };
 }
 

@@ -57,6 +57,9 @@ export function guardHandlers(service: Service, nameOf: NameOf = () => undefined
   if (service.onRestored !== undefined) {
     service.onRestored = guard(service.onRestored, () => `onRestored of ${name}`);
   }
+  if (service.onEffect !== undefined) {
+    service.onEffect = guard(service.onEffect, (outcome) => `the outcome of ${outcome.name} (${name})`);
+  }
   service.takeSnapshot = guard(service.takeSnapshot, () => `takeSnapshot of ${name}`);
   service.loadSnapshot = guard(service.loadSnapshot, () => `loadSnapshot of ${name}`);
   /* oxlint-enable typescript/unbound-method */

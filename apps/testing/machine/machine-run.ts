@@ -20,7 +20,15 @@ import {
 } from "@lockstep/cluster/state-machine/system-messages";
 import { serviceVersionOf } from "@lockstep/host/application";
 import { ScenarioError } from "../scenario-error.ts";
-import { type Caller, callerName, sessionKey, type Step, stepInWords, type StepOutputs } from "../step.ts";
+import {
+  type Caller,
+  callerName,
+  reportOf,
+  sessionKey,
+  type Step,
+  stepInWords,
+  type StepOutputs,
+} from "../step.ts";
 import { isOfHistory, newHistory, type Tested } from "./tested.ts";
 import type { Vocabulary } from "../drawing/vocabulary.ts";
 
@@ -108,6 +116,8 @@ export class MachineRun {
         return this.goOnTo(step.toUs);
       case "activate":
         return { ...this.activate(step, () => stepInWords(step)), reply: undefined };
+      case "effect":
+        return { ...this.own(reportOf(step, this.machine), step.words), reply: undefined };
       case "query":
         return { reply: this.ask(step), events: [] };
       case "command": {

@@ -13,7 +13,7 @@ import { SimulatedSnapshotDisk } from "../simulator/world/simulated-snapshots.ts
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { newMachine, START_US } from "./machine-run.ts";
 import { ScenarioError } from "../scenario-error.ts";
-import { type Caller, sessionKey, type Step, stepInWords } from "../step.ts";
+import { type Caller, reportOf, sessionKey, type Step, stepInWords } from "../step.ts";
 import type { Tested } from "./tested.ts";
 import type { Vocabulary } from "../drawing/vocabulary.ts";
 
@@ -110,6 +110,9 @@ export class SmallCluster {
       case "time":
         this.goOnTo(step.toUs);
         break;
+      case "effect":
+        this.report(step);
+        break;
       case "activate":
         throw new ScenarioError("a new cluster begins with the highest version");
       default:
@@ -178,12 +181,26 @@ export class SmallCluster {
     this.runUntil(() => this.leader?.node.applier.machine.sessions.count === count, "the session is closed");
   }
 
-  private goOnTo(us: number): void {
-    // A new leader knows all timers after it has applied its first entry.
+  private report(step: Step & { kind: "effect" }): void {
+    this.catchUp();
+    const { node } = this.leader!;
+    const { outputs } = node.applier.machine;
+    const { digest } = outputs;
+    node.builder.addOwn(reportOf(step, node.applier.machine));
+    this.runUntil(() => node.builder.isEmpty && outputs.digest !== digest, "the outcome is applied");
+    this.catchUp();
+  }
+
+  /** A new leader knows all timers and effects after it has applied its first entry. */
+  private catchUp(): void {
     this.runUntil(() => {
       const { leader } = this;
       return leader !== undefined && leader.node.nodeState.appliedIndex === leader.log.lastIndex;
     }, "whoever leads has applied everything");
+  }
+
+  private goOnTo(us: number): void {
+    this.catchUp();
     for (;;) {
       const due = this.leader?.node.applier.machine.nextDeadline ?? Infinity;
       if (due > us) break;

@@ -34,8 +34,7 @@ export const payments: GatewayPlugin = sharedPlugin(async (app) => {
     log: app.log,
   });
   app.decorate("payments", provider);
-  const isLeader = (): boolean => app.cluster.port.status().role === "leader";
-  const stop = runPayments(office, provider, isLeader);
+  const stop = runPayments(office, provider, () => app.effects.mayAct);
   app.addHook("onClose", async () => stop());
   await app.register(stripeWebhook(provider));
   await app.register(paymentRoutes(provider));

@@ -51,8 +51,10 @@ export class Site {
     const { demo, production } = app.nodeOptions;
     this.takesMoney = app.payments !== undefined || (demo && !production); // The demo does not run in production.
     this.staff = officeFor(app.cluster, { principalId: 0, roles: Role.Operator });
-    const isLeader = (): boolean => app.cluster.port.status().role === "leader";
-    app.addHook("onClose", sendEmails(this, isLeader, app.log));
+    app.addHook(
+      "onClose",
+      sendEmails(this, () => app.effects.mayAct, app.log),
+    );
     this.programme = new Programme(officeFor(app.cluster, ANONYMOUS), () => this.nowUs, venue.timeZone);
     this.guests = new Guests(app.cluster, app.secretFor("sessions of guests"));
     this.questions = new Questions(app.cluster);

@@ -1,4 +1,5 @@
 import type { AdminRequest, MovedMember, NewMember } from "../../client/admin-messages.ts";
+import type { EffectFilter } from "../../effects/effect-listing.ts";
 import { MEMBER_NUMBER_MAX } from "../../members/member-id.ts";
 import { isAddress } from "../../transport/tcp.ts";
 
@@ -16,6 +17,12 @@ export function parseAdminRequest(json: string): AdminRequest | undefined {
   const { ask } = value;
   if (ask === "status" || ask === "members" || ask === "versions" || ask === "stages") {
     return { ask };
+  }
+  if (ask === "resumeEffects") return { ask };
+  if ("filter" in value && isEffectFilter(value.filter)) {
+    const { filter, reason = "" } = value as { filter: EffectFilter; reason?: unknown };
+    if (ask === "effects" || ask === "retryEffects") return { ask, filter };
+    if (ask === "abandonEffects" && typeof reason === "string") return { ask, filter, reason };
   }
   if (ask === "stateHash") {
     if (!("bytesMax" in value)) return { ask };
@@ -68,6 +75,12 @@ function isMovedMember(value: unknown): value is MovedMember {
   if (given.length === 0 || !isCount(nodeId) || nodeId > MEMBER_NUMBER_MAX) return false;
   const isGood = (place: string | undefined): boolean => place === undefined || isPlace(place);
   return isGood(peerAddress) && isGood(clientAddress) && (gatewayUrl === undefined || isUrl(gatewayUrl));
+}
+
+function isEffectFilter(value: unknown): value is EffectFilter {
+  if (typeof value !== "object" || value === null) return false;
+  const { id = 1, kind = "", isUnknown = true, afterId = 1 } = value as Record<string, unknown>;
+  return isCount(id) && typeof kind === "string" && isUnknown === true && isCount(afterId);
 }
 
 function isPlace(value: unknown): boolean {

@@ -3,14 +3,25 @@ import type { NodeCore, NodeParts } from "../node-parts.ts";
 import type { AdminReply, AdminRequest } from "../../client/admin-messages.ts";
 import { frames } from "../../client-protocol/frame-codec.ts";
 import type { ServedClient } from "../../client-protocol/served-client.ts";
+import {
+  type EffectFilter,
+  effectFigures,
+  EFFECTS_LISTED_MAX,
+  listed,
+  selectEffects,
+} from "../../effects/effect-listing.ts";
 import type { MembershipRequest } from "../../members/membership-plans.ts";
 import type { SnapshotTasks } from "../../snapshots/snapshot-tasks.ts";
 import { copiedBytes } from "../../state-machine/state-copy.ts";
 import { skipFor } from "../../state-machine/state-machine-halt.ts";
 import {
+  encodeEffectReport,
+  encodeResumeEffects,
   encodeSkipCommand,
   encodeTakeSnapshot,
   encodeVersionStep,
+  reasonBytes,
+  Verdict,
 } from "../../state-machine/system-messages.ts";
 import { parseAdminRequest } from "./admin-request.ts";
 import { versionReport } from "./version-report.ts";
@@ -20,10 +31,20 @@ interface AdminRequestsParts
     NodeCore,
     Pick<
       NodeParts,
-      "nodeState" | "report" | "members" | "activation" | "leadershipTransfer" | "snapshots" | "stages"
+      | "nodeState"
+      | "report"
+      | "members"
+      | "activation"
+      | "leadershipTransfer"
+      | "snapshots"
+      | "stages"
+      | "effects"
     > {
   readonly wake: () => void;
 }
+
+/** Most effects that one request retries or abandons. */
+const EFFECTS_CHANGED_MAX = 2_000;
 
 type Ask = AdminRequest["ask"];
 
@@ -81,6 +102,29 @@ export class AdminRequests {
     skip: {
       leaderOnly: true,
       handle: ({ position }, caller) => this.skip(position, caller),
+    },
+    effects: {
+      leaderOnly: false,
+      handle: ({ filter }, caller) => this.listEffects(filter, caller),
+    },
+    retryEffects: {
+      leaderOnly: true,
+      handle: ({ filter }, caller) => this.decideEffects(filter, Verdict.Retried, "", caller),
+    },
+    abandonEffects: {
+      leaderOnly: true,
+      handle: ({ filter, reason }, caller) =>
+        this.decideEffects(filter, Verdict.Abandoned, reason || "abandoned by an operator", caller),
+    },
+    resumeEffects: {
+      leaderOnly: true,
+      handle: (_, caller) => {
+        const { builder, logger, report } = this.parts;
+        if (!report.isPaused) return caller.refuse("NOT_PAUSED", "effects are not paused");
+        logger.info({}, "an operator declares this cluster the successor: effects run");
+        builder.addOwn(encodeResumeEffects());
+        this.answerWhen(() => !report.isPaused, "whether effects run, lockstep status shows", caller);
+      },
     },
     transferLeader: {
       leaderOnly: true,
@@ -218,6 +262,66 @@ export class AdminRequests {
     );
   }
 
+  private listEffects(filter: EffectFilter, caller: Caller): void {
+    if (this.refusesKind(filter, caller)) return;
+    const {
+      applier: { machine },
+      effects: runner,
+      nodeState,
+      report,
+    } = this.parts;
+    const selected = selectEffects(machine, filter, EFFECTS_LISTED_MAX + 1);
+    caller.reply({
+      effects: {
+        isPaused: report.isPaused,
+        kinds: effectFigures(machine, nodeState.clusterTimeUs),
+        effects: selected.slice(0, EFFECTS_LISTED_MAX).map((effect) => listed(machine, runner, effect)),
+        hasMore: selected.length > EFFECTS_LISTED_MAX,
+      },
+    });
+  }
+
+  private decideEffects(filter: EffectFilter, verdict: Verdict, reason: string, caller: Caller): void {
+    const { applier, effects: runner, logger, nodeState } = this.parts;
+    if (nodeState.haltedReason !== undefined) return caller.refuse("HALTED", nodeState.haltedReason);
+    if (this.refusesKind(filter, caller)) return;
+    const selected = selectEffects(applier.machine, filter, EFFECTS_CHANGED_MAX);
+    if (filter.id !== undefined && selected.length === 0) {
+      return caller.refuse("NO_EFFECT", `no effect ${filter.id} is waiting: it may have ended`);
+    }
+    // A running attempt may yet succeed, and the service must not hear that it was abandoned.
+    const idle = selected.filter((effect) => !runner.isRunning(effect));
+    if (filter.id !== undefined && idle.length === 0) {
+      return caller.refuse(
+        "EFFECT_RUNNING",
+        `effect ${filter.id} is running: try again when the attempt has ended`,
+      );
+    }
+    const data = reasonBytes(reason);
+    for (const effect of idle) {
+      runner.decide(
+        effect,
+        encodeEffectReport({ effectId: effect.id, verdict, number: effect.reports, delayMs: 0, data }),
+      );
+    }
+    const action = verdict === Verdict.Retried ? "retries" : "abandons";
+    logger.info({ ...filter, count: idle.length, reason }, `an operator ${action} effects`);
+    const more = selected.length === EFFECTS_CHANGED_MAX ? { lastId: selected.at(-1)!.id } : {};
+    this.answerWhen(
+      () => idle.every(({ id, reports }) => applier.machine.effects.get(id)?.reports !== reports),
+      "lockstep effects shows what is waiting",
+      caller,
+      { changed: { count: idle.length, ...more } },
+    );
+  }
+
+  private refusesKind({ kind }: EffectFilter, caller: Caller): boolean {
+    const kinds = effectFigures(this.parts.applier.machine).map((figures) => figures.kind);
+    if (kind === undefined || kinds.some((each) => each === kind || each.endsWith(`.${kind}`))) return false;
+    caller.refuse("NO_EFFECT", `no effect is called ${kind}; there are ${kinds.join(", ") || "none"}`);
+    return true;
+  }
+
   private skip(position: number, caller: Caller): void {
     const { applier, builder } = this.parts;
     const { halt } = applier.machine;
@@ -241,11 +345,16 @@ export class AdminRequests {
    *
    * @param isDone returns `undefined` while the state does not show it
    */
-  private answerWhen(isDone: () => boolean | undefined, advice: string, caller: Caller): void {
+  private answerWhen(
+    isDone: () => boolean | undefined,
+    advice: string,
+    caller: Caller,
+    reply: AdminReply = { done: true },
+  ): void {
     this.answerLater(caller, () => {
       const done = isDone();
       if (done === undefined) return false;
-      if (done) caller.reply({ done: true });
+      if (done) caller.reply(reply);
       else if (this.parts.nodeState.isLeader) return false;
       else caller.refuse("LEAD_LOST", `this node leads no longer: ${advice}`);
       return true;

@@ -2,6 +2,7 @@ import type { NodeCore, NodeParts } from "../node-parts.ts";
 import type { ClusterStatus } from "@lockstep/domain/contract/cluster-port";
 import type { HistoryFigures, NodeStatus } from "../../client/admin-messages.ts";
 import { MemberRole } from "../../client-protocol/frame.ts";
+import { effectFigures } from "../../effects/effect-listing.ts";
 import { limits } from "../../limits.ts";
 import type { NodeOptions } from "../node-options.ts";
 
@@ -29,6 +30,12 @@ export class NodeReport {
 
   constructor(private readonly parts: NodeReportParts) {}
 
+  /** True if the cluster was restored, and no operator has declared it the successor; also before the log says so. */
+  get isPaused(): boolean {
+    const { machine } = this.parts.applier;
+    return machine.effects.isPaused || machine.appliedPosition <= (this.parts.options.restoredPosition ?? -1);
+  }
+
   /** Status that gateways ask for with every request: no more than reading fields. */
   clusterStatus(): ClusterStatus {
     const { options, nodeState, raft, applier, builder, sequencer, members, majority, snapshots } =
@@ -51,6 +58,7 @@ export class NodeReport {
       halted: nodeState.haltedReason,
       shortage: nodeState.shortage,
       isQuarantined: nodeState.quarantine !== undefined,
+      isPaused: this.isPaused,
       repairedBatches: options.repairedBatches ?? 0,
       clockOffsetMs: nodeState.clockOffsetMs,
       majorityLoss: majority.loss,
@@ -85,6 +93,7 @@ export class NodeReport {
       build: options.build && { commit: options.build.commit, code: options.build.code },
       sessions: machine.sessions.count,
       links: links?.figures ?? [],
+      effects: effectFigures(machine, nodeState.clusterTimeUs),
       connections: ingress.clients.size,
       outputDigest: machine.outputs.digest,
       snapshot: snapshots?.last,

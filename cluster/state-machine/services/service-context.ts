@@ -33,6 +33,8 @@ export class MachineContext implements Context {
   readonly events: OutputBuffer;
   /** `undefined` in queries, which call no other service. */
   calls: ServiceCalls | undefined;
+  /** `undefined` in queries and backtests, which start no effects. */
+  effects: Context["effects"] = undefined;
   private servedSchemaId = 0;
   /** Number of calls of `random` at this position. */
   randomCalls = 0;

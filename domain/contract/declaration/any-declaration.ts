@@ -13,6 +13,7 @@ export interface AnyDeclaration {
   readonly queries?: Readonly<Record<string, AnyRequest>>;
   readonly events?: Readonly<Record<string, AnyMessage & { readonly channel?: string }>>;
   readonly timers?: Readonly<Record<string, AnyMessage & { readonly handle: AnyHandler }>>;
+  readonly effects?: Readonly<Record<string, AnyEffect>>;
   readonly channels?: Readonly<Record<string, ChannelDefinition>>;
   readonly rejections?: Readonly<Record<string, string>>;
   readonly enums?: Enums;
@@ -27,6 +28,13 @@ export type AnyHandler = (fields: object, context: object) => object | Refusal |
 interface AnyMessage {
   readonly doc?: string;
   readonly fields?: Fields;
+}
+
+interface AnyEffect extends AnyMessage {
+  readonly result?: Fields;
+  readonly orderBy?: string;
+  readonly queueMax?: number;
+  readonly handle?: AnyHandler;
 }
 
 interface AnyRequest extends AnyMessage {

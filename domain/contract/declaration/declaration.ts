@@ -11,6 +11,7 @@ import type {
   VariableField,
 } from "../contract.ts";
 import type { FieldValue, FieldValues } from "../contract-types.ts";
+import type { EffectOutcome, EffectPolicy } from "../effects/effect-types.ts";
 
 /**
  * Declaration of a whole service: its state, its messages, and a handler beside each. The compiler infers the types of the
@@ -22,6 +23,7 @@ import type { FieldValue, FieldValues } from "../contract-types.ts";
  * @typeParam TN names of the timers, and `T` their fields
  * @typeParam R rejections
  * @typeParam N enums of the contract
+ * @typeParam XN names of the effects, `X` their fields, `XR` those of their results, and `Call` what their functions get
  */
 export interface Declaration<
   S extends StateFields = StateFields,
@@ -36,7 +38,11 @@ export interface Declaration<
   T extends Messages = Messages,
   R extends Texts = Texts,
   N extends Enums = Enums,
-> extends Behaviour<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N> {
+  XN extends string = never,
+  X extends Messages = {},
+  XR extends Messages = {},
+  Call = unknown,
+> extends Behaviour<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR, Call> {
   /** Values, and tables by key. */
   readonly state: S;
 }
@@ -55,6 +61,10 @@ export interface Behaviour<
   T,
   R,
   N,
+  XN extends string = never,
+  X = {},
+  XR = {},
+  Call = unknown,
 > {
   /** Lower-case words with hyphens; routes and commands begin with it. */
   readonly name: string;
@@ -71,7 +81,7 @@ export interface Behaviour<
       /** Changes the state, and returns the reply or a rejection. After a rejection or an exception, nothing has changed. */
       handle(
         fields: FieldValues<N, Part<C, Name>>,
-        context: CommandContext<S, E, T, TN, R, N>,
+        context: CommandContext<S, E, T, TN, R, N, XN, X>,
       ): Answer<FieldValues<N, Part<CR, Name>>>;
     };
   } & Sent<C> &
@@ -98,10 +108,31 @@ export interface Behaviour<
       /** Handles the moment for which `schedule` has set the timer. */
       handle(
         fields: FieldValues<N, Part<T, Name>> & { readonly key: number },
-        context: CommandContext<S, E, T, TN, R, N>,
+        context: CommandContext<S, E, T, TN, R, N, XN, X>,
       ): void | undefined;
     };
   } & Sent<T>;
+  /** Work outside of the cluster, which handlers `start`. */
+  readonly effects?: {
+    readonly [Name in XN]: Described &
+      EffectPolicy & {
+        /** Field whose value orders effects: those with the same value run one at a time, in the order of their start. */
+        readonly orderBy?: string;
+        /** Number of unfinished effects from which commands that start another are rejected. Default 100,000. */
+        readonly queueMax?: number;
+        /** Does the work on the leader, after the commit, at least once. It is no handler, and may use clock and network. */
+        run(
+          fields: FieldValues<N, Part<X, Name>>,
+          call: Call,
+        ): Promise<Result<FieldValues<N, Part<XR, Name>>>>;
+        /** Changes the state when the log has the outcome. */
+        handle?(
+          outcome: EffectOutcome<FieldValues<N, Part<X, Name>>, FieldValues<N, Part<XR, Name>>>,
+          context: CommandContext<S, E, T, TN, R, N, XN, X>,
+        ): void | undefined;
+      };
+  } & Sent<X> &
+    Resulting<XR>;
   /** Streams that clients subscribe to, as in contracts. */
   readonly channels?: Readonly<Record<string, ChannelDefinition>>;
   /** Reasons to refuse. Each one completes "The request was rejected: …". */
@@ -112,6 +143,8 @@ export interface Behaviour<
 
 type Sent<Messages> = { readonly [Name in keyof Messages]: { readonly fields?: Messages[Name] & Fields } };
 type Replied<Replies> = { readonly [Name in keyof Replies]: { readonly reply?: Replies[Name] & Fields } };
+type Resulting<Results> = { readonly [Name in keyof Results]: { readonly result?: Results[Name] & Fields } };
+type Result<Values> = keyof Values extends never ? unknown : Values;
 
 interface Request extends Described {
   /** Bits of `Role`; the caller needs one of them. Without it, every caller may send the message. */
@@ -216,7 +249,10 @@ export interface QueryContext<S, R, N> {
 }
 
 /** Everything that a handler may use besides its fields. All values follow from the log. */
-export interface CommandContext<S, E, T, TN, R, N> extends Omit<QueryContext<S, R, N>, "state"> {
+export interface CommandContext<S, E, T, TN, R, N, XN = never, X = {}> extends Omit<
+  QueryContext<S, R, N>,
+  "state"
+> {
   readonly state: State<S, N>;
   /** Number of the command in the log. */
   readonly position: number;
@@ -235,6 +271,8 @@ export interface CommandContext<S, E, T, TN, R, N> extends Omit<QueryContext<S, 
   ) => void;
   /** Removes the timer with this key, if there is one. */
   readonly cancel: (name: TN, key: number) => void;
+  /** Starts an effect when the handler has succeeded. A command is rejected with `Overloaded` if the queue is full. */
+  readonly start: <Name extends XN>(name: Name, ...fields: Given<N, Part<X, Name>>) => void;
   /** Returns a number from 0 to `bound` - 1, the same in every replay. */
   readonly random: (bound: number) => number;
   /** Returns a number that no other call returns, such as for an id. */
@@ -245,13 +283,31 @@ export interface CommandContext<S, E, T, TN, R, N> extends Omit<QueryContext<S, 
 type Given<N, Fields> = keyof FieldValues<N, Fields> extends never ? [] : [fields: FieldValues<N, Fields>];
 
 /** Type of the contract that a declaration gives. The reply to `Add` is `AddReply`. */
-export type DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N> = TypedContract<{
+export type DeclaredContract<
+  CN,
+  C,
+  CR,
+  QN,
+  Q,
+  QR,
+  E,
+  TN,
+  T,
+  R,
+  N,
+  XN = never,
+  X = {},
+  XR = {},
+> = TypedContract<{
   readonly enums: N;
   readonly commands: DeclaredRequests<CN, C>;
   readonly queries: DeclaredRequests<QN, Q>;
   readonly replies: DeclaredReplies<CN, CR> & DeclaredReplies<QN, QR>;
   readonly events: { readonly [Name in keyof E]: { readonly fields: E[Name] } };
   readonly timers: { readonly [Name in TN & string]: { readonly fields: Part<T, Name> } };
+  readonly effects: {
+    readonly [Name in XN & string]: { readonly fields: Part<X, Name>; readonly result: Part<XR, Name> };
+  };
   readonly rejections: R;
 }> &
   Contract;

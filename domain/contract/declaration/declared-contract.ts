@@ -5,6 +5,7 @@ import type {
   Fields,
   MessageDefinition,
 } from "../contract.ts";
+import { resultNameOf } from "../contract.ts";
 import { completeContract } from "../define-contract.ts";
 import { since as addedIn } from "../fields.ts";
 import { kebab, pascal } from "../schema/names.ts";
@@ -70,6 +71,19 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
       channel,
     })),
     timers: mapped(timers, (timer, of) => ({ ...message(of, timer.doc, timer.fields), key: "its key" })),
+    effects: mapped(declaration.effects ?? {}, ({ orderBy, queueMax, ...effect }, of) => {
+      const result = message(resultNameOf(of), undefined, effect.result);
+      // An effect exists since its first form: replays must start it wherever the log has its outcome.
+      const { since = 0 } = numbers.former.find((former) => former.name === of) ?? numbers.messages[of]!;
+      return {
+        ...message(of, effect.doc, effect.fields),
+        since,
+        result: result.fields,
+        resultId: result.id,
+        ...(orderBy !== undefined && { orderBy }),
+        ...(queueMax !== undefined && { queueMax }),
+      };
+    }),
     channels: {
       ...(hasOwnChannels ? {} : { [EVENTS]: { doc: `All events of ${name}.` } }),
       ...declaration.channels,

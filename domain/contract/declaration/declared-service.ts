@@ -2,7 +2,7 @@ import type { ContractMessages } from "../codec/binding/contract-messages.ts";
 import { serviceMaker } from "../codec/binding/contract-service.ts";
 import type { Decoder, ReplyEncoder, TimerDecoder } from "../codec/flyweights.ts";
 import type { Context, Service } from "../context.ts";
-import { builtInRejections, type Contract } from "../contract.ts";
+import { builtInRejections, type Contract, resultNameOf } from "../contract.ts";
 import type { Lifecycle } from "../service.ts";
 import type { AnyDeclaration } from "./any-declaration.ts";
 import { DeclaredState } from "./declared-state.ts";
@@ -41,6 +41,16 @@ export function declaredService(
     const read = fieldsReader(fields);
     handlers[`on${name}`] = (message, context) => turn.answer(handle, read(message), context, reply);
   }
+  const former = formerMessages(declaration, numbers);
+  for (const [name, { handle = () => undefined }] of Object.entries(declaration.effects ?? {})) {
+    const outcomeName = `${name}Outcome`;
+    handlers[`on${outcomeName}`] = (outcome, context) =>
+      turn.run(outcomeName, handle, outcome, context, undefined);
+    for (const { id, name: message, read } of former) {
+      if (message === name || message === resultNameOf(name))
+        messages.effectKinds.get(name)!.formerReaders.set(id, read);
+    }
+  }
   const lifecycle: Lifecycle = {
     takeSnapshot: (writer, version) => state.takeSnapshot(writer, version),
     loadSnapshot: (reader, version) => state.loadSnapshot(reader, version),
@@ -48,7 +58,7 @@ export function declaredService(
     adoptState: (copied) => state.adoptState(copied),
   };
   const service = serviceMaker<Lifecycle>(messages)({ ...handlers, ...lifecycle });
-  return readingFormer(service, formerMessages(declaration, numbers), { declaration, messages, turn });
+  return readingFormer(service, former, { declaration, messages, turn });
 }
 
 interface Present {

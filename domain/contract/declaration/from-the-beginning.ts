@@ -8,7 +8,9 @@ export function fromTheBeginning(service: Service, version: number): Service {
   const { takeSnapshot, loadSnapshot, onCommand, onQuery, onTimer } = boundMethods(service);
   // The machine sets the context's version for each call.
   const newest = (context: Context): Context => Object.assign(context, { version });
+  const onEffect = service.onEffect?.bind(service);
   return Object.assign(service, {
+    onEffect: (outcome, context) => onEffect?.(outcome, newest(context)),
     onCommand: (view, offset, length, context) => onCommand(view, offset, length, newest(context)),
     onQuery: (view, offset, length, context) => onQuery(view, offset, length, newest(context)),
     onTimer: (kind, key, payload, context) => onTimer(kind, key, payload, newest(context)),

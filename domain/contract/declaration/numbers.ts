@@ -1,4 +1,4 @@
-import type { CustomField, FieldDefinition, Fields } from "../contract.ts";
+import { type CustomField, type FieldDefinition, type Fields, resultNameOf } from "../contract.ts";
 import { partOf } from "../schema/field-order.ts";
 import { storedForm } from "./field-values.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
@@ -94,6 +94,7 @@ export function messageFieldsOf({
   queries = {},
   events = {},
   timers = {},
+  effects = {},
 }: AnyDeclaration): [name: string, fields: Fields][] {
   const requests = Object.entries({ ...commands, ...queries }).flatMap(
     ([name, { fields = {}, reply = {} }]): [string, Fields][] => [
@@ -105,7 +106,13 @@ export function messageFieldsOf({
     name,
     fields,
   ]);
-  return [...requests, ...others];
+  const outside = Object.entries(effects).flatMap(
+    ([name, { fields = {}, result = {} }]): [string, Fields][] => [
+      [name, fields],
+      [resultNameOf(name), result],
+    ],
+  );
+  return [...requests, ...others, ...outside];
 }
 
 export function replyNameOf(request: string): string {

@@ -2,6 +2,7 @@ import type { ContractMessages } from "../codec/binding/contract-messages.ts";
 import type { EventEncoder, ReplyEncoder, TimerEncoder } from "../codec/flyweights.ts";
 import type { Context } from "../context.ts";
 import type { Contract } from "../contract.ts";
+import type { EffectKind } from "../effects/effect-kind.ts";
 import { ContractError } from "../errors/contract-error.ts";
 import { MessageBuffer } from "../message-buffer.ts";
 import type { AnyHandler } from "./any-declaration.ts";
@@ -28,6 +29,8 @@ export class Turn {
   /** Functions that send the pending events and timers; only the first ones are in use. */
   private readonly waiting: ((context: Context) => void)[] = [];
   waitingCount = 0;
+  /** Numbers of the pending effects. */
+  private readonly starting = new Map<EffectKind, number>();
 
   /** @param failure rejection of a command whose handler throws; without one, the exception halts the cluster */
   constructor(
@@ -93,6 +96,19 @@ export class Turn {
     this.waiting[this.waitingCount++] = (context) => timer.cancel(context, key);
   };
 
+  readonly start = (name: string, fields: Fields = {}): void => {
+    const kind = declared(this.messages.effectKinds, "effect", name);
+    this.waiting[this.waitingCount++] = kind.prepare(this.context, fields);
+    this.starting.set(kind, (this.starting.get(kind) ?? 0) + 1);
+  };
+
+  /** Returns a refusal if the pending effects do not fit into their queues. */
+  overload(): Refusal | undefined {
+    if (this.starting.size === 0) return undefined;
+    const [full] = [...this.starting].find(([kind, count]) => !kind.hasRoom(this.context, count)) ?? [];
+    return full && new Refusal("Overloaded", this.context.effects!.countOf(full));
+  }
+
   codeOf({ name }: Pick<Refusal, "name">): number {
     return this.codes[name]!;
   }
@@ -108,6 +124,7 @@ export class Turn {
     let answer: object | undefined;
     try {
       answer = this.call(handle, fields, context, context.version);
+      if (reply !== undefined && !(answer instanceof Refusal)) answer = this.overload() ?? answer;
       if (!(answer instanceof Refusal))
         reply?.claim(this.trial, context.version).set((answer ?? {}) as Fields);
     } catch (error) {
@@ -149,12 +166,14 @@ export class Turn {
   readonly keep = (context: Context): void => {
     const count = this.waitingCount;
     this.waitingCount = 0;
+    if (this.starting.size > 0) this.starting.clear();
     for (let at = 0; at < count; at++) this.waiting[at]!(context);
     this.model.keep();
   };
 
   drop(): void {
     this.waitingCount = 0;
+    if (this.starting.size > 0) this.starting.clear();
     this.model.drop();
   }
 }

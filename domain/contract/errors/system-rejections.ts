@@ -35,5 +35,7 @@ export const SystemRejection = {
   LINK_MOVED_ON: 15,
   /** More timers are due than fire at one position, and no command overtakes them; nothing was done. Value: the deadline. */
   TIMERS_DUE: 16,
+  /** The effect has ended, or the log has this report of an attempt already. Value: the id of the effect. */
+  EFFECT_MOVED_ON: 17,
 } as const;
 export type SystemRejection = (typeof SystemRejection)[keyof typeof SystemRejection];

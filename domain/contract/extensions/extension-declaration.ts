@@ -53,12 +53,12 @@ export type WithCustomFields<Type, Values> = Type extends object
   : Type;
 
 /** Handlers of a product's hooks, as an extension writes them. */
-export type HookHandlers<Hooks, Values, S, E, T, TN, R, N> = {
+export type HookHandlers<Hooks, Values, S, E, T, TN, R, N, XN = never, X = {}> = {
   readonly [Name in keyof Hooks]?: Hooks[Name] extends (subject: infer Subject) => infer Answer
     ? (
         subject: WithCustomFields<Subject, Values>,
         context: Omit<
-          CommandContext<S, E, T, TN, R, N>,
+          CommandContext<S, E, T, TN, R, N, XN, X>,
           "nextId" | "random" | (Refusal extends Answer ? never : "reject")
         >,
       ) => Answer | void | undefined

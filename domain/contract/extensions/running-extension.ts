@@ -1,6 +1,6 @@
 import type { ContractMessages } from "../codec/binding/contract-messages.ts";
 import type { Context, OptionalService, Service } from "../context.ts";
-import type { Contract } from "../contract.ts";
+import { builtInRejections, type Contract } from "../contract.ts";
 import type { AnyHandler } from "../declaration/any-declaration.ts";
 import { Refusal } from "../declaration/declaration.ts";
 import { declaredService } from "../declaration/declared-service.ts";
@@ -60,7 +60,10 @@ export class RunningExtension implements OptionalService, HookOwner {
     const handle = this.declaration.hooks[hook];
     const isActive = handle !== undefined && this.version >= this.numbers.hooks![hook]!;
     return isActive
-      ? { extension: this, call: (subject, context) => this.call(handle, subject, context) }
+      ? {
+          extension: this,
+          call: (subject, context, mayReject) => this.call(handle, subject, context, mayReject),
+        }
       : undefined;
   }
 
@@ -74,6 +77,7 @@ export class RunningExtension implements OptionalService, HookOwner {
   }
 
   codeOf(refusal: Pick<Refusal, "name">): number {
+    if (refusal.name === "Overloaded") return builtInRejections.Overloaded.code;
     return codeInProduct(this.numbers.schemaId, this.turn.codeOf(refusal));
   }
 
@@ -82,12 +86,14 @@ export class RunningExtension implements OptionalService, HookOwner {
   }
 
   /** Calls a hook, whose changes are then pending. A refusal counts even if the hook forgets to return it. */
-  private call(handle: AnyHandler, subject: object, context: Context): unknown {
+  private call(handle: AnyHandler, subject: object, context: Context, mayReject: boolean): unknown {
     const { turn } = this;
     this.isPending = true;
     const answer = turn.call(handle, subject, context, this.version);
     if (turn.waitingCount > 0) this.extensions.checkOutputs(context);
-    return answer instanceof Promise ? answer : (turn.refusal ?? answer);
+    return answer instanceof Promise
+      ? answer
+      : (turn.refusal ?? (mayReject ? turn.overload() : undefined) ?? answer);
   }
 
   keep(context: Context): void {

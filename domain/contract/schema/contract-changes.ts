@@ -17,13 +17,14 @@ const SECTIONS = Object.entries({
   replies: true,
   queries: true,
   timers: true,
+  effects: true,
   enums: true,
   sets: true,
   rejections: false,
   channels: false,
 });
 /** Members of definitions that leave the stored bytes alone. */
-const RULES = ["unit", "bytesMax", "entriesMax", "roles", "reply", "channel", "key"];
+const RULES = ["unit", "bytesMax", "entriesMax", "roles", "reply", "channel", "key", "orderBy", "queueMax"];
 /** Members that only group others; paths leave them out. */
 const CONTAINERS = ["fields", "values", "bits"];
 
@@ -37,7 +38,9 @@ const CONTAINERS = ["fields", "values", "bits"];
 export function contractChanges(older: string, newer: string, version: number): ContractChange[] {
   const [before, now] = [JSON.parse(older), JSON.parse(newer)] as Record<string, Json>[];
   const reserved = (now!["reserved"] ?? []) as readonly Json[];
-  return SECTIONS.flatMap(([section, isStored]) => changes(before![section]!, now![section]!, "", isStored));
+  return SECTIONS.flatMap(([section, isStored]) =>
+    changes(before![section] ?? {}, now![section] ?? {}, "", isStored),
+  );
 
   function changes(was: Json, is: Json, path: string, isMisread: boolean): ContractChange[] {
     const [old, young] = [partsOf(was), partsOf(is)];

@@ -5,7 +5,7 @@ import type {
   MessageDefinition,
   SetDefinition,
 } from "../contract.ts";
-import { builtInRejections, rejectedMessage } from "../contract.ts";
+import { builtInRejections, rejectedMessage, resultNameOf } from "../contract.ts";
 import { integerKinds, integerRange } from "../values/integer-kinds.ts";
 import { primitiveRange, sizeOf } from "./primitives.ts";
 import type {
@@ -45,6 +45,18 @@ export function contractSchema(contract: Contract): Schema {
 /** Lays the timers' payloads out as messages. They are no part of the published schema, because no client sends them. */
 export function timerSchema(contract: Contract): Schema {
   return schemaOf(contract, Object.entries(contract.timers));
+}
+
+/** Lays the fields and results of effects out as messages, which no client sends either. */
+export function effectSchema(contract: Contract): Schema {
+  const messages = Object.entries(contract.effects ?? {}).flatMap(([name, effect]) => [
+    [name, effect] as const,
+    [
+      resultNameOf(name),
+      { ...effect, id: effect.resultId ?? effect.id, fields: effect.result ?? {} },
+    ] as const,
+  ]);
+  return schemaOf(contract, messages);
 }
 
 function schemaOf(

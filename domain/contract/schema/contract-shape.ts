@@ -1,5 +1,5 @@
 import type { Contract } from "../contract.ts";
-import { contractSchema, timerSchema } from "./contract-schema.ts";
+import { contractSchema, effectSchema, timerSchema } from "./contract-schema.ts";
 
 /**
  * Describes everything that two programs must have in common to exchange messages of a contract, as one text:
@@ -16,14 +16,21 @@ export function contractShape(extended: Contract): string {
     name,
     { ...definition, docs: undefined, naming: undefined },
   ];
+  const effects = Object.entries(contract.effects ?? {}).map(
+    ([name, { result = {}, resultId, ...effect }]) => [
+      name,
+      { ...effect, result: { id: resultId ?? effect.id, fields: result } },
+    ],
+  );
   const shape = {
     ...contract,
     calls: undefined, // Callers of this service do not depend on the services that it calls.
+    effects: effects.length === 0 ? undefined : Object.fromEntries(effects),
     enums: Object.entries(contract.enums).map(withoutDocs).sort(byName),
     sets: Object.entries(contract.sets).map(withoutDocs).sort(byName),
-    layout: [...contractSchema(contract).messages, ...timerSchema(contract).messages].sort(
-      (a, b) => a.id - b.id,
-    ),
+    layout: [contractSchema, timerSchema, effectSchema]
+      .flatMap((schemaOf) => schemaOf(contract).messages)
+      .sort((a, b) => a.id - b.id),
   };
   return JSON.stringify(shape, canonical);
 }
@@ -35,7 +42,7 @@ export function contractShape(extended: Contract): string {
 function canonical(key: string, value: unknown): unknown {
   if (typeof value === "bigint") return `${value}n`;
   if (key === "doc" && typeof value === "string") return undefined;
-  if (key === "declared" && Array.isArray(value)) return undefined;
+  if ((key === "declared" || key === "starts") && Array.isArray(value)) return undefined;
   if (["example", "absent", "movesMoney", "grantsAccess", "reducesRisk"].includes(key)) return undefined;
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
   return key === "fields"

@@ -23,7 +23,7 @@ export function inByteOrder<Message extends { readonly fields: Fields }>(
   );
 }
 
-function ordered(fields: Fields): Fields {
+export function ordered(fields: Fields): Fields {
   const entries = Object.entries(fields).map(([name, field]): [string, FieldDefinition] => [
     name,
     field.kind === "group" ? { ...field, fields: ordered(field.fields) } : field,

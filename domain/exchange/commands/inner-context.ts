@@ -45,6 +45,9 @@ export class InnerContext implements Context {
   get events(): Context["events"] {
     return this.outer.events;
   }
+  get effects(): Context["effects"] {
+    return this.outer.effects;
+  }
   get timers(): Output {
     return this.outer.timers;
   }

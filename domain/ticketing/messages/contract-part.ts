@@ -1,6 +1,16 @@
 import type { ContractDefinition, MessageDefinition } from "../../contract/contract.ts";
 
-const sections = ["enums", "sets", "commands", "queries", "replies", "timers", "channels", "events"] as const;
+const sections = [
+  "enums",
+  "sets",
+  "commands",
+  "queries",
+  "replies",
+  "timers",
+  "effects",
+  "channels",
+  "events",
+] as const;
 type Section = (typeof sections)[number];
 
 /** Messages of one part of the box office. `ticketingContract` joins the parts. */
@@ -12,14 +22,14 @@ export function addedIn<const Part extends ContractPart>(version: number, part: 
     Object.fromEntries(
       Object.entries(messages).map(([name, message]) => [name, { since: version, ...message }]),
     );
-  const { commands, queries, replies, timers, events } = part;
-  const messages = Object.entries({ commands, queries, replies, timers, events });
+  const { commands, queries, replies, timers, effects, events } = part;
+  const messages = Object.entries({ commands, queries, replies, timers, effects, events });
   return { ...part, ...Object.fromEntries(messages.map(([section, all]) => [section, withVersion(all)])) };
 }
 
 type Joined<Parts, Name extends Section> = Parts extends readonly [infer First, ...infer Rest]
   ? (First extends { readonly [Key in Name]: infer Members } ? Members : unknown) & Joined<Rest, Name>
-  : unknown;
+  : {};
 
 /** Joins parts to the sections of one contract. */
 export function joinParts<const Parts extends readonly ContractPart[]>(

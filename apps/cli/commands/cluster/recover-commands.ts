@@ -5,11 +5,12 @@ import { ForcedRecovery, type ForcedRecoveryPlan } from "@lockstep/cluster/maint
 import type { Application } from "@lockstep/host/application";
 import { noteBackup } from "@lockstep/host/files/backup-note";
 import { CarriedRows } from "@lockstep/host/history/rows/carried-rows";
-import { shellWord, startCommandOf } from "@lockstep/host/options/command-lines";
+import { shellWord, startCommandOf, toolCommandOf } from "@lockstep/host/options/command-lines";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { copySharedFiles, machinesOf } from "../../node-data/application-machine.ts";
 import { checkDirectory, nodeDirectoryIn } from "../../node-data/node-directory.ts";
+import { pausedText } from "../../output/effects-text.ts";
 
 interface RecoverOptions {
   readonly forceSingle?: true;
@@ -120,6 +121,10 @@ async function recoverInto(
       `For more nodes, start it with --members ${nodeId}=HOST as well; lockstep members add prints the command that starts each one`,
   );
   console.log(AFTER_A_RESTORE);
+  console.log(pausedText(application, ` --data ${shellWord(into)}`));
+  console.log(
+    `Once it runs, ${toolCommandOf(application)} effects --data ${shellWord(into)} lists what is waiting`,
+  );
   if (application.site !== undefined) {
     console.log(
       "The venue's folder is not part of a backup: put your own copy in place, and name it with --site",

@@ -2,10 +2,12 @@ import type { Contract } from "../../contract.ts";
 import { contractSchema, timerSchema } from "../../schema/contract-schema.ts";
 import type {
   DecodersOf,
+  EffectsOf,
   EncodersOf,
   NumbersOf,
   RejectionCodesOf,
 } from "../../contract-types.ts";
+import { type EffectKind, effectKindsOf } from "../../effects/effect-kind.ts";
 import type { MessageCodec } from "../../protocol.ts";
 import type { Direction } from "../encoder.ts";
 import { MessageSet } from "./message-set.ts";
@@ -13,10 +15,18 @@ import type { BodyValidator, Validator } from "../validator.ts";
 
 /** Codecs of a contract's messages. Their types follow from the type of the contract. */
 export class ContractMessages<C extends Contract = Contract> extends MessageSet {
+  readonly effectKinds: ReadonlyMap<string, EffectKind>;
+
   constructor(readonly contract: C) {
     const schema = contractSchema(contract);
     const messages = [...schema.messages, ...timerSchema(contract).messages];
     super({ ...schema, messages, isActivated: true }, (name) => directionOf(contract, name));
+    this.effectKinds = effectKindsOf(contract);
+  }
+
+  /** Returns the effects that handlers start, by name. */
+  effects(): EffectsOf<C> {
+    return Object.fromEntries(this.effectKinds) as unknown as EffectsOf<C>;
   }
 
   /**

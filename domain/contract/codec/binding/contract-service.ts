@@ -10,6 +10,8 @@ import type {
 } from "../../context.ts";
 import type { CalledContract, CommandDefinition, Contract, QueryDefinition } from "../../contract.ts";
 import { builtInRejections } from "../../contract.ts";
+import type { EffectKind } from "../../effects/effect-kind.ts";
+import type { EncodedOutcome } from "../../effects/effect-types.ts";
 import { ContractError } from "../../errors/contract-error.ts";
 import type { ServiceMaker } from "../../contract-types.ts";
 import type { Handled, Lifecycle } from "../../service.ts";
@@ -73,6 +75,9 @@ class ContractService implements Service {
   private readonly queries: readonly (Request | undefined)[];
   private readonly timers: ReadonlyMap<number, Timer>;
   private readonly called: ReadonlyMap<number, Called>;
+  readonly effectKinds: ReadonlyMap<string, EffectKind>;
+  /** Handlers of outcomes, by the name of the effect. */
+  private readonly effects: ReadonlyMap<string, Handler<object>>;
 
   constructor(messages: ContractMessages, handlers: Lifecycle) {
     const { name, schemaId, commands, queries, timers, calls } = messages.contract;
@@ -98,6 +103,10 @@ class ContractService implements Service {
     );
     this.called = new Map(calls.map((called) => [called.contract.schemaId, calledService(called, parts)]));
     this.calls = [...this.called.keys()];
+    this.effectKinds = messages.effectKinds;
+    this.effects = new Map(
+      Array.from(this.effectKinds.keys(), (effect) => [effect, handlerOf(parts, `${effect}Outcome`)]),
+    );
   }
 
   onCommand(view: DataView, offset: number, _length: number, context: Context): void {
@@ -142,6 +151,13 @@ class ContractService implements Service {
 
   onOutcome(outcome: CallOutcome, context: Context): void {
     this.called.get(outcome.schemaId)?.dispatch(outcome, context);
+  }
+
+  onEffect(outcome: EncodedOutcome, context: Context): void {
+    const kind = this.effectKinds.get(outcome.name);
+    if (kind === undefined) return; // An operator has abandoned an effect that the service no longer has.
+    const { owner, handle } = this.effects.get(outcome.name)!;
+    handle.call(owner, kind.decodeOutcome(outcome), context);
   }
 
   validateOutcome(
@@ -211,12 +227,29 @@ function requestsOf(
   parts: readonly object[],
 ): readonly (Request | undefined)[] {
   const requests: Request[] = [];
-  for (const [name, { id, roles = 0, since = 0 }] of Object.entries(definitions)) {
+  for (const [name, definition] of Object.entries(definitions)) {
+    const { id, roles = 0, since = 0, starts = [] } = definition as CommandDefinition;
+    const kinds = starts.map((effect) => messages.effectKinds.get(effect)!);
+    const handler = withRoomFor(kinds, handlerOf<Decoder<object>>(parts, name));
     const decoder = new (messages.decoder<Decoder<object>>(name))();
     // Requests of the first version exist in every version.
-    requests[id] = { decoder, ...handlerOf(parts, name), roles, since: since <= 1 ? 0 : since };
+    requests[id] = { decoder, ...handler, roles, since: since <= 1 ? 0 : since };
   }
   return requests;
+}
+
+/** Rejects a command, before its handler changes anything, while the queue of an effect that it starts is full. */
+function withRoomFor<Message>(kinds: readonly EffectKind[], handler: Handler<Message>): Handler<Message> {
+  if (kinds.length === 0) return handler;
+  const { owner, handle } = handler;
+  return {
+    owner,
+    handle(message, context) {
+      const full = kinds.find((kind) => !kind.hasRoom(context));
+      if (full === undefined) return handle.call(owner, message, context);
+      context.reject(builtInRejections.Overloaded.code, context.effects!.countOf(full));
+    },
+  };
 }
 
 const HANDLER = "one object that has it";

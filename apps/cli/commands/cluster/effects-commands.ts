@@ -1,0 +1,117 @@
+import type { EffectFilter, EffectList } from "@lockstep/cluster/effects/effect-listing";
+import { type Command, InvalidArgumentError } from "commander";
+import type { NamedCluster } from "../../connection/named-cluster.ts";
+import { positiveInteger } from "../../input/positive-integer.ts";
+import { effectKindsText, pausedText } from "../../output/effects-text.ts";
+import { textTable } from "../../output/text-table.ts";
+
+interface Selection {
+  readonly kind?: string;
+  readonly unknown?: true;
+  readonly after?: number;
+}
+
+/** Adds the commands for effects that have not ended (docs/effects.md). */
+export function addCommands(program: Command, cluster: NamedCluster): void {
+  const effects = program
+    .command("effects")
+    .description(
+      "list, retry and abandon effects such as emails and refunds, or resume them after a restore",
+    );
+  const selecting = (name: string, description: string, isDefault = false): Command =>
+    effects
+      .command(name, { isDefault })
+      .description(description)
+      .argument("[id]", "id of one effect", positiveInteger)
+      .option("--kind <name>", "effects of one kind")
+      .option("--unknown", "effects whose outcome is unknown");
+
+  selecting("list", "show the effects that have not ended, the oldest first", true)
+    .option("--after <id>", "continue a long list", positiveInteger)
+    .option("--json", "for programs")
+    .action(async (id: number | undefined, options: Selection & { json?: true }) => {
+      const { effects: list } = await cluster.askLeader(
+        { ask: "effects", filter: filterOf(id, options) },
+        "effects",
+      );
+      console.log(options.json ? JSON.stringify(list, null, 2) : listText(list, id !== undefined, cluster));
+    });
+
+  selecting("retry", "run effects again now, with the same idempotency key and all their attempts").action(
+    async (id: number | undefined, options: Selection) => {
+      console.log(`retried: ${await change(cluster, { ask: "retryEffects" }, filterOf(id, options))}`);
+    },
+  );
+
+  selecting("abandon", "end effects without another attempt, and tell their service; this cannot be undone")
+    .option("--reason <text>", "for the service and the log")
+    .action(async (id: number | undefined, { reason = "", ...options }: Selection & { reason?: string }) => {
+      console.log(
+        `abandoned: ${await change(cluster, { ask: "abandonEffects", reason }, filterOf(id, options))}`,
+      );
+    });
+
+  effects
+    .command("resume")
+    .description(
+      "declare a restored cluster the successor of the original, which must not run again: effects then run",
+    )
+    .action(async () => {
+      await cluster.askLeader({ ask: "resumeEffects" }, "done");
+      console.log("this cluster is the successor: its effects run");
+    });
+}
+
+function filterOf(id: number | undefined, { kind, unknown, after }: Selection): EffectFilter {
+  return {
+    ...(id !== undefined && { id }),
+    ...(kind !== undefined && { kind }),
+    ...(unknown && { isUnknown: true }),
+    ...(after !== undefined && { afterId: after }),
+  };
+}
+
+/** @returns the number of changed effects */
+async function change(
+  cluster: NamedCluster,
+  request: { ask: "retryEffects" } | { ask: "abandonEffects"; reason: string },
+  filter: EffectFilter,
+): Promise<number> {
+  if (Object.keys(filter).length === 0) {
+    throw new InvalidArgumentError("name the effects: give an id, --kind or --unknown");
+  }
+  const { count, lastId } = (await cluster.askLeader({ ...request, filter }, "changed")).changed;
+  return lastId === undefined
+    ? count
+    : count + (await change(cluster, request, { ...filter, afterId: lastId }));
+}
+
+function listText(
+  { isPaused, kinds, effects, hasMore }: EffectList,
+  isOne: boolean,
+  { application }: NamedCluster,
+): string {
+  const rows = effects.map(({ id, kind, state, attempts, startedUs, dueUs, reason }) => [
+    id,
+    kind,
+    state,
+    attempts,
+    timeText(startedUs),
+    state === "retrying" ? timeText(dueUs) : "",
+    reason.replaceAll(/\p{Cc}/gu, " "), // It may quote another server.
+  ]);
+  const head = ["id", "effect", "state", "attempts", "started", "next attempt", "last failure"];
+  return [
+    ...(isPaused ? [pausedText(application)] : []),
+    ...effectKindsText(kinds),
+    rows.length === 0 ? "no effects are waiting" : textTable(head, rows),
+    ...(isOne
+      ? effects.map(
+          ({ idempotencyKey, fields }) => `idempotency key  ${idempotencyKey}\nfields           ${fields}`,
+        )
+      : []),
+    ...(hasMore ? [`there are more: add --after ${effects.at(-1)!.id}`] : []),
+  ].join("\n");
+}
+
+const timeText = (us: number): string => `${new Date(us / 1_000).toISOString().slice(0, 19)}Z`;

@@ -1,0 +1,103 @@
+import type { Attempt, AttemptEnd } from "@lockstep/cluster/effects/effect-runner";
+import type { RunningNode } from "@lockstep/cluster/node/start-node";
+import { Role } from "@lockstep/domain/contract/context";
+import { patiently } from "@lockstep/gateway/requests/patiently";
+import type { FastifyInstance } from "fastify";
+import { type Application, servicesModuleOf } from "../application.ts";
+import {
+  attempt,
+  type EffectCall,
+  type EffectFunction,
+  type EffectFunctions,
+  endOf,
+} from "./effect-functions.ts";
+import type { ThreadAttempt } from "./thread-attempt.ts";
+
+const OPERATOR = { principalId: 0, roles: Role.Operator };
+
+/** Connects the functions of effects with the node that runs them: `app.effects`. */
+export class NodeEffects {
+  constructor(
+    private readonly app: FastifyInstance,
+    private readonly node: RunningNode,
+    private readonly application: Application,
+  ) {}
+
+  /** True if this node may act on the outside now: it leads, and the cluster is no paused restore. */
+  get mayAct(): boolean {
+    const { nodeState, report } = this.node.node;
+    return nodeState.isLeader && !report.isPaused;
+  }
+
+  /** Provides the functions that the application and its features list. */
+  async load(): Promise<void> {
+    for (const [loader, load] of (this.application.effects ?? []).entries())
+      this.connect(await load(), loader);
+  }
+
+  /** Provides functions that need something of a plugin, such as a connection. They run in the main thread. */
+  provide(functions: EffectFunctions): void {
+    this.connect(functions, undefined);
+  }
+
+  /** @param loader index in the application's `effects`, by which a thread finds the functions */
+  private connect({ contract, functions }: EffectFunctions, loader: number | undefined): void {
+    for (const [name, effect] of Object.entries(functions)) {
+      if (typeof effect.run !== "function") throw new TypeError(`the effect ${name} needs a function run`);
+      if (effect.worker === true && loader === undefined) {
+        throw new RangeError(
+          `${name} cannot run in a worker thread: list it in a feature's effects, or call app.workers.run`,
+        );
+      }
+      this.node.node.effects.provide(
+        { schemaId: contract.schemaId, name },
+        {
+          // An attempt that waited for a thread would use up its time.
+          ...(effect.worker === true && { concurrency: this.app.workers.threadsMax }),
+          ...effect,
+          begin: (begun, onEnd) => {
+            const aborting = new AbortController();
+            const { signal } = aborting;
+            // The function begins after the node's turn.
+            setImmediate(() => {
+              if (signal.aborted) return;
+              const ending =
+                effect.worker === true
+                  ? this.inThread(loader!, name, begun, signal)
+                  : this.here(effect, begun, signal);
+              void ending.then(onEnd);
+            });
+            return (reason) => aborting.abort(new Error(reason));
+          },
+        },
+      );
+    }
+  }
+
+  private here(
+    effect: EffectFunction,
+    { fields, ...facts }: Attempt,
+    signal: AbortSignal,
+  ): Promise<AttemptEnd> {
+    const { nodeOptions: options, secretFor } = this.app;
+    return attempt(effect, fields, { ...facts, signal, options, secretFor, query: this.query });
+  }
+
+  private inThread(loader: number, name: string, begun: Attempt, signal: AbortSignal): Promise<AttemptEnd> {
+    const { workers, nodeOptions: options } = this.app;
+    const input: ThreadAttempt = { module: servicesModuleOf(this.application), loader, name, begun, options };
+    const onAsk = (question: unknown): Promise<unknown> => this.query(...(question as [string, object]));
+    return workers
+      .run<AttemptEnd>(new URL("thread-attempt.ts", import.meta.url), "attemptInThread", input, {
+        signal,
+        onAsk,
+      })
+      .catch(endOf);
+  }
+
+  private readonly query: EffectCall["query"] = (path, fields = {}) =>
+    patiently(
+      async () =>
+        (await this.app.cluster.query(OPERATOR, path, fields, { consistency: "local" })).body as never,
+    );
+}

@@ -1,0 +1,177 @@
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import type { AdminRequest } from "@lockstep/cluster/client/admin-messages";
+import { ForcedRecovery } from "@lockstep/cluster/maintenance/forced-recovery";
+import { makeDirectory } from "@lockstep/test-kit/processes/program";
+import { describe, expect, it, onTestFinished } from "vitest";
+import type { NodeOptions } from "../options/options.ts";
+import { startNodeInProcess } from "./node-in-process.ts";
+import { application } from "./pager.ts";
+
+/** Threads import compiled code. */
+const module = new URL("../dist/test/pager.js", import.meta.url).href;
+
+type Answer = readonly [status: number, body: string] | "silence";
+
+/** Starts a server that gives the answers in order, and then succeeds. */
+async function outside(...answers: Answer[]) {
+  const calls: { key: string; text: string; atMs: number }[] = [];
+  const server = createServer((request, response) => {
+    void request.toArray().then((chunks) => {
+      calls.push({
+        key: String(request.headers["idempotency-key"]),
+        text: chunks.join(""),
+        atMs: Date.now(),
+      });
+      const answer = answers.shift() ?? [200, "ok"];
+      if (answer !== "silence") response.writeHead(answer[0]).end(answer[1]);
+    });
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  onTestFinished(() => {
+    server.closeAllConnections();
+    server.close();
+  });
+  return { calls, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+}
+
+async function pager(options: Partial<NodeOptions> = {}) {
+  const node = await startNodeInProcess({ ...application, module }, options);
+  const admin = node.node.connect({ owner: { principalId: 0, roles: 0 } });
+  let stopped: Promise<void> | undefined;
+  const stop = (): Promise<void> => (stopped ??= (admin.stop(), node.stop()));
+  onTestFinished(stop);
+  const http = async (path: string, body?: object): Promise<Record<string, string>> => {
+    const headers = { "x-lockstep-key": "dev", "content-type": "application/json" };
+    const posted = body && { method: "POST", body: JSON.stringify(body) };
+    return (await (await fetch(`${node.url}/v1/${path}`, { headers, ...posted })).json()) as Record<
+      string,
+      string
+    >;
+  };
+  const outcomes = async (pageId: string): Promise<string> =>
+    (await http(`pager/status?pageId=${pageId}`))["outcomes"]!;
+  return {
+    node,
+    stop,
+    http,
+    ask: (request: AdminRequest) => admin.ask(request, "leader"),
+    page: async (url: string, text = "hello", line = "") =>
+      (await http("pager/page", { url, text, line }))["pageId"]!,
+    comesTo: (pageId: string) => expect.poll(() => outcomes(pageId), { timeout: 8_000, interval: 20 }),
+  };
+}
+
+describe("effects on a node", () => {
+  it("retries an error and a timeout on an idle cluster, with one idempotency key", async () => {
+    const [{ url, calls }, { page, comesTo }] = await Promise.all([outside([500, ""], "silence"), pager()]);
+    await comesTo(await page(url)).toBe("succeeded: ok;");
+    expect(calls.map(({ key }) => key)).toEqual(Array.from({ length: 3 }, () => calls[0]!.key));
+  });
+
+  it("does not retry what has failed for good, or what the function calls unknown", async () => {
+    const [{ url, calls }, { page, comesTo }] = await Promise.all([
+      outside([400, "no phone"], [409, "maybe"]),
+      pager(),
+    ]);
+    await comesTo(await page(url)).toBe("failed: no phone;");
+    await comesTo(await page(url)).toBe("unknown: maybe;");
+    await delay(50);
+    expect(calls).toHaveLength(2);
+  });
+
+  it("calls the outcome unknown after the last attempt, holds up its line, and goes on after a retry", async () => {
+    const [{ url, calls }, { page, comesTo, ask, node }] = await Promise.all([
+      outside([500, ""], [500, ""], [503, ""]),
+      pager(),
+    ]);
+    const [first, second] = [await page(url, "first", "a"), await page(url, "second", "a")];
+    await comesTo(first).toBe("unknown: status 503;");
+    expect(await ask({ ask: "effects", filter: {} })).toMatchObject({
+      effects: { effects: [{ state: "unknown", attempts: 3, reason: "status 503" }, { state: "blocked" }] },
+    });
+    const metrics = await (await fetch(`${node.url}/metrics`)).text();
+    expect(metrics).toMatch(/^lockstep_effects_unknown\{effect="pager.Post"[^}]*\} 1$/m);
+    expect(await ask({ ask: "retryEffects", filter: { isUnknown: true } })).toEqual({
+      changed: { count: 1 },
+    });
+    await comesTo(second).toBe("succeeded: ok;");
+    await comesTo(first).toBe("unknown: status 503;succeeded: ok;");
+    expect(calls.map(({ text }) => text)).toEqual(["first", "first", "first", "first", "second"]);
+  });
+
+  it("postpones the whole kind without counting an attempt", async () => {
+    const limited: Answer[] = [
+      [429, "1"],
+      [429, "1"],
+      [429, "1"],
+      [429, "300"],
+    ];
+    const [{ url, calls }, { page, comesTo, node }] = await Promise.all([outside(...limited), pager()]);
+    const first = await page(url);
+    await expect.poll(() => [...node.node.node.applier.machine.effects][0]?.reports, { interval: 5 }).toBe(4);
+    await comesTo(await page(url)).toBe("succeeded: ok;");
+    await comesTo(first).toBe("succeeded: ok;");
+    expect(calls[4]!.atMs - calls[3]!.atMs).toBeGreaterThan(250);
+  });
+
+  it("tells the service of an abandoned effect, and names an id or a kind that does not exist", async () => {
+    const [{ url }, { page, comesTo, ask }] = await Promise.all([outside([409, "maybe"]), pager()]);
+    const pageId = await page(url);
+    await comesTo(pageId).toBe("unknown: maybe;");
+    await ask({ ask: "abandonEffects", filter: { kind: "Post" }, reason: "by phone" });
+    await comesTo(pageId).toBe("unknown: maybe;abandoned: by phone;");
+    expect(await ask({ ask: "retryEffects", filter: { id: 7 } })).toMatchObject({
+      error: { code: "NO_EFFECT" },
+    });
+    expect(await ask({ ask: "effects", filter: { kind: "Mail" } })).toMatchObject({
+      error: { message: "no effect is called Mail; there are pager.Post, pager.Spin" },
+    });
+  });
+
+  it("runs a function in a thread, which can query, and ends a thread that takes too long", async () => {
+    const { http, comesTo } = await pager();
+    const compute = async (milliseconds: number): Promise<string> =>
+      (await http("pager/compute", { milliseconds }))["pageId"]!;
+    await comesTo(await compute(60_000)).toBe("no result within 4000 ms");
+    await comesTo(await compute(10)).toBe("main thread false, 2 pages, 32 bytes");
+  });
+
+  it("runs nothing again after a restart, and nothing in a restored cluster until it is the successor", async () => {
+    const [data, copy] = [makeDirectory(), makeDirectory()];
+    const { url, calls } = await outside([200, "ok"], [409, "maybe"]);
+    const original = await pager({ data });
+    await original.comesTo(await original.page(url, "done")).toBe("succeeded: ok;");
+    const waiting = await original.page(url, "waiting");
+    await original.comesTo(waiting).toBe("unknown: maybe;");
+    await original.stop();
+    const recovery = await ForcedRecovery.open(join(data, "node-1"));
+    const cluster = await recovery.run(
+      join(copy, "node-1"),
+      () => 1,
+      () => expect.unreachable(),
+    );
+    await recovery.close();
+
+    const paused = await pager({ data: copy, cluster });
+    await paused.page(url, "new");
+    await paused.ask({ ask: "retryEffects", filter: { isUnknown: true } });
+    await paused.ask({ ask: "snapshot" });
+    await paused.stop();
+    const successor = await pager({ data: copy, cluster });
+    await delay(100);
+    expect(await successor.http("cluster")).toMatchObject({ isPaused: true });
+    expect(calls).toHaveLength(2);
+
+    await successor.ask({ ask: "resumeEffects" });
+    await successor.comesTo(waiting).toBe("unknown: maybe;succeeded: ok;");
+    await expect.poll(() => calls.length).toBe(4);
+    expect(calls.filter(({ key }) => key === calls[1]!.key).map(({ text }) => text)).toEqual([
+      "waiting",
+      "waiting",
+    ]);
+    expect(new Set(calls.map(({ key }) => key)).size).toBe(3);
+  });
+});

@@ -1,0 +1,107 @@
+import {
+  defineService,
+  EffectFailed,
+  EffectPostponed,
+  EffectUnknown,
+  table,
+  u32,
+  u53,
+  utf8,
+} from "../service.ts";
+import { isMainThread } from "node:worker_threads";
+
+export const application = defineService({
+  name: "pager",
+  doc: "Posts texts to a server, which the command names.",
+  module: import.meta.url,
+  state: { pages: table(u53("id of the page"), { outcomes: utf8(400, "all outcomes so far") }) },
+  rejections: { Empty: "the text is empty" },
+  events: { Paged: { fields: { reference: utf8(64, "id at the server") } } },
+  commands: {
+    Page: {
+      fields: { url: utf8(100, "of the server"), text: utf8(160, "message"), line: utf8(20, "orders pages") },
+      reply: { pageId: u53("id of the page") },
+      handle(fields, { state, nextId, start, reject }) {
+        const pageId = nextId();
+        state.pages.set(pageId, {});
+        start("Post", { ...fields, pageId });
+        return fields.text === "" ? reject("Empty") : { pageId };
+      },
+    },
+    Compute: {
+      fields: { milliseconds: u32("time to keep a core busy") },
+      reply: { pageId: u53("id of the page") },
+      handle({ milliseconds }, { state, nextId, start }) {
+        const pageId = nextId();
+        state.pages.set(pageId, {});
+        start("Spin", { pageId, milliseconds });
+        return { pageId };
+      },
+    },
+  },
+  queries: {
+    Status: {
+      fields: { pageId: u53("id of the page") },
+      reply: { outcomes: utf8(400, "all outcomes so far"), pages: u53("number of all pages") },
+      handle: ({ pageId }, { state }) => ({
+        outcomes: state.pages.get(pageId)?.outcomes ?? "",
+        pages: state.pages.size,
+      }),
+    },
+  },
+  effects: {
+    Post: {
+      fields: {
+        pageId: u53("id of the page"),
+        url: utf8(100, "of the server"),
+        text: utf8(160, "message"),
+        line: utf8(20, "orders pages"),
+      },
+      result: { reference: utf8(64, "id at the server") },
+      orderBy: "line",
+      queueMax: 4,
+      attemptsMax: 3,
+      backoffMs: 5,
+      timeoutMs: 300,
+      concurrency: 2,
+      async run({ url, text }, { idempotencyKey, signal }) {
+        const response = await fetch(url, {
+          method: "POST",
+          headers: { "idempotency-key": idempotencyKey },
+          body: text,
+          signal,
+        });
+        const reference = await response.text();
+        if (response.status === 400) throw new EffectFailed(reference);
+        if (response.status === 409) throw new EffectUnknown(reference);
+        if (response.status === 429)
+          throw new EffectPostponed("limit", { delayMs: Number(reference), holdsAll: true });
+        if (!response.ok) throw new Error(`status ${response.status}`);
+        return { reference };
+      },
+      handle(outcome, { state, publish }) {
+        const detail =
+          outcome.status === "succeeded" ? outcome.result.reference : outcome.reason.slice(0, 80);
+        state.pages.get(outcome.fields.pageId)!.outcomes += `${outcome.status}: ${detail};`;
+        if (outcome.status === "succeeded") publish("Paged", outcome.result);
+      },
+    },
+    Spin: {
+      fields: { pageId: u53("id of the page"), milliseconds: u32("time to keep a core busy") },
+      result: { report: utf8(100, "what the function saw") },
+      worker: true,
+      attemptsMax: 1,
+      timeoutMs: 4_000,
+      async run({ pageId, milliseconds }, { query, secretFor }) {
+        const endMs = performance.now() + milliseconds;
+        while (performance.now() < endMs);
+        const { pages } = await query<{ pages: string }>("pager.status", { pageId });
+        return { report: `main thread ${isMainThread}, ${pages} pages, ${secretFor("test").length} bytes` };
+      },
+      handle(outcome, { state }) {
+        state.pages.get(outcome.fields.pageId)!.outcomes =
+          outcome.status === "succeeded" ? outcome.result.report : outcome.reason;
+      },
+    },
+  },
+});

@@ -1,0 +1,293 @@
+import type { EffectKind } from "@lockstep/domain/contract/effects/effect-kind";
+import type { EffectName, EffectPolicy } from "@lockstep/domain/contract/effects/effect-types";
+import type { Logger } from "../node/ports.ts";
+import type { StateMachine } from "../state-machine/state-machine.ts";
+import {
+  EFFECT_DATA_BYTES_MAX,
+  encodeEffectReport,
+  reasonBytes,
+  Verdict,
+} from "../state-machine/system-messages.ts";
+import { type Effect, type EffectQueue, idempotencyKeyOf } from "./effect-queue.ts";
+
+/** A leader drops its open batch while it is unfit to lead, so a report that is not applied by then is appended again. */
+const REPORT_AGAIN_MS = 5_000;
+const DELAY_MS_MAX = 365 * 86_400_000;
+
+const DEFAULT_POLICY = {
+  attemptsMax: 20,
+  backoffMs: 1_000,
+  backoffMsMax: 3_600_000,
+  timeoutMs: 30_000,
+  concurrency: 16,
+} satisfies EffectPolicy;
+
+/** Function of one kind of effect, with its policy. */
+export interface EffectExecutor extends EffectPolicy {
+  /** Begins an attempt. @returns a function that aborts it */
+  begin(attempt: Attempt, onEnd: (end: AttemptEnd) => void): (reason: string) => void;
+}
+
+export interface Attempt {
+  readonly effectId: number;
+  readonly fields: object;
+  readonly idempotencyKey: string;
+  /** Number of the attempt, from 1. One that a crash has interrupted is repeated with the same number. */
+  readonly attempt: number;
+  /** Cluster time of the effect's start, in microseconds since 1970. */
+  readonly startedUs: number;
+}
+
+/** End of an attempt, as plain values. */
+export type AttemptEnd =
+  | { readonly status: "succeeded"; readonly result: unknown }
+  | {
+      readonly status: "error" | "failed" | "unknown";
+      readonly reason: string;
+      readonly stack?: string | undefined;
+    }
+  | {
+      readonly status: "postponed";
+      readonly reason: string;
+      readonly delayMs: number;
+      readonly holdsAll: boolean;
+    };
+
+interface EffectRunnerOptions {
+  readonly machine: () => StateMachine;
+  readonly append: (command: Uint8Array) => void;
+  readonly nowMs: () => number;
+  /** Returns an integer in [0, bound). */
+  readonly random: (bound: number) => number;
+  readonly logger: Logger;
+}
+
+/** An attempt, from its beginning until the log has its report. So a failover repeats at most `concurrency` attempts. */
+interface Run {
+  readonly effect: Effect;
+  readonly policy: typeof DEFAULT_POLICY;
+  /** End of the time for the attempt, and then for its report. */
+  deadlineMs: number;
+  abort?: (reason: string) => void;
+  report?: Uint8Array;
+}
+
+interface Provided {
+  readonly executor: EffectExecutor;
+  readonly runs: Map<number, Run>;
+}
+
+/**
+ * Runs effects while this node leads, and appends a report of each attempt. It takes them from the applied state, so all
+ * are committed, and nothing that only applies a log, such as a replay, runs any.
+ */
+export class EffectRunner {
+  /** Called at the end of each attempt, for metrics. */
+  onAttempt: (kind: EffectName, status: AttemptEnd["status"]) => void = () => {};
+  private readonly provided = new Map<string, Provided>();
+  private readonly warned = new Set<string>();
+  private fromIndex = Infinity;
+  private isComplete = false;
+
+  constructor(private readonly options: EffectRunnerOptions) {}
+
+  /** Sets the function of a kind. Effects without one wait. */
+  provide(kind: EffectName, executor: EffectExecutor): void {
+    if (this.provided.has(keyOf(kind)))
+      throw new RangeError(`the effect ${kind.name} has a function already`);
+    for (const name of Object.keys(DEFAULT_POLICY) as (keyof typeof DEFAULT_POLICY)[]) {
+      const value = executor[name] ?? 1;
+      if (Number.isSafeInteger(value) && value >= 1) continue;
+      throw new RangeError(`${name} of the effect ${kind.name} must be an integer from 1, not ${value}`);
+    }
+    this.provided.set(keyOf(kind), { executor, runs: new Map() });
+  }
+
+  /** Notes that all functions are provided, so that the log can name the missing ones. */
+  complete(): void {
+    this.isComplete = true;
+  }
+
+  /** @param lastIndex last index of the log: until it is applied, reports of earlier leaders may follow */
+  takeOver(lastIndex: number): void {
+    this.stop();
+    this.fromIndex = lastIndex;
+  }
+
+  /** Aborts all attempts, which the next leader repeats. */
+  stop(): void {
+    this.fromIndex = Infinity;
+    for (const { runs } of this.provided.values()) {
+      const stopped = [...runs.values()];
+      runs.clear();
+      for (const { effect, report, abort } of stopped) {
+        this.options.machine().effects.find(effect)?.schedule(effect.id);
+        if (report === undefined) abort?.("this node no longer leads");
+      }
+    }
+  }
+
+  /** Begins no further attempts in this term. */
+  drain(): void {
+    this.fromIndex = Infinity;
+  }
+
+  /** True if the log has the reports of all attempts. */
+  get isIdle(): boolean {
+    return [...this.provided.values()].every(({ runs }) => runs.size === 0);
+  }
+
+  /** Appends an operator's decision about an effect that is not running, and begins no attempt until the log has it. */
+  decide(effect: Effect, report: Uint8Array): void {
+    const runs = this.provided.get(keyOf(effect))?.runs;
+    const run: Run = { effect, policy: DEFAULT_POLICY, deadlineMs: 0 };
+    runs?.set(effect.id, run);
+    this.append(run, report);
+  }
+
+  isRunning(effect: Effect): boolean {
+    return this.provided.get(keyOf(effect))?.runs.has(effect.id) === true;
+  }
+
+  /** Begins the attempts that are due. Called once per turn, while this node leads and applies. */
+  work(timeUs: number): void {
+    const machine = this.options.machine();
+    const { queues, isPaused } = machine.effects;
+    if (queues.length === 0) return;
+    for (const queue of queues) {
+      const provided = this.provided.get(keyOf(queue));
+      if (provided !== undefined) this.watch(queue, provided);
+      if (isPaused || machine.appliedIndex < this.fromIndex) continue;
+      const kind = machine.services.bySchemaId[queue.schemaId]?.service.effectKinds?.get(queue.name);
+      if (provided === undefined || kind === undefined) this.warnOfMissing(queue);
+      else this.beginDue(queue, kind, provided, timeUs);
+    }
+  }
+
+  private watch(queue: EffectQueue, { runs }: Provided): void {
+    const nowMs = this.options.nowMs();
+    for (const [effectId, run] of runs) {
+      if (run.report !== undefined && queue.effects.get(effectId)?.reports !== run.effect.reports) {
+        runs.delete(effectId);
+        queue.schedule(effectId);
+      } else if (nowMs >= run.deadlineMs) {
+        if (run.report === undefined) this.timeOut(run);
+        else this.append(run, run.report);
+      }
+    }
+  }
+
+  private timeOut(run: Run): void {
+    const reason = `no result within ${run.policy.timeoutMs} ms`;
+    this.end(run, { status: "error", reason });
+    run.abort?.(reason);
+  }
+
+  private beginDue(queue: EffectQueue, kind: EffectKind, { executor, runs }: Provided, timeUs: number): void {
+    while (runs.size < (executor.concurrency ?? DEFAULT_POLICY.concurrency)) {
+      const effect = queue.takeDue(timeUs);
+      if (effect === undefined) return;
+      const { id: effectId, startedUs } = effect;
+      if (runs.has(effectId)) continue; // It was retried during an attempt, or an operator's decision is under way.
+      const policy = policyOf(executor);
+      const run: Run = { effect, policy, deadlineMs: this.options.nowMs() + policy.timeoutMs };
+      runs.set(effectId, run);
+      const fields = kind.decodeFields(effect.message.slice());
+      const idempotencyKey = idempotencyKeyOf(effect);
+      run.abort = executor.begin(
+        { effectId, fields, idempotencyKey, attempt: effect.attempts + 1, startedUs },
+        (end) => {
+          if (runs.get(effectId) === run && run.report === undefined) this.end(run, end);
+        },
+      );
+    }
+  }
+
+  private end(run: Run, end: AttemptEnd): void {
+    const { effect, policy } = run;
+    const report = (verdict: Verdict, data: Uint8Array, delayMs = 0): void => {
+      this.onAttempt(effect, end.status);
+      this.append(
+        run,
+        encodeEffectReport({ effectId: effect.id, number: effect.reports, verdict, delayMs, data }),
+      );
+    };
+    if (end.status === "succeeded") {
+      const result = this.encodeResult(run, end.result);
+      if (typeof result !== "string") return report(Verdict.Succeeded, result);
+      return this.end(run, {
+        status: "unknown",
+        reason: `the function has returned an invalid result: ${result}`,
+      });
+    }
+    const { logger } = this.options;
+    const attempt = effect.attempts + 1;
+    const { status, ...cause } = end;
+    const facts = { effect: effect.name, effectId: effect.id, attempt, ...cause };
+    const reason = reasonBytes(end.reason);
+    if (end.status === "postponed") {
+      logger.warn(facts, "an effect is postponed");
+      report(
+        end.holdsAll ? Verdict.AllPostponed : Verdict.Postponed,
+        reason,
+        Math.min(Math.ceil(end.delayMs), DELAY_MS_MAX),
+      );
+    } else if (status === "failed") {
+      logger.warn(facts, "an effect has failed for good");
+      report(Verdict.Failed, reason);
+    } else if (status === "unknown" || attempt >= policy.attemptsMax) {
+      logger.error(
+        facts,
+        "the outcome of an effect is unknown: it waits for an operator, see lockstep effects",
+      );
+      report(Verdict.Unknown, reason);
+    } else {
+      const delayMs = this.backoffMs(policy, attempt);
+      logger.warn({ ...facts, delayMs }, "an attempt of an effect has failed, and is repeated");
+      report(Verdict.Error, reason, delayMs);
+    }
+  }
+
+  /** @returns the fault if the log cannot take the result */
+  private encodeResult({ effect }: Run, result: unknown): Uint8Array | string {
+    const { service, version } = this.options.machine().services.find(effect.schemaId)!;
+    try {
+      const bytes = service.effectKinds!.get(effect.name)!.encodeResult(result as object, version);
+      return bytes.length <= EFFECT_DATA_BYTES_MAX
+        ? bytes
+        : `it has more than ${EFFECT_DATA_BYTES_MAX} bytes`;
+    } catch (error) {
+      return (error as Error).message;
+    }
+  }
+
+  /** Doubles the wait with each attempt, less up to a quarter by chance, so that retries do not come in waves. */
+  private backoffMs({ backoffMs, backoffMsMax }: Run["policy"], attempt: number): number {
+    const fullMs = Math.min(backoffMs * 2 ** (attempt - 1), backoffMsMax, DELAY_MS_MAX);
+    return Math.ceil(fullMs * (1 - this.options.random(250) / 1_000));
+  }
+
+  private append(run: Run, report: Uint8Array): void {
+    run.report = report;
+    run.deadlineMs = this.options.nowMs() + REPORT_AGAIN_MS;
+    this.options.append(report);
+  }
+
+  private warnOfMissing(queue: EffectQueue): void {
+    if (!this.isComplete || queue.effects.size === 0 || this.warned.has(keyOf(queue))) return;
+    this.warned.add(keyOf(queue));
+    this.options.logger.warn(
+      { effect: queue.name },
+      "effects are waiting, because this node has no function for them",
+    );
+  }
+}
+
+const keyOf = ({ schemaId, name }: EffectName): string => `${schemaId} ${name}`;
+
+function policyOf(given: EffectPolicy): Run["policy"] {
+  const entries = Object.entries(DEFAULT_POLICY);
+  return Object.fromEntries(
+    entries.map(([name, value]) => [name, given[name as keyof EffectPolicy] ?? value]),
+  ) as Run["policy"];
+}
