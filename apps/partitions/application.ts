@@ -19,6 +19,14 @@ import { partitionTargets } from "./partition-links.ts";
 
 const { projections = [], subjects = [], labelOf, report } = exchange;
 
+// An extension would see only a part of an account's orders, and must not be left out silently.
+const extension = exchange.features?.find((feature) => feature.extends !== undefined);
+if (extension !== undefined) {
+  throw new RangeError(
+    `partitions cannot run extensions, such as ${extension.name}: start without --partitions`,
+  );
+}
+
 /** Application of each partition's nodes: the exchange, with the state that it needs about the other partitions. */
 export const application: Application = {
   name: "partitions",

@@ -195,8 +195,9 @@ export class Scenario<Types extends MessageTypes> {
   /** Removes an extension. */
   readonly remove = (extension: string): Outcome<Types, never> => {
     const { service, isRunning } = this.serviceCalled(extension);
-    if (service.optional === undefined || !isRunning)
+    if (service.optional === undefined || !isRunning) {
       throw new ScenarioError(`${extension} is no active extension`);
+    }
     return this.outcome({ kind: "activate", version: REMOVED, service: extension });
   };
 

@@ -68,6 +68,12 @@ export function buildDifferences(one: Build, other: Build): string[] {
   }
   if (one.version !== other.version) found.push(`version ${one.version}, not ${other.version}`);
   const differing = differingContracts(one.contracts, other.contracts);
-  if (differing.length > 0) found.push(`another edition of contract ${differing.join(", ")}`);
+  const isIn = ({ contracts }: Build, id: number): boolean =>
+    contracts.some(({ schemaId }) => schemaId === id);
+  const edited = differing.filter((id) => isIn(one, id) && isIn(other, id));
+  if (edited.length > 0) found.push(`another edition of contract ${edited.join(", ")}`);
+  for (const id of differing.filter((each) => !edited.includes(each))) {
+    found.push(isIn(one, id) ? `the further service ${id}` : `no service ${id}`);
+  }
   return found;
 }

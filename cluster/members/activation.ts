@@ -236,8 +236,9 @@ export class Activation {
       .some(({ service }) => service.name === name && service.optional !== undefined);
     const one = this.each.find((each) => each.name === name);
     const from = one === undefined ? NOT_ADDED : this.atLogEnd(one);
-    if (isOptional && from !== NOT_ADDED && from !== REMOVED)
+    if (isOptional && from !== NOT_ADDED && from !== REMOVED) {
       return { schemaId: one!.schemaId, from, version: REMOVED };
+    }
     return { code: "NOT_REMOVABLE", message: `${name} is no active extension: lockstep upgrade lists them` };
   }
 

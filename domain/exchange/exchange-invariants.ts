@@ -47,8 +47,9 @@ export function violations(trading: Trading): string[] {
   const open = checkAccounts(trading, found);
   if (open !== resting) found.push(`${open} orders are open, ${resting} rest in books or wait`);
   for (const orderId of trading.hooks.customFields.byOrderId.keys()) {
-    if (trading.orders.pool.find(orderId) === 0)
+    if (trading.orders.pool.find(orderId) === 0) {
       found.push(`order ${orderId}: is closed, and has custom fields`);
+    }
   }
   return found;
 }

@@ -43,8 +43,9 @@ function convert(name: string, type: unknown, value: unknown): unknown {
     return value.split(",").filter((part) => part !== "");
   }
   if (typeof value !== "string") return value;
-  if (includes(type, "object") && value.startsWith("{"))
+  if (includes(type, "object") && value.startsWith("{")) {
     return readJson(Buffer.from(value), `parameter ${name}`);
+  }
   if (includes(type, "integer") && /^(0|-?[1-9]\d{0,19})$/.test(value)) return Number(value);
   if (includes(type, "boolean") && (value === "true" || value === "false")) return value === "true";
   return value;

@@ -6,6 +6,7 @@ export async function keepDailyLimit(cluster: ClusterProcesses): Promise<void> {
   const limit = { limit: Number.MAX_SAFE_INTEGER };
   const { status, body } = await cluster.command(leaderId, "daily-limit/set-daily-limit", limit);
   if (status !== 200) throw new Error(`the daily limit is not raised: ${JSON.stringify(body)}`);
-  for (const service of ["maker-rebates", "strategy-id"])
+  for (const service of ["maker-rebates", "strategy-id"]) {
     await cluster.ask(leaderId, { ask: "removeService", service });
+  }
 }

@@ -22,12 +22,13 @@ function fromProblem({ code, status, detail, driftMs, value }: ProblemBody): Bin
   if (code === "TOO_MANY_UNFILLED_ORDERS") return tooManyOrders(Number(value));
   const known = ERRORS[code];
   // Clients have no other place to find the name of a rejection that Binance lacks, such as an extension's.
-  if (known === undefined)
+  if (known === undefined) {
     return new BinanceError(
       status < 500 ? -2010 : -1000,
       status < 500 ? `${code}: ${detail}` : detail,
       status,
     );
+  }
   const [binanceCode, message = detail, httpStatus = 400] = known;
   return new BinanceError(binanceCode, message, httpStatus);
 }

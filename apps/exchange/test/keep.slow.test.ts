@@ -87,9 +87,7 @@ describe.each([
     const printed = await fork.run("npm", "test", "--", ...filters);
     expect(printed).toMatch(/Test Files .*\d+ passed/);
     console.log(`${product}:`, /Test Files .*\n.*/.exec(printed)![0]);
-    if (isTestedWhole(product)) {
-      expect(await fork.run("npm", "run", "test:thorough")).toMatch(/Test Files .*\d+ passed/);
-    }
+    if (isTestedWhole(product)) await fork.run("npm", "run", "test:thorough"); // It throws if a test fails.
   });
 
   test("gives the same files for the same release, so that a later one merges without conflicts", async () => {

@@ -146,8 +146,9 @@ export class OrderReports {
         waits = events.takeConditions(orderId);
       }
       report = reportOf(event, before, request, waits?.body);
-      if (report !== undefined && rejection !== undefined)
+      if (report !== undefined && rejection !== undefined) {
         report = { ...report, fields: [[Tag.Text, rejection]] };
+      }
     }
     outbox.together(() => {
       if (report !== undefined) this.#send(report, event.place, before !== undefined || report.type === "0");

@@ -83,8 +83,9 @@ export class Findings {
 
 /** @returns undefined if the outcome would have been the same */
 function wayOf({ was, would, assetId }: Verdict): Pick<Change, "kind" | "code" | "assetId"> | undefined {
-  if (would instanceof Refusal)
+  if (would instanceof Refusal) {
     return was instanceof Refusal ? undefined : { kind: "rejected", code: upperSnake(would.name) };
+  }
   if (was instanceof Refusal) return { kind: "accepted", code: upperSnake(was.name) };
   return was === would ? undefined : { kind: "changed", ...(assetId !== undefined && { assetId }) };
 }

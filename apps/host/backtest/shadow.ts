@@ -49,8 +49,9 @@ export class Shadow implements HookOwner {
   handlerOf(hook: string): HookHandler | undefined {
     const real = this.real.handlerOf(hook);
     const isAsked = hook.startsWith("before") && this.required.length > 0;
-    if (real === undefined && !isAsked && this.trial.extension.handlerOf(hook) === undefined)
+    if (real === undefined && !isAsked && this.trial.extension.handlerOf(hook) === undefined) {
       return undefined;
+    }
     return {
       extension: this,
       call: (subject, context, mayReject) => this.call(hook, subject as Subject, context, mayReject, real),
@@ -71,10 +72,22 @@ export class Shadow implements HookOwner {
     this.pending = [];
   }
 
-  private call(hook: string, subject: Subject, context: Context, mayReject: boolean, real: HookHandler | undefined): unknown {
+  private call(
+    hook: string,
+    subject: Subject,
+    context: Context,
+    mayReject: boolean,
+    real: HookHandler | undefined,
+  ): unknown {
     const member: string | undefined = this.trial.extensions.hook(hook).result?.member;
     const given = member === undefined ? undefined : (subject[member] as number);
-    const would = this.tryOut(hook, member === undefined ? subject : { ...subject }, member, context, mayReject);
+    const would = this.tryOut(
+      hook,
+      member === undefined ? subject : { ...subject },
+      member,
+      context,
+      mayReject,
+    );
     const answer = real?.call(subject, context, mayReject);
     const verdict = {
       hook,
@@ -94,10 +107,11 @@ export class Shadow implements HookOwner {
     name: string,
     subject: Subject,
     member: string | undefined,
-    real: Context, mayReject: boolean): Verdict["would"] {
+    real: Context,
+    mayReject: boolean,
+  ): Verdict["would"] {
     const values = subject["customFields"] as CustomValues | undefined;
-    const missing =
-      mayReject && values && this.required.find((field) => values[field.name] === undefined);
+    const missing = mayReject && values && this.required.find((field) => values[field.name] === undefined);
     if (missing) return new Refusal(rejectionOf(missing), undefined);
     const hook = this.trial.extensions.hook<Subject>(name);
     const context = this.trial.contextAt(real);

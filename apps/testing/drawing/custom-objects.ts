@@ -11,13 +11,14 @@ export function withCustomText(fields: object): object {
 
 export function withCustomObjects(fields: object): object {
   const entries = Object.entries(fields).flatMap(([name, value]: [string, unknown]): [string, unknown][] => {
-    if (Array.isArray(value))
+    if (Array.isArray(value)) {
       return [
         [
           name,
           value.map((entry: unknown) => (typeof entry === "object" ? withCustomObjects(entry!) : entry)),
         ],
       ];
+    }
     if (name !== "customFields" || typeof value !== "string") return [[name, value]];
     return value === "" ? [] : [[name, parsedObject(value) ?? value]];
   });

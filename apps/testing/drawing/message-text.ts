@@ -40,7 +40,7 @@ function valueInWords(protocol: Protocol, definition: FieldDefinition | undefine
   }
   if (typeof value === "string") return JSON.stringify(value);
   if (value instanceof Uint8Array) return `0x${Buffer.from(value).toString("hex")}`;
-  return typeof value === "object" ? JSON.stringify(value) : String(value);
+  return typeof value === "bigint" ? `${value}` : (JSON.stringify(value) ?? "undefined");
 }
 
 function entryInWords(protocol: Protocol, fields: Fields, entry: object): string {

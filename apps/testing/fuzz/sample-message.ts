@@ -26,6 +26,7 @@ export function sampleObject(
 }
 
 function sampleValue(contract: Contract, field: FieldDefinition, random: Random): unknown {
+  if ("format" in field) return ""; // Only an extension makes custom fields valid.
   if (field.optional === true && random.chance(0.3)) return undefined;
   switch (field.kind) {
     case "bool":

@@ -31,8 +31,8 @@ export const makerRebates = defineExtension(trading, {
 
   afterBust({ maker, taker, notional }, { state }) {
     const row = state.makers.get(maker.accountId);
-    if (row !== undefined && maker.accountId !== taker.accountId)
-      row.volume = Math.max(0, row.volume - notional);
+    if (row === undefined || maker.accountId === taker.accountId) return;
+    row.volume = Math.max(0, row.volume - notional);
   },
 });
 

@@ -118,8 +118,9 @@ export class ServiceTable {
     if (served === undefined) {
       const absent = this.find(schemaId);
       if (absent?.version === REMOVED) return `the extension ${absent.service.name} was removed`;
-      if (absent !== undefined)
+      if (absent !== undefined) {
         return `the extension ${absent.service.name} is not active yet: see lockstep upgrade`;
+      }
       const known = this.inOrder.map((each) => `${each.schemaId} (${each.name})`).join(", ");
       return `no service has schema id ${schemaId}; there are ${known}`;
     }

@@ -152,8 +152,9 @@ export class Rows implements Table<Key, Row> {
 
   set(key: Key, given: Readonly<Row>): Row {
     this.checkWriting();
-    if (!this.isKey(key))
+    if (!this.isKey(key)) {
       throw new ContractError("OUT_OF_RANGE", this.type.path, key, "a value of its key's field");
+    }
     const slot = this.slots.get(key) ?? this.newSlot(key);
     if (!slot.isTouched) this.touch(slot);
     if (slot.row === undefined) {

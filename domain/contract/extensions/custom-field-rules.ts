@@ -21,8 +21,9 @@ export function customFieldsOf(definitions: CustomFieldDefinitions, enums: Enums
     ) {
       bad(name, `a name of at most ${CUSTOM_FIELD_NAME_MAX} letters and digits, beginning in lower case`);
     }
-    if (!isUtf8Text(doc, CUSTOM_FIELD_LABEL_BYTES_MAX))
+    if (!isUtf8Text(doc, CUSTOM_FIELD_LABEL_BYTES_MAX)) {
       bad(doc, `a label of at most ${CUSTOM_FIELD_LABEL_BYTES_MAX} bytes`);
+    }
     const values =
       valuesOf(definition, enums) ?? bad(definition.kind, "an integer, bool, ascii, utf8 or a declared enum");
     const field = {
@@ -70,8 +71,9 @@ export function fits(
   value: unknown,
 ): value is string | number | boolean {
   if (type === "flag") return typeof value === "boolean";
-  if (type === "integer")
+  if (type === "integer") {
     return Number.isInteger(value) && (value as number) >= min && (value as number) <= max;
+  }
   if (typeof value !== "string") return false;
   if (type === "choice") return choices.includes(value);
   return type === "ascii" ? isAsciiText(value, max) : isUtf8Text(value, max);

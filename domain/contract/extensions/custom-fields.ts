@@ -43,16 +43,16 @@ export class CustomFields {
   ): string | undefined {
     if (text === "" && !this.isUsed) return "";
     const given = text === "" ? {} : parsedObject(text);
-    if (given === undefined) return void context.reject(unknownCode);
+    if (given === undefined) return rejected(context, unknownCode);
     const unknown = Object.keys(given).findIndex((name) => !this.fields.some((field) => field.name === name));
-    if (unknown >= 0) return void context.reject(unknownCode, unknown + 1);
+    if (unknown >= 0) return rejected(context, unknownCode, unknown + 1);
     let members = "";
     for (const field of this.fields) {
       const value = given[field.name] === "" ? field.absent : (given[field.name] ?? field.absent);
       if (value === undefined && !(field.isRequired && isFinal)) continue;
-      if (!fits(field, value)) return void context.reject(field.code);
+      if (!fits(field, value)) return rejected(context, field.code);
       members += `,"${field.name}":${JSON.stringify(value)}`;
-      if (!isUtf8Text(members, CUSTOM_FIELDS_BYTES_MAX - 1)) return void context.reject(field.code);
+      if (!isUtf8Text(members, CUSTOM_FIELDS_BYTES_MAX - 1)) return rejected(context, field.code);
     }
     return members === "" ? "" : `{${members.slice(1)}}`;
   }
@@ -70,4 +70,9 @@ export class CustomFields {
     });
     return { fields };
   }
+}
+
+function rejected(context: Pick<Context, "reject">, code: number, value?: number): undefined {
+  context.reject(code, value);
+  return undefined;
 }

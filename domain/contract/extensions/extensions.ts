@@ -53,8 +53,9 @@ export class Extensions {
 
   /** Connects the hooks and fields of the extensions' active versions. */
   connect(): void {
-    for (const [name, hook] of this.hooks)
+    for (const [name, hook] of this.hooks) {
       hook.set(this.all.flatMap((extension) => extension.handlerOf(name) ?? []));
+    }
     for (const [product, fields] of this.fields) {
       fields.set(
         this.all.flatMap((extension) => (extension.product === product ? extension.customFields : [])),

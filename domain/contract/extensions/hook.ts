@@ -137,8 +137,9 @@ export class Hook<Subject extends object> {
     if (typeof answer === "number" && answer > max) {
       throw new TypeError(`${this.name} must return at most ${max}, and has returned ${answer}`);
     }
-    if (min !== undefined && Number.isSafeInteger(answer) && (answer as number) >= min)
+    if (min !== undefined && Number.isSafeInteger(answer) && (answer as number) >= min) {
       return (answer as number) + 0;
+    }
     const expected = min === undefined ? "nothing" : `an integer${min === 0 ? " from 0" : ""} or nothing`;
     throw new TypeError(`${this.name} must return ${expected}, and has returned ${String(answer)}`);
   }

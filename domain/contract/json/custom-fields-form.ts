@@ -39,8 +39,9 @@ function checkMember(path: string, name: string, value: unknown, names: readonly
     const expected = `no such field; the custom fields are ${names.join(", ") || "none"}`;
     throw new ContractError("UNKNOWN_FIELD", path, value, expected);
   }
-  if (typeof value === "object")
+  if (typeof value === "object") {
     throw new ContractError("WRONG_TYPE", path, value, "a number, a text, true or false");
+  }
 }
 
 /** Describes custom fields. Replies may have further ones, from extensions that were removed. */

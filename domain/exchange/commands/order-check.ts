@@ -44,8 +44,9 @@ export class OrderCheck {
     const links = assumesParent ? undefined : this.links;
     // A query leaves the price band in place, although an order would let it follow the last trades.
     const { bandMiddle, bandMovesAt } = market;
-    if (this.admission.allow(message, market, links, context))
+    if (this.admission.allow(message, market, links, context)) {
       this.estimate(message, market, links, customFields, context);
+    }
     market.centreBand(bandMiddle);
     market.bandMovesAt = bandMovesAt;
   }

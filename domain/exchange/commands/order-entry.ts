@@ -112,8 +112,9 @@ export class OrderEntry {
     if (
       this.hooks.beforeOrder.isUsed &&
       !this.passesHooks(message, quantity, false, need, market, context, { cause, customFields: "" })
-    )
+    ) {
       return;
+    }
     const { limit } = this.rules;
     const slot = this.enter(message, quantity, market, clientOrderId, need, context);
     this.events.accepted(slot, context);
@@ -165,8 +166,9 @@ export class OrderEntry {
     if (waits) return this.wait(message, market, clientOrderId, context, further);
     this.links.giveWay(market);
     const need = this.hold(accountId, side, market, context);
-    if (need < 0 || !this.passesHooks(message, quantity, false, need, market, context, further))
+    if (need < 0 || !this.passesHooks(message, quantity, false, need, market, context, further)) {
       return this.links.takeBack(market);
+    }
     const { limit } = this.rules;
     const slot = this.enter(message, quantity, market, clientOrderId, need, context);
     this.hooks.customFields.set(slot, customFields);
@@ -203,8 +205,9 @@ export class OrderEntry {
     const { endsAt, triggerPrice } = this.admission;
     // An order that is linked to another one holds its amount when its turn comes.
     const need = this.links.isBound ? 0 : this.hold(accountId, side, market, context);
-    if (need < 0 || !this.passesHooks(message, message.quantityLots, true, need, market, context, further))
+    if (need < 0 || !this.passesHooks(message, message.quantityLots, true, need, market, context, further)) {
       return;
+    }
     const { bought } = this.links; // Orders behind this one overwrite the links.
     const slot = this.enterWaiting(
       message,

@@ -94,8 +94,9 @@ export class Core implements CompiledPart {
 
   /** Executes plain orders, amendments and cancellations by the owners of their accounts, and by operators. */
   run(offset: number, count: number, context: Context, outputs: CompiledOutputs): number {
-    if (context.version < ORDER_TIMES || !this.memory.hasRoom || this.trading.hooks.concernPlainOrders)
+    if (context.version < ORDER_TIMES || !this.memory.hasRoom || this.trading.hooks.concernPlainOrders) {
       return offset;
+    }
     if (!this.isCopied) this.copyBatch();
     const { copy, turn } = this;
     this.context = context;

@@ -50,7 +50,8 @@ export class OrderHooks {
     if (context.version < EXTENSIONS) return "";
     const admitted = this.declared.admit(text, RejectionCode.UnknownCustomField, context);
     if (!admitted || this.customFields.byOrderId.size < this.ordersWithFieldsMax) return admitted;
-    return void context.reject(RejectionCode.BookFull, this.ordersWithFieldsMax);
+    context.reject(RejectionCode.BookFull, this.ordersWithFieldsMax);
+    return undefined;
   }
 
   /** Asks about a new order. The extensions' changes are then pending. @returns false if the request is rejected */

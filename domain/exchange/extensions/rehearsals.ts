@@ -17,8 +17,9 @@ export function rehearseReplace(
   const { accountId } = command;
   const market = markets.find(command.marketId);
   // The command itself rejects these.
-  if (market === undefined || accounts.authorize(accountId, context.principalId, context.roles) !== 0)
+  if (market === undefined || accounts.authorize(accountId, context.principalId, context.roles) !== 0) {
     return true;
+  }
   const customFields = hooks.admitFields(command.customFields, context);
   if (customFields === undefined) return false;
   if (!hooks.beforeOrder.isUsed) return true;

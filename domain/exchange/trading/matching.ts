@@ -278,8 +278,9 @@ export class Matching {
     market.book.fill(maker, quantity);
     pool.setRemaining(taker, wanted - quantity);
     const amounts = this.settlement.lastFill;
-    if (this.hooks.fee.isUsed)
+    if (this.hooks.fee.isUsed) {
       this.extensionFees.correct(maker, taker, price, quantity, amounts, market, context);
+    }
     this.executed(maker, quantity, amounts[0]);
     this.executed(taker, quantity, amounts[0]);
     const isPlain = market.isPlain && !hasTerms(pool.flags(maker) | pool.flags(taker));
@@ -291,8 +292,9 @@ export class Matching {
     if (context.version >= FILLS_IN_ANSWERS) {
       this.trades.add(market.id, market.tradeId, price, quantity, maker, taker, amounts);
     }
-    if (this.hooks.afterTrade.isUsed)
+    if (this.hooks.afterTrade.isUsed) {
       this.hooks.traded(maker, taker, price, quantity, amounts, market, context);
+    }
     if (!market.isPlain) this.showTraded(maker, market, context);
     if (quantity === available && (isPlain || !this.showMore(maker, market))) {
       this.forgetOpen(maker, market, context);

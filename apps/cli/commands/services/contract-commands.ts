@@ -147,8 +147,9 @@ function typeText(contract: Contract, field: FieldDefinition): string {
     case "ascii":
       return `text, ${field.length} ${field.unicodeSince === undefined ? "characters" : "bytes"} at most`;
     case "utf8":
-      if ("format" in field)
+      if ("format" in field) {
         return `object with ${field.declared?.map(({ name }) => name).join(", ") || "no fields"}`;
+      }
       return `text, ${field.bytesMax} bytes at most`;
     case "data":
       return `base64, ${field.bytesMax} bytes at most`;

@@ -63,7 +63,7 @@ beforeAll(async () => void (past = await pastOf(usual)));
 
 test("a backtest counts the orders that a rule would have rejected, and leaves the past as it was", () => {
   const report = tried(dailyLimit, past);
-  const [{ firstPosition = 0 } = {}] = report.changes;
+  const { firstPosition } = report.changes[0]!;
   expect(firstPosition).toBe(report.lastPosition - 3);
   expect(backtestLines(report)[1]).toBe(
     `  4 of 10 orders would have been rejected (DAILY_LIMIT_EXCEEDED), in 2 accounts; the first is at position ${firstPosition}`,

@@ -40,8 +40,9 @@ export function inExchange(
     for (const code of ["SHARE", "MONEY"]) given(operator, "CreateAsset", { code, decimals: 0 });
     for (const _ of [FEES, ALICE, BOB]) given(operator, "OpenAccount", { ownerPrincipalId: 1 });
     for (const accountId of [ALICE, BOB]) {
-      for (const assetId of [SHARES, MONEY])
+      for (const assetId of [SHARES, MONEY]) {
         given(operator, "Deposit", { accountId, assetId, amount: FUNDS });
+      }
     }
     given(operator, "CreateMarket", MARKET);
     body(scenario);
