@@ -93,8 +93,9 @@ export class EffectRunner {
 
   /** Sets the function of a kind. Effects without one wait. */
   provide(kind: EffectName, executor: EffectExecutor): void {
-    if (this.provided.has(keyOf(kind)))
+    if (this.provided.has(keyOf(kind))) {
       throw new RangeError(`the effect ${kind.name} has a function already`);
+    }
     for (const name of Object.keys(DEFAULT_POLICY) as (keyof typeof DEFAULT_POLICY)[]) {
       const value = executor[name] ?? 1;
       if (Number.isSafeInteger(value) && value >= 1) continue;

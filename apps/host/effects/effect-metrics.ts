@@ -17,8 +17,9 @@ export function effectMetrics({ node }: RunningNode): GatewayPlugin {
         registers: [registry],
         collect() {
           this.reset();
-          for (const figures of effectFigures(node.applier.machine))
+          for (const figures of effectFigures(node.applier.machine)) {
             this.set({ effect: figures.kind }, read(figures));
+          }
         },
       });
     };

@@ -31,8 +31,9 @@ export class NodeEffects {
 
   /** Provides the functions that the application and its features list. */
   async load(): Promise<void> {
-    for (const [loader, load] of (this.application.effects ?? []).entries())
+    for (const [loader, load] of (this.application.effects ?? []).entries()) {
       this.connect(await load(), loader);
+    }
   }
 
   /** Provides functions that need something of a plugin, such as a connection. They run in the main thread. */

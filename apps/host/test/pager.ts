@@ -74,8 +74,9 @@ export const application = defineService({
         const reference = await response.text();
         if (response.status === 400) throw new EffectFailed(reference);
         if (response.status === 409) throw new EffectUnknown(reference);
-        if (response.status === 429)
+        if (response.status === 429) {
           throw new EffectPostponed("limit", { delayMs: Number(reference), holdsAll: true });
+        }
         if (!response.ok) throw new Error(`status ${response.status}`);
         return { reference };
       },

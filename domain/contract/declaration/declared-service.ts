@@ -47,8 +47,9 @@ export function declaredService(
     handlers[`on${outcomeName}`] = (outcome, context) =>
       turn.run(outcomeName, handle, outcome, context, undefined);
     for (const { id, name: message, read } of former) {
-      if (message === name || message === resultNameOf(name))
+      if (message === name || message === resultNameOf(name)) {
         messages.effectKinds.get(name)!.formerReaders.set(id, read);
+      }
     }
   }
   const lifecycle: Lifecycle = {

@@ -68,8 +68,9 @@ export class Turn {
   readonly nextId = (): number => this.context.nextId();
 
   readonly reject = (name: string, value?: number): Refusal => {
-    if (this.codes[name] === undefined)
+    if (this.codes[name] === undefined) {
       throw new ContractError("OUT_OF_RANGE", "reject", name, "a declared rejection");
+    }
     if (value !== undefined) checkInteger(`value of ${name}`, value, Number.MIN_SAFE_INTEGER);
     this.refusal = new Refusal(name, value);
     return this.refusal;
@@ -125,8 +126,9 @@ export class Turn {
     try {
       answer = this.call(handle, fields, context, context.version);
       if (reply !== undefined && !(answer instanceof Refusal)) answer = this.overload() ?? answer;
-      if (!(answer instanceof Refusal))
+      if (!(answer instanceof Refusal)) {
         reply?.claim(this.trial, context.version).set((answer ?? {}) as Fields);
+      }
     } catch (error) {
       this.drop();
       if (this.failure === undefined) throw error;
