@@ -49,6 +49,8 @@ import { writeAddresses } from "./node-addresses.ts";
 import { nodePlugin } from "./node-plugin.ts";
 import type { NodeOptions } from "./options/options.ts";
 import { originsOf } from "./options/origins.ts";
+import { watchFilledFields } from "./versions/filled-watch.ts";
+import { checkLostData } from "./versions/lost-data.ts";
 import { serviceVersionsOf } from "./versions/service-versions.ts";
 import { answerWhileStarting, LONG_BALANCED_START_MS } from "./demo/start-page.ts";
 
@@ -89,6 +91,7 @@ export async function startApplicationNode(
   const { protocols } = application;
   const { members } = options;
   if (options.production && !hasKeys(application)) throw new NoKeysError(application);
+  checkLostData(application, options.data, options.node);
   await claimDirectory(options.data, application);
   if (members === undefined) {
     checkFounders(options.data, [options.node]);
@@ -173,6 +176,7 @@ export async function startApplicationNode(
   await closeStartPage?.();
   const [node, { createGateway }] = await loading;
   log?.keepSnapshots(() => node.node.nodeState.isLeader);
+  const endFilledWatch = watchFilledFields(application, directory, () => node.node.applier.machine, logger);
   const pidPath = join(directory, "pid");
   writeFileSync(pidPath, `${process.pid}\n`);
 
@@ -274,6 +278,7 @@ export async function startApplicationNode(
       // The threads continue from their saved progress. They have low priority, so on a busy machine they may end late.
       const threads = Promise.all([history?.stop(), publisher?.stop()]);
       await Promise.race([threads, delay(HISTORY_STOP_MS_MAX, undefined, { ref: false })]);
+      endFilledWatch();
       await node.stop();
       await log?.close();
       rmSync(pidPath, { force: true });
@@ -334,8 +339,8 @@ export class NoKeysError extends Error {
 
   constructor({ name }: Application) {
     super(
-      `${name} has no API keys, and --production has no development key: add the feature access, or ` +
-        "accessService(new Access()) to its services and protocol(accessContract, accessCodecs) to its protocols",
+      `${name} has no API keys, and --production has no development key: add signIn: true to defineService, ` +
+        "the feature access to defineApplication, or accessService(new Access()) to its services and protocol(accessContract, accessCodecs) to its protocols",
     );
   }
 }

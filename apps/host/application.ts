@@ -18,6 +18,7 @@ import type { Unit } from "./forms/units.ts";
 import type { NodeOption } from "./options/node-option.ts";
 import type { NodeOptions } from "./options/options.ts";
 import type { Mailer } from "./sign-in/email-routes.ts";
+import type { DeclaredService } from "./versions/lost-data.ts";
 import { isOfPackage } from "./versions/package-contracts.ts";
 import { TimeZone } from "./time-zone.ts";
 import type { Roles } from "@lockstep/domain/contract/roles";
@@ -101,7 +102,7 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
    */
   readonly startCommand?: string;
   /** File with the numbers of a service that `defineService` made, and the text that the file must have. */
-  readonly numbers?: { readonly path: string; readonly text: string };
+  readonly numbers?: { readonly path: string; readonly text: string; readonly service?: DeclaredService };
 }
 
 /** Demo data, sent as ordinary commands to a new log by the leader. */

@@ -28,12 +28,18 @@ import { type Protocol, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
 import { defineEffects, type EffectCall } from "./effects/effect-functions.ts";
 import type { Feature } from "./feature.ts";
-import { noNumbers, numberedAfter, numbersPathOf, readNumbers } from "./versions/numbers-file.ts";
+import {
+  noNumbers,
+  numberedAfter,
+  numbersMember,
+  numbersPathOf,
+  readNumbers,
+} from "./versions/numbers-file.ts";
 
 export { type EffectCall, EffectFailed, EffectPostponed, EffectUnknown } from "./effects/effect-functions.ts";
 export { Role } from "@lockstep/domain/contract/context";
 export { defineRoles } from "@lockstep/domain/contract/roles";
-export { table } from "@lockstep/domain/contract/declaration/declaration";
+export { renamedFrom, table } from "@lockstep/domain/contract/declaration/declaration";
 export * from "@lockstep/domain/contract/fields";
 
 /** Feature that `defineExtension` makes. @typeParam C its contract, and `Values` its custom fields */
@@ -45,7 +51,7 @@ export interface Extension<C extends Contract = Contract, Values = {}> extends F
 
 /** Members of a declaration beside its hooks. */
 const MEMBERS =
-  "name doc module version state commands queries events timers effects channels rejections enums sets customFields".split(
+  "name doc module version dropped roles state commands queries events timers effects channels rejections enums sets customFields".split(
     " ",
   );
 
@@ -107,9 +113,10 @@ export function defineExtension<
   const path = numbersPathOf(module, name);
   const known = readNumbers(path) ?? noNumbers(schemaIdFor(name));
   const extension = withImpliedRejections(untyped(product, declaration), known);
-  const { contract, numbers, text } = numberedAfter(extension, known, (next) =>
+  const numbered = numberedAfter(extension, known, (next) =>
     withHooksAndFields(extension, next, known.version + 1),
   );
+  const { contract, numbers } = numbered;
   const messages = new ContractMessages<Contract>(contract);
   const own = withFormerMessages(protocol(contract, messages.codecs()), extension, numbers);
   return {
@@ -119,7 +126,7 @@ export function defineExtension<
     protocols: [own as Protocol<never>],
     effects: async () => defineEffects(contract, extension.effects ?? {}),
     ...(declaration.roles !== undefined && { roles: declaration.roles }),
-    numbers: { path, text },
+    numbers: numbersMember(extension, numbered, path),
     extends: { product: product.name, contract, customFields: allCustomFields(extension, numbers), module },
   };
 }

@@ -11,6 +11,7 @@ import { type Ready, readyText } from "./local-cluster/ready.ts";
 import { reopenLogOnSignals, type Running, stopOnSignals } from "./local-cluster/signals.ts";
 import { type NodeOptions, parseOptions } from "./options/options.ts";
 import { startError } from "./start-error.ts";
+import { checkLostData } from "./versions/lost-data.ts";
 import { keepNumbers } from "./versions/numbers-file.ts";
 
 /**
@@ -24,6 +25,8 @@ export async function runApplication(defined: Application): Promise<void> {
   try {
     const application = await withCore(await withImpliedFeatures(defined), chosenCore());
     const parsed = parseOptions(application, process.argv);
+    // First: numbers for an undeclared rename would stay in the file.
+    checkLostData(application, parsed.options.data, parsed.kind === "node" ? parsed.options.node : undefined);
     keepNumbers(application, parsed.options.production);
     running = await (parsed.kind === "node"
       ? runNode(application, parsed.options)

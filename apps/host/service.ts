@@ -15,12 +15,13 @@ import { type Codecs, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
 import type { Application } from "./application.ts";
 import { defineEffects, type EffectCall } from "./effects/effect-functions.ts";
-import { numbersFor, numbersPathOf } from "./versions/numbers-file.ts";
+import { withSignIn } from "./features/sign-in.ts";
+import { numbersFor, numbersMember, numbersPathOf } from "./versions/numbers-file.ts";
 
 export { type EffectCall, EffectFailed, EffectPostponed, EffectUnknown } from "./effects/effect-functions.ts";
 export { Role } from "@lockstep/domain/contract/context";
 export { defineRoles } from "@lockstep/domain/contract/roles";
-export { table } from "@lockstep/domain/contract/declaration/declaration";
+export { renamedFrom, table } from "@lockstep/domain/contract/declaration/declaration";
 export * from "@lockstep/domain/contract/fields";
 
 /**
@@ -59,16 +60,22 @@ export function defineService<
     readonly module: string;
     /** Roles that its requests name, from `defineRoles`. */
     readonly roles?: Roles;
+    /** Adds principals, API keys, and sign-in by email, passkey or OpenID Connect. `--production` needs it. */
+    readonly signIn?: boolean;
   },
 ): Application<MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR>>> {
   const { name, doc, module } = declaration;
   const any = declaration as unknown as AnyDeclaration;
-  const { contract, numbers, text } = numbersFor(any, numbersPathOf(module));
+  const path = numbersPathOf(module);
+  const numbered = numbersFor(any, path);
+  const { contract, numbers } = numbered;
   const messages = new ContractMessages<Contract>(contract);
   const codecs = messages.codecs() as Codecs<
     MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR>>
   >;
-  return {
+  const application: Application<
+    MessagesOf<DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR>>
+  > = {
     name,
     description: doc,
     module,
@@ -79,6 +86,9 @@ export function defineService<
     protocols: [withFormerMessages(protocol(contract, codecs), any, numbers)],
     effects: [async () => defineEffects(contract, any.effects ?? {})],
     ...(declaration.roles !== undefined && { roles: declaration.roles }),
-    numbers: { path: numbersPathOf(module), text },
+    numbers: numbersMember(any, numbered, path),
+    // The history keeps the events, so that a subscriber can resume after a restart.
+    ...(Object.keys(contract.events).length > 0 && { projections: [] }),
   };
+  return declaration.signIn === true ? withSignIn(application) : application;
 }

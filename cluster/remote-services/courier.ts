@@ -363,7 +363,8 @@ export class Courier {
 
 /** Converts a rejection by the cluster itself, which called no service, to one of the contract. */
 function contractCode(code: number): number {
-  if (code === SystemRejection.SKIPPED) return builtInRejections.Skipped.code;
+  const hasFailed = code === SystemRejection.SKIPPED || code === SystemRejection.COMMAND_FAILED;
+  if (hasFailed) return builtInRejections.Skipped.code;
   const { Unsupported, Overloaded } = builtInRejections;
   return (code === SystemRejection.UNKNOWN_SCHEMA ? Unsupported : Overloaded).code;
 }

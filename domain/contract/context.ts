@@ -78,6 +78,10 @@ export interface Context {
   asService?(schemaId: number, act: (context: Context) => void): void;
   /** Logs an exception that the service has caught and survived. @param handler such as "beforeOrder of daily-limit" */
   report?(error: unknown, handler: string): void;
+  /** Answers a command with the cluster's rejection COMMAND_FAILED. The service has taken back all changes of its handler. */
+  fail?(): void;
+  /** @throws RangeError unless so many events and timers, and a reply and an event of these lengths, fit into the outputs */
+  checkRoom?(events: number, timers: number, replyBytes: number, eventBytes: number): void;
 }
 
 /**
@@ -241,6 +245,12 @@ export interface Service {
   copyState?(copy: ArrayCopier): unknown;
   /** Gives an empty service the copied state, so that its `takeSnapshot` writes the same. It need do nothing else. */
   adoptState?(copied: unknown): void;
+  /**
+   * Lists the fields of a declared service that have data, by their places (declaration/lost-fields.ts).
+   *
+   * @param isExact scans all rows. Otherwise it adds the fields that handlers have changed since the last scan
+   */
+  filledFields?(isExact: boolean): readonly string[];
   /** Lists the broken invariants; for tests. */
   violations?(): readonly string[];
   /** Executes the commands that compiled code knows. A cluster uses that of one service. */

@@ -76,6 +76,8 @@ export interface MessageDefinition {
    */
   readonly fields: Fields;
   readonly since?: number;
+  /** Names that the message had in earlier versions, the first one first. */
+  readonly formerNames?: readonly string[];
 }
 
 export interface CommandDefinition extends MessageDefinition {
@@ -296,6 +298,10 @@ export interface FieldCommon {
   readonly absent?: AbsentValue;
   /** Bytes from the start of the block; only the built-in rejection leaves gaps. */
   readonly offset?: number;
+  /** Names that the field had in earlier versions, the first one first. */
+  readonly formerNames?: readonly string[];
+  /** Set by `renamedFrom`, in a service in one file. */
+  readonly renamedFrom?: string;
 }
 
 /** Rejections that every contract has; the dispatcher and the cluster use them. */

@@ -35,6 +35,10 @@ const rejections: Readonly<Record<keyof typeof SystemRejection, readonly [status
     NONCE_TAKEN: [503, "The gateway's session could not be opened. Nothing was applied; retry."],
     VERSION_NOT_HIGHER: [422, "A version is only ever raised; value is the active one."],
     SKIP_NOT_EARLIER: [422, "Only an earlier position can be skipped; value is the one asked for."],
+    COMMAND_FAILED: [
+      500,
+      "The service failed on the command, and nothing was applied. The node's log has the reason, at the position that is value.",
+    ],
     QUERY_FAILED: [500, "The service failed on the query; the node's log has the reason."],
     HALTED: [
       503,

@@ -1,7 +1,8 @@
 import { moduleOfPart } from "../application-folder.ts";
-import type { Application } from "../application.ts";
+import { type Application, hasKeys } from "../application.ts";
 import type { Feature } from "../feature.ts";
 import { isOfPackage } from "../versions/package-contracts.ts";
+import { withEmail } from "./sign-in.ts";
 
 /**
  * Up to format version 3, the host had the options and units of Lockstep's own products, and an application got them by
@@ -16,9 +17,10 @@ const IMPLIED: Readonly<Record<string, (application: Application) => boolean>> =
   fix: ({ servesFix }) => servesFix === true,
 };
 
-/** Adds the options and units that a hand-written application does not name itself. */
-export async function withImpliedFeatures(application: Application): Promise<Application> {
-  if (application.features !== undefined) return application;
+/** Adds the options and units that a hand-written application does not name itself, and a mailer for its sign-in. */
+export async function withImpliedFeatures(given: Application): Promise<Application> {
+  if (given.features !== undefined) return given;
+  const application = hasKeys(given) && given.mailer === undefined ? withEmail(given) : given;
   const features: Feature[] = [];
   for (const [name, isImplied] of Object.entries(IMPLIED)) {
     if (!isImplied(application)) continue;

@@ -690,4 +690,8 @@ export const movedModules: Moves = {
   "cluster/state-machine/replay#versionActivatedFrom": INTERNAL,
   "cluster/state-machine/system-messages#{SessionClosed, SessionOpened}": INTERNAL,
   "exchange/reference-data#known": INTERNAL,
+  "test-kit/machine/determinism-guard": "host/dev/determinism-guard",
+  "domain/contract/declaration/numbers#{messageFieldsOf, replyNameOf}":
+    "domain/contract/declaration/declared-messages",
+  "domain/contract/declaration/rows#{Row, RowType}": "domain/contract/declaration/row-type",
 };

@@ -2,7 +2,7 @@ import { createHmac } from "node:crypto";
 import { type BrowserSessions, newSessionId } from "@lockstep/gateway/access/browser-sessions";
 import { SessionCookie } from "@lockstep/gateway/access/session-cookie";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { Configuration } from "openid-client";
+import type { ClientAuth, Configuration } from "openid-client";
 import { localPath, type PageAddress } from "./page-address.ts";
 import type { ProviderOptions } from "./provider-options.ts";
 import { SIGN_IN } from "./route-options.ts";
@@ -34,7 +34,7 @@ export function providerRoutes(
   async function configuration(): Promise<Configuration> {
     const { allowInsecureRequests, discovery } = await import("openid-client");
     const isPlain = issuer.startsWith("http:");
-    found ??= discovery(new URL(issuer), clientId, clientSecret, undefined, {
+    found ??= discovery(new URL(issuer), clientId, clientSecret, await authentication(clientSecret), {
       execute: isPlain ? [allowInsecureRequests] : [],
     });
     return found.catch((error: unknown) => {
@@ -100,6 +100,19 @@ export function providerRoutes(
       return refuse(reply, path, "The provider did not confirm the sign-in. Try again.");
     }
   });
+}
+
+/**
+ * Sends the client's secret as the provider takes it. HTTP Basic is the default of OpenID Connect (Discovery, section 3); the
+ * form is used wherever the provider offers it, because some providers decode Basic credentials wrongly.
+ */
+async function authentication(secret: string | undefined): Promise<ClientAuth | undefined> {
+  if (secret === undefined) return undefined;
+  const { ClientSecretBasic, ClientSecretPost } = await import("openid-client");
+  return (provider, ...request) => {
+    const takesForm = provider.token_endpoint_auth_methods_supported?.includes("client_secret_post") === true;
+    return (takesForm ? ClientSecretPost : ClientSecretBasic)(secret)(provider, ...request);
+  };
 }
 
 /** Sends the browser back to its page, which shows the reason. */

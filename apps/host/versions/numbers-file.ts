@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import type { Contract } from "@lockstep/domain/contract/contract";
 import type { AnyDeclaration } from "@lockstep/domain/contract/declaration/any-declaration";
 import { declaredContract } from "@lockstep/domain/contract/declaration/declared-contract";
+import { lostFields } from "@lockstep/domain/contract/declaration/lost-fields";
 import { numbered, type Numbers } from "@lockstep/domain/contract/declaration/numbers";
 import { contractShape } from "@lockstep/domain/contract/schema/contract-shape";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
@@ -28,11 +29,21 @@ export function numbersPathOf(module: string, service?: string): string {
 
 /** Maps `dist` and `dist/extensions` to the folders of their sources. A package has no sources. */
 function sourceFolderOf(folder: string): string {
-  if (basename(folder) === "dist") return dirname(folder);
   const parts = folder.split(sep);
   const at = parts.lastIndexOf("dist");
+  const dist = parts.slice(0, at + 1).join(sep);
+  const root = at < 0 ? undefined : sourceRootOf(dist);
+  if (root !== undefined) return join(dist, root, ...parts.slice(at + 1));
+  if (basename(folder) === "dist") return dirname(folder);
   const source = parts.toSpliced(at, 1).join(sep);
   return at >= 0 && existsSync(source) ? source : folder;
+}
+
+/** Reads the path from `dist` to the folder that it mirrors, which `lockstep dev` notes if that is not its parent. */
+function sourceRootOf(dist: string): string | undefined {
+  const path = join(dist, "package.json");
+  if (!existsSync(path)) return undefined;
+  return (JSON.parse(readFileSync(path, "utf8")) as { readonly sourceRoot?: string }).sourceRoot;
 }
 
 /** Contract of a declared service, with its numbers and the file that should have them. */
@@ -40,6 +51,17 @@ export interface Numbered {
   readonly contract: Contract;
   readonly numbers: Numbers;
   readonly text: string;
+}
+
+/** Describes a declared service for `Application.numbers`. */
+export function numbersMember(
+  declaration: AnyDeclaration,
+  { numbers, text }: Numbered,
+  path: string,
+): NonNullable<Application["numbers"]> {
+  const { schemaId, version } = numbers;
+  const lost = lostFields(declaration, numbers);
+  return { path, text, service: { name: declaration.name, schemaId, version, lost } };
 }
 
 /** Numbers the parts of a declaration that are not in the file yet. Each change of the contract is a version. */

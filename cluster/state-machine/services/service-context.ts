@@ -1,7 +1,16 @@
 import type { Caller, Context } from "@lockstep/domain/contract/context";
+import { builtInRejections } from "@lockstep/domain/contract/contract";
+import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { assert } from "../../assert.ts";
+import { limits } from "../../limits.ts";
 import { scramble } from "../tables/digest.ts";
-import type { OutputBuffer, RecordStamp } from "../tables/outputs.ts";
+import {
+  type OutputBuffer,
+  RECORD_BYTES_MAX,
+  RECORD_HEADER_BYTES,
+  type RecordStamp,
+  STEPS_MAX,
+} from "../tables/outputs.ts";
 import type { ServiceCalls } from "./service-calls.ts";
 import type { ServedService } from "./service-table.ts";
 import { MESSAGE_HEADER_BYTES } from "../../log/batches/batch.ts";
@@ -30,6 +39,7 @@ export class MachineContext implements Context {
   roles = 0;
   /** Buffer for replies; another one while a service answers a service. */
   replies: OutputBuffer;
+  private readonly clientReplies: OutputBuffer;
   readonly events: OutputBuffer;
   /** `undefined` in queries, which call no other service. */
   calls: ServiceCalls | undefined;
@@ -49,6 +59,7 @@ export class MachineContext implements Context {
 
   constructor(options: MachineContextOptions) {
     this.replies = options.replies;
+    this.clientReplies = options.replies;
     this.events = options.events;
     this.stamp = options.stamp;
     this.timers = options.timers;
@@ -143,9 +154,28 @@ export class MachineContext implements Context {
     this.onHandlerError?.({ error, handler, position: this.position });
   }
 
+  fail(): void {
+    // A calling service understands only rejections of the contract.
+    if (this.replies !== this.clientReplies) return this.reject(builtInRejections.Skipped.code);
+    const offset = this.replies.claim(MESSAGE_HEADER_BYTES + REJECTED_BLOCK_BYTES);
+    writeRejected(this.replies.view, offset, SYSTEM_SCHEMA_ID, SystemRejection.COMMAND_FAILED, this.position);
+  }
+
+  checkRoom(events: number, timers: number, replyBytes: number, eventBytes: number): void {
+    checkLimit("events", events, STEPS_MAX - 1 - this.stamp.step); // The reply takes a step, too.
+    checkLimit("timers", timers, this.timers.countMax - this.timers.count);
+    checkLimit("bytes in its reply", replyBytes, limits.replyBytesMax - RECORD_HEADER_BYTES);
+    checkLimit("bytes in one event", eventBytes, RECORD_BYTES_MAX - RECORD_HEADER_BYTES);
+  }
+
   private scrambled(seed: number, call: number): number {
     return scramble(scramble(scramble(seed ^ this.stamp.positionLow) + this.stamp.positionHigh) ^ call);
   }
+}
+
+function checkLimit(what: string, count: number, max: number): void {
+  if (count > 0 && count > max)
+    throw new RangeError(`the handler has ${count} ${what}, and there is room for ${max}`);
 }
 
 interface MachineContextOptions {

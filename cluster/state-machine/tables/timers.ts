@@ -73,7 +73,7 @@ export class Timers implements Output {
   private readonly index = new SlotIndex();
 
   /** @param countMax most timers; one more throws: the state machine refuses commands before that */
-  constructor(private readonly countMax: number) {}
+  constructor(readonly countMax: number) {}
 
   /** Earliest deadline; Infinity when no timer is set. */
   get nextDeadline(): number {

@@ -1,5 +1,5 @@
 import type { ChannelDefinition, FieldDefinition, Fields, SetDefinition } from "../contract.ts";
-import type { KeyField, Refusal, TableField } from "./declaration.ts";
+import type { Indexes, KeyField, Refusal, TableField } from "./declaration.ts";
 import type { Enums } from "./field-values.ts";
 
 /** Declaration without the types of its handlers, for code that works with every declaration. */
@@ -11,7 +11,7 @@ export interface AnyDeclaration {
     Record<string, AnyRequest & { readonly example?: Readonly<Record<string, unknown>> }>
   >;
   readonly queries?: Readonly<Record<string, AnyRequest>>;
-  readonly events?: Readonly<Record<string, AnyMessage & { readonly channel?: string }>>;
+  readonly events?: Readonly<Record<string, AnyEvent>>;
   readonly timers?: Readonly<Record<string, AnyMessage & { readonly handle: AnyHandler }>>;
   readonly effects?: Readonly<Record<string, AnyEffect>>;
   readonly channels?: Readonly<Record<string, ChannelDefinition>>;
@@ -20,14 +20,21 @@ export interface AnyDeclaration {
   readonly sets?: Readonly<Record<string, SetDefinition>>;
   /** Lowest version; see `Declaration.version`. */
   readonly version?: number;
+  readonly dropped?: readonly string[];
 }
 
-export type AnyTable = TableField<KeyField, Fields>;
+export type AnyTable = TableField<KeyField, Fields, Indexes>;
 export type AnyHandler = (fields: object, context: object) => object | Refusal | undefined;
 
 interface AnyMessage {
   readonly doc?: string;
   readonly fields?: Fields;
+  readonly renamedFrom?: string;
+}
+
+export interface AnyEvent extends AnyMessage {
+  readonly channel?: string;
+  readonly private?: boolean;
 }
 
 interface AnyEffect extends AnyMessage {

@@ -11,6 +11,7 @@ import type {
   VariableField,
 } from "../contract.ts";
 import type { FieldValue, FieldValues } from "../contract-types.ts";
+import { ContractError } from "../errors/contract-error.ts";
 import type { EffectOutcome, EffectPolicy } from "../effects/effect-types.ts";
 
 /**
@@ -74,6 +75,11 @@ export interface Behaviour<
    * messages or of the state raises the version by itself.
    */
   readonly version?: number;
+  /**
+   * Fields, tables and timers whose data may be lost, because they are removed or have another kind: `"rooms.guest"`,
+   * `"CheckIn.guest"`. Without this, a node that has such data refuses to start.
+   */
+  readonly dropped?: readonly string[];
   readonly commands?: {
     readonly [Name in CN]: Request & {
       /** Fields in JSON that the documentation shows as an example. */
@@ -98,8 +104,10 @@ export interface Behaviour<
     Replied<QR>;
   readonly events?: {
     readonly [Name in keyof E]: Described & {
-      /** One of `channels`; by default all events of the service are in the channel `events`. */
+      /** One of `channels`; by default all public events of the service are in the channel `events`. */
       readonly channel?: string;
+      /** Addresses the event to the principal in its field `principalId`, who gets it in the channel `inbox`, as operators do. */
+      readonly private?: boolean;
       readonly fields?: E[Name] & Fields;
     };
   };
@@ -154,6 +162,8 @@ interface Request extends Described {
 interface Described {
   /** Sentence for the documentation; by default the name. */
   readonly doc?: string;
+  /** Name before a rename. Logged commands and pending timers then reach this handler. */
+  readonly renamedFrom?: string;
 }
 
 /** Fields of messages by name; `unknown` for a message without fields. */
@@ -163,28 +173,57 @@ export type Enums = Readonly<Record<string, EnumDefinition>>;
 type Part<Parts, Name> = Name extends keyof Parts ? Parts[Name] : {};
 
 /** Values and tables of a state, by name. */
-export type StateFields = Readonly<Record<string, FieldDefinition | TableField<KeyField, Fields>>>;
+export type StateFields = Readonly<Record<string, FieldDefinition | TableField<KeyField, Fields, Indexes>>>;
 
 /** Field that can identify the rows of a table. */
 export type KeyField = Field<"u8" | "u16" | "u32" | "u53" | "id"> | FixedText | VariableField<"utf8">;
 
 /** A table of a state: rows of fields, by key. */
-export interface TableField<Key, Row> {
+export interface TableField<Key, Row, Ix = {}> {
   readonly kind: "table";
   readonly key: Key;
   readonly fields: Row;
+  readonly indexes?: Ix;
+  /** Set by `renamedFrom`. */
+  readonly renamedFrom?: string;
 }
 
-/** Declares a table of the state: `lots: table(u32("number of the lot"), { title: utf8(200, "name of the lot") })`. */
-export function table<const Key extends KeyField, const Row extends Fields>(
-  key: Key,
-  fields: Row,
-): TableField<Key, Row> {
-  return { kind: "table", key, fields };
+/** Indexes of a table by name, each with the fields that order it. */
+export type Indexes<Name = string> = Readonly<Record<string, readonly Name[]>>;
+
+/**
+ * Declares a table of the state: `lots: table(u32("number of the lot"), { title: utf8(200, "name of the lot") })`.
+ *
+ * @param indexes for `find`: `{ byRoom: ["room", "startsAtUs"] }`. They follow from the rows, so you can change them at any time
+ * @throws ContractError for an index of a list, of bytes, or of a field that the rows do not have
+ */
+export function table<
+  const Key extends KeyField,
+  const Row extends Fields,
+  const Ix extends Indexes<keyof Row & string> = {},
+>(key: Key, fields: Row, indexes?: Ix): TableField<Key, Row, NoInfer<Ix>> {
+  for (const [name, names] of Object.entries<readonly string[]>(indexes ?? {})) {
+    const wrong = names.find((field) => [undefined, "group", "data"].includes(fields[field]?.kind));
+    if (wrong === undefined) continue;
+    const expected = "a field of the table that is neither a list nor bytes";
+    throw new ContractError("BAD_CONTRACT", `a field of the index ${name}`, wrong, expected);
+  }
+  return { kind: "table", key, fields, ...(indexes && { indexes }) };
+}
+
+/**
+ * Declares that a field or table had another name, so that it keeps its data: `guestName: renamedFrom("guest", utf8(100, "name"))`.
+ * Once the file of numbers has the rename, you can delete the call.
+ */
+export function renamedFrom<const Part extends FieldDefinition | TableField<KeyField, Fields, Indexes>>(
+  name: string,
+  part: Part,
+): Part {
+  return { ...part, renamedFrom: name };
 }
 
 /** Rows of a table by key, in the order of the keys. Handlers change the rows that they get. */
-export interface Table<Key, Row> extends ReadonlyTable<Key, Row> {
+export interface Table<Key, Row, Ix = {}> extends ReadonlyTable<Key, Row, Ix> {
   get(key: Key): Row | undefined;
   /** Adds a row, or replaces the row with this key. Fields that are left out have their defaults. @returns the row */
   set(key: Key, row: Readonly<Partial<Row>>): Row;
@@ -193,9 +232,11 @@ export interface Table<Key, Row> extends ReadonlyTable<Key, Row> {
   entries(): IterableIterator<[Key, Row]>;
   values(): IterableIterator<Row>;
   [Symbol.iterator](): IterableIterator<[Key, Row]>;
+  find<Name extends keyof Ix & string>(index: Name, where?: Where<Row, Ix[Name]>, page?: Page): [Key, Row][];
+  range(keys?: Bounds<Key>, page?: Page): [Key, Row][];
 }
 
-export interface ReadonlyTable<Key, Row> {
+export interface ReadonlyTable<Key, Row, Ix = {}> {
   readonly size: number;
   has(key: Key): boolean;
   get(key: Key): Readonly<Row> | undefined;
@@ -203,22 +244,56 @@ export interface ReadonlyTable<Key, Row> {
   entries(): IterableIterator<[Key, Readonly<Row>]>;
   values(): IterableIterator<Readonly<Row>>;
   [Symbol.iterator](): IterableIterator<[Key, Readonly<Row>]>;
+  /**
+   * Finds rows in the order of an index, and then of their keys.
+   *
+   * @param where values of the index's first fields; the last of them may be a range: `{ room, startsAtUs: { gte: now } }`
+   */
+  find<Name extends keyof Ix & string>(
+    index: Name,
+    where?: Where<Row, Ix[Name]>,
+    page?: Page,
+  ): [Key, Readonly<Row>][];
+  /** Finds the rows of a range of keys, in their order. */
+  range(keys?: Bounds<Key>, page?: Page): [Key, Readonly<Row>][];
 }
+
+/** Range of values: greater than, greater or equal, less than, less or equal. */
+export interface Bounds<Value> {
+  readonly gt?: Value | undefined;
+  readonly gte?: Value | undefined;
+  readonly lt?: Value | undefined;
+  readonly lte?: Value | undefined;
+}
+
+export interface Page {
+  /** Largest number of rows. */
+  readonly limit?: number;
+  /** Begins with the last row. */
+  readonly reverse?: boolean;
+}
+
+type Where<Row, Names> = {
+  readonly [Name in Names extends readonly (infer Each)[] ? Each & keyof Row : never]?:
+    | Row[Name]
+    | Bounds<NonNullable<Row[Name]>>;
+};
 
 type State<S, N> = {
   -readonly [Name in keyof S as S[Name] extends FieldDefinition ? Name : never]: FieldValue<N, S[Name]>;
 } & {
   readonly [Name in keyof S as S[Name] extends FieldDefinition ? never : Name]: S[Name] extends TableField<
     infer Key,
-    infer Row
+    infer Row,
+    infer Ix
   >
-    ? Table<FieldValue<N, Key>, FieldValues<N, Row>>
+    ? Table<FieldValue<N, Key>, FieldValues<N, Row>, Ix>
     : never;
 };
 
 type ReadonlyState<S, N> = {
-  readonly [Name in keyof S]: S[Name] extends TableField<infer Key, infer Row>
-    ? ReadonlyTable<FieldValue<N, Key>, FieldValues<N, Row>>
+  readonly [Name in keyof S]: S[Name] extends TableField<infer Key, infer Row, infer Ix>
+    ? ReadonlyTable<FieldValue<N, Key>, FieldValues<N, Row>, Ix>
     : FieldValue<N, S[Name]>;
 };
 

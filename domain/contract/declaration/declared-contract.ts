@@ -7,14 +7,18 @@ import type {
 } from "../contract.ts";
 import { resultNameOf } from "../contract.ts";
 import { completeContract } from "../define-contract.ts";
+import { ContractError } from "../errors/contract-error.ts";
 import { since as addedIn } from "../fields.ts";
 import { kebab, pascal } from "../schema/names.ts";
-import type { AnyDeclaration } from "./any-declaration.ts";
+import type { AnyDeclaration, AnyEvent } from "./any-declaration.ts";
 import { defaultOf, type Enums } from "./field-values.ts";
-import { messageFieldsOf, type Numbers, type PartNumbers, replyNameOf } from "./numbers.ts";
+import { messageFieldsOf, replyNameOf } from "./declared-messages.ts";
+import type { Numbers, PartNumbers } from "./numbers.ts";
 
 /** Channel of all events that name no channel. */
 const EVENTS = "events";
+/** Channel of the private events, with a stream for each principal. */
+const INBOX = "inbox";
 
 /** Makes the contract of a declaration. */
 export function declaredContract(declaration: AnyDeclaration, numbers: Numbers): Contract {
@@ -29,18 +33,21 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
     sets = {},
   } = declaration;
   const message = (of: string, text: string | undefined, fields: Fields = {}): MessageDefinition => {
-    const { id, since, fields: places } = numbers.messages[of]!;
+    const { id, since, fields: places, formerNames } = numbers.messages[of]!;
     return {
       id,
       doc: text ?? inWords(of),
       fields: placed(fields, places, enums),
       ...(since === undefined ? {} : { since }),
+      ...(formerNames && { formerNames }),
     };
   };
   const requests = { ...commands, ...queries };
   const inUse = new Set(messageFieldsOf(declaration).map(([each]) => numbers.messages[each]!.id));
   const known = [...Object.values(numbers.messages), ...numbers.former].map(({ id }) => id);
-  const hasOwnChannels = Object.values(events).every(({ channel }) => channel !== undefined);
+  const channels = mapped(events, channelOf);
+  const isUsed = (channel: string): boolean =>
+    Object.entries(events).some(([of, event]) => event.channel === undefined && channels[of] === channel);
   const definition: ContractDefinition = {
     name,
     doc,
@@ -66,9 +73,9 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
         message(replyNameOf(of), `Answers ${of}.`, reply),
       ]),
     ),
-    events: mapped(events, ({ channel = EVENTS, ...event }, of) => ({
+    events: mapped(events, (event, of) => ({
       ...message(of, event.doc, event.fields),
-      channel,
+      channel: channels[of]!,
     })),
     timers: mapped(timers, (timer, of) => ({ ...message(of, timer.doc, timer.fields), key: "its key" })),
     effects: mapped(declaration.effects ?? {}, ({ orderBy, queueMax, ...effect }, of) => {
@@ -85,7 +92,10 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
       };
     }),
     channels: {
-      ...(hasOwnChannels ? {} : { [EVENTS]: { doc: `All events of ${name}.` } }),
+      ...(isUsed(EVENTS) && { [EVENTS]: { doc: `All public events of ${name}.` } }),
+      ...(isUsed(INBOX) && {
+        [INBOX]: { doc: `Events of ${name} for one principal.`, key: "principalId", private: true },
+      }),
       ...declaration.channels,
     },
     rejections: mapped(declaration.rejections ?? {}, (text, of) => ({
@@ -96,11 +106,31 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
   return completeContract(definition, []);
 }
 
+/** @throws ContractError if a private event could reach others */
+function channelOf({ channel, private: isPrivate, fields }: AnyEvent, name: string): string {
+  if (isPrivate !== true) return channel ?? EVENTS;
+  if (channel !== undefined) {
+    throw new ContractError(
+      "BAD_CONTRACT",
+      `${name}.channel`,
+      channel,
+      "no channel, because the event is private",
+    );
+  }
+  if (fields?.["principalId"]?.kind !== "u32") {
+    const expected = "a u32 with the principal who gets the private event";
+    throw new ContractError("MISSING_FIELD", `${name}.principalId`, undefined, expected);
+  }
+  return INBOX;
+}
+
 /** Puts fields into the order of their numbers, and marks later ones. */
 function placed(fields: Fields, places: PartNumbers, enums: Enums): Fields {
   const entries = Object.entries(places).map(
-    ([name, { since, fields: inner }]): [string, FieldDefinition] => {
-      const field = fields[name]!;
+    ([name, { since, fields: inner, formerNames }]): [string, FieldDefinition] => {
+      // The numbers have the rename, so the contract stays the same when its declaration is deleted.
+      const { renamedFrom: _declared, ...given } = fields[name]!;
+      const field = { ...given, ...(formerNames && { formerNames }) };
       const whole =
         field.kind === "group" ? { ...field, fields: placed(field.fields, inner!, enums) } : field;
       return [name, since === undefined ? whole : added(since, whole, enums)];

@@ -5,9 +5,10 @@ import type { Context, Service } from "../context.ts";
 import { builtInRejections, type Contract, resultNameOf } from "../contract.ts";
 import type { Lifecycle } from "../service.ts";
 import type { AnyDeclaration } from "./any-declaration.ts";
+import { replyNameOf } from "./declared-messages.ts";
 import { DeclaredState } from "./declared-state.ts";
 import { type FormerReader, formerMessages } from "./former-messages.ts";
-import { type Numbers, replyNameOf } from "./numbers.ts";
+import type { Numbers } from "./numbers.ts";
 import { fieldsReader } from "./row-functions.ts";
 import { Turn } from "./turn.ts";
 
@@ -59,6 +60,7 @@ export function declaredService(
     adoptState: (copied) => state.adoptState(copied),
   };
   const service = serviceMaker<Lifecycle>(messages)({ ...handlers, ...lifecycle });
+  service.filledFields = (isExact) => state.filledFields(isExact);
   return readingFormer(service, former, { declaration, messages, turn });
 }
 

@@ -11,8 +11,11 @@ import {
 import { partOf, type StatePart, StoredState } from "../state/stored-state.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
 import { defaultOf, defaultOfForm, type Enums, storedFieldOf, valueCheck } from "./field-values.ts";
+import { FilledMessages } from "./lost-fields.ts";
 import type { Numbers, PartNumber, PartNumbers } from "./numbers.ts";
-import { type Key, type Row, Rows, RowType } from "./rows.ts";
+import { storedName } from "./renames.ts";
+import { type Row, RowType } from "./row-type.ts";
+import { type Key, Rows } from "./rows.ts";
 
 /** State of a service that is declared by its fields. */
 export class DeclaredState {
@@ -20,22 +23,32 @@ export class DeclaredState {
   readonly tables: Readonly<Record<string, Rows>>;
   /** Values and tables by name, as handlers see them. */
   values: Readonly<Row>;
+  readonly filledMessages: FilledMessages;
   private readonly type: RowType;
+  /** Declared tables, by their index among the parts of the state. */
+  private readonly tablePlaces: readonly (readonly [place: number, table: Rows])[];
   private readonly allTables: readonly Rows[];
   private readonly stored: StoredState<DeclaredState>;
   /** Values before the present command, if its handler has asked for them. */
   private before: Readonly<Row> | undefined;
 
-  constructor({ state, enums = {} }: AnyDeclaration, { state: places }: Numbers) {
+  constructor(declaration: AnyDeclaration, numbers: Numbers) {
+    const { state, enums = {} } = declaration;
+    const places = numbers.state;
     this.tables = Object.fromEntries(
       Object.entries(places).flatMap(([name, { form, fields = {}, since = 0 }]): [string, Rows][] => {
         if (!isTable(form)) return [];
         const declared = state[name] as AnyTable | undefined;
         const type = new RowType(name, declared?.fields ?? {}, fields, enums);
-        return [[name, new Rows(type, since, declared && valueCheck(declared.key, enums))]];
+        const isKey = declared && valueCheck({ ...declared.key, optional: false }, enums);
+        return [[name, new Rows(type, since, isKey, declared?.indexes)]];
       }),
     );
     this.allTables = Object.values(this.tables);
+    this.tablePlaces = Object.keys(places).flatMap((name, at) =>
+      state[name]?.kind === "table" ? [[at, this.tables[name]!] as const] : [],
+    );
+    this.filledMessages = new FilledMessages(declaration, numbers);
     this.type = new RowType("state", state as Fields, places, enums, this.tables);
     this.values = Object.freeze(this.type.complete({}));
     this.stored = new StoredState(storedParts(places, state, enums));
@@ -86,6 +99,19 @@ export class DeclaredState {
     this.restore({});
   }
 
+  /** Lists the places of the declared fields and tables that have data; see `Service.filledFields`. */
+  filledFields(isExact: boolean): string[] {
+    if (isExact) {
+      this.type.scan([this.values]);
+      for (const table of this.allTables) table.type.scan(Array.from(table.all(), ([, row]) => row));
+    }
+    const ofTables = this.tablePlaces.flatMap(([place, { size, type }]) =>
+      size === 0 ? [] : [`${place}`, ...type.filled().map((column) => `${place}.${column}`)],
+    );
+    const ofState = [...this.type.filled(), ...ofTables].map((place) => `state.${place}`);
+    return [...ofState, ...this.filledMessages.places];
+  }
+
   takeSnapshot(writer: StateWriter, version: number): void {
     this.stored.write(this, writer, version);
   }
@@ -104,7 +130,7 @@ export class DeclaredState {
 
   /** Sets the values of a snapshot. */
   restore(values: Row): void {
-    this.values = Object.freeze(this.type.complete(values));
+    this.values = this.type.restored(values);
   }
 }
 
@@ -136,13 +162,17 @@ function storedParts(
 
 function storedTable(
   name: string,
-  { form, since = 0, fields = {} }: PartNumber,
+  part: PartNumber,
   declared: Fields = {},
   enums: Enums,
 ): StatePart<DeclaredState> {
+  const { form, since = 0, fields = {} } = part;
   const isText = form === "table by text";
   const keys: StoredFields = isText ? { [ENTITY]: key, [KEY]: storedAs("key", text) } : { [KEY]: key };
-  const entity = new StoredEntity(name, { ...keys, ...storedFields(fields, declared, enums) });
+  const entity = new StoredEntity(storedName(name, part), {
+    ...keys,
+    ...storedFields(fields, declared, enums),
+  });
   return partOf<DeclaredState, StoredFields>(
     entity,
     (owner) =>
@@ -162,11 +192,11 @@ const ENTITY = "(entity)";
 
 function storedFields(places: PartNumbers, declared: Fields, enums: Enums): StoredFields {
   return Object.fromEntries(
-    Object.entries(places).map(([name, { form, since, fields = {} }]): [string, StoredField<unknown>] => {
+    Object.entries(places).map(([name, part]): [string, StoredField<unknown>] => {
+      const { form, since, fields = {} } = part;
       const field = declared[name];
       const inner = storedFields(fields, field?.kind === "group" ? field.fields : {}, enums);
-      // A field that has changed its form is "note before 3".
-      const stored = storedAs(name.split(" ")[0]!, storedFieldOf(name, form, inner));
+      const stored = storedAs(storedName(name, part), storedFieldOf(storedName(name, part), form, inner));
       const fallback = field === undefined ? defaultOfForm(form) : defaultOf(field, enums);
       return [name, since === undefined ? stored : { ...stored, since, fallback }];
     }),

@@ -47,6 +47,26 @@ export function defaultOfForm(form: string): unknown {
   return defaults[form as StoredForm];
 }
 
+/** Makes the function that checks if snapshots can hold a value of a field that the declaration no longer has. */
+export function formCheck(form: string): (value: unknown) => boolean {
+  const checks: Readonly<Record<StoredForm, (value: unknown) => boolean>> = {
+    number: Number.isSafeInteger,
+    flag: (value) => typeof value === "boolean",
+    text: (value) => isUtf8Text(value as string, Infinity),
+    u64: (value) => typeof value === "bigint",
+    data: (value) => value instanceof Uint8Array,
+    group: Array.isArray,
+  };
+  const fits = checks[form.replace("?", "") as StoredForm];
+  return form.endsWith("?") ? (value) => value === undefined || fits(value) : fits;
+}
+
+/** True if a value says more than its field's default. */
+export function isData(value: unknown, initial: unknown): boolean {
+  if (value === undefined || value === null) return false;
+  return typeof value === "object" ? (value as ArrayLike<unknown>).length > 0 : value !== initial;
+}
+
 /** Makes the function that checks if a field can hold a value. */
 export function valueCheck(field: FieldDefinition, enums: Enums): (value: unknown) => boolean {
   const fits = presentCheck(field, enums);
@@ -76,7 +96,7 @@ function presentCheck(field: FieldDefinition, enums: Enums): (value: unknown) =>
       return (value) => values.has(value);
     }
     case "set":
-      return (value) => Number.isInteger(value) && (value as number) >= 0;
+      return (value) => Number.isInteger(value) && (value as number) >= 0 && (value as number) < 2 ** 32;
     case "u64":
       return (value) => typeof value === "bigint" && BigInt.asUintN(64, value) === value;
     default: {

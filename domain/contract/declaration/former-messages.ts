@@ -5,8 +5,9 @@ import { ascii, data, group, optional, utf8 } from "../fields.ts";
 import { type MessageTypes, type Protocol, protocol } from "../protocol.ts";
 import type { AnyDeclaration } from "./any-declaration.ts";
 import { added } from "./declared-contract.ts";
-import { defaultOf, valueCheck } from "./field-values.ts";
-import { type FormerMessage, messageFieldsOf, type Numbers, type PartNumbers } from "./numbers.ts";
+import { messageFieldsOf } from "./declared-messages.ts";
+import { defaultOf, type Enums, valueCheck } from "./field-values.ts";
+import type { FormerMessage, Numbers, PartNumbers } from "./numbers.ts";
 
 /** Converts a message of an earlier version into the present form of the message. */
 export interface FormerReader {
@@ -22,28 +23,34 @@ export function formerMessages(declaration: AnyDeclaration, numbers: Numbers): F
   const present = new Map(messageFieldsOf(declaration));
   return formerOf(declaration, numbers).map(({ name, id, fields: places }) => {
     const codec = messages.codec(formerName(name, id));
-    const fields = Object.entries(present.get(name) ?? {}).map(([field, definition]) => ({
-      field,
-      fits: valueCheck(definition, enums),
-      initial: defaultOf(definition, enums),
-      since: places[field]?.since ?? 0,
-    }));
+    const convert = converter(present.get(name) ?? {}, places, enums);
     return {
       id,
       name,
-      read(view, offset) {
-        const old = codec.decode(view, offset) as Readonly<Record<string, unknown>>;
-        const version = view.getUint16(offset + 6, true);
-        const has = (field: string, since: number): boolean => field in old && since <= version;
-        return Object.fromEntries(
-          fields.map(({ field, fits, initial, since }) => [
-            field,
-            has(field, since) && fits(old[field]) ? old[field] : initial,
-          ]),
-        );
-      },
+      read: (view, offset) => convert(codec.decode(view, offset) as Values, view.getUint16(offset + 6, true)),
     };
   });
+}
+
+type Values = Readonly<Record<string, unknown>>;
+
+/** Makes the function that converts the fields of an old message, or of an entry of its lists. */
+function converter(fields: Fields, places: PartNumbers, enums: Enums): (old: Values, version: number) => Values {
+  const parts = Object.entries(fields).map(([name, field]) => ({
+    name,
+    fits: valueCheck(field, enums),
+    initial: defaultOf(field, enums),
+    since: places[name]?.since ?? 0,
+    ofEntry: field.kind === "group" ? converter(field.fields, places[name]?.fields ?? {}, enums) : undefined,
+  }));
+  return (old, version) =>
+    Object.fromEntries(
+      parts.map(({ name, fits, initial, since, ofEntry }) => {
+        const given = old[name];
+        const value = ofEntry && Array.isArray(given) ? given.map((one: Values) => ofEntry(one, version)) : given;
+        return [name, name in old && since <= version && fits(value) ? value : initial];
+      }),
+    );
 }
 
 /**

@@ -1,7 +1,9 @@
-import { type CustomField, type FieldDefinition, type Fields, resultNameOf } from "../contract.ts";
+import type { CustomField, FieldDefinition, Fields } from "../contract.ts";
 import { partOf } from "../schema/field-order.ts";
 import { storedForm } from "./field-values.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
+import { messageFieldsOf } from "./declared-messages.ts";
+import { retired, storedName, withRenames } from "./renames.ts";
 
 /**
  * Numbers of a service's messages and fields, as the file beside it keeps them. A number belongs to its name for ever: a part
@@ -33,6 +35,8 @@ export interface MessageNumbers {
   readonly since?: number;
   /** Fields in the order of their bytes, within each kind. */
   readonly fields: PartNumbers;
+  /** Names before its renames, the first one first. */
+  readonly formerNames?: readonly string[];
 }
 
 export interface FormerMessage extends MessageNumbers {
@@ -47,12 +51,17 @@ export interface PartNumber {
   readonly since?: number;
   /** Fields of a list's entries, or of a table. */
   readonly fields?: PartNumbers;
+  /** Names of a message's field before its renames, the first one first. */
+  readonly formerNames?: readonly string[];
+  /** Name of a part of the state in snapshots, if it has been renamed, or if its name was taken. */
+  readonly storedAs?: string;
 }
 
 const FIRST_REJECTION = 10;
 
-/** Gives a number to each part that has none. @returns `known` itself if no part is new */
-export function numbered(declaration: AnyDeclaration, known: Numbers): Numbers {
+/** Gives a number to each part that has none. @returns `before` itself if no part is new or renamed */
+export function numbered(declaration: AnyDeclaration, before: Numbers): Numbers {
+  const known = withRenames(declaration, before);
   const { enums = {}, sets = {}, state, rejections = {} } = declaration;
   const isFirst = known.version === 0;
   const version = known.version + 1;
@@ -84,39 +93,8 @@ export function numbered(declaration: AnyDeclaration, known: Numbers): Numbers {
     rejections: codes,
     state: numberedFields(state, known.state, since, stateForm),
   };
-  const isSame = JSON.stringify({ ...next, version: known.version }) === JSON.stringify(known);
-  return isSame ? known : next;
-}
-
-/** Lists all messages of a declaration with their fields. */
-export function messageFieldsOf({
-  commands = {},
-  queries = {},
-  events = {},
-  timers = {},
-  effects = {},
-}: AnyDeclaration): [name: string, fields: Fields][] {
-  const requests = Object.entries({ ...commands, ...queries }).flatMap(
-    ([name, { fields = {}, reply = {} }]): [string, Fields][] => [
-      [name, fields],
-      [replyNameOf(name), reply],
-    ],
-  );
-  const others = Object.entries({ ...events, ...timers }).map(([name, { fields = {} }]): [string, Fields] => [
-    name,
-    fields,
-  ]);
-  const outside = Object.entries(effects).flatMap(
-    ([name, { fields = {}, result = {} }]): [string, Fields][] => [
-      [name, fields],
-      [resultNameOf(name), result],
-    ],
-  );
-  return [...requests, ...others, ...outside];
-}
-
-export function replyNameOf(request: string): string {
-  return `${request}Reply`;
+  const isSame = JSON.stringify({ ...next, version: known.version }) === JSON.stringify(before);
+  return isSame ? before : next;
 }
 
 /** True if readers of either form can read both: the fields are the same, with new ones behind them. */
@@ -143,14 +121,15 @@ function numberedFields<Given extends Part>(
   since: { readonly since?: number },
   formOf: (part: Given) => string,
 ): PartNumbers {
-  const isChanged = (name: string, { form }: PartNumber): boolean =>
-    parts[name] !== undefined && formOf(parts[name]) !== form;
-  const result: Record<string, PartNumber> = Object.fromEntries(
-    Object.entries(known).map(([name, part]) => [
-      isChanged(name, part) ? `${name} before ${since.since}` : name,
-      part,
-    ]),
+  const changed = Object.keys(known).filter(
+    (name) => parts[name] !== undefined && formOf(parts[name]) !== known[name]!.form,
   );
+  const result = { ...changed.reduce((places, name) => retired(places, name, since.since), known) };
+  // Snapshots tell the rows of two tables apart by the tables' names.
+  const isTaken = (name: string): boolean =>
+    Object.entries(result).some(
+      ([other, one]) => one.form.startsWith("table") && storedName(other, one) === name,
+    );
   for (const [name, part] of Object.entries(parts)) {
     const last = result[name];
     const inner =
@@ -159,6 +138,9 @@ function numberedFields<Given extends Part>(
         : undefined;
     result[name] = {
       ...(last ?? { form: formOf(part), ...since }),
+      ...(last === undefined &&
+        part.kind === "table" &&
+        isTaken(name) && { storedAs: `${name} ${since.since}` }),
       ...(inner === undefined
         ? {}
         : { fields: numberedFields(inner, last?.fields ?? {}, last === undefined ? {} : since, formOf) }),

@@ -1,98 +1,9 @@
-import type { Fields } from "../contract.ts";
 import { ContractError } from "../errors/contract-error.ts";
-import type { Table } from "./declaration.ts";
-import { defaultOf, defaultOfForm, type Enums, valueCheck } from "./field-values.ts";
-import type { PartNumbers } from "./numbers.ts";
-import { type RowFunctions, rowFunctions } from "./row-functions.ts";
+import type { Bounds, Indexes, Page, Table } from "./declaration.ts";
+import { type PendingRows, RowIndex } from "./row-index.ts";
+import type { Row, RowType } from "./row-type.ts";
 
-/** Values of the fields of a table or of the state. Kept rows are frozen. */
-export type Row = Record<string, unknown>;
 export type Key = number | string;
-
-interface Column {
-  readonly name: string;
-  readonly since: number;
-  readonly initial: unknown;
-  readonly fits: (value: unknown) => boolean;
-}
-
-/** Rules for the rows of a table. */
-export class RowType {
-  readonly path: string;
-  private readonly columns: readonly Column[];
-  private readonly initial: Readonly<Row>;
-  private readonly bytes: readonly string[];
-  private readonly functions: RowFunctions;
-
-  /**
-   * @param path name of the table in messages
-   * @param places all fields that the rows ever had. Rows keep the values of removed fields, which no handler sees
-   * @param tables further members, which no handler replaces
-   */
-  constructor(path: string, fields: Fields, places: PartNumbers, enums: Enums, tables: Readonly<Row> = {}) {
-    this.path = path;
-    const columns = Object.entries(places).flatMap(([name, { form, since = 0 }]): Column[] => {
-      if (form.startsWith("table")) return [];
-      const field = fields[name];
-      return [
-        {
-          name,
-          since,
-          initial: field === undefined ? defaultOfForm(form) : defaultOf(field, enums),
-          fits: field === undefined ? () => true : valueCheck(field, enums),
-        },
-      ];
-    });
-    const fixed = Object.entries(tables).map(([name, initial]): Column => ({
-      name,
-      since: 0,
-      initial,
-      fits: () => false,
-    }));
-    this.columns = [...columns, ...fixed];
-    this.initial = Object.fromEntries(this.columns.map(({ name, initial }) => [name, initial]));
-    this.bytes = Object.keys(places).filter((name) => places[name]!.form.startsWith("data"));
-    this.functions = rowFunctions(Object.keys(this.initial));
-  }
-
-  /** Completes a row with defaults, and drops members that are no fields. */
-  complete(given: Readonly<Row>): Row {
-    return this.functions.complete(given, this.initial);
-  }
-
-  /** Copies a row for a handler to change. */
-  draft(row: Readonly<Row>): Row {
-    const draft = this.functions.copy(row);
-    for (const name of this.bytes) draft[name] = (draft[name] as Uint8Array | undefined)?.slice();
-    return draft;
-  }
-
-  /**
-   * Checks the values that a handler has changed. Fields that are newer than the active version keep their defaults, so that all
-   * nodes have the same state when the version begins.
-   *
-   * @throws ContractError naming the field
-   */
-  check(row: Row, before: Readonly<Row> = this.initial, version: number): void {
-    this.functions.compare(row, before, (index) => this.checkValue(row, index, version));
-  }
-
-  private checkValue(row: Row, index: number, version: number): void {
-    const { name, since, initial, fits } = this.columns[index]!;
-    const value = row[name];
-    if (since > version) row[name] = initial;
-    else if (!fits(value)) {
-      throw new ContractError("OUT_OF_RANGE", `${this.path}.${name}`, value, "a value of its field");
-    } else if (typeof value === "object") freezeList(value);
-  }
-}
-
-/** Freezes a list with its entries: handlers replace lists instead of changing them. */
-function freezeList(value: unknown): void {
-  if (!Array.isArray(value) || Object.isFrozen(value)) return;
-  for (const entry of value) Object.values(Object.freeze(entry) as object).forEach(freezeList);
-  Object.freeze(value);
-}
 
 /** Place of a row, which a command changes at most until its end. */
 interface Slot {
@@ -111,10 +22,10 @@ interface Slot {
  * Table of a state. A handler that gets a row gets a copy, which takes the row's place until `drop`; `keep` freezes it. So only a
  * handler that succeeds can change the state.
  */
-export class Rows implements Table<Key, Row> {
+export class Rows implements Table<Key, Row, Indexes> {
   /** True while a query runs, which gets the rows themselves. */
   isReading = false;
-  private readonly type: RowType;
+  readonly type: RowType;
   /** First version that has the table. */
   private readonly since: number;
   private readonly slots = new Map<Key, Slot>();
@@ -127,8 +38,22 @@ export class Rows implements Table<Key, Row> {
   private sorted: Key[] | undefined = [];
 
   private readonly isKey: (key: unknown) => boolean;
+  private readonly declaredIndexes: ReadonlyMap<string, RowIndex>;
+  /** Index of the keys alone, from the first call of `range` on. */
+  private keyIndex: RowIndex | undefined;
+  /** All indexes; undefined if there is none. They follow from the rows, so no snapshot has them. */
+  private indexes: readonly RowIndex[] | undefined;
 
-  constructor(type: RowType, since: number, isKey: (key: unknown) => boolean = () => true) {
+  constructor(
+    type: RowType,
+    since: number,
+    isKey: (key: unknown) => boolean = () => true,
+    indexes: Indexes = {},
+  ) {
+    this.declaredIndexes = new Map(
+      Object.entries(indexes).map(([name, fields]) => [name, new RowIndex(`${type.path}.${name}`, fields)]),
+    );
+    if (this.declaredIndexes.size > 0) this.indexes = [...this.declaredIndexes.values()];
     this.isKey = isKey;
     this.type = type;
     this.since = since;
@@ -195,6 +120,19 @@ export class Rows implements Table<Key, Row> {
     return this.entries();
   }
 
+  find(name: string, where: Readonly<Row> = {}, page: Page = {}): [Key, Row][] {
+    const index = this.declaredIndexes.get(name);
+    if (index === undefined) {
+      throw new ContractError("OUT_OF_RANGE", `an index of ${this.type.path}`, name, "a declared index");
+    }
+    return this.rowsOf(index.keys(index.conditionsOf(where), page, this.pending()));
+  }
+
+  range(keys: Bounds<Key> = {}, page: Page = {}): [Key, Row][] {
+    this.keyIndex ??= this.newKeyIndex();
+    return this.rowsOf(this.keyIndex.keys([keys], page, this.pending()));
+  }
+
   /** Lists the rows themselves, for snapshots. */
   *all(): Iterable<[Key, Row]> {
     for (const { key, row } of this.slots.values()) yield [key, row!];
@@ -207,12 +145,15 @@ export class Rows implements Table<Key, Row> {
       this.count = ++this.countBefore;
       this.addKey(key);
     }
-    slot.row = Object.freeze(this.type.complete(row));
+    const before = slot.row;
+    slot.row = this.type.restored(row);
+    for (const index of this.indexes ?? []) index.update(key, before, slot.row);
   }
 
   /** Removes all rows, between two commands. */
   clear(): void {
     this.slots.clear();
+    for (const index of this.indexes ?? []) index.clear();
     this.count = this.countBefore = 0;
     this.sorted = [];
   }
@@ -227,6 +168,7 @@ export class Rows implements Table<Key, Row> {
 
   /** Keeps the changes of a command. */
   keep(): void {
+    if (this.indexes !== undefined) this.updateIndexes(this.indexes);
     for (let slot = this.first; slot !== undefined; slot = this.release(slot)) {
       if (slot.row === undefined) this.slots.delete(slot.key);
       else Object.freeze(slot.row);
@@ -242,6 +184,31 @@ export class Rows implements Table<Key, Row> {
       slot.row = slot.before;
     }
     this.count = this.countBefore;
+  }
+
+  private updateIndexes(indexes: readonly RowIndex[]): void {
+    for (let slot = this.first; slot !== undefined; slot = slot.next) {
+      for (const index of indexes) index.update(slot.key, slot.before, slot.row);
+    }
+  }
+
+  private newKeyIndex(): RowIndex {
+    const index = new RowIndex(this.type.path, []);
+    for (const { key, row, before, isTouched } of this.slots.values()) {
+      index.update(key, undefined, isTouched ? before : row);
+    }
+    this.indexes = [...(this.indexes ?? []), index];
+    return index;
+  }
+
+  private pending(): PendingRows {
+    const rows = new Map<Key, Row | undefined>();
+    for (let slot = this.first; slot !== undefined; slot = slot.next) rows.set(slot.key, slot.row);
+    return rows;
+  }
+
+  private rowsOf(keys: readonly Key[]): [Key, Row][] {
+    return keys.map((key) => [key, this.get(key)!]);
   }
 
   private touch(slot: Slot): void {

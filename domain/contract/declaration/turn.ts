@@ -29,10 +29,18 @@ export class Turn {
   /** Functions that send the pending events and timers; only the first ones are in use. */
   private readonly waiting: ((context: Context) => void)[] = [];
   waitingCount = 0;
+  private eventCount = 0;
+  private timerCount = 0;
+  /** Length of the longest pending event. */
+  private eventBytes = 0;
+  /** Events with lists, which a handler can change after `publish`. */
+  private readonly withLists = new Set<string>();
+  /** Functions that check the pending ones of them again. */
+  private readonly lateChecks: (() => void)[] = [];
   /** Numbers of the pending effects. */
   private readonly starting = new Map<EffectKind, number>();
 
-  /** @param failure rejection of a command whose handler throws; without one, the exception halts the cluster */
+  /** @param failure rejection of a command whose handler throws; by default the cluster's COMMAND_FAILED */
   constructor(
     private readonly messages: ContractMessages<Contract>,
     readonly model: DeclaredState,
@@ -40,7 +48,8 @@ export class Turn {
   ) {
     this.codes = messages.rejectionCodes();
     const { events, timers } = messages.contract;
-    for (const name of Object.keys(events)) {
+    for (const [name, { fields }] of Object.entries(events)) {
+      if (Object.values(fields).some(({ kind }) => kind === "group")) this.withLists.add(name);
       this.events.set(name, new (messages.encoder<EventEncoder<Fields>>(name))());
     }
     for (const name of Object.keys(timers)) {
@@ -79,7 +88,10 @@ export class Turn {
   readonly publish = (name: string, fields: Fields = {}): void => {
     const event = declared(this.events, "event", name);
     const values = { ...fields }; // The handler may change a row after it has passed it.
-    event.claim(this.trial, this.version).set(values);
+    this.tryEvent(event, values);
+    if (this.withLists.size > 0 && this.withLists.has(name))
+      this.lateChecks.push(() => this.tryEvent(event, values));
+    this.eventCount++;
     this.waiting[this.waitingCount++] = (context) => event.publish(context).set(values);
   };
 
@@ -89,17 +101,21 @@ export class Turn {
     checkInteger(`key of ${name}`, key, 0);
     const values = { ...fields };
     timer.claim(this.trial, this.version).set(values);
+    this.model.filledMessages.note(name, values);
+    this.timerCount++;
     this.waiting[this.waitingCount++] = (context) => timer.schedule(context, at, key).set(values);
   };
 
   readonly cancel = (name: string, key: number): void => {
     const timer = declared(this.timers, "timer", name);
+    if (!Number.isSafeInteger(key) || key < 0) return; // No timer has such a key.
     this.waiting[this.waitingCount++] = (context) => timer.cancel(context, key);
   };
 
   readonly start = (name: string, fields: Fields = {}): void => {
     const kind = declared(this.messages.effectKinds, "effect", name);
     this.waiting[this.waitingCount++] = kind.prepare(this.context, fields);
+    this.model.filledMessages.note(name, fields);
     this.starting.set(kind, (this.starting.get(kind) ?? 0) + 1);
   };
 
@@ -114,7 +130,7 @@ export class Turn {
     return this.codes[name]!;
   }
 
-  /** Runs the handler of a command or timer. @param reply undefined for a timer */
+  /** Runs the handler of a command or timer. An exception fails only this one, and is logged. @param reply undefined for a timer */
   run(
     name: string,
     handle: AnyHandler,
@@ -124,16 +140,24 @@ export class Turn {
   ): void {
     let answer: object | undefined;
     try {
+      this.model.filledMessages.note(name, fields);
       answer = this.call(handle, fields, context, context.version);
+      if (answer instanceof Promise) {
+        // The handler has failed already, and its later exception must not end the process.
+        answer.catch(() => undefined);
+        throw new TypeError("a handler must not be async: start an effect instead");
+      }
       if (reply !== undefined && !(answer instanceof Refusal)) answer = this.overload() ?? answer;
-      if (!(answer instanceof Refusal)) {
-        reply?.claim(this.trial, context.version).set((answer ?? {}) as Fields);
+      if (reply !== undefined && !(answer instanceof Refusal)) {
+        reply.claim(this.trial, context.version).set((answer ?? {}) as Fields);
+        context.checkRoom?.(0, 0, this.trial.length, 0);
       }
     } catch (error) {
       this.drop();
-      if (this.failure === undefined) throw error;
+      if (this.failure === undefined && context.fail === undefined) throw error;
       context.report?.(error, `${name} of ${this.messages.contract.name}`);
-      answer = new Refusal(this.failure, undefined);
+      if (reply === undefined) return;
+      return this.failure === undefined ? context.fail!() : context.reject(this.codes[this.failure]!);
     }
     if (answer instanceof Refusal) {
       this.drop();
@@ -160,23 +184,37 @@ export class Turn {
     this.version = version;
     this.refusal = undefined;
     const answer = handle(fields, this);
-    if (!(answer instanceof Refusal)) this.model.check(version);
+    if (answer instanceof Refusal) return answer;
+    this.model.check(version);
+    if (this.waitingCount > 0) {
+      for (const check of this.lateChecks) check();
+      context.checkRoom?.(this.eventCount, this.timerCount, 0, this.eventBytes);
+    }
     return answer;
   }
 
   /** @param context that of this service */
   readonly keep = (context: Context): void => {
     const count = this.waitingCount;
-    this.waitingCount = 0;
-    if (this.starting.size > 0) this.starting.clear();
+    if (this.waitingCount > 0) this.clearWaiting();
     for (let at = 0; at < count; at++) this.waiting[at]!(context);
     this.model.keep();
   };
 
   drop(): void {
-    this.waitingCount = 0;
-    if (this.starting.size > 0) this.starting.clear();
+    if (this.waitingCount > 0) this.clearWaiting();
     this.model.drop();
+  }
+
+  private clearWaiting(): void {
+    this.waitingCount = this.eventCount = this.timerCount = this.eventBytes = 0;
+    if (this.starting.size > 0) this.starting.clear();
+    if (this.lateChecks.length > 0) this.lateChecks.length = 0;
+  }
+
+  private tryEvent(event: EventEncoder<Fields>, values: Fields): void {
+    event.claim(this.trial, this.version).set(values);
+    this.eventBytes = Math.max(this.eventBytes, this.trial.length);
   }
 }
 

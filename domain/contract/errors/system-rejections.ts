@@ -37,5 +37,7 @@ export const SystemRejection = {
   TIMERS_DUE: 16,
   /** The effect has ended, or the log has this report of an attempt already. Value: the id of the effect. */
   EFFECT_MOVED_ON: 17,
+  /** The command's handler threw an exception, and its changes were taken back. Value: its position. */
+  COMMAND_FAILED: 18,
 } as const;
 export type SystemRejection = (typeof SystemRejection)[keyof typeof SystemRejection];

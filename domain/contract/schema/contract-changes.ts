@@ -24,7 +24,18 @@ const SECTIONS = Object.entries({
   channels: false,
 });
 /** Members of definitions that leave the stored bytes alone. */
-const RULES = ["unit", "bytesMax", "entriesMax", "roles", "reply", "channel", "key", "orderBy", "queueMax"];
+const RULES = [
+  "unit",
+  "bytesMax",
+  "entriesMax",
+  "roles",
+  "reply",
+  "channel",
+  "key",
+  "formerNames",
+  "orderBy",
+  "queueMax",
+];
 /** Members that only group others; paths leave them out. */
 const CONTAINERS = ["fields", "values", "bits"];
 
@@ -43,7 +54,8 @@ export function contractChanges(older: string, newer: string, version: number): 
   );
 
   function changes(was: Json, is: Json, path: string, isMisread: boolean): ContractChange[] {
-    const [old, young] = [partsOf(was), partsOf(is)];
+    const young = partsOf(is);
+    const old = withLaterNames(partsOf(was), young);
     if (old === undefined || young === undefined) {
       const [from, to] = [JSON.stringify(was), JSON.stringify(is)];
       return from === to ? [] : [{ path, what: `was ${from} and is ${to}`, isMisread }];
@@ -81,6 +93,26 @@ function partsOf(json: Json): Map<string, Json> | undefined {
   if (typeof json !== "object" || json === null) return undefined;
   if (!Array.isArray(json)) return new Map(Object.entries(json));
   return json.every((one) => Array.isArray(one)) ? new Map(json as [string, Json][]) : undefined;
+}
+
+/** Gives renamed parts the names that they have in the newer shape. */
+function withLaterNames(
+  old: Map<string, Json> | undefined,
+  young: Map<string, Json> | undefined,
+): Map<string, Json> | undefined {
+  if (old === undefined || young === undefined) return old;
+  const namesOf = ([name, part]: [string, Json]): string => {
+    const former = partsOf(part)?.get("formerNames");
+    return `${[...(Array.isArray(former) ? (former as string[]) : []), name].join(" ")} `;
+  };
+  const known = new Set([...old].map(namesOf));
+  const renamed = [...young].filter((part) => !known.has(namesOf(part)));
+  return new Map(
+    [...old].map((part) => [
+      renamed.find((later) => namesOf(later).startsWith(namesOf(part)))?.[0] ?? part[0],
+      part[1],
+    ]),
+  );
 }
 
 /** Returns the id of a message; null for any other part. */
