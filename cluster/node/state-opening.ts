@@ -46,9 +46,9 @@ export async function openState(
   const { clusterId, version = 1, versions = [] } = options;
   const notice = (message: string): void => logger.warn({}, message);
   const seed = options.seed ?? seedOf(clusterId);
-  const onHandlerError = failureLog(logger);
-  const makeMachine = (skips: Skips): StateMachine =>
-    new StateMachine({
+  const logFailure = failureLog(logger);
+  const makeMachine = (skips: Skips): StateMachine => {
+    const made: StateMachine = new StateMachine({
       services: options.services,
       versionMax: version,
       versions,
@@ -56,8 +56,13 @@ export async function openState(
       clusterId,
       skips,
       onQueryError: (error) => logger.error({ error: String(error) }, "a query's handler failed"),
-      onHandlerError,
+      replaysBeforeUs: Date.now() * 1_000,
+      onHandlerError(failure) {
+        if (!made.isReplaying) logFailure(failure);
+      },
     });
+    return made;
+  };
   const events = new EventRing(options.eventRingBytes ?? limits.eventRingBytes);
   const completions = new SnapshotCompletions();
   const store =

@@ -28,6 +28,7 @@ import { Skips } from "./tables/skips.ts";
 import { describeHalt, type Halt, haltKindOf, ReplyCountError } from "./state-machine-halt.ts";
 import { QueryRunner } from "./state-machine-queries.ts";
 import { loadState, saveState, type StateSection, stateHashOf } from "./state-machine-snapshot.ts";
+import { silentConsole } from "./silent-console.ts";
 import { SystemCommands } from "./system-commands.ts";
 import { isRestored, REJECTED_BLOCK_BYTES, writeRejected } from "./system-messages.ts";
 import { Timers } from "./tables/timers.ts";
@@ -79,6 +80,7 @@ export class StateMachine {
   /** Set once, when the apply stops: the state is then of no use any more. */
   halt: Halt | undefined;
 
+  private readonly replaysBeforeUs: number;
   private readonly stamp = new RecordStamp();
   private readonly context: MachineContext;
   private readonly calls: ServiceCalls;
@@ -101,6 +103,7 @@ export class StateMachine {
 
   constructor(options: StateMachineOptions) {
     this.clusterId = options.clusterId;
+    this.replaysBeforeUs = options.replaysBeforeUs ?? 0;
     this.limits = { ...defaultLimits, ...options.limits };
     this.skips = options.skips ?? new Skips();
     this.services = new ServiceTable(options.services(), options.versionMax, options.versions);
@@ -139,6 +142,11 @@ export class StateMachine {
     return this.timers.nextDeadline;
   }
 
+  /** True while the handlers run for a batch that is older than this machine, and so has been applied before. */
+  get isReplaying(): boolean {
+    return globalThis.console === silentConsole;
+  }
+
   /** True if each principal has a share of the idempotency keys, and commands that reduce risk pass full tables. */
   get hasShares(): boolean {
     return this.sharing !== undefined && this.sharing.version >= this.sharing.service.sharesSince!;
@@ -165,7 +173,8 @@ export class StateMachine {
     if (batch.kind === BatchKind.Commands && batch.count > 0) {
       assert(batch.firstPosition === this.appliedPosition + 1);
       try {
-        this.applyCommands(batch, toPosition);
+        if (this.clusterTimeUs < this.replaysBeforeUs) this.applySilently(batch, toPosition);
+        else this.applyCommands(batch, toPosition);
       } catch (error) {
         const { timers, context } = this;
         const timer = this.firing
@@ -259,6 +268,16 @@ export class StateMachine {
     assert(this.appliedIndex === 0 && this.halt === undefined);
     loadState(this, sections, savedBy);
     this.systemCommands.loadedPosition = this.appliedPosition;
+  }
+
+  private applySilently(batch: Batch, toPosition: number): void {
+    const { console } = globalThis;
+    globalThis.console = silentConsole;
+    try {
+      this.applyCommands(batch, toPosition);
+    } finally {
+      globalThis.console = console;
+    }
   }
 
   private applyCommands(batch: Batch, toPosition: number): void {
@@ -571,8 +590,10 @@ export interface StateMachineOptions {
   skips?: Skips;
   /** Limits for tests; the defaults are in limits.ts. */
   limits?: Partial<StateMachineLimits>;
+  /** Cluster time before which batches are replays, whose handlers print nothing; default 0. */
+  replaysBeforeUs?: number;
   /** Called with an exception in a query, which is answered with QUERY_FAILED. */
   onQueryError?: (error: unknown) => void;
   /** Called with an exception that a service has caught and survived. */
-  onHandlerError?: (failure: HandlerFailure) => void;
+  onHandlerError?: ((failure: HandlerFailure) => void) | undefined;
 }

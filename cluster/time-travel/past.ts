@@ -6,6 +6,7 @@ import { CommandCursor } from "../log/batches/command-cursor.ts";
 import type { LogReader } from "../log/log-reader.ts";
 import { restore } from "../node/node-recovery.ts";
 import { replay, type ReplayOptions } from "../state-machine/replay.ts";
+import type { HandlerFailure } from "../state-machine/services/service-context.ts";
 import type { SupportedVersion } from "../state-machine/services/service-versions.ts";
 import type { Skips } from "../state-machine/tables/skips.ts";
 import type { LoadableSnapshots } from "../snapshots/snapshot-store.ts";
@@ -34,6 +35,8 @@ export interface Replayable {
   readonly version: number;
   /** Highest version that it supports, by service. */
   readonly versions?: readonly SupportedVersion[];
+  /** Gets the exceptions that the services survive. */
+  readonly onHandlerError?: (failure: HandlerFailure) => void;
 }
 
 /** Makes the state before the first command, as a node of that cluster does. */
@@ -47,6 +50,8 @@ export function newMachine(past: Past, application: Replayable, skips: Skips): S
     clusterId,
     seed: seedOf(clusterId),
     skips,
+    replaysBeforeUs: Infinity,
+    onHandlerError: application.onHandlerError,
   });
 }
 

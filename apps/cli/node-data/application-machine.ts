@@ -24,6 +24,7 @@ export function machinesOf(
       versions,
       clusterId,
       seed: seedOf(clusterId),
+      replaysBeforeUs: Infinity,
       ...(skips === undefined ? {} : { skips }),
     });
 }

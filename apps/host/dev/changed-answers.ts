@@ -6,8 +6,10 @@ import {
   messageOf,
 } from "@lockstep/cluster/time-travel/command-outputs";
 import { commandAt, machineBefore, positionsOf } from "@lockstep/cluster/time-travel/past";
+import type { HandlerFailure } from "@lockstep/cluster/state-machine/services/service-context";
 import { replay } from "@lockstep/cluster/state-machine/replay";
-import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";
+import { REJECTED_TEMPLATE_ID } from "@lockstep/domain/contract/contract";
+import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import type { Application } from "../application.ts";
 import { decodedMessageAt, type DecodedMessage } from "../decoded-message.ts";
 import { replayableOf } from "../versions/service-versions.ts";
@@ -18,7 +20,7 @@ const DESCRIBED_MAX = 20;
 
 /** Commands of a recorded log that a build answers differently. */
 export interface ChangedAnswers {
-  /** Number of commands of clients. */
+  /** Number of commands of clients, and of moments at which timers or effects have published events. */
   readonly compared: number;
   /** Number of commands with other answers. */
   readonly count: number;
@@ -33,7 +35,11 @@ export interface ChangedAnswers {
 export function changedAnswers(application: Application, past: Capture): ChangedAnswers {
   const { protocols } = application;
   const { first } = positionsOf(past.log);
-  const machine = machineBefore(past, replayableOf(application, past), first - 1);
+  /** Exceptions in the present batch, by position. */
+  const failures = new Map<number, string>();
+  const onHandlerError = ({ position, handler, error }: HandlerFailure): void =>
+    void failures.set(position, `${handler} throws ${String(error)}`);
+  const machine = machineBefore(past, { ...replayableOf(application, past), onHandlerError }, first - 1);
   const decode = (record: Uint8Array): DecodedMessage =>
     withDates(decodedMessageAt(messageOf(record), 0, protocols), protocols);
   const answerOf = ({ reply, events }: CommandOutputs): Answer => ({
@@ -48,7 +54,12 @@ export function changedAnswers(application: Application, past: Capture): Changed
     if (change === undefined || ++count > DESCRIBED_MAX) return;
     const { batch, messageOffset } = commandAt(past, position);
     const command = withDates(decodedMessageAt(batch.view, messageOffset, protocols), protocols);
-    changed.push(`command ${position}, ${commandText(command)}, ${change}`);
+    const isOwn = batch.view.getUint16(messageOffset + 4, true) === SYSTEM_SCHEMA_ID;
+    const subject = isOwn
+      ? `timers or effects at position ${position}`
+      : `command ${position}, ${commandText(command)},`;
+    const failure = failures.get(position);
+    changed.push(`${subject} ${change}${failure === undefined ? "" : `: ${failure}`}`);
   };
   replay({
     log: past.log,
@@ -56,7 +67,11 @@ export function changedAnswers(application: Application, past: Capture): Changed
     onOutputs(outputs, batch) {
       for (const now of commandOutputs(outputs, batch)) {
         const then = past.outputs[now.position - first];
-        if (schemaIdOf(now.reply) === SYSTEM_SCHEMA_ID || hadStopped) continue;
+        // The cluster's own commands count only if timers or outcomes of effects have published something with them.
+        const isOwn = [now, then ?? now].every(
+          ({ reply, events }) => isOfCluster(reply) && events.length === 0,
+        );
+        if (isOwn || hadStopped) continue;
         compared++;
         if (then === undefined) {
           hadStopped = true; // The later commands had no answers.
@@ -65,6 +80,7 @@ export function changedAnswers(application: Application, past: Capture): Changed
           note(now.position, changeOf(answerOf(then), answerOf(now)));
         }
       }
+      failures.clear();
     },
   });
   const { halt } = machine;
@@ -75,7 +91,13 @@ export function changedAnswers(application: Application, past: Capture): Changed
   return { compared, count, changed };
 }
 
-const schemaIdOf = (record: Uint8Array): number => messageOf(record).getUint16(4, true);
+/** True for a reply of the cluster itself, unless it stands for a handler that has failed. */
+function isOfCluster(record: Uint8Array): boolean {
+  const view = messageOf(record);
+  const isRejection = view.getUint16(2, true) === REJECTED_TEMPLATE_ID;
+  const hasFailed = isRejection && view.getUint16(8, true) === SystemRejection.COMMAND_FAILED;
+  return view.getUint16(4, true) === SYSTEM_SCHEMA_ID && !hasFailed;
+}
 
 /** Answer to a command: its reply, and the events that it led to. */
 export interface Answer {

@@ -13,6 +13,7 @@ import type { Source } from "./source.ts";
 const HISTORY = "history";
 /** Editors write a file in several steps. */
 const SETTLED_MS = 50;
+const SOURCE_FILE = /\.m?ts$/;
 /** Options that keep the log complete, so that each build can answer all commands. */
 const NO_SNAPSHOTS = ["--snapshot-commands", "0", "--snapshot-bytes", "0", "--snapshot-minutes", "0"];
 
@@ -22,8 +23,13 @@ export interface DevOptions {
   /** Further options of the node. */
   readonly options: readonly string[];
   readonly print: (line: string) => void;
-  /** Asks the developer, until the signal withdraws the question. @returns true for yes */
-  readonly ask: (question: string, signal: AbortSignal) => Promise<boolean>;
+  /**
+   * Asks the developer, until the signal withdraws the question.
+   *
+   * @param isYes the answer if the developer gives none
+   * @returns true for yes
+   */
+  readonly ask: (question: string, signal: AbortSignal, isYes: boolean) => Promise<boolean>;
 }
 
 type Report = { readonly ready: Ready } | DevReport;
@@ -34,7 +40,9 @@ export class DevLoop {
   private node: ChildProcess | undefined;
   /** Process that has loaded everything but the developer's code. */
   private spare: ChildProcess | undefined;
-  private watchers: readonly FSWatcher[] = [];
+  /** Watchers by folder. */
+  private readonly watchers = new Map<string, FSWatcher>();
+  private settling: NodeJS.Timeout | undefined;
   private question = new AbortController();
   private work: Promise<void> = Promise.resolve();
 
@@ -47,15 +55,7 @@ export class DevLoop {
 
   /** Watches the source, and starts the node. */
   async start(): Promise<void> {
-    const { source, options } = this;
-    mkdirSync(options.data, { recursive: true });
-    let timer: NodeJS.Timeout | undefined;
-    const onChange = (_event: string, file: string | null): void => {
-      if (file === null || !file.endsWith(".ts")) return;
-      clearTimeout(timer);
-      timer = setTimeout(() => this.changed(), SETTLED_MS);
-    };
-    this.watchers = source.folders.map((folder) => watch(folder, onChange));
+    mkdirSync(this.options.data, { recursive: true });
     this.spare = this.fork(); // It loads while the compiler runs.
     this.changed();
     await this.work;
@@ -63,12 +63,25 @@ export class DevLoop {
 
   /** Records the past for the next start, and stops the node. */
   async stop(): Promise<void> {
-    for (const watcher of this.watchers) watcher.close();
+    for (const watcher of this.watchers.values()) watcher.close();
+    clearTimeout(this.settling);
     this.question.abort();
     await this.work;
-    if (this.node !== undefined) await request(this.node, { record: this.recording });
+    if (this.node !== undefined) await this.request(this.node, { record: this.recording });
     this.spare?.kill();
     await this.stopNode();
+  }
+
+  /** Watches the folders that the source has now: a change may import from another one. */
+  private watch(): void {
+    const onChange = (_event: string, file: string | null): void => {
+      if (file === null || !SOURCE_FILE.test(file)) return;
+      clearTimeout(this.settling);
+      this.settling = setTimeout(() => this.changed(), SETTLED_MS);
+    };
+    for (const folder of this.source.folders) {
+      if (!this.watchers.has(folder)) this.watchers.set(folder, watch(folder, onChange));
+    }
   }
 
   /** Tries the changed source after the running trial. */
@@ -86,16 +99,17 @@ export class DevLoop {
     const { print, ask } = this.options;
     if (signal.aborted) return; // The source has changed again.
     const startedMs = performance.now();
+    this.watch();
     const [errors] = await Promise.all([
       source.compile(),
-      this.node === undefined ? undefined : request(this.node, { record: recording }),
+      this.node === undefined ? undefined : this.request(this.node, { record: recording }),
     ]);
     const isRunning = this.node !== undefined;
     const rest = isRunning ? "the last version keeps running" : "correct them and save";
     if (errors !== "") return print(`${errors}\n${source.name} has errors: ${rest}.`);
     const next = this.takeSpare();
     if (existsSync(recording)) {
-      const report = await request(next, { compare: recording });
+      const report = await this.request(next, { compare: recording });
       if (!("answers" in report)) {
         this.replaceSpare(next);
         return print("failed" in report ? report.failed : "the comparison of the answers has failed");
@@ -106,7 +120,12 @@ export class DevLoop {
       for (const line of changed) print(`  ${line}`);
       if (count > changed.length) print(`  and ${count - changed.length} more`);
       for (const line of report.backtests) print(line);
-      if (count > 0 && !(await ask("Use the state of the new code?", signal))) {
+      for (const line of report.lost) print(line);
+      const isLosing = report.lost.length > 0;
+      const question = isLosing
+        ? "Use the state of the new code, without that data?"
+        : "Use the state of the new code?";
+      if ((count > 0 || isLosing) && !(await ask(question, signal, !isLosing))) {
         this.replaceSpare(next);
         if (signal.aborted) return;
         return print(
@@ -127,7 +146,7 @@ export class DevLoop {
     if (existsSync(directory)) await answerAnew(directory);
     rmSync(join(directory, HISTORY), { recursive: true, force: true }); // The rows come from the old events.
     const run = [...NO_SNAPSHOTS, "--activate", "auto", "--log-level", "error", ...options];
-    const report = await request(next, { run });
+    const report = await this.request(next, { run });
     this.replaceSpare();
     if ("ready" in report) {
       this.node = next;
@@ -161,9 +180,13 @@ export class DevLoop {
     await once(node, "exit");
   }
 
+  private request(node: ChildProcess, message: Omit<DevRequest, "module">): Promise<Report> {
+    return request(node, { ...message, module: this.source.module });
+  }
+
   private fork(): ChildProcess {
     const program = fileURLToPath(new URL("./dev-process.js", import.meta.url));
-    return fork(program, [this.source.module, this.options.data], {
+    return fork(program, [this.options.data], {
       execArgv: ["--enable-source-maps"],
       env: { ...compileCacheIn(this.options.data), ...process.env, LOCKSTEP_DEV: "1" },
     });

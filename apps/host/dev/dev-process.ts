@@ -2,12 +2,16 @@ import { join } from "node:path";
 import { Capture } from "@lockstep/cluster/time-travel/capture-file";
 import type { Application } from "../application.ts";
 import { runApplication } from "../run-application.ts";
+import { FILLED_FILE, lostDataLines, readFilled } from "../versions/lost-data.ts";
 import { backtestsOf } from "./backtests.ts";
 import { type ChangedAnswers, changedAnswers } from "./changed-answers.ts";
+import { guardedApplication } from "./guarded-application.ts";
 import { recordPast } from "./record-past.ts";
 
-/** Request of `lockstep dev` to this process; it has one of the members. */
+/** Request of `lockstep dev` to this process; it has one of the optional members. */
 export interface DevRequest {
+  /** URL of the compiled module with the application. The first request loads it. */
+  readonly module: string;
   /** Compares the answers in this capture with those of this build. */
   readonly compare?: string;
   /** Runs a node with these options. The node reports `ready` or `failed`. */
@@ -18,27 +22,34 @@ export interface DevRequest {
 
 export type DevReport =
   | { readonly recorded: true }
-  | { readonly answers: ChangedAnswers; readonly backtests: readonly string[] }
+  | {
+      readonly answers: ChangedAnswers;
+      readonly backtests: readonly string[];
+      readonly lost: readonly string[];
+    }
   | { readonly failed: string };
 
 /**
  * Program that `lockstep dev` starts for each build of the developer's code, because a process loads a module only once. It loads all
  * other code at once and waits for a request, so that a saved change does not wait for that.
  *
- *     dev-process.js MODULE DATA
+ *     dev-process.js DATA
  */
-const [module, data] = process.argv.slice(2) as [string, string];
+const data = process.argv[2]!;
 void Promise.all([import("../application-node.ts"), import("@lockstep/gateway/gateway")]);
 
-let loading: Promise<{ readonly application: Application }> | undefined;
+let loading: Promise<Application> | undefined;
 
-async function answer({ compare, record, run }: DevRequest): Promise<void> {
+async function answer({ module, compare, record, run }: DevRequest): Promise<void> {
   if (compare === undefined && record === undefined && run === undefined) return; // The node has other messages.
-  loading ??= import(module) as Promise<{ readonly application: Application }>;
-  const { application } = await loading;
+  loading ??= import(module).then((loaded: { readonly application: Application }) =>
+    guardedApplication(loaded.application),
+  );
+  const application = await loading;
   if (compare !== undefined) {
     const past = Capture.open(compare);
-    report({ answers: changedAnswers(application, past), backtests: backtestsOf(application, past) });
+    const lost = lostDataLines(application, readFilled(join(data, FILLED_FILE)), data);
+    report({ answers: changedAnswers(application, past), backtests: backtestsOf(application, past), lost });
   }
   if (record !== undefined) {
     await recordPast(application, join(data, "node-1"), record);

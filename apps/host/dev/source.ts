@@ -1,10 +1,11 @@
 import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { text } from "node:stream/consumers";
 import { pathToFileURL } from "node:url";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { importedFiles } from "./imported-files.ts";
 
 /** Options for a file without a project around it. */
 const ALONE =
@@ -18,9 +19,9 @@ export interface Source {
   readonly folder: string;
   /** Name for messages: that of the file, or of the application. */
   readonly name: string;
-  /** URL of the compiled module that exports the application. */
+  /** URL of the module that exports the application, as the last compilation has written it. */
   readonly module: string;
-  /** Folders with its files. */
+  /** Folders with its present files, and with those that they import. */
   readonly folders: readonly string[];
   /** @returns the errors of the compiler; empty if there are none */
   readonly compile: () => Promise<string>;
@@ -37,18 +38,35 @@ export function sourceAt(place: string): Source {
     );
   }
   const [folder, module] = [dirname(file), basename(file)];
+  /** Folder that `dist` mirrors. */
+  let root = folder;
   return {
     folder,
     name: module === "application.ts" ? basename(folder) : module,
-    folders: foldersIn(folder),
-    module: pathToFileURL(join(folder, "dist", module.replace(/ts$/, "js"))).href,
+    get folders() {
+      return [...new Set([...foldersIn(folder), ...importedFiles(file).map(dirname)])];
+    },
+    get module() {
+      return pathToFileURL(join(folder, "dist", relative(root, file).replace(/ts$/, "js"))).href;
+    },
     compile() {
-      if (existsSync(join(folder, "tsconfig.json"))) return compile(folder, ["-b"]);
-      mkdirSync(join(folder, "dist"), { recursive: true });
-      writeFileSync(join(folder, "dist/package.json"), '{ "type": "module" }\n');
-      return compile(folder, [...ALONE.split(" "), module]);
+      const isProject = existsSync(join(folder, "tsconfig.json"));
+      root = isProject ? folder : commonFolderOf(importedFiles(file));
+      if (isProject) return compile(folder, ["-b"]);
+      const dist = join(folder, "dist");
+      mkdirSync(dist, { recursive: true });
+      // A service finds its file of numbers by `sourceRoot`.
+      const manifest = { type: "module", ...(root !== folder && { sourceRoot: relative(dist, root) }) };
+      writeFileSync(join(dist, "package.json"), `${JSON.stringify(manifest)}\n`);
+      return compile(folder, [...ALONE.split(" "), "--rootDir", root, module]);
     },
   };
+}
+
+function commonFolderOf(files: readonly string[]): string {
+  let folder = dirname(files[0]!);
+  while (files.some((file) => relative(folder, file).startsWith(`..${sep}`))) folder = dirname(folder);
+  return folder;
 }
 
 function foldersIn(folder: string): string[] {

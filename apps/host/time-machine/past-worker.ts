@@ -1,5 +1,6 @@
 import { parentPort, workerData } from "node:worker_threads";
 import type { Application } from "../application.ts";
+import { guardedApplication } from "../dev/guarded-application.ts";
 import { PastStates } from "./past-states.ts";
 import type { PastAnswer, PastRequest, PastThreadData } from "./past-messages.ts";
 
@@ -7,7 +8,8 @@ import type { PastAnswer, PastRequest, PastThreadData } from "./past-messages.ts
 const { directory, application: module } = workerData as PastThreadData;
 const port = parentPort!;
 const { application } = (await import(module)) as { application: Application };
-const states = new PastStates(application, directory);
+const isDeveloped = process.env["LOCKSTEP_DEV"] === "1";
+const states = new PastStates(isDeveloped ? guardedApplication(application) : application, directory);
 
 port.on("message", (request: PastRequest) => {
   void answerTo(request).then((answer) => port.postMessage(answer));

@@ -26,10 +26,12 @@ export function addCommands(program: Command): void {
         data,
         options: place.startsWith("-") ? [place, ...options] : options,
         print: (line) => console.log(line),
-        async ask(question, signal) {
-          if (isOver) return true; // Without a terminal, the newest code runs.
-          const answer = await terminal.question(`${question} [Y/n] `, { signal }).catch(() => "no");
-          return !/^n/i.test(answer.trim());
+        async ask(question, signal, isYes) {
+          if (isOver) return isYes; // Without a terminal, the newest code runs unless it loses data.
+          const answer = await terminal
+            .question(`${question} ${isYes ? "[Y/n]" : "[y/N]"} `, { signal })
+            .catch(() => "no");
+          return isYes ? !/^n/i.test(answer.trim()) : /^y/i.test(answer.trim());
         },
       });
       for (const signal of ["SIGINT", "SIGTERM"] as const) {

@@ -1,7 +1,7 @@
 import nodeCrypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import nodeTimers from "node:timers";
-import type { Service } from "@lockstep/domain/contract/context";
+import type { Context, Service } from "@lockstep/domain/contract/context";
 
 /** A handler did something that gives another result on another node, or in a replay. */
 export class DeterminismError extends Error {
@@ -21,13 +21,17 @@ export type NameOf = (templateId: number) => string | undefined;
 
 /**
  * Guards a service: while one of its handlers runs, every call throws whose result is not a function of the log:
- * clocks, chance, timers, microtasks, the environment, the network. (The types of handlers exclude promises.) A handler
- * cannot hide the error by catching it: it is thrown again when the handler ends. For tests and the simulator; in
- * production, no call is guarded.
+ * clocks, chance, timers, microtasks, the environment, the network. (The types of handlers exclude promises.) For tests, the
+ * simulator and `lockstep dev`; in production, no call is guarded.
  *
+ * @param onHidden gets the error if the handler has caught it without reporting it. By default it is thrown again
  * @returns the same service
  */
-export function guardHandlers(service: Service, nameOf: NameOf = () => undefined): Service {
+export function guardHandlers(
+  service: Service,
+  nameOf: NameOf = () => undefined,
+  onHidden?: (error: DeterminismError) => void,
+): Service {
   install();
   const { name } = service;
   const message = (view: DataView, offset: number): string => {
@@ -39,11 +43,14 @@ export function guardHandlers(service: Service, nameOf: NameOf = () => undefined
     describe: (...parameters: P) => string,
   ): ((...parameters: P) => void) => {
     const handle = handler.bind(service);
-    return (...parameters) =>
+    return (...parameters) => {
+      allowReports(parameters.at(-1) as Partial<Context>);
       run(
         () => describe(...parameters),
         () => handle(...parameters),
+        onHidden,
       );
+    };
   };
   /* oxlint-disable typescript/unbound-method -- each is bound above */
   service.onCommand = guard(service.onCommand, message);
@@ -71,7 +78,36 @@ let running: (() => string) | undefined;
 /** The first forbidden call of the handler. */
 let found: DeterminismError | undefined;
 
-function run(handler: () => string, body: () => void): void {
+/** The last error that a service has reported. */
+let reported: unknown;
+const reporting = new WeakSet<object>();
+
+/** Wraps a function that may use clock and streams even while a handler runs, such as that of a log. */
+export function unguarded<Given extends unknown[]>(
+  call: (...given: Given) => void,
+): (...given: Given) => void {
+  return (...given) => {
+    const handler = running;
+    running = undefined;
+    try {
+      call(...given);
+    } finally {
+      running = handler;
+    }
+  };
+}
+
+function allowReports(context: Partial<Context>): void {
+  if (context.report === undefined || reporting.has(context)) return;
+  reporting.add(context);
+  const report = context.report.bind(context);
+  context.report = unguarded((error, handler) => {
+    reported = error;
+    report(error, handler);
+  });
+}
+
+function run(handler: () => string, body: () => void, onHidden?: (error: DeterminismError) => void): void {
   const outer = running;
   running = handler;
   let thrown: unknown;
@@ -81,8 +117,10 @@ function run(handler: () => string, body: () => void): void {
     thrown = error;
   }
   running = outer;
-  thrown = found ?? thrown; // Thrown even if the handler caught the error.
+  const violation = found;
   found = undefined;
+  if (onHidden === undefined) thrown = violation ?? thrown;
+  else if (violation !== undefined && violation !== thrown && violation !== reported) onHidden(violation);
   if (thrown !== undefined) throw thrown;
 }
 
@@ -90,15 +128,18 @@ function refuse(call: string, instead: string): void {
   if (running === undefined) return;
   const handler = running;
   running = undefined; // Code that formats stack traces may read the clock.
-  found ??= new DeterminismError(call, handler(), instead);
+  const error = new DeterminismError(call, handler(), instead);
   running = handler;
-  throw found;
+  // Each of the hooks within one command may fail, and report its own error.
+  if (found === undefined || found === reported) found = error;
+  throw error;
 }
 
 const time = "use context.now, the cluster's time";
 const chance = "use context.random(bound) or context.nextId()";
 const later = "set a timer with context.schedule(deadline, kind, key)";
 const never = "finish now: a handler is done when it returns";
+const effect = "declare an effect that makes the call, and start it in the handler (docs/effects.md)";
 const outside = "let who knows it send a command";
 const locale = "compare and write plainly: nodes may have other locales and other tables";
 
@@ -126,7 +167,7 @@ function install(): void {
   }
   forbid(globalThis, "queueMicrotask", "queueMicrotask", never);
   forbid(process, "nextTick", "process.nextTick", never);
-  forbid(globalThis, "fetch", "fetch", outside);
+  forbid(globalThis, "fetch", "fetch", effect);
   forbid(process, "cwd", "process.cwd", outside);
   forbid(process, "memoryUsage", "process.memoryUsage", outside);
   forbidMethod(String.prototype, "localeCompare", "localeCompare", locale);

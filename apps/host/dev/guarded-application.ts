@@ -1,0 +1,22 @@
+import type { Application } from "../application.ts";
+import { guardHandlers, unguarded } from "./determinism-guard.ts";
+
+const LOG_METHODS = ["log", "info", "warn", "error", "debug", "trace", "dir", "table", "assert"] as const;
+
+/** Makes calls that are not deterministic fail in an application's handlers and hooks. They may still log. */
+export function guardedApplication(application: Application): Application {
+  for (const name of LOG_METHODS) console[name] = unguarded(console[name].bind(console) as () => void);
+  const nameIn = (schemaId: number) => (templateId: number) =>
+    application.protocols
+      .find(({ contract }) => contract.schemaId === schemaId)
+      ?.messages.find((message) => message.templateId === templateId)?.name;
+  return {
+    ...application,
+    services: (isCompiled) =>
+      application
+        .services(isCompiled)
+        .map((service) =>
+          guardHandlers(service, nameIn(service.schemaId), ({ message }) => console.error(message)),
+        ),
+  };
+}
