@@ -216,6 +216,8 @@ export interface KeptEventKind {
   readonly schemaId: number;
   readonly templateId: number;
   readonly channel: string;
+  /** True if the channel's key is no number, such as a text. The events of all its values then share the list 0. */
+  readonly isShared?: boolean;
   readKey(view: DataView, offset: number): number;
 }
 
@@ -230,9 +232,8 @@ export function keptEvents(contracts: readonly Contract[]): KeptEventKind[] {
       if (replaces !== undefined) return [];
       const readKey = key === undefined ? () => 0 : keyReader(contract, event, key);
       const channel = `${contract.name}.${event.channel.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-      return readKey === undefined
-        ? []
-        : [{ schemaId: contract.schemaId, templateId: event.id, channel, readKey }];
+      const kind = { schemaId: contract.schemaId, templateId: event.id, channel };
+      return [readKey === undefined ? { ...kind, isShared: true, readKey: () => 0 } : { ...kind, readKey }];
     }),
   );
 }
@@ -245,7 +246,8 @@ function keyReader(
 ): ((view: DataView, offset: number) => number) | undefined {
   const message = contractSchema(contract).messages.find(({ id }) => id === event.id);
   const field = message?.fields.find(({ name }) => name === key);
-  if (field?.type.kind !== "encoding") return undefined;
+  if (field?.type.kind !== "encoding" || ["bool", "ascii"].includes(event.fields[key]!.kind))
+    return undefined;
   const at = HEADER_BYTES + field.offset;
   switch (field.type.primitive) {
     case "uint8":

@@ -125,9 +125,11 @@ class CatchUp implements EventListener {
 
   onPastEvent(message: DataView, position: number, step: number): void {
     const entry = this.options.catalog.eventAt(message, 0);
-    if (this.isOver || entry === undefined) return;
+    if (this.isOver) return;
+    if (entry === undefined) return this.giveUp(); // The contract no longer has this form of the event.
     this.#reached = { position, step };
-    if (!entry.carriers.includes(this.options.channel)) return;
+    const { channel, key } = this.options;
+    if (!entry.carriers.includes(channel) || entry.readKey(message, 0) !== key) return;
     this.options.listener.onEvent(decodeEvent(entry, message, 0, position, step));
   }
 

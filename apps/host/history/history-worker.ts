@@ -1,6 +1,6 @@
 import { parentPort, workerData } from "node:worker_threads";
 import { viewOf } from "@lockstep/domain/contract/codec/layout";
-import type { Application } from "../application.ts";
+import { type Application, historyOf } from "../application.ts";
 import { CommitSchedule } from "./rows/commit-schedule.ts";
 import { EventIntake } from "./event-intake.ts";
 import { historyDirectories, projectionsLackingIn, projectionsNote } from "./rows/history-directory.ts";
@@ -21,6 +21,9 @@ type Question = Extract<ToHistory, { readonly kind: "query" | "read" | "reach" }
 
 const port = parentPort!;
 const { application } = (await import(data.application)) as { application: Application };
+const sharedChannels = new Set(
+  historyOf(application).kept.flatMap(({ channel, isShared }) => (isShared ? channel : [])),
+);
 const notice = (text: string): void => tell({ kind: "notice", text });
 const { answering, making } = historyDirectories(directory, application);
 const rows = new KeptRows(directory, answering, application, notice);
@@ -178,8 +181,9 @@ function answer(question: Question): void {
 }
 
 function readPage({ channel, key, after }: Question & { kind: "read" }): PastPage {
+  const list = sharedChannels.has(channel) ? 0 : key;
   const events: { message: Uint8Array; position: number; step: number }[] = [];
-  for (const { view, offset, length, position, step } of rows.history.events(channel).oldest(key, after)) {
+  for (const { view, offset, length, position, step } of rows.history.events(channel).oldest(list, after)) {
     if (events.length === PAGE_EVENTS) return { events, endPosition: undefined };
     const message = new Uint8Array(view.buffer, view.byteOffset + offset, length).slice();
     events.push({ message, position, step });

@@ -45,7 +45,7 @@ test("an application without API keys is served with the development key, refuse
 
 test("in production it does not start, and says what it lacks", async () => {
   await expect(start(auction, "--production")).rejects.toThrow(
-    /auction has no API keys.*add the feature access, or accessService/,
+    /auction has no API keys.*add signIn: true .* the feature access .* or accessService/,
   );
 });
 

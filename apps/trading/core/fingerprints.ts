@@ -14,7 +14,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/accounts/withdrawal-limits.ts": "483a781ded2b 36f3687dd0c5",
   "domain/contract/context.ts": "bee20d6323f5 bdd6bd81c6b4",
   "domain/contract/contract.ts": "669d1b6a53b0 d366e3e11cb7",
-  "domain/contract/declaration/declaration.ts": "12f66585c080 49213fee4b59",
+  "domain/contract/declaration/declaration.ts": "a5d2093659db 0f0a2d1feb7f",
   "domain/contract/define-contract.ts": "c862396a6720 9d214b30653f",
   "domain/contract/errors/coded-error.ts": "32b2ac7f14f8 7ae70b1f5bf7",
   "domain/contract/errors/contract-error.ts": "f08b8864c5c1 26912fd41525",

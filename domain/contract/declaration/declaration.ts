@@ -106,7 +106,7 @@ export interface Behaviour<
     readonly [Name in keyof E]: Described & {
       /** One of `channels`; by default all public events of the service are in the channel `events`. */
       readonly channel?: string;
-      /** Addresses the event to the principal in its field `principalId`, who gets it in the channel `inbox`, as operators do. */
+      /** Puts the event into the channel `inbox` of the principal in its field `principalId`. Operators may subscribe, too. */
       readonly private?: boolean;
       readonly fields?: E[Name] & Fields;
     };
