@@ -56,6 +56,7 @@ import { answerWhileStarting, LONG_BALANCED_START_MS } from "./demo/start-page.t
 
 const HISTORY_START_MS_MAX = 30_000;
 const HISTORY_STOP_MS_MAX = 2_000;
+const PAUSE_CHECK_MS = 200;
 const EFFECTS_STOP_MS_MAX = 3_000;
 const GATEWAY_OWNER = { principalId: 0, roles: Role.Gateway };
 
@@ -250,7 +251,15 @@ export async function startApplicationNode(
         hasHistory: history !== undefined,
       }));
   const filled = demo?.filled ?? Promise.resolve();
-  const startThreads = (): void => [history, publisher].forEach((thread) => thread?.start());
+  let pauseWatch: NodeJS.Timeout | undefined;
+  const startPublisher = (): void => {
+    if (!node.node.report.isPaused) publisher?.start();
+    else if (publisher !== undefined) pauseWatch = setTimeout(startPublisher, PAUSE_CHECK_MS).unref();
+  };
+  const startThreads = (): void => {
+    history?.start();
+    startPublisher();
+  };
   void filled.then(startThreads, startThreads);
   const { clusterId, members: known } = node.status();
   writeAddresses(directory, { clusterId, url, nativeAddress, developmentKey, members: known });
@@ -267,6 +276,7 @@ export async function startApplicationNode(
     },
     async stop() {
       demo?.stop();
+      clearTimeout(pauseWatch);
       if (drainSeconds > 0) {
         logger.info({ drainSeconds }, "draining before the stop");
         await drain(gateway, gateways, drainSeconds);

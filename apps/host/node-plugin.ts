@@ -9,6 +9,7 @@ import { clusterRoutes } from "./cluster-routes.ts";
 import type { LogServers } from "./jetstream/log-servers.ts";
 import { logMetrics } from "./jetstream/log-metrics.ts";
 import { effectMetrics } from "./effects/effect-metrics.ts";
+import { effectRoutes } from "./effects/effect-routes.ts";
 import { NodeEffects } from "./effects/node-effects.ts";
 import { WorkerPool } from "./workers/worker-pool.ts";
 import { openSecretBox } from "./files/key-file.ts";
@@ -65,6 +66,7 @@ export function nodePlugin(
     await app.register(clusterRoutes(node, options));
     const directory = join(options.data, `node-${options.node}`);
     await app.register(clusterMetrics(node, directory));
+    await app.register(effectRoutes(node));
     await app.register(effectMetrics(node));
     await app.register(backupMetrics(directory));
     await app.register(logMetrics(logServers));

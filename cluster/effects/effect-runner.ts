@@ -150,15 +150,13 @@ export class EffectRunner {
     return this.provided.get(keyOf(effect))?.runs.has(effect.id) === true;
   }
 
-  /** Begins the attempts that are due. Called once per turn, while this node leads and applies. */
-  work(timeUs: number): void {
+  /** Follows the running attempts, and begins those that are due. Called once per turn, while this node leads and applies. */
+  work(timeUs: number, mayBegin: boolean): void {
     const machine = this.options.machine();
-    const { queues, isPaused } = machine.effects;
-    if (queues.length === 0) return;
-    for (const queue of queues) {
+    for (const queue of machine.effects.queues) {
       const provided = this.provided.get(keyOf(queue));
       if (provided !== undefined) this.watch(queue, provided);
-      if (isPaused || machine.appliedIndex < this.fromIndex) continue;
+      if (!mayBegin || machine.appliedIndex < this.fromIndex) continue;
       const kind = machine.services.bySchemaId[queue.schemaId]?.service.effectKinds?.get(queue.name);
       if (provided === undefined || kind === undefined) this.warnOfMissing(queue);
       else this.beginDue(queue, kind, provided, timeUs);

@@ -222,10 +222,9 @@ export class Node {
     const timeUs = time.advance(this.options.clock.monotonicUs());
     if (this.nodeState.haltedReason === undefined) {
       this.leaderTasks.work(this.applier.machine, this.nodeState.nowMs, timeUs);
-      if (this.nodeState.shortage === undefined) {
-        this.links?.work();
-        if (!this.report.isPaused) this.effects.work(timeUs);
-      }
+      const mayAct = this.nodeState.shortage === undefined && !this.report.isPaused;
+      if (mayAct) this.links?.work();
+      this.effects.work(timeUs, mayAct);
     }
     if (this.leaderTasks.isMeetingVoters(this.nodeState.nowMs)) return;
     for (;;) {

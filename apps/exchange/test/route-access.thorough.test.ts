@@ -128,6 +128,8 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
     needs(["operator"], "operate"),
     "GET /v1/past /v1/past/actions /v1/past/:position /v1/past/:position/:service/:query",
   ],
+  [needs(["operator"], "operate"), "GET /v1/cluster/effects"],
+  [needs(["operator"], "operate"), "POST /v1/cluster/effects/retry /v1/cluster/effects/abandon"],
   [needs([...OFFICE, "organiser"], "read"), "GET /staff/money /staff/money/month"],
   [needs(OFFICE, "read"), "GET /staff/money/invoices/:id /staff/money/receipts/:id"],
   [needs(OFFICE, "moveMoney"), "POST /staff/money/bank /staff/money/accounts/:id"],

@@ -6,12 +6,10 @@ import type { AdminRequest } from "@lockstep/cluster/client/admin-messages";
 import { ForcedRecovery } from "@lockstep/cluster/maintenance/forced-recovery";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { describe, expect, it, onTestFinished } from "vitest";
+import type { Application } from "../application.ts";
 import type { NodeOptions } from "../options/options.ts";
 import { startNodeInProcess } from "./node-in-process.ts";
 import { application } from "./pager.ts";
-
-/** Threads import compiled code. */
-const module = new URL("../dist/test/pager.js", import.meta.url).href;
 
 type Answer = readonly [status: number, body: string] | "silence";
 
@@ -37,8 +35,8 @@ async function outside(...answers: Answer[]) {
   return { calls, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
 }
 
-async function pager(options: Partial<NodeOptions> = {}) {
-  const node = await startNodeInProcess({ ...application, module }, options);
+async function pager(options: Partial<NodeOptions> = {}, served: Application = application) {
+  const node = await startNodeInProcess(served, options);
   const admin = node.node.connect({ owner: { principalId: 0, roles: 0 } });
   let stopped: Promise<void> | undefined;
   const stop = (): Promise<void> => (stopped ??= (admin.stop(), node.stop()));
@@ -127,16 +125,39 @@ describe("effects on a node", () => {
       error: { code: "NO_EFFECT" },
     });
     expect(await ask({ ask: "effects", filter: { kind: "Mail" } })).toMatchObject({
-      error: { message: "no effect is called Mail; there are pager.Post, pager.Spin" },
+      error: { message: "no effect is called Mail; there are pager.Post" },
     });
   });
 
   it("runs a function in a thread, which can query, and ends a thread that takes too long", async () => {
-    const { http, comesTo } = await pager();
-    const compute = async (milliseconds: number): Promise<string> =>
-      (await http("pager/compute", { milliseconds }))["pageId"]!;
-    await comesTo(await compute(60_000)).toBe("no result within 4000 ms");
-    await comesTo(await compute(10)).toBe("main thread false, 2 pages, 32 bytes");
+    const spinner = (await import(new URL("spinner.mjs", import.meta.url).href)) as {
+      application: Application;
+    };
+    const { http } = await pager({}, spinner.application);
+    const last = () => expect.poll(async () => (await http("spinner/last"))["report"], { timeout: 8_000 });
+    await http("spinner/compute", { milliseconds: 60_000 });
+    await last().toBe("no result within 4000 ms");
+    await http("spinner/compute", { milliseconds: 10 });
+    await last().toBe("main thread false, 32 bytes, after: no result within 4000 ms");
+  });
+
+  it("lists, retries and abandons over HTTP, and names a wrong selection", async () => {
+    const [{ url }, { page, comesTo, http }] = await Promise.all([outside([409, "a"], [409, "b"]), pager()]);
+    const pageId = await page(url);
+    await comesTo(pageId).toBe("unknown: a;");
+    expect(await http("cluster/effects?unknown=true")).toMatchObject({
+      effects: [{ kind: "pager.Post", reason: "a" }],
+    });
+    expect(await http("cluster/effects/retry", {})).toMatchObject({ code: "INVALID_PARAMETER" });
+    expect(await http("cluster/effects/retry", { id: "x" })).toMatchObject({
+      code: "INVALID_PARAMETER",
+      field: "id",
+    });
+    expect(await http("cluster/effects/retry", { id: 7 })).toMatchObject({ code: "NOT_FOUND" });
+    expect(await http("cluster/effects/retry", { unknown: true })).toEqual({ count: 1 });
+    await comesTo(pageId).toBe("unknown: a;unknown: b;");
+    expect(await http("cluster/effects/abandon", { kind: "Post", reason: "enough" })).toEqual({ count: 1 });
+    await comesTo(pageId).toBe("unknown: a;unknown: b;abandoned: enough;");
   });
 
   it("runs nothing again after a restart, and nothing in a restored cluster until it is the successor", async () => {

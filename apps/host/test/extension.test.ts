@@ -193,3 +193,38 @@ test("a misspelt hook, a taken name and a missing product are refused by name", 
     "list the feature accounts before cap",
   );
 });
+
+describe("effects of an extension", () => {
+  const reporting = defineExtension(bank, {
+    ...named("reporting"),
+    events: { Reported: { fields: { amount: u53("withdrawn") } } },
+    effects: {
+      Report: {
+        fields: { amount: u53("withdrawn") },
+        queueMax: 1,
+        run: () => expect.unreachable("a test runs no function"),
+        handle: ({ fields }, { publish }) => publish("Reported", fields),
+      },
+    },
+    beforeWithdrawal: ({ amount }, { start }) => start("Report", { amount }),
+  });
+
+  test("start in a hook, unless the command is rejected, and reject it while their queue is full", () =>
+    inBank([reporting, cap], ({ when, effect, effects }) => {
+      when(operator, "Withdraw", of(200)).expectRejection("OverTheCap");
+      expect(effects("Report")).toEqual([]);
+      when(operator, "Withdraw", of(10)).expect("BalanceChanged");
+      when(operator, "Withdraw", of(20)).expectRejection("Overloaded", 1).expectNo();
+      effect("Report")
+        .succeed()
+        .expectEvents(["Reported", { amount: 10 }]);
+      when(operator, "Withdraw", of(20)).expect("Counted", { amount: 30 });
+    }));
+
+  test("end with the removal of the extension", () =>
+    inBank([reporting], ({ given, remove, effects }) => {
+      given(operator, "Withdraw", of(10));
+      remove("reporting");
+      expect(effects("Report")).toEqual([]);
+    }));
+});

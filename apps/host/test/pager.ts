@@ -1,14 +1,4 @@
-import {
-  defineService,
-  EffectFailed,
-  EffectPostponed,
-  EffectUnknown,
-  table,
-  u32,
-  u53,
-  utf8,
-} from "../service.ts";
-import { isMainThread } from "node:worker_threads";
+import { defineService, EffectFailed, EffectPostponed, EffectUnknown, table, u53, utf8 } from "../service.ts";
 
 export const application = defineService({
   name: "pager",
@@ -26,16 +16,6 @@ export const application = defineService({
         state.pages.set(pageId, {});
         start("Post", { ...fields, pageId });
         return fields.text === "" ? reject("Empty") : { pageId };
-      },
-    },
-    Compute: {
-      fields: { milliseconds: u32("time to keep a core busy") },
-      reply: { pageId: u53("id of the page") },
-      handle({ milliseconds }, { state, nextId, start }) {
-        const pageId = nextId();
-        state.pages.set(pageId, {});
-        start("Spin", { pageId, milliseconds });
-        return { pageId };
       },
     },
   },
@@ -85,23 +65,6 @@ export const application = defineService({
           outcome.status === "succeeded" ? outcome.result.reference : outcome.reason.slice(0, 80);
         state.pages.get(outcome.fields.pageId)!.outcomes += `${outcome.status}: ${detail};`;
         if (outcome.status === "succeeded") publish("Paged", outcome.result);
-      },
-    },
-    Spin: {
-      fields: { pageId: u53("id of the page"), milliseconds: u32("time to keep a core busy") },
-      result: { report: utf8(100, "what the function saw") },
-      worker: true,
-      attemptsMax: 1,
-      timeoutMs: 4_000,
-      async run({ pageId, milliseconds }, { query, secretFor }) {
-        const endMs = performance.now() + milliseconds;
-        while (performance.now() < endMs);
-        const { pages } = await query<{ pages: string }>("pager.status", { pageId });
-        return { report: `main thread ${isMainThread}, ${pages} pages, ${secretFor("test").length} bytes` };
-      },
-      handle(outcome, { state }) {
-        state.pages.get(outcome.fields.pageId)!.outcomes =
-          outcome.status === "succeeded" ? outcome.result.report : outcome.reason;
       },
     },
   },

@@ -23,7 +23,7 @@ const SCHEMA_ID_MIN = 100;
 export function numbersPathOf(module: string, service?: string): string {
   const file = fileURLToPath(module);
   const folder = dirname(file);
-  const name = service === undefined ? basename(file).replace(/\.[jt]s$/, ENDING) : service + ENDING;
+  const name = service === undefined ? basename(file).replace(/\.m?[jt]s$/, ENDING) : service + ENDING;
   return join(sourceFolderOf(folder), name);
 }
 

@@ -3,6 +3,7 @@ import "./look/base.css";
 import "./look/controls.css";
 import { followActivity } from "./cluster/activity.ts";
 import { clusterScreen } from "./cluster/screen.ts";
+import { effectsScreen } from "./effects/screen.ts";
 import { loadContract } from "./contract/contract.ts";
 import { ContractScreen } from "./contract/contract-screen.tsx";
 import { followEvents } from "./contract/event-log.tsx";
@@ -14,6 +15,7 @@ followEvents();
 openScreens([
   { name: "contract", title: "Commands and events", order: 10, component: ContractScreen },
   clusterScreen,
+  effectsScreen,
 ]);
 render(<Shell />, document.body);
 void begin();

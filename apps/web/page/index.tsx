@@ -4,6 +4,7 @@ import "./look/base.css";
 import "./look/controls.css";
 import { followActivity } from "./cluster/activity.ts";
 import { clusterScreen } from "./cluster/screen.ts";
+import { effectsScreen } from "./effects/screen.ts";
 import { keepTrying } from "./session/keep-trying.ts";
 import { loadReferenceData } from "./session/reference-data.ts";
 import { begin, client, isOnline } from "./session/session.ts";
@@ -29,6 +30,7 @@ for (const { start } of features) start?.();
 openScreens([
   ...features.flatMap(({ screens }) => screens),
   clusterScreen,
+  effectsScreen,
   ...(features.some(({ hasOperatorPanels }) => hasOperatorPanels) ? [] : [keysScreen]),
 ]);
 render(<Shell />, document.body);

@@ -1,0 +1,193 @@
+import { type Signal, signal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { LinkButton } from "../controls/buttons.tsx";
+import { ConfirmButton } from "../controls/confirm-button.tsx";
+import { PanelHead } from "../controls/panel-head.tsx";
+import { Tick } from "../controls/tick.tsx";
+import { type Answer, answered, refusalText } from "../session/answered.ts";
+import { http } from "../session/session.ts";
+import { dateText } from "../units/time.ts";
+import "./effects.css";
+
+interface Kind {
+  readonly kind: string;
+  readonly waiting: number;
+  readonly unknown: number;
+  readonly heldUntilUs?: number;
+}
+
+interface Effect {
+  readonly id: number;
+  readonly kind: string;
+  readonly state: keyof typeof STATES;
+  readonly attempts: number;
+  readonly reason: string;
+  readonly startedUs: number;
+  readonly dueUs: number;
+  readonly idempotencyKey: string;
+  readonly fields: string;
+}
+
+/** Answer of `/v1/cluster/effects`. */
+interface EffectList {
+  readonly isPaused: boolean;
+  readonly kinds: readonly Kind[];
+  readonly effects: readonly Effect[];
+  readonly hasMore: boolean;
+}
+
+const STATES = {
+  waiting: "waiting",
+  running: "running",
+  retrying: "next attempt at",
+  blocked: "waiting for an earlier one",
+  unknown: "outcome unknown",
+};
+const REFRESH_MS = 2_000;
+
+const list: Signal<EffectList | undefined> = signal();
+const loadError: Signal<string | undefined> = signal();
+const answer: Signal<Answer | undefined> = signal();
+const isUnknownOnly = signal(false);
+/** Id behind which the list begins; 0 for the oldest. */
+const after = signal(0);
+
+async function load(): Promise<void> {
+  const filter = {
+    ...(isUnknownOnly.peek() && { unknown: true }),
+    ...(after.peek() > 0 && { after: after.peek() }),
+  };
+  try {
+    list.value = (await http.peek()!.query("cluster.effects", filter)) as unknown as EffectList;
+    loadError.value = undefined;
+  } catch (error) {
+    loadError.value = refusalText(error as Error);
+  }
+}
+
+async function decide(action: "retry" | "abandon", filter: object): Promise<void> {
+  await answered(answer, async () => {
+    let total = 0;
+    for (let next: object | undefined = filter; next !== undefined;) {
+      const reply = await http.peek()!.command(`cluster.effects/${action}`, next);
+      const { count, lastId } = reply as unknown as { count: number; lastId?: number };
+      total += count;
+      next = lastId === undefined ? undefined : { ...filter, after: lastId };
+    }
+    return `${action === "retry" ? "Retried" : "Abandoned"} ${total} ${total === 1 ? "effect" : "effects"}.`;
+  });
+  await load();
+}
+
+/** Screen on which an operator sees the effects that have not ended, and retries or abandons them. */
+export function EffectsScreen(): JSX.Element {
+  const isConnected = http.value !== undefined;
+  useEffect(() => {
+    if (!isConnected) return undefined;
+    void load();
+    const timer = setInterval(() => !document.hidden && void load(), REFRESH_MS);
+    return () => clearInterval(timer);
+  }, [isConnected, isUnknownOnly.value, after.value]);
+  const { isPaused = false, kinds = [], effects, hasMore = false } = list.value ?? {};
+  return (
+    <main class="effects panel" tabIndex={0}>
+      <h1 class="spoken">Effects</h1>
+      {loadError.value !== undefined && <p class="complaint">{loadError.value}</p>}
+      {isPaused && (
+        <p class="warning">
+          Effects are paused, because this cluster was restored. If it replaces the original, run{" "}
+          <code>lockstep effects resume</code>.
+        </p>
+      )}
+      <section aria-label="Kinds of effects">
+        <PanelHead title="Kinds of effects" />
+        <ul>
+          {kinds.map((kind) => (
+            <KindRow key={kind.kind} {...kind} />
+          ))}
+        </ul>
+      </section>
+      <p role="status" class={answer.value?.isRefusal === true ? "complaint" : "empty"}>
+        {answer.value?.text ??
+          "Effects are emails, refunds and other calls to the outside. One with an unknown outcome may have happened: check before you decide."}
+      </p>
+      <section aria-label="Unfinished effects">
+        <PanelHead title="Unfinished effects" />
+        <div class="selection">
+          <Tick label="Only unknown outcomes" value={isUnknownOnly} />
+        </div>
+        {effects?.length === 0 && <p class="empty">No effects are waiting.</p>}
+        <ul>
+          {effects?.map((effect) => (
+            <EffectRow key={effect.id} {...effect} />
+          ))}
+        </ul>
+        <div class="selection">
+          {after.value > 0 && <LinkButton onClick={() => (after.value = 0)}>Oldest</LinkButton>}{" "}
+          {hasMore && <LinkButton onClick={() => (after.value = effects!.at(-1)!.id)}>Newer</LinkButton>}
+        </div>
+      </section>
+    </main>
+  );
+}
+
+function KindRow({ kind, waiting, unknown, heldUntilUs }: Kind): JSX.Element {
+  return (
+    <li>
+      <span>
+        <b>{kind}</b> {waiting} waiting, {unknown} unknown
+        {heldUntilUs !== undefined && `, postponed until ${dateText(heldUntilUs)}`}
+      </span>
+      <ConfirmButton
+        text="Retry all"
+        question="Run all again now?"
+        disabled={waiting === 0}
+        onConfirm={() => void decide("retry", { kind })}
+      />
+    </li>
+  );
+}
+
+function EffectRow({
+  id,
+  kind,
+  state,
+  attempts,
+  reason,
+  startedUs,
+  dueUs,
+  idempotencyKey,
+  fields,
+}: Effect): JSX.Element {
+  const disabled = state === "running";
+  return (
+    <li>
+      <div>
+        <b>
+          {kind} {id}
+        </b>{" "}
+        <span class={state === "unknown" ? "complaint" : ""}>
+          {STATES[state]} {state === "retrying" && dateText(dueUs)}
+        </span>{" "}
+        <span class="dim">
+          started {dateText(startedUs)} · attempts: {attempts} · key {idempotencyKey}
+        </span>
+        {reason !== "" && <div>Last failure: {reason}</div>}
+        <div class="dim">{fields}</div>
+      </div>
+      <ConfirmButton
+        text="Retry"
+        question="Run it again now?"
+        disabled={disabled}
+        onConfirm={() => void decide("retry", { id })}
+      />
+      <ConfirmButton
+        text="Abandon"
+        question="Give it up for good?"
+        disabled={disabled}
+        onConfirm={() => void decide("abandon", { id })}
+      />
+    </li>
+  );
+}
