@@ -172,7 +172,7 @@ function endOf(
 }
 
 /** Seals the batch again as the next one of another cluster's log. */
-function sealedAnew(bytes: Uint8Array, log: LogStore, clusterId: number): Uint8Array {
+export function sealedAnew(bytes: Uint8Array, log: LogStore, clusterId: number): Uint8Array {
   const before = new Batch(bytes);
   const isCommands = before.kind === BatchKind.Commands;
   const after = bytes.slice(0, isCommands ? undefined : BATCH_HEADER_BYTES);

@@ -1,6 +1,6 @@
 import { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import { Outcome, type QueryOptions } from "@lockstep/domain/contract/cluster-port";
-import { noFaultCounts } from "../simulator/faults/cluster-faults.ts";
+import { FAULTLESS, noFaultCounts } from "../simulator/faults/cluster-faults.ts";
 import { EventQueue } from "../simulator/world/event-queue.ts";
 import { Random } from "../drawing/random.ts";
 import { SimulatedDialer } from "../simulator/world/simulated-connection.ts";
@@ -22,17 +22,6 @@ const PATIENCE_US = 60 * SECOND;
 const RESTART_US = 700 * MS;
 const SESSION_TIMEOUT_MS = 5_000;
 const QUERY: QueryOptions = { consistency: "linearizable", timeoutMs: 60_000 };
-const CALM = {
-  writeDelayMeanUs: 200,
-  deathInWriteRate: 0,
-  delayMeanMs: 0.2,
-  lossRate: 0,
-  messageLossRate: 0,
-  duplicationRate: 0,
-  reorderingRate: 0,
-  isHealed: (): boolean => true,
-  mutant: undefined,
-};
 
 /** Moment of a step at which the leader's process ends. */
 export type CrashMoment =
@@ -71,10 +60,10 @@ export class SmallCluster {
     private readonly tested: Tested,
     private readonly vocabulary: Vocabulary,
   ) {
-    this.network = new SimulatedNetwork(this.events, this.random.stream(1), CALM);
+    this.network = new SimulatedNetwork(this.events, this.random.stream(1), FAULTLESS);
     this.network.isHealed = true;
     const conditions = {
-      ...CALM,
+      ...FAULTLESS,
       counts: noFaultCounts(),
       onAppend: (): void => {},
       onDeath: (): void => {},
@@ -269,7 +258,7 @@ export class SmallCluster {
         disk: this.disks.get(nodeId)!,
         network: this.network,
         ports: this.ports,
-        conditions: CALM,
+        conditions: FAULTLESS,
         counts: noFaultCounts(),
         onLeave: () => {},
         random: this.random.stream(1_000 + this.processes),

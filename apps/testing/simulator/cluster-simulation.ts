@@ -201,6 +201,7 @@ class ClusterSimulation {
     const { clients } = this.cluster;
     this.runUntil(() => clients.every(({ isIdle }) => isIdle), SETTLING_US, "all commands are answered");
     this.runUntil(() => this.areAllMembers, SETTLING_US, "all disks are repaired, and members again");
+    this.options.workload.finish?.(this.cluster, (isDone, what) => this.runUntil(isDone, SETTLING_US, what));
     this.agree("equal digests at equal indexes");
   }
 

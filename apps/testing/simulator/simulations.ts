@@ -5,10 +5,14 @@ import { accountModel } from "../models/account-model.ts";
 import { fromProducts } from "../products.ts";
 import { REGISTER_MUTANTS } from "./faults/register-mutants.ts";
 import type { Simulation } from "./simulation.ts";
+import { EffectsWorkload } from "./workloads/effects-workload.ts";
 import { RegisterWorkload } from "./workloads/register-workload.ts";
 
 const framework: Simulation = {
-  workloads: [{ name: "register", turn: 3, create: () => new RegisterWorkload() }],
+  workloads: [
+    { name: "register", turn: 3, create: () => new RegisterWorkload() },
+    { name: "effects", turn: 10, create: () => new EffectsWorkload() },
+  ],
   mutants: REGISTER_MUTANTS,
   models: {
     register: () => toSequential(registerModel) as AnyModel,

@@ -178,3 +178,16 @@ export const DECISIVE_FAULTS: readonly (keyof FaultCounts)[] = [
   "deathsInWrites",
   "membersChanged",
 ];
+
+/** Conditions of disks and networks without faults. */
+export const FAULTLESS = {
+  writeDelayMeanUs: 200,
+  deathInWriteRate: 0,
+  delayMeanMs: 0.2,
+  lossRate: 0,
+  messageLossRate: 0,
+  duplicationRate: 0,
+  reorderingRate: 0,
+  isHealed: (): boolean => true,
+  mutant: undefined,
+} as const;

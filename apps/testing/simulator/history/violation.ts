@@ -35,6 +35,10 @@ export type Invariant =
   | "snapshots are of the committed log"
   | "every object is linearizable"
   | "the checker has an answer"
+  | "an effect has one key of its own"
+  | "effects run in order"
+  | "a paused cluster calls nothing"
+  | "each effect has one outcome"
   | "a healed group makes progress"
   | "no assertion breaks";
 

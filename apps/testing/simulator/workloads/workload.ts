@@ -3,6 +3,8 @@ import type { Service } from "@lockstep/domain/contract/context";
 import type { HistoryDefinition } from "@lockstep/cluster/history/history";
 import type { Historian } from "../history/historian.ts";
 import type { Random } from "../../drawing/random.ts";
+import type { SimulatedCluster } from "../world/simulated-cluster.ts";
+import type { SimulatedNode } from "../world/simulated-node.ts";
 
 /** A command of a simulated client. */
 export interface WorkloadCommand {
@@ -28,6 +30,10 @@ export interface Workload {
   readonly history?: HistoryDefinition;
   /** Creates a historian for a new run. */
   newHistorian(): Historian;
+  /** Gives a node the functions of its effects, before it starts. */
+  onNodeStart?(node: SimulatedNode, random: Random): void;
+  /** Makes further checks when the cluster is healed and idle. @throws InvariantViolation */
+  finish?(cluster: SimulatedCluster, runUntil: (isDone: () => boolean, what: string) => void): void;
   /** Takes the reply to a command, so that later commands may refer to it. */
   onReply?(command: WorkloadCommand, reply: Uint8Array): void;
 }

@@ -334,6 +334,7 @@ export class SimulatedCluster implements TroubledCluster {
     this.rows.get(nodeId)?.begin(node.events);
     this.ran.set(nodeId, Math.max(build, this.ran.get(nodeId) ?? 1));
     this.history.started(node);
+    this.options.workload.onNodeStart?.(node, this.stream(1_000_000 + this.lives));
     process.happen(() => node.start());
   }
 

@@ -33,6 +33,8 @@ export interface SimulatedNodeOptions {
   /** True if it may bootstrap the cluster with `members`. */
   readonly isFounder: boolean;
   readonly disk: SimulatedDisk;
+  /** Position at which the log ended when the disk was restored. */
+  readonly restoredPosition?: number;
   readonly network: SimulatedNetwork;
   readonly ports: PeerPorts;
   readonly conditions: MessageConditions;
@@ -99,6 +101,7 @@ export class SimulatedNode implements Reachable {
       clusterId: CLUSTER_ID,
       members,
       ...(options.isFounder ? { initToken: INIT_TOKEN } : {}),
+      restoredPosition: options.restoredPosition,
       log: this.log,
       completions,
       machine,
