@@ -5,6 +5,7 @@ import { collect, integer, integers, mix, seconds } from "./bench/arguments.ts";
 import { type Measure, type Report, reportOf } from "./bench/bench.ts";
 import { type BinaryReport, measureBinary } from "./binary/binary.ts";
 import { binaryPlot } from "./binary/binary-plot.ts";
+import { effectsText, measureEffects } from "./effects/effects.ts";
 import { fixText, measureFix } from "./fix/fix.ts";
 import { measureFailover } from "./failover/failover.ts";
 import { failoverText } from "./failover/failover-report.ts";
@@ -151,6 +152,11 @@ withNodes(load("history", measureHistory, historyText))
   .option("--fills <n>", "of all accounts together", integer(1_000, 100_000_000), 10_000_000)
   .option("--accounts <n>", "accounts", integer(100, 10_000), 1_000)
   .option("--requests <n>", "of each query", integer(10, 1_000_000), 2_000);
+
+withNodes(load("effects", measureEffects, effectsText))
+  .description("effects against a local server that fails a third of its requests, beside a plain loop")
+  .option("--effects <n...>", "how many, one measurement each", integers(1, 500_000), [10_000, 100_000])
+  .option("--nodes <n>", "nodes of the cluster", integer(1, 5), 3);
 
 load("rows", measureRows, rowsText)
   .description("processor time of the history for a command of the order flow, beside plain puts into LMDB")

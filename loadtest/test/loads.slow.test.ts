@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { reportOf } from "../bench/bench.ts";
 import { measureBinary } from "../binary/binary.ts";
 import { binaryPlot } from "../binary/binary-plot.ts";
+import { effectsText, measureEffects } from "../effects/effects.ts";
 import { measureHttp } from "../gateway/http.ts";
 import { marketDataText } from "../market-data/market-data-report.ts";
 import { measureMarketData } from "../market-data/market-data.ts";
@@ -116,4 +117,10 @@ test("a crowd buys seats of an arena, each once, also when the leader is killed"
   expect(report.sold).toBeGreaterThan(0);
   expect(report.tally.unpaid).toBeGreaterThan(0);
   expect(onsaleText(report)).toContain("SeatTaken");
+});
+
+test("effects against a server that fails every third request", async () => {
+  const report = await reportOf(measureEffects, { effects: [300], nodes: 1, nodeFlags: [] }, quiet);
+  expect(report.runs).toMatchObject([{ keys: 300, repeated: 0, requests: 449 }]);
+  expect(effectsText(report)).toContain("peak MiB");
 });
