@@ -1,4 +1,11 @@
-import { parseSync, Visitor } from "oxc-parser";
+import {
+  type Expression,
+  type ObjectProperty,
+  parseSync,
+  type Program,
+  type Span,
+  Visitor,
+} from "oxc-parser";
 
 /**
  * The import table and the banned calls of docs/architecture.md, as data. `docs/architecture.test.ts`
@@ -45,6 +52,9 @@ export const importRules: readonly ImportRule[] = [
       "fix/dictionary/fields",
       "gateway/http/bare-route", // Shows what the gateway's plugins cost.
       "host/jetstream/node-log", // A baseline whose log is where an application's may be.
+      "host/application", // The load of effects runs a service of its own.
+      "host/run-application",
+      "host/service",
       "node:*",
       "autocannon",
       "commander",
@@ -120,7 +130,8 @@ export function violations(path: string, source: string): string[] {
   const found: string[] = [];
   const at = (offset: number) => `${path}:${source.slice(0, offset).split("\n").length}`;
 
-  const isInApp = deterministicInApps.test(path) || isServiceInOneFile.test(source);
+  const isInApp =
+    deterministicInApps.test(path) || (!path.startsWith("loadtest/") && isServiceInOneFile.test(source));
   const rule = isInApp
     ? { folder: "a service in apps/", allowed: importedByServices }
     : importRules.find((candidate) => path.startsWith(candidate.folder));
@@ -137,8 +148,11 @@ export function violations(path: string, source: string): string[] {
   }
 
   if (!isInApp && !deterministic.some((prefix) => path.startsWith(prefix))) return found;
-  const ban = (offset: number, what: string) =>
+  const outside = isInApp ? effectFunctionsIn(parsed.program) : [];
+  const ban = (offset: number, what: string): void => {
+    if (outside.some(({ start, end }) => start <= offset && offset < end)) return;
     found.push(`${at(offset)}: ${what} in code that is a function of the log`);
+  };
   for (const dynamic of module.dynamicImports) ban(dynamic.start, "import()");
   // A generated client is for callers outside; it is in the file of its messages and runs in no model.
   const holdsClient = path.endsWith("-messages.ts");
@@ -173,6 +187,26 @@ export function violations(path: string, source: string): string[] {
       if (node.async && !holdsClient) ban(node.start, "an async function");
     },
   }).visit(parsed.program);
+  return found;
+}
+
+/** Finds each `run` in the `effects` of a declaration: it is no handler. */
+function effectFunctionsIn(program: Program): Span[] {
+  const members = (node: Expression): ObjectProperty[] =>
+    node.type === "ObjectExpression" ? node.properties.filter((each) => each.type === "Property") : [];
+  const named =
+    (name: string) =>
+    ({ key }: ObjectProperty): boolean =>
+      key.type === "Identifier" && key.name === name;
+  const found: Span[] = [];
+  new Visitor({
+    ObjectExpression(node) {
+      const effects = members(node)
+        .filter(named("effects"))
+        .flatMap(({ value }) => members(value));
+      found.push(...effects.flatMap(({ value }) => members(value).filter(named("run"))));
+    },
+  }).visit(program);
   return found;
 }
 

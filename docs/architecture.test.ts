@@ -146,3 +146,14 @@ test("the way of a command passes at most 18 files, which have the functions tha
   expect(rows.length).toBeGreaterThan(10);
   expect(rows.length).toBeLessThanOrEqual(18);
 });
+
+test("the function of an effect may wait and read the clock, and the handler beside it may not", () => {
+  const source = `import { defineService } from "@lockstep/host/service";
+defineService({ effects: { Send: {
+  async run() { await import("node:fs"); return Date.now(); },
+  handle() { Math.random(); },
+} } });`;
+  expect(violations("apps/examples/pager/pager.ts", source)).toEqual([
+    "apps/examples/pager/pager.ts:4: Math.random in code that is a function of the log",
+  ]);
+});

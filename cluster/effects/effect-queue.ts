@@ -1,7 +1,7 @@
 import type { EffectName } from "@lockstep/domain/contract/effects/effect-types";
 import { Timers } from "../state-machine/tables/timers.ts";
 
-/** An effect that has not ended. A change replaces it, so copies of the state share it. */
+/** An effect that has not ended. A change replaces it, so the runner keeps the one that it began with. */
 export interface Effect extends EffectName {
   readonly id: number;
   /** Its fields, encoded. */

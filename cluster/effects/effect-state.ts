@@ -1,14 +1,20 @@
 import type { StateBytesReader } from "../state-machine/state-bytes.ts";
 import type { ClusterStateWriter } from "../state-machine/tables/digest.ts";
-import type { Effect, EffectQueue } from "./effect-queue.ts";
+import type { EffectQueue } from "./effect-queue.ts";
 import type { EffectTable } from "./effect-table.ts";
 
 type Hold = Pick<EffectQueue, "schemaId" | "name" | "heldUntilUs">;
 
-/** Copy of the effects for another thread. */
+/** Numeric members of an effect, and the length of its message. */
+const NUMBERS = 9;
+
+/** Copy of the effects for another thread, in columns: the node waits while a copy is sent, and objects take far longer. */
 export interface EffectsCopy extends Pick<EffectTable, "lastId" | "epoch" | "isPaused"> {
   readonly holds: readonly Hold[];
-  readonly effects: readonly Effect[];
+  readonly numbers: Float64Array;
+  readonly messages: Uint8Array;
+  /** Name, ordering key and reason of each. */
+  readonly texts: readonly string[];
 }
 
 /** Writes nothing for a cluster that has never started an effect and is not paused: earlier builds have the same state. */
@@ -69,13 +75,56 @@ export function readEffects(table: EffectTable, reader: StateBytesReader): void 
 
 export function copyEffects(table: EffectTable): EffectsCopy {
   const { lastId, epoch, isPaused } = table;
-  return { lastId, epoch, isPaused, holds: holdsOf(table), effects: [...table] };
+  const numbers = new Float64Array(table.count * NUMBERS);
+  const messages = new Uint8Array(table.bytes);
+  const texts: string[] = [];
+  let at = 0;
+  let offset = 0;
+  for (const effect of table) {
+    numbers[at++] = effect.id;
+    numbers[at++] = effect.schemaId;
+    numbers[at++] = effect.epoch;
+    numbers[at++] = effect.startedUs;
+    numbers[at++] = effect.dueUs;
+    numbers[at++] = effect.attempts;
+    numbers[at++] = effect.reports;
+    numbers[at++] = Number(effect.isUnknown);
+    numbers[at++] = effect.message.length;
+    messages.set(effect.message, offset);
+    offset += effect.message.length;
+    texts.push(effect.name, effect.orderKey, effect.reason);
+  }
+  return { lastId, epoch, isPaused, holds: holdsOf(table), numbers, messages, texts };
 }
 
-export function adoptEffects(table: EffectTable, { holds, effects, ...numbers }: EffectsCopy): void {
-  Object.assign(table, numbers);
+export function adoptEffects(
+  table: EffectTable,
+  { holds, numbers, messages, texts, ...own }: EffectsCopy,
+): void {
+  Object.assign(table, own);
   for (const hold of holds) table.queueOf(hold).heldUntilUs = hold.heldUntilUs;
-  for (const effect of effects) table.add(effect);
+  for (let at = 0, offset = 0; at * NUMBERS < numbers.length; at++) {
+    const [id, schemaId, epoch, startedUs, dueUs, attempts, reports, unknown, length] = numbers.subarray(
+      at * NUMBERS,
+    );
+    const [name, orderKey, reason] = texts.slice(at * 3, at * 3 + 3);
+    const message = messages.subarray(offset, (offset += length));
+    const isUnknown = unknown === 1;
+    table.add({
+      id,
+      schemaId,
+      name,
+      message,
+      orderKey,
+      epoch,
+      startedUs,
+      dueUs,
+      attempts,
+      reports,
+      isUnknown,
+      reason,
+    });
+  }
 }
 
 function holdsOf({ queues }: EffectTable): Hold[] {

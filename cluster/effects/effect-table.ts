@@ -21,7 +21,8 @@ export class EffectTable implements EffectQueues {
   readonly queues: EffectQueue[] = [];
   /** Queue of each effect, in the order of the ids. */
   private readonly queueById = new Map<number, EffectQueue>();
-  private bytes = 0;
+  /** Size of all their messages. */
+  bytes = 0;
 
   constructor(private readonly limits: EffectLimits) {}
 
