@@ -13,6 +13,12 @@ test("the page shows the counter and its test as they are", () => {
   for (const { file, text } of files) expect(text).toBe(readFileSync(file!, "utf8"));
 });
 
+test("the page on production shows the appointment service as it is", () => {
+  const [{ file, text }] = snippetsOf(readFileSync("docs/one-file.md", "utf8"));
+  expect(text).toBe(readFileSync(file!, "utf8"));
+  expect(text.split("\n").length).toBeLessThanOrEqual(120);
+});
+
 test("services in one file are as short as the manual says", () => {
   const linesOf = (name: string): number =>
     readFileSync(`apps/examples/${name}/${name}.ts`, "utf8").trimEnd().split("\n").length;

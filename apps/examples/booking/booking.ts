@@ -2,6 +2,7 @@ import { defineService, group, table, u32, u53, utf8 } from "@lockstep/host/serv
 
 const bookingId = u32("number of the booking");
 const room = utf8(40, "name of the room");
+const principalId = u32("principal who has booked");
 const booking = {
   room,
   startsAtUs: u53("start of the booking", "microseconds since 1970"),
@@ -13,24 +14,26 @@ export const application = defineService({
   name: "booking",
   module: import.meta.url,
   doc: "Books rooms, each for one guest at a time.",
-  state: { lastId: u32("number of the newest booking"), bookings: table(bookingId, booking) },
+  state: {
+    lastId: u32("number of the newest booking"),
+    bookings: table(bookingId, { ...booking, principalId }, { byRoom: ["room", "endsAtUs"] }),
+  },
   commands: {
     Book: {
       doc: "Books a room for a time.",
       fields: booking,
       reply: { bookingId },
       example: { room: "Garden", guest: "Ada", startsAt: "2099-03-01T14:00Z", endsAt: "2099-03-01T16:00Z" },
-      handle(wanted, { state, now, publish, reject, schedule }) {
+      handle(wanted, { state, now, principalId, publish, reject, schedule }) {
         const { room, startsAtUs, endsAtUs } = wanted;
         if (startsAtUs < now || endsAtUs <= startsAtUs) return reject("BadTime");
-        for (const [id, other] of state.bookings) {
-          const isApart = other.endsAtUs <= startsAtUs || endsAtUs <= other.startsAtUs;
-          if (other.room === room && !isApart) return reject("RoomIsTaken", id);
-        }
+        // Bookings of a room never overlap, so only the first that ends after the start can be in the way.
+        const [next] = state.bookings.find("byRoom", { room, endsAtUs: { gt: startsAtUs } }, { limit: 1 });
+        if (next !== undefined && next[1].startsAtUs < endsAtUs) return reject("RoomIsTaken", next[0]);
         const bookingId = ++state.lastId;
-        state.bookings.set(bookingId, wanted);
+        state.bookings.set(bookingId, { ...wanted, principalId });
         schedule("BookingEnds", endsAtUs, bookingId);
-        publish("Booked", { bookingId, ...wanted });
+        publish("Booked", { principalId, bookingId, ...wanted });
         return { bookingId };
       },
     },
@@ -46,12 +49,16 @@ export const application = defineService({
   },
   queries: {
     Bookings: {
-      doc: "Lists the bookings of a room that have not ended.",
+      doc: "Lists the bookings of a room that have not ended. Only the caller's own ones name the guest.",
       fields: { room },
-      reply: { bookings: group(1_000, "the oldest booking first", { bookingId, ...booking }) },
-      handle({ room }, { state }) {
-        const all = [...state.bookings].map(([bookingId, each]) => ({ bookingId, ...each }));
-        return { bookings: all.filter((each) => each.room === room).slice(0, 1_000) };
+      reply: { bookings: group(1_000, "the earliest first", { bookingId, ...booking }) },
+      handle({ room }, { state, principalId }) {
+        const bookings = state.bookings
+          .find("byRoom", { room }, { limit: 1_000 })
+          .map(([bookingId, each]) => {
+            return { ...each, bookingId, guest: each.principalId === principalId ? each.guest : "" };
+          });
+        return { bookings };
       },
     },
   },
@@ -62,7 +69,10 @@ export const application = defineService({
       },
     },
   },
-  events: { Booked: { fields: { bookingId, ...booking } }, Cancelled: { fields: { bookingId } } },
+  events: {
+    Booked: { private: true, fields: { principalId, bookingId, ...booking } },
+    Cancelled: { fields: { bookingId } },
+  },
   rejections: {
     BadTime: "a booking begins in the future, and ends later than it begins",
     RoomIsTaken: "the room is taken at that time; value is the number of the other booking",

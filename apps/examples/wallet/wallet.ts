@@ -89,8 +89,13 @@ export const application = defineService({
     Account: {
       fields: { accountId },
       reply: { name: utf8(100, "name of the account"), ...balance },
-      handle: ({ accountId }, { state, reject }) =>
-        state.accounts.get(accountId) ?? reject("UnknownAccount", accountId),
+      handle({ accountId }, { state, principalId, roles, reject }) {
+        const account = state.accounts.get(accountId);
+        if (account === undefined) return reject("UnknownAccount", accountId);
+        return account.ownerId === principalId || (roles & Role.Operator) !== 0
+          ? account
+          : reject("NotOwner");
+      },
     },
   },
   timers: {

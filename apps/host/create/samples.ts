@@ -18,6 +18,7 @@ export const samples: Readonly<Record<string, Sample>> = {
   counter: { example: "counter", doc: "a command, a query and an event" },
   auction: { example: "auction-house", doc: "lots and bids; a late bid extends the bidding" },
   booking: { example: "booking", doc: "rooms that are never booked twice" },
+  appointments: { example: "appointments", doc: "an index, a reminder, an outside call and sign-in" },
   wallet: { example: "wallet", doc: "money: accounts, a hold, a payment" },
   classes: { example: "template", doc: "a counter in classes, with its history: for services that grow" },
 };

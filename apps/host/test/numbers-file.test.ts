@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { AnyDeclaration } from "@lockstep/domain/contract/declaration/any-declaration";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { application as appointments } from "../../examples/appointments/appointments.ts";
 import { application as auctionHouse } from "../../examples/auction-house/auction-house.ts";
 import { application as booking } from "../../examples/booking/booking.ts";
 import { application as counter } from "../../examples/counter/counter.ts";
@@ -12,7 +13,7 @@ import type { Application } from "../application.ts";
 import { u32, u53 } from "../service.ts";
 import { keepNumbers, type Numbered, numbersFor } from "../versions/numbers-file.ts";
 
-const examples: readonly Application[] = [auctionHouse, booking, counter, lobby, wallet];
+const examples: readonly Application[] = [appointments, auctionHouse, booking, counter, lobby, wallet];
 
 test.each(examples)("the file of numbers beside the example $name is complete", ({ numbers }) => {
   expect(readFileSync(numbers!.path, "utf8")).toBe(numbers!.text);

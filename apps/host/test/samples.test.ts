@@ -29,7 +29,7 @@ describe.each(inOneFile)("a project like %s", (like, { example }) => {
 
 test("a sample that does not exist is refused with the names of all", () => {
   expect(() => sampleFiles("shop", "tea-house")).toThrow(
-    "there is no sample shop; there are: counter, auction, booking, wallet, classes",
+    "there is no sample shop; there are: counter, auction, booking, appointments, wallet, classes",
   );
 });
 

@@ -22,9 +22,10 @@ test("a room is booked once at a time, and free again after a cancellation or it
       guest: "Bob",
     });
     after("2h");
-    ask(ada, "Bookings", { room: "Garden" }).expect("BookingsReply", {
+    ask(bob, "Bookings", { room: "Garden" }).expect("BookingsReply", {
       bookings: [{ bookingId: 3, room: "Garden", guest: "Bob" }],
     });
+    ask(ada, "Bookings", { room: "Garden" }).expect("BookingsReply", { bookings: [{ guest: "" }] });
   }));
 
 test("a booking begins in the future", () =>

@@ -27,12 +27,13 @@ test("held money is paid once, or is free again after ten minutes", () =>
   }));
 
 test("an account spends only its own money", () =>
-  scenario(({ given, when }) => {
+  scenario(({ given, when, ask }) => {
     given(ada, "OpenAccount", { name: "Ada" });
     given(bob, "OpenAccount", { name: "Bob" });
     given(bank, "Deposit", { accountId: 1, amountCents: 10_00 });
     when(ada, "Hold", payment).expectRejection("InsufficientFunds", 10_00);
     when(bob, "Hold", payment).expectRejection("NotOwner");
+    ask(bob, "Account", { accountId: 1 }).expectRejection("NotOwner");
   }));
 
 test("any request leaves the service running", () =>
