@@ -31,7 +31,7 @@ export interface ScenarioOptions {
   readonly version?: number;
   /** Versions of single services at the beginning, by name; 0 for an extension that is not added yet. */
   readonly versions?: Readonly<Record<string, number>>;
-  /** True to treat an exception in an extension as a node does. By default it fails the test. */
+  /** True to treat an exception in an extension or a service in one file as a node does. By default it fails the test. */
   readonly survivesExceptions?: boolean;
   /** Seed; by default derived from the scenario's steps, or SCENARIO_SEED. */
   readonly seed?: number;

@@ -246,8 +246,9 @@ function keyReader(
 ): ((view: DataView, offset: number) => number) | undefined {
   const message = contractSchema(contract).messages.find(({ id }) => id === event.id);
   const field = message?.fields.find(({ name }) => name === key);
-  if (field?.type.kind !== "encoding" || ["bool", "ascii"].includes(event.fields[key]!.kind))
+  if (field?.type.kind !== "encoding" || ["bool", "ascii"].includes(event.fields[key]!.kind)) {
     return undefined;
+  }
   const at = HEADER_BYTES + field.offset;
   switch (field.type.primitive) {
     case "uint8":

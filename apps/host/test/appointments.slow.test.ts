@@ -92,7 +92,7 @@ test("the appointment service runs in production on three nodes, and reminds a p
     client.subscribe(
       { channel: "appointments.inbox", key: "7", from: "0.0" },
       {
-        onEvent: ({ event }) => void heard.push(`${name}: ${event}`),
+        onEvent: ({ event }) => void heard.push(`${name}: ${String(event)}`),
         onError: ({ code }) => void heard.push(`${name}: ${code}`),
       },
     );

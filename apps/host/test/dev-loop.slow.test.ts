@@ -1,11 +1,22 @@
-import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
+import { command, query } from "@lockstep/test-kit/processes/node-request";
 import { testKit } from "@lockstep/test-kit/test-kit";
 import { until } from "@lockstep/test-kit/until";
-import { afterEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test } from "vitest";
 import { application } from "../../examples/counter/counter.ts";
 import { repositoryRoot } from "../application-folder.ts";
 import type * as devLoop from "../dev/dev-loop.ts";
@@ -15,29 +26,39 @@ import type * as sources from "../dev/source.ts";
 const { DevLoop } = (await import("../dist/dev/dev-loop.js")) as typeof devLoop;
 const { sourceAt } = (await import("../dist/dev/source.js")) as typeof sources;
 
-const folder = mkdtempSync(join(tmpdir(), "lockstep-dev-"));
-symlinkSync(join(repositoryRoot, "node_modules"), join(folder, "node_modules"));
-const file = join(folder, "counter.ts");
+let folder = "";
+let file = "";
 const printed: string[] = [];
 const questions: string[] = [];
 let answer = true;
 let loop: devLoop.DevLoop | undefined;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "lockstep-dev-"));
+  symlinkSync(join(repositoryRoot, "node_modules"), join(folder, "node_modules"));
+  file = join(folder, "counter.ts");
+  printed.length = questions.length = 0;
+  answer = true;
+});
 
 afterEach(async () => {
   await loop?.stop();
   rmSync(folder, { recursive: true, force: true });
 });
 
-function edit(from: string, to: string): void {
-  const text = readFileSync(file, "utf8");
+function edit(from: string, to: string, path: string = file): void {
+  const text = readFileSync(path, "utf8");
   expect(text).toContain(from);
   const draft = join(folder, "draft");
   writeFileSync(draft, text.replace(from, to));
-  renameSync(draft, file); // One change, however busy the machine is.
+  renameSync(draft, path); // One change, however busy the machine is.
 }
 
-test("a changed service answers its whole past anew, and its developer chooses the state", async () => {
-  cpSync(join(repositoryRoot, "apps/examples/counter/counter.ts"), file);
+const runs = (count: number): Promise<void> =>
+  until(() => printed.filter((line) => line.includes("runs at")).length === count, `start ${count}`);
+
+/** Makes the loop for `file`. @returns the node's URL */
+async function openLoop(): Promise<string> {
   const [port, clientPort] = await firstOfFreePorts(2, 1);
   loop = new DevLoop(sourceAt(file), {
     data: join(folder, "data"),
@@ -48,17 +69,20 @@ test("a changed service answers its whole past anew, and its developer chooses t
       return Promise.resolve(answer);
     },
   });
-  const url = `http://127.0.0.1:${port}/v1/counter`;
+  return `http://127.0.0.1:${port}`;
+}
+
+test("a changed service answers its whole past anew, and its developer chooses the state", async () => {
+  cpSync(join(repositoryRoot, "apps/examples/counter/counter.ts"), file);
+  const url = `${await openLoop()}/v1/counter`;
   const headers = { "X-Lockstep-Key": "dev", "Content-Type": "application/json" };
   const add = (amount: number): Promise<unknown> =>
     fetch(`${url}/add`, { method: "POST", headers, body: JSON.stringify({ amount }) }).then((reply) =>
       reply.json(),
     );
   const total = async (): Promise<unknown> => (await fetch(`${url}/total`, { headers })).json();
-  const runs = (count: number): Promise<void> =>
-    until(() => printed.filter((line) => line.includes("runs at")).length === count, `start ${count}`);
 
-  await loop.start();
+  await loop!.start();
   await runs(1);
   await add(5);
   await add(0);
@@ -102,10 +126,72 @@ test("a changed service answers its whole past anew, and its developer chooses t
   expect(await total()).toMatchObject({ total: 5, count: 2 });
   expect(questions).toHaveLength(2);
 
-  await loop.stop();
+  await loop!.stop();
   // The example refuses 0 and takes 7, unlike the code that was kept.
   const recorded = pathToFileURL(join(folder, "data/past.capture"));
   expect(() => testKit(application).past(recorded)).toThrow(
     'Add {"amount":0}, was accepted with {"total":5}, and would now be refused (NOTHING_TO_ADD)',
   );
+});
+
+const LOTTERY = `import { defineService, renamedFrom, u53 } from "@lockstep/host/service";
+import { PRIZE } from "../shared/rules.ts";
+const cents = u53("sum of the prizes");
+export const application = defineService({
+  name: "lottery", module: import.meta.url, doc: "Pays prizes.",
+  state: { paid: cents },
+  commands: { Enter: { handle(_, { now, schedule }) { schedule("Draw", now, 1); } } },
+  queries: { Paid: { reply: { cents }, handle: (_, { state }) => ({ cents: Object.values(state)[0]! }) } },
+  timers: { Draw: { handle(_, { state, publish }) { publish("Won", { cents: (state.paid += PRIZE) }); } } },
+  events: { Won: { fields: { cents } } },
+});
+`;
+
+test("the loop follows imports, and reports timers, forbidden calls and lost data", async () => {
+  const rules = join(folder, "shared/rules.ts");
+  file = join(folder, "service/lottery.ts");
+  for (const name of ["shared", "service"]) mkdirSync(join(folder, name));
+  writeFileSync(rules, "export const PRIZE = 1;");
+  writeFileSync(file, LOTTERY);
+  const url = await openLoop();
+  const paid = async (): Promise<unknown> => (await query(url, "lottery/paid")).body["cents"];
+  const refused = async (change: () => void): Promise<string> => {
+    const from = printed.length;
+    change();
+    await until(
+      () => printed.slice(from).some((line) => line.includes("The old code keeps")),
+      "the old code",
+    );
+    return printed.slice(from).join("\n");
+  };
+  await loop!.start();
+  expect(existsSync(join(folder, "service/lottery.numbers.json"))).toBe(true);
+  await command(url, "lottery/enter", {});
+  await until(async () => (await paid()) === 1, "the draw");
+
+  edit("= 1", "= 10", rules);
+  await runs(2);
+  expect(printed.join("\n")).toMatch(
+    /timers .* published Won {"cents":1}, and would now publish Won {"cents":10}/,
+  );
+
+  answer = false;
+  for (const [call, advice] of [
+    ["Date.now()", "context.now"],
+    ["Math.random()", "context.random"],
+    ['void fetch("")', "effect"],
+  ]) {
+    const text = LOTTERY.replace("{ schedule(", `{ ${call}; schedule(`);
+    expect(await refused(() => edit(readFileSync(file, "utf8"), text))).toMatch(
+      new RegExp(`COMMAND_FAILED.*${advice}`),
+    );
+  }
+
+  const renamed = LOTTERY.replace("paid: cents", "total: cents").replace("state.paid", "state.total");
+  expect(await refused(() => edit(readFileSync(file, "utf8"), renamed))).toContain(
+    "paid has data, and is gone",
+  );
+  edit("total: cents", 'total: renamedFrom("paid", cents)');
+  await runs(3);
+  expect(await paid()).toBe(10);
 });

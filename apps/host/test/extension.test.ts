@@ -6,7 +6,7 @@ import type { AccountsHooks } from "@lockstep/domain/accounts/accounts-hooks";
 import { contractShape } from "@lockstep/domain/contract/schema/contract-shape";
 import { type ScenarioOptions, testKit } from "@lockstep/test-kit/test-kit";
 import { describe, expect, test } from "vitest";
-import { defineExtension, Role, table, u8, u32, u53 } from "../extension.ts";
+import { defineExtension, renamedFrom, Role, table, u8, u32, u53 } from "../extension.ts";
 import { accounts, defineApplication, type Feature } from "../features.ts";
 
 const bank = {
@@ -227,4 +227,40 @@ describe("effects of an extension", () => {
       remove("reporting");
       expect(effects("Report")).toEqual([]);
     }));
+});
+
+test("a hook searches an index, which a later rejection leaves as it was, and publishes private events", () => {
+  const recent = defineExtension(bank, {
+    ...named("recent"),
+    state: { withdrawals: table(u32("a number"), { amount: u53("an amount") }, { byAmount: ["amount"] }) },
+    events: {
+      Ranked: { private: true, fields: { principalId: u32("the caller"), rank: u32("1 for the largest") } },
+    },
+    beforeWithdrawal({ amount }, { state: { withdrawals }, principalId, publish }) {
+      withdrawals.set(withdrawals.size, { amount });
+      publish("Ranked", {
+        principalId,
+        rank: withdrawals.find("byAmount", { amount: { gte: amount } }).length,
+      });
+    },
+  });
+  expect(recent.protocols[0]!.contract.channels).toMatchObject({
+    inbox: { key: "principalId", private: true },
+  });
+  inBank([recent, cap], ({ when }) => {
+    when(operator, "Withdraw", of(30)).expect("Ranked", { rank: 1 });
+    when(operator, "Withdraw", of(500)).expectRejection("OverTheCap", 100);
+    when(operator, "Withdraw", of(20)).expect("Ranked", { rank: 2 });
+  });
+});
+
+test("an extension names a field that it has lost, unless the rename is declared", () => {
+  const module = pathToFileURL(join(mkdtempSync(join(tmpdir(), "extension-")), "tally.js")).href;
+  const tally = { ...named("tally"), module };
+  const { path, text } = defineExtension(bank, { ...tally, state: { count: u32("a count") } }).numbers!;
+  writeFileSync(path, text);
+  const lostWith = (total: ReturnType<typeof u32>) =>
+    defineExtension(bank, { ...tally, state: { total } }).numbers!.service!.lost;
+  expect(lostWith(u32("a count"))).toMatchObject([{ path: "count", what: "is gone" }]);
+  expect(lostWith(renamedFrom("count", u32("a count")))).toEqual([]);
 });

@@ -1,3 +1,5 @@
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { accessContract } from "@lockstep/domain/access/access-contract";
 import { accessCodecs, accessService } from "@lockstep/domain/access/access-messages";
 import { Access } from "@lockstep/domain/access/access-service";
@@ -8,9 +10,10 @@ import { signRequest } from "@lockstep/gateway/access/request-signature";
 import { SecretBox } from "@lockstep/gateway/access/secret-box";
 import { createGateway, type Gateway } from "@lockstep/gateway/gateway";
 import { pino } from "pino";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { MemoryCluster } from "../../../gateway/test/memory-cluster.ts";
 import type {} from "../node-plugin.ts"; // app.secretFor
+import type { ProviderOptions } from "../sign-in/provider-options.ts";
 import { signInPlugin } from "../sign-in/sign-in-plugin.ts";
 
 const ANN = "ann@example.org";
@@ -22,7 +25,7 @@ let mails: { readonly to: string; readonly text: string }[];
 let cluster: MemoryCluster;
 let gateways: Gateway[];
 
-async function startGateway(): Promise<Gateway> {
+async function startGateway(provider?: ProviderOptions): Promise<Gateway> {
   const gateway = await createGateway({
     protocols: [protocol(accessContract, accessCodecs)],
     port: cluster,
@@ -35,7 +38,7 @@ async function startGateway(): Promise<Gateway> {
         app.decorate("secretFor", (purpose) => secretBox.derive(purpose));
         const mailer = { send: async (mail: (typeof mails)[number]) => void mails.push(mail), close() {} };
         await app.register(
-          signInPlugin({ title: "House", mailer, nodeUrls: () => ["http://10.0.0.1:8080"] }),
+          signInPlugin({ title: "House", mailer, provider, nodeUrls: () => ["http://10.0.0.1:8080"] }),
         );
       },
     ],
@@ -229,4 +232,33 @@ describe("a session", () => {
     await browser.ask("DELETE", "/v1/session");
     expect((await stranger.ask("GET", own, undefined, signed)).body).toMatchObject({ code: "UNKNOWN_KEY" });
   });
+});
+
+test.each([
+  [["client_secret_basic"], "header"],
+  [undefined, "header"],
+  [["client_secret_basic", "client_secret_post"], "form"],
+])("a provider that offers %j gets the client's secret in the %s", async (methods, place) => {
+  const places: string[] = [];
+  const server = createServer((request, response) => {
+    void request.toArray().then((chunks) => {
+      if (request.headers.authorization === `Basic ${btoa("desk:secret")}`) places.push("header");
+      if (chunks.join("").includes("client_secret=secret")) places.push("form");
+      const endpoints = { authorization_endpoint: `${issuer}/auth`, token_endpoint: `${issuer}/token` };
+      response.setHeader("content-type", "application/json");
+      response.end(JSON.stringify({ issuer, ...endpoints, token_endpoint_auth_methods_supported: methods }));
+    });
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  onTestFinished(() => void server.close());
+  const issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const { app } = await startGateway({ issuer, clientId: "desk", clientSecret: "secret" });
+  const visit = await app.inject({ url: "/v1/session/provider", headers: { host: HOST } });
+  const state = new URL(visit.headers.location!).searchParams.get("state")!;
+  const cookie = String(visit.headers["set-cookie"]).split(";")[0]!;
+  await app.inject({
+    url: `/v1/session/provider/callback?code=1&state=${state}`,
+    headers: { host: HOST, cookie },
+  });
+  expect(places).toEqual([place]);
 });

@@ -21,7 +21,7 @@ export interface Tested<P extends Protocol = Protocol> {
   readonly activeVersion?: number;
   /** Versions of single services at the beginning, by name; 0 for an extension that is not added yet. */
   readonly activeVersions?: Readonly<Record<string, number>>;
-  /** True to treat an exception in a hook as a node does. By default it fails the test. */
+  /** True to treat an exception in a hook or a declared handler as a node does. By default it fails the test. */
   readonly survivesExceptions?: boolean;
 }
 

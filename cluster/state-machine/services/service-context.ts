@@ -174,8 +174,9 @@ export class MachineContext implements Context {
 }
 
 function checkLimit(what: string, count: number, max: number): void {
-  if (count > 0 && count > max)
+  if (count > 0 && count > max) {
     throw new RangeError(`the handler has ${count} ${what}, and there is room for ${max}`);
+  }
 }
 
 interface MachineContextOptions {

@@ -1,4 +1,4 @@
-import type { FieldDefinition, Fields, IntegerKind } from "../contract.ts";
+import { type FieldDefinition, type Fields, type IntegerKind, resultNameOf } from "../contract.ts";
 import { integerRange } from "../values/integer-kinds.ts";
 import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
 import { messageFieldsOf } from "./declared-messages.ts";
@@ -27,6 +27,10 @@ export interface LostField {
 /** Lists everything that the numbers have and the declaration cannot read, with data or without. */
 export function lostFields(declaration: AnyDeclaration, numbers: Numbers): LostField[] {
   const { commands = {}, timers = {}, effects = {}, dropped = [] } = declaration;
+  const replayed = new Set([
+    ...Object.keys({ ...commands, ...timers, ...effects }),
+    ...Object.keys(effects).map(resultNameOf),
+  ]);
   const present = new Map(messageFieldsOf(declaration));
   const all = [
     ...Object.entries(numbers.messages).map(([name, one]) => ({ name, ...one })),
@@ -34,7 +38,7 @@ export function lostFields(declaration: AnyDeclaration, numbers: Numbers): LostF
   ];
   const ofMessages = all.flatMap(({ name, id, fields }): Loss[] => {
     if (!present.has(name)) return [{ place: `${id}`, path: name, what: "is gone" }];
-    if (!(name in commands || name in timers || name in effects)) return [];
+    if (!replayed.has(name)) return [];
     return lostIn(fields, present.get(name)!, `${id}.`, `${name}.`, canHold);
   });
   return [...lostIn(numbers.state, declaration.state, "state.", "", () => true), ...ofMessages].map(
@@ -97,6 +101,14 @@ export class FilledMessages {
       // A removed command is no silent loss, because a replay answers it differently.
       const itself = name in commands ? [] : [{ place: `${id}`, hasData: () => true }];
       this.unfilled.set(name, [...itself, ...unfilledOf(places, fields, enums, `${id}.`)]);
+    }
+    for (const [name, { result = {} }] of Object.entries(effects)) {
+      const { id, fields: places } = messages[resultNameOf(name)]!;
+      const ofOutcome = unfilledOf(places, result, enums, `${id}.`).map(({ place, hasData }) => ({
+        place,
+        hasData: (outcome: Values) => hasData((outcome["result"] ?? {}) as Values),
+      }));
+      this.unfilled.set(`${name}Outcome`, ofOutcome);
     }
   }
 

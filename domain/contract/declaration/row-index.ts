@@ -101,10 +101,12 @@ function sideOf(entry: Entry, conditions: readonly unknown[]): number {
 
 function sideOfBounds(value: unknown, { gt, gte, lt, lte }: Bounds<unknown>): number {
   if (value === undefined) return -1; // No range has an absent value.
-  if ((gt !== undefined && compare(value, gt) <= 0) || (gte !== undefined && compare(value, gte) < 0))
+  if ((gt !== undefined && compare(value, gt) <= 0) || (gte !== undefined && compare(value, gte) < 0)) {
     return -1;
-  if ((lt !== undefined && compare(value, lt) >= 0) || (lte !== undefined && compare(value, lte) > 0))
+  }
+  if ((lt !== undefined && compare(value, lt) >= 0) || (lte !== undefined && compare(value, lte) > 0)) {
     return 1;
+  }
   return 0;
 }
 

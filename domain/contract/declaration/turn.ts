@@ -89,8 +89,9 @@ export class Turn {
     const event = declared(this.events, "event", name);
     const values = { ...fields }; // The handler may change a row after it has passed it.
     this.tryEvent(event, values);
-    if (this.withLists.size > 0 && this.withLists.has(name))
+    if (this.withLists.size > 0 && this.withLists.has(name)) {
       this.lateChecks.push(() => this.tryEvent(event, values));
+    }
     this.eventCount++;
     this.waiting[this.waitingCount++] = (context) => event.publish(context).set(values);
   };
