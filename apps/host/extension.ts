@@ -136,12 +136,14 @@ function untyped(
   declaration: { readonly name: string },
 ): AnyExtension {
   const { name } = declaration;
-  if (extensible === undefined) throw new RangeError(`${name} cannot extend ${product}, which has no hooks`);
   const hooks = Object.entries(declaration).filter(([member]) => !MEMBERS.includes(member));
-  const unknown = hooks.find(([hook]) => !extensible.hooks.includes(hook));
+  if (extensible === undefined && (hooks.length > 0 || "customFields" in declaration)) {
+    throw new RangeError(`${name} cannot extend ${product}, which has no hooks or custom fields`);
+  }
+  const unknown = hooks.find(([hook]) => !extensible!.hooks.includes(hook));
   if (unknown !== undefined) {
     throw new RangeError(
-      `${name}: ${product} has no hook ${unknown[0]}; its hooks are ${extensible.hooks.join(", ")}`,
+      `${name}: ${product} has no hook ${unknown[0]}; its hooks are ${extensible!.hooks.join(", ")}`,
     );
   }
   return {
@@ -149,7 +151,7 @@ function untyped(
     customFields: {},
     ...declaration,
     product,
-    needs: extensible.needs ?? {},
+    needs: extensible?.needs ?? {},
     hooks: Object.fromEntries(hooks),
   } as unknown as AnyExtension;
 }

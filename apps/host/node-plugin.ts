@@ -11,6 +11,7 @@ import { logMetrics } from "./jetstream/log-metrics.ts";
 import { effectMetrics } from "./effects/effect-metrics.ts";
 import { effectRoutes } from "./effects/effect-routes.ts";
 import { NodeEffects } from "./effects/node-effects.ts";
+import { type EventSource, eventSourceOf } from "./history/event-source.ts";
 import { WorkerPool } from "./workers/worker-pool.ts";
 import { openSecretBox } from "./files/key-file.ts";
 import { refuseWhileMisconfigured } from "./misconfigured-node.ts";
@@ -35,6 +36,8 @@ declare module "fastify" {
     effects: NodeEffects;
     /** Threads for CPU-heavy work of routes and effects. */
     workers: WorkerPool;
+    /** Gives threads the node's committed events. */
+    eventSource: EventSource;
   }
 }
 
@@ -58,13 +61,14 @@ export function nodePlugin(
     app.decorate("workers", workers);
     app.addHook("onClose", () => workers.close());
     app.decorate("effects", new NodeEffects(app, node, application));
+    const directory = join(options.data, `node-${options.node}`);
+    app.decorate("eventSource", eventSourceOf(application, node, directory));
     await app.effects.load();
     app.addHook("onReady", async () => node.node.effects.complete());
     app.addHook("onRequest", refuseWhileMisconfigured(node));
     const nodeUrls = (): string[] => node.status().members.flatMap(({ gatewayUrl }) => gatewayUrl ?? []);
     app.decorate("nodeUrls", nodeUrls);
     await app.register(clusterRoutes(node, options));
-    const directory = join(options.data, `node-${options.node}`);
     await app.register(clusterMetrics(node, directory));
     await app.register(effectRoutes(node));
     await app.register(effectMetrics(node));

@@ -16,6 +16,7 @@ import { importedModule, readSurface, relativeImport } from "./surface.ts";
  */
 const output = join(repositoryRoot, "dist");
 const PUBLIC = "public";
+const WEBHOOK_NUMBERS = "host/webhooks/webhooks.numbers.json";
 const { name } = JSON.parse(readFileSync(join(repositoryRoot, "package.json"), "utf8")) as { name: string };
 const ownImports = (text: string): string => text.replaceAll(SCOPE, `${name}/`);
 
@@ -30,6 +31,7 @@ for (const part of partsOf(repositoryRoot)) copyCompiled(part);
 for (const module of [...released.keys(), ...publicModules]) writePublic(module);
 aliases.forEach(writeAlias);
 cpSync(join(repositoryRoot, "apps/web/dist/page"), join(output, "web/page"), { recursive: true });
+cpSync(join(repositoryRoot, "apps", WEBHOOK_NUMBERS), join(output, WEBHOOK_NUMBERS));
 copySamples(join(output, "samples"));
 copyExamples(join(repositoryRoot, "apps/examples"), join(output, "examples"));
 

@@ -11,6 +11,7 @@ export const publicModules: readonly string[] = [
   "host/features",
   "host/extension",
   "host/effects/effect-functions",
+  "host/webhooks/feature",
   "trading/feature",
   "binance/feature",
   "fix/feature",

@@ -1,0 +1,24 @@
+import type { HistoryFeed } from "@lockstep/cluster/history/history-feed";
+import type { RunningNode } from "@lockstep/cluster/node/start-node";
+import { type Application, servicesModuleOf } from "../application.ts";
+import type { TakerThreadData } from "./thread-messages.ts";
+
+/** Parts of a node from which a plugin makes an `EventThread`: `app.eventSource`. */
+export interface EventSource {
+  readonly threadData: () => TakerThreadData;
+  readonly openFeed: () => HistoryFeed;
+  /** True if the log has added this service, and has not removed it. */
+  readonly isActive: (service: string) => boolean;
+}
+
+/** @param directory the node's data directory */
+export function eventSourceOf(application: Application, node: RunningNode, directory: string): EventSource {
+  return {
+    threadData: () => ({ directory, application: servicesModuleOf(application).url }),
+    openFeed: () => node.openFeed(),
+    isActive: (name) =>
+      node.node.applier.machine.services.served.some(
+        ({ service, version }) => service.name === name && version > 0,
+      ),
+  };
+}

@@ -1,0 +1,33 @@
+import { Role } from "@lockstep/domain/contract/context";
+import { Catalog } from "@lockstep/gateway/catalog";
+import { expect, test } from "vitest";
+import { targetOf } from "@lockstep/host/webhooks/webhooks-plugin";
+import { webhooksService } from "@lockstep/host/webhooks/webhooks-service";
+import { application } from "../../ticker/application.ts";
+
+const catalog = new Catalog(application.protocols);
+const good = { url: "https://example.com/hook", channel: "ticker.notes" };
+
+test("a key may be a number or absent", () => {
+  expect(targetOf({ ...good, key: 7 }, catalog)).toEqual({ ...good, key: "7" });
+  expect(targetOf(good, catalog)).toEqual({ ...good, key: "" });
+});
+
+test.each([
+  [undefined, "url must begin"],
+  [{ ...good, url: "example.com/hook" }, "url must begin"],
+  [{ ...good, url: "file:///hook" }, "url must begin"],
+  [{ ...good, url: "https://ann:secret@example.com" }, "no user or password"],
+  [{ ...good, channel: "notes" }, "ticker.notes"],
+  [{ ...good, key: "seven" }, "has a desk as its key"],
+  [{ ...good, key: null }, "has a desk as its key"],
+  [{ ...good, desk: 7 }, "but no desk"],
+])("the target %j is refused with its cause", (body, cause) => {
+  expect(() => targetOf(body, catalog)).toThrow(cause);
+});
+
+test("no client can add an unchecked webhook or make up its events", () => {
+  const { commands } = webhooksService.protocols![0].contract;
+  const open = Object.keys(commands).filter((name) => commands[name].roles !== Role.Gateway);
+  expect(open).toEqual(["RemoveWebhook"]);
+});
