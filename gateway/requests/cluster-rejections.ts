@@ -10,8 +10,8 @@ export interface ClusterRejection {
 /** @param message reply of the cluster, with its message header */
 export function isIdempotencyTableFull(message: Uint8Array): boolean {
   const view = new DataView(message.buffer, message.byteOffset, message.byteLength);
-  const code = view.getUint16(8, true);
-  return view.getUint16(4, true) === SYSTEM_SCHEMA_ID && code === SystemRejection.IDEMPOTENCY_TABLE_FULL;
+  if (view.getUint16(4, true) !== SYSTEM_SCHEMA_ID) return false; // A service's reply may end with its header.
+  return view.getUint16(8, true) === SystemRejection.IDEMPOTENCY_TABLE_FULL;
 }
 
 /** HTTP status and text of each rejection. */
