@@ -42,16 +42,19 @@ export function historyPlugin(history: NodeHistory, secretPath: string): Gateway
         return reply.send(copy.stream);
       },
     );
-    app.get<{ Querystring: { projections?: string; after?: string; through?: string } }>(
+    app.get<{ Querystring: { projections?: string; channels?: string; after?: string; through?: string } }>(
       DIGEST_PATH,
       FOR_MEMBERS,
       async (request, reply) => {
         checkMember(readClientSecret(secretPath), request.headers);
-        const { projections = "", after, through } = request.query;
-        const digest = await history.digestFor(projections, {
-          after: Number(after),
-          through: Number(through),
-        });
+        const { after, through, ...contents } = request.query;
+        const digest = await history.digestFor(
+          { projections: "", ...contents },
+          {
+            after: Number(after),
+            through: Number(through),
+          },
+        );
         return digest ?? reply.code(204).send();
       },
     );

@@ -9,8 +9,8 @@ import type { Logger } from "@lockstep/cluster/node/ports";
 import { type Application, servicesModuleOf } from "../application.ts";
 import { EventThread } from "./event-thread.ts";
 import { HistoryComparison } from "./history-comparison.ts";
-import { DIGEST_MS_MAX, digestOfMember } from "./member-digests.ts";
-import { projectionsNote, removeCopies } from "./rows/history-directory.ts";
+import { contentsOf, type HistoryContents, DIGEST_MS_MAX, digestOfMember } from "./member-digests.ts";
+import { removeCopies } from "./rows/history-directory.ts";
 import type { FromHistory, HistoryThreadData, PastPage, RowsState, ToHistory } from "./thread-messages.ts";
 
 export interface NodeHistoryOptions extends Pick<
@@ -99,8 +99,7 @@ export class NodeHistory {
         this.digestingMs += performance.now() - beganMs;
         return digest;
       },
-      digestOf: (member, range) =>
-        digestOfMember(member, options.secretPath, projectionsNote(application), range),
+      digestOf: (member, range) => digestOfMember(member, options.secretPath, contentsOf(application), range),
       repair: async (sources) => {
         const answer = await this.request({ kind: "repair", sources }, REPAIR_MS_MAX);
         return answer?.kind === "repaired" && answer.isReplaced;
@@ -189,8 +188,9 @@ export class NodeHistory {
    * Digests as much of a range as the rows have, for a member with the same projections. A range from before the rows is
    * answered with an empty one at its end, so that the member moves on.
    */
-  async digestFor(projections: string, range: PositionRange): Promise<EventsDigest | undefined> {
-    if (projections !== projectionsNote(this.options.application)) return undefined;
+  async digestFor(asked: HistoryContents, range: PositionRange): Promise<EventsDigest | undefined> {
+    const { projections, channels } = contentsOf(this.options.application);
+    if (asked.projections !== projections || (asked.channels ?? channels) !== channels) return undefined;
     const { through } = range;
     return through <= this.completeSince
       ? { after: through, through, events: 0, checksum: 0 }
