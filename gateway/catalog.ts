@@ -350,11 +350,11 @@ function invalidMessage(reason: string): Problem {
 
 /**
  * Derives the HTTP status from the rejection's name, so that a contract need not know HTTP: `Forbidden` and `Not…Owner`
- * 403, `Unknown…` 404, `…Taken` 409, everything else 422.
+ * 403, `Unknown…` for a thing 404, `…Taken` 409, everything else 422.
  */
 function statusOf(name: string): number {
   if (name === "Forbidden" || /^Not.*Owner$/.test(name)) return 403;
-  if (name.startsWith("Unknown")) return 404;
+  if (name.startsWith("Unknown") && name !== "UnknownCustomField") return 404;
   return name.endsWith("Taken") ? 409 : 422;
 }
 

@@ -95,7 +95,7 @@ function withNames(
   others: readonly FieldForm[],
 ): ContractError {
   if (code === "UNKNOWN_FIELD") {
-    const names = others.map(({ name }) => name);
+    const names = field.includes(".customFields.") ? [] : others.map(({ name }) => name);
     return new ContractError(code, field, value, [expected, ...names].join(", "));
   }
   const other = others.find((each) => field.endsWith(`.${each.field}`));

@@ -49,7 +49,9 @@ async function answer({ module, compare, record, run }: DevRequest): Promise<voi
   if (compare !== undefined) {
     const past = Capture.open(compare);
     const lost = lostDataLines(application, readFilled(join(data, FILLED_FILE)), data);
-    report({ answers: changedAnswers(application, past), backtests: backtestsOf(application, past), lost });
+    const answers = changedAnswers(application, past);
+    // A backtest compares with a replay, which is then no longer the past: the changed answers tell more.
+    report({ answers, backtests: answers.count === 0 ? backtestsOf(application, past) : [], lost });
   }
   if (record !== undefined) {
     await recordPast(application, join(data, "node-1"), record);

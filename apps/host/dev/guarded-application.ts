@@ -10,13 +10,16 @@ export function guardedApplication(application: Application): Application {
     application.protocols
       .find(({ contract }) => contract.schemaId === schemaId)
       ?.messages.find((message) => message.templateId === templateId)?.name;
+  const printed = new Set<string>();
+  const printOnce = ({ message }: Error): void => {
+    if (!printed.has(message)) console.error(message);
+    printed.add(message);
+  };
   return {
     ...application,
     services: (isCompiled) =>
       application
         .services(isCompiled)
-        .map((service) =>
-          guardHandlers(service, nameIn(service.schemaId), ({ message }) => console.error(message)),
-        ),
+        .map((service) => guardHandlers(service, nameIn(service.schemaId), printOnce)),
   };
 }

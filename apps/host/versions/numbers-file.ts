@@ -102,25 +102,27 @@ const fingerprintIn = (contract: Contract): string =>
  * Writes the numbers of a service that has new parts.
  *
  * @param isProduction refuses instead: the numbers must be the same on all nodes, and in the next build
+ * @returns the files that it has written
  * @throws CodedError
  */
-export function keepNumbers(application: Application, isProduction: boolean): void {
-  for (const { numbers } of [application, ...(application.features ?? [])]) {
-    if (numbers !== undefined) keepFile(numbers, isProduction);
-  }
+export function keepNumbers(application: Application, isProduction: boolean): string[] {
+  return [application, ...(application.features ?? [])].flatMap(({ numbers }) =>
+    numbers !== undefined && keepFile(numbers, isProduction) ? [numbers.path] : [],
+  );
 }
 
-function keepFile({ path, text }: NonNullable<Application["numbers"]>, isProduction: boolean): void {
-  if (existsSync(path) && readFileSync(path, "utf8") === text) return;
+function keepFile({ path, text }: NonNullable<Application["numbers"]>, isProduction: boolean): boolean {
+  if (existsSync(path) && readFileSync(path, "utf8") === text) return false;
   if (isProduction) {
     throw new CodedError(
       "NUMBERS_MISSING",
-      `${path} lacks the numbers of new messages or fields: start the service once without --production, and commit the file`,
+      `${path} lacks the numbers of new messages or fields: run lockstep numbers, and commit the file`,
     );
   }
   const draft = `${path}.${process.pid}`;
   writeFileSync(draft, text);
   renameSync(draft, path); // Another node of this machine may read the file.
+  return true;
 }
 
 function nextSchemaId(folder: string): number {

@@ -6,6 +6,7 @@ import {
   Markets,
   writeAmount,
 } from "../client/index.ts";
+import type { CustomValues } from "@lockstep/domain/contract/contract";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { firstAccount } from "@lockstep/cli/connection/first-account";
@@ -35,6 +36,7 @@ interface OrderOptions {
   readonly fok?: true;
   readonly postOnly?: true;
   readonly clientOrderId?: string;
+  readonly customFields?: CustomValues;
 }
 
 /** Adds the commands for orders. Prices and quantities are decimals here, and ticks and lots in the services. */
@@ -58,6 +60,7 @@ export function addOrderCommands(program: Command, cluster: NamedCluster): void 
     .option("--fok", "fill or kill")
     .option("--post-only", "reject the order if it would trade at once")
     .option("--client-order-id <id>", "your own number for the order; repeating it returns the first result")
+    .option("--custom-fields <json>", `fields of extensions, such as '{"strategyId":7}'`, jsonObject)
     .action(async (side: exchange.Side, symbol: string, quantity: string, options: OrderOptions) => {
       const client = await cluster.gatewayClient();
       const market = (await Markets.load(client)).market(symbol);
@@ -78,6 +81,7 @@ export function addOrderCommands(program: Command, cluster: NamedCluster): void 
         ...triggerOf(market, options),
         ...(options.price === undefined ? {} : { priceTicks: market.ticks(options.price) }),
         ...(options.clientOrderId === undefined ? {} : { clientOrderId: options.clientOrderId }),
+        ...(options.customFields === undefined ? {} : { customFields: options.customFields }),
       });
       const order = await inUnitsOf(market, side, placed);
       const executed = market.quantity(order.executedLots);
@@ -188,4 +192,13 @@ function oneOf(...choices: string[]): (text: string) => string {
     if (!choices.includes(choice)) throw new InvalidArgumentError(`it takes ${choices.join(" or ")}`);
     return choice;
   };
+}
+
+/** The gateway checks the members. */
+function jsonObject(text: string): CustomValues {
+  try {
+    return JSON.parse(text) as CustomValues;
+  } catch (error) {
+    throw new InvalidArgumentError(`It is no JSON: ${(error as Error).message}`);
+  }
 }

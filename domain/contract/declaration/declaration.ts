@@ -378,7 +378,8 @@ export type DeclaredContract<
   readonly commands: DeclaredRequests<CN, C>;
   readonly queries: DeclaredRequests<QN, Q>;
   readonly replies: DeclaredReplies<CN, CR> & DeclaredReplies<QN, QR>;
-  readonly events: { readonly [Name in keyof E]: { readonly fields: E[Name] } };
+  readonly events: { readonly [Name in keyof E]: { readonly fields: E[Name]; readonly channel: "events" } };
+  readonly channels: { readonly events: {} };
   readonly timers: { readonly [Name in TN & string]: { readonly fields: Part<T, Name> } };
   readonly effects: {
     readonly [Name in XN & string]: { readonly fields: Part<X, Name>; readonly result: Part<XR, Name> };

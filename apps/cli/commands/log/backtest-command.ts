@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import type { Application } from "@lockstep/host/application";
 import { backtest } from "@lockstep/host/backtest/backtest";
 import { backtestLines } from "@lockstep/host/backtest/report-text";
+import { guardedApplication } from "@lockstep/host/dev/guarded-application";
 import { replayableOf } from "@lockstep/host/versions/service-versions";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
@@ -34,7 +35,9 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .option("--json", "for programs")
     .action((name: string, capture: string | undefined, options: BacktestOptions) => {
       checkCompiled(cluster.application, name);
-      return withPast(cluster, (opened) => run(cluster.application, name, opened, options), capture);
+      // A hook that reads the clock would halt the cluster: here it fails, and is reported.
+      const application = guardedApplication(cluster.application);
+      return withPast(cluster, (opened) => run(application, name, opened, options), capture);
     });
 }
 

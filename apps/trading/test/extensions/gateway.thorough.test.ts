@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, expectTypeOf, test } from "vitest";
 import { DEVELOPMENT_KEY } from "../../../../gateway/test/test-gateway.ts";
 import { type ExtendedApi, HttpClient, type LockstepApi, LockstepClient } from "../../client/index.ts";
 import type { dailyLimit } from "../../extensions/daily-limit.ts";
+import type { makerRebates } from "../../extensions/maker-rebates.ts";
 import type { strategyId } from "../../extensions/strategy-id.ts";
 import { type ExchangeInMemory, startExchangeInMemory } from "../exchange-in-memory.ts";
 import { application as withExamples } from "../../extensions/application.ts";
@@ -64,12 +65,17 @@ test("a custom field is typed, and comes back in events, the history and its CSV
   expect(table).toMatch(/,customFields\.strategyId\r\n.*,7\r\n$/);
 });
 
+test("the channel of an extension is typed", () => {
+  type Channels = ExtendedApi<LockstepApi, [typeof makerRebates]>["channels"];
+  expectTypeOf<keyof Channels["maker-rebates.events"]["events"]>().toEqualTypeOf<"tier-reached">();
+});
+
 test("a misspelt or wrong custom field is named", async () => {
   const { http } = clients;
   await expect(
     // @ts-expect-error The client knows the fields.
     http.command("exchange.place-order", { ...order, customFields: { strategy: 7 } }),
-  ).rejects.toThrow(/customFields.strategy.*the custom fields are strategyId/);
+  ).rejects.toThrow(/customFields.strategy.*the custom fields are strategyId(?!,)/);
   await expect(
     // @ts-expect-error It knows their types, too.
     http.command("exchange.place-order", { ...order, customFields: { strategyId: "7" } }),

@@ -1,9 +1,11 @@
+import { contentsOf } from "@lockstep/host/history/member-digests";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
-import { stopProcesses } from "@lockstep/test-kit/processes/program";
+import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, expect, test } from "vitest";
 import { application } from "../../application.ts";
+import { application as extended } from "../../extensions/application.ts";
 
 const PLAIN = "apps/trading/dist/main.js";
 const EXTENDED = "apps/trading/dist/extensions/main.js";
@@ -70,4 +72,26 @@ test("an extension is added by a rolling upgrade, outlives its leader, and leave
   await restart(1, PLAIN);
   expect(await bid()).toBe("accepted");
   await cluster.equalDigests();
+});
+
+test("histories are not compared between builds with and without an extension's events", () => {
+  expect(contentsOf(extended).channels).toContain("maker-rebates.events");
+  expect(contentsOf(application).channels).not.toContain("maker-rebates.events");
+});
+
+test("the CLI sends custom fields", async () => {
+  const cluster = await ClusterProcesses.start(1, {
+    application,
+    program: nodeProgram(EXTENDED),
+    demo: true,
+  });
+  const cli = async (...args: string[]): Promise<string> => {
+    const named = ["--app", "trading", "--data", cluster.data];
+    const { stdout, stderr } = await lockstep(...named, ...args);
+    return stdout + stderr;
+  };
+  const order = ["order", "buy", "BTC-USD", "0.01", "--price", "100", "--account", "2", "--custom-fields"];
+  expect(await cli(...order, '{"strategyId":7}')).toContain("open");
+  expect(await cli(...order, '{"strategyId":"seven"}')).toContain("strategyId must be an integer");
+  expect(await cli(...order, "strategyId=7")).toContain("no JSON");
 });
