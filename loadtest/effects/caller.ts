@@ -17,8 +17,9 @@ export const application: Application = defineService({
     Begin: {
       fields: { url, count: u32("effects to start") },
       handle(fields, { state, start }) {
-        for (let left = fields.count; left > 0; left--)
+        for (let left = fields.count; left > 0; left--) {
           start("Post", { url: fields.url, number: ++state.started });
+        }
       },
     },
   },

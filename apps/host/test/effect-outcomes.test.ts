@@ -33,8 +33,9 @@ function builds(): (fields: Fields) => Application {
           result: fields as { amount: ReturnType<typeof u32> },
           run: () => expect.unreachable("a replay runs no function"),
           handle(outcome, { state }) {
-            if (outcome.status === "succeeded")
+            if (outcome.status === "succeeded") {
               state.paid += outcome.fields.amount * 100 + outcome.result.amount;
+            }
           },
         },
       },

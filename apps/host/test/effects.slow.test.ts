@@ -58,14 +58,16 @@ async function pager(options: Partial<NodeOptions> = {}, served: Application = a
     ask: (request: AdminRequest) => admin.ask(request, "leader"),
     page: async (url: string, text = "hello", line = "") =>
       (await http("pager/page", { url, text, line }))["pageId"]!,
-    comesTo: (pageId: string) => expect.poll(() => outcomes(pageId), { timeout: 8_000, interval: 20 }),
+    async comesTo(this: void, pageId: string, expected: string): Promise<void> {
+      await expect.poll(() => outcomes(pageId), { timeout: 8_000, interval: 20 }).toBe(expected);
+    },
   };
 }
 
 describe("effects on a node", () => {
   it("retries an error and a timeout on an idle cluster, with one idempotency key", async () => {
     const [{ url, calls }, { page, comesTo }] = await Promise.all([outside([500, ""], "silence"), pager()]);
-    await comesTo(await page(url)).toBe("succeeded: ok;");
+    await comesTo(await page(url), "succeeded: ok;");
     expect(calls.map(({ key }) => key)).toEqual(Array.from({ length: 3 }, () => calls[0]!.key));
   });
 
@@ -74,8 +76,8 @@ describe("effects on a node", () => {
       outside([400, "no phone"], [409, "maybe"]),
       pager(),
     ]);
-    await comesTo(await page(url)).toBe("failed: no phone;");
-    await comesTo(await page(url)).toBe("unknown: maybe;");
+    await comesTo(await page(url), "failed: no phone;");
+    await comesTo(await page(url), "unknown: maybe;");
     await delay(50);
     expect(calls).toHaveLength(2);
   });
@@ -86,7 +88,7 @@ describe("effects on a node", () => {
       pager(),
     ]);
     const [first, second] = [await page(url, "first", "a"), await page(url, "second", "a")];
-    await comesTo(first).toBe("unknown: status 503;");
+    await comesTo(first, "unknown: status 503;");
     expect(await ask({ ask: "effects", filter: {} })).toMatchObject({
       effects: { effects: [{ state: "unknown", attempts: 3, reason: "status 503" }, { state: "blocked" }] },
     });
@@ -95,8 +97,8 @@ describe("effects on a node", () => {
     expect(await ask({ ask: "retryEffects", filter: { isUnknown: true } })).toEqual({
       changed: { count: 1 },
     });
-    await comesTo(second).toBe("succeeded: ok;");
-    await comesTo(first).toBe("unknown: status 503;succeeded: ok;");
+    await comesTo(second, "succeeded: ok;");
+    await comesTo(first, "unknown: status 503;succeeded: ok;");
     expect(calls.map(({ text }) => text)).toEqual(["first", "first", "first", "first", "second"]);
   });
 
@@ -110,17 +112,17 @@ describe("effects on a node", () => {
     const [{ url, calls }, { page, comesTo, node }] = await Promise.all([outside(...limited), pager()]);
     const first = await page(url);
     await expect.poll(() => [...node.node.node.applier.machine.effects][0]?.reports, { interval: 5 }).toBe(4);
-    await comesTo(await page(url)).toBe("succeeded: ok;");
-    await comesTo(first).toBe("succeeded: ok;");
+    await comesTo(await page(url), "succeeded: ok;");
+    await comesTo(first, "succeeded: ok;");
     expect(calls[4]!.atMs - calls[3]!.atMs).toBeGreaterThan(250);
   });
 
   it("tells the service of an abandoned effect, and names an id or a kind that does not exist", async () => {
     const [{ url }, { page, comesTo, ask }] = await Promise.all([outside([409, "maybe"]), pager()]);
     const pageId = await page(url);
-    await comesTo(pageId).toBe("unknown: maybe;");
+    await comesTo(pageId, "unknown: maybe;");
     await ask({ ask: "abandonEffects", filter: { kind: "Post" }, reason: "by phone" });
-    await comesTo(pageId).toBe("unknown: maybe;abandoned: by phone;");
+    await comesTo(pageId, "unknown: maybe;abandoned: by phone;");
     expect(await ask({ ask: "retryEffects", filter: { id: 7 } })).toMatchObject({
       error: { code: "NO_EFFECT" },
     });
@@ -134,17 +136,19 @@ describe("effects on a node", () => {
       application: Application;
     };
     const { http } = await pager({}, spinner.application);
-    const last = () => expect.poll(async () => (await http("spinner/last"))["report"], { timeout: 8_000 });
+    const last = async (): Promise<unknown> => (await http("spinner/last"))["report"];
     await http("spinner/compute", { milliseconds: 60_000 });
-    await last().toBe("no result within 4000 ms");
+    await expect.poll(last, { timeout: 8_000 }).toBe("no result within 4000 ms");
     await http("spinner/compute", { milliseconds: 10 });
-    await last().toBe("main thread false, 32 bytes, after: no result within 4000 ms");
+    await expect
+      .poll(last, { timeout: 8_000 })
+      .toBe("main thread false, 32 bytes, after: no result within 4000 ms");
   });
 
   it("lists, retries and abandons over HTTP, and names a wrong selection", async () => {
     const [{ url }, { page, comesTo, http }] = await Promise.all([outside([409, "a"], [409, "b"]), pager()]);
     const pageId = await page(url);
-    await comesTo(pageId).toBe("unknown: a;");
+    await comesTo(pageId, "unknown: a;");
     expect(await http("cluster/effects?unknown=true")).toMatchObject({
       effects: [{ kind: "pager.Post", reason: "a" }],
     });
@@ -155,18 +159,18 @@ describe("effects on a node", () => {
     });
     expect(await http("cluster/effects/retry", { id: 7 })).toMatchObject({ code: "NOT_FOUND" });
     expect(await http("cluster/effects/retry", { unknown: true })).toEqual({ count: 1 });
-    await comesTo(pageId).toBe("unknown: a;unknown: b;");
+    await comesTo(pageId, "unknown: a;unknown: b;");
     expect(await http("cluster/effects/abandon", { kind: "Post", reason: "enough" })).toEqual({ count: 1 });
-    await comesTo(pageId).toBe("unknown: a;unknown: b;abandoned: enough;");
+    await comesTo(pageId, "unknown: a;unknown: b;abandoned: enough;");
   });
 
   it("runs nothing again after a restart, and nothing in a restored cluster until it is the successor", async () => {
     const [data, copy] = [makeDirectory(), makeDirectory()];
     const { url, calls } = await outside([200, "ok"], [409, "maybe"]);
     const original = await pager({ data });
-    await original.comesTo(await original.page(url, "done")).toBe("succeeded: ok;");
+    await original.comesTo(await original.page(url, "done"), "succeeded: ok;");
     const waiting = await original.page(url, "waiting");
-    await original.comesTo(waiting).toBe("unknown: maybe;");
+    await original.comesTo(waiting, "unknown: maybe;");
     await original.stop();
     const recovery = await ForcedRecovery.open(join(data, "node-1"));
     const cluster = await recovery.run(
@@ -187,7 +191,7 @@ describe("effects on a node", () => {
     expect(calls).toHaveLength(2);
 
     await successor.ask({ ask: "resumeEffects" });
-    await successor.comesTo(waiting).toBe("unknown: maybe;succeeded: ok;");
+    await successor.comesTo(waiting, "unknown: maybe;succeeded: ok;");
     await expect.poll(() => calls.length).toBe(4);
     expect(calls.filter(({ key }) => key === calls[1]!.key).map(({ text }) => text)).toEqual([
       "waiting",

@@ -24,7 +24,7 @@ export const application = defineService({
         while (performance.now() < endMs);
         const last = await query("spinner.last");
         return {
-          report: `main thread ${isMainThread}, ${secretFor("test").length} bytes, after: ${last.report}`,
+          report: `main thread ${isMainThread}, ${secretFor("test").length} bytes, after: ${String(last.report)}`,
         };
       },
       handle({ result, reason }, { state }) {

@@ -56,7 +56,10 @@ export class EffectKind implements EffectName, EffectStarter<Values> {
     const { since = 0, orderBy } = this.definition;
     const message = this.encode(this.name, fields, version);
     if (version < since) return () => 0;
-    const orderKey = orderBy === undefined ? "" : String(this.decodeFields(message)[orderBy] ?? "");
+    const orderKey =
+      orderBy === undefined
+        ? ""
+        : String((this.decodeFields(message)[orderBy] as string | number | undefined) ?? "");
     return (later) => later.effects?.start(this, message, orderKey, later) ?? 0;
   }
 

@@ -23,8 +23,9 @@ export interface Backup {
 export function backupOf({ node, log }: SimulatedNode): Backup {
   const { appliedIndex, appliedPosition } = node.applier.machine;
   const batches: Uint8Array[] = [];
-  for (let next = 1; next <= appliedIndex;)
+  for (let next = 1; next <= appliedIndex;) {
     next = log.read(next, 1_048_576, (bytes) => void batches.push(bytes.slice()));
+  }
   return { batches: batches.slice(0, appliedIndex), position: appliedPosition };
 }
 

@@ -285,7 +285,7 @@ describe.skipIf(!hasBrowser)("the exchange's page, in a browser in front of thre
   test("no screen shows anything of the theatre", async () => {
     const page = await openQuietMarket(exchange);
     const links = page.getByRole("navigation", { name: "Screens" }).getByRole("link");
-    expect(await links.allInnerTexts()).toEqual(["Trade", "Cluster", "Time machine", "Markets"]);
+    expect(await links.allInnerTexts()).toEqual(["Trade", "Cluster", "Time machine", "Markets", "Effects"]);
     for (const [screen, sign] of [
       ["Trade", "in sync"],
       ["Time machine", "What it changed"],
