@@ -113,6 +113,21 @@ test("npx lockstep create --like wallet makes a service in one file that holds a
   await folder.stopNodes();
 });
 
+test("npx lockstep create --like appointments makes a service that runs with --production", async () => {
+  await folder.run("npx", "lockstep", "create", "clinic", "--like", "appointments");
+  expect(await folder.runIn("clinic", "npm", "test")).toMatch(/Tests .*3 passed/);
+  const lockstep = (...words: string[]): Promise<string> =>
+    folder.runIn("clinic", "npx", "lockstep", ...words);
+  await folder.startNodes("clinic", "dist/main.js"); // The first start writes the numbers.
+  await folder.stopNodes();
+  await folder.startNodes("clinic", "dist/main.js", "--production");
+  await lockstep("create-key", "1", "--out", "operator.key");
+  const booking = '{"doctor": "Okafor", "startsAt": "2099-03-01T14:00Z", "phone": "+15550100"}';
+  await lockstep("--key-file", "operator.key", "send", "book", booking);
+  expect(await lockstep("--key-file", "operator.key", "ask", "upcoming")).toContain("Okafor");
+  await folder.stopNodes();
+});
+
 test.each([
   { like: "exchange", screens: "trading", command: "order buy BTC-USD 0.25", answer: "filled" },
   {
