@@ -10,6 +10,8 @@ export type Decoder<Name extends codec.NameOf<Ticketing>> = codec.DecoderOf<Tick
 export type Encoder<Name extends codec.NameOf<Ticketing>> = codec.EncoderOf<Ticketing, Name>;
 export const decoders: codec.DecodersOf<Ticketing> = messages.decoders();
 export const encoders: codec.EncodersOf<Ticketing> = messages.encoders();
+export const effects: codec.EffectsOf<Ticketing> = messages.effects();
+export type Outcome<Name extends codec.EffectNameOf<Ticketing>> = codec.OutcomeOf<Ticketing, Name>;
 export const RejectionCode: codec.RejectionCodesOf<Ticketing> = messages.rejectionCodes();
 
 export const { SectionKind, SeatState, SalePhase, SaleSwitch, SeatUse, PaymentOutcome, PaymentStatus, PaymentWay, Together, HoldStatus, RefundWay, TicketStatus, SeatAttributes }: codec.NumbersOf<Ticketing> = messages.numbers();

@@ -33,6 +33,7 @@ import { type TicketingLimits, ticketingLimits } from "./ticketing-limits.ts";
 import type { Decoder } from "./ticketing-messages.ts";
 import type { TicketingQueries } from "./ticketing-queries.ts";
 import { ticketingState } from "./ticketing-snapshot.ts";
+import { EMAIL_EFFECTS } from "./ticketing-versions.ts";
 import { createHandlers, type OfficeHandlers } from "./office/office-handlers.ts";
 import { Extensions } from "../contract/extensions/extensions.ts";
 import type { CustomFieldHandlers } from "./extensions/custom-field-handlers.ts";
@@ -137,6 +138,10 @@ export class Ticketing implements Lifecycle {
 
   onOfficeFigures(_query: Decoder<"OfficeFigures">, context: Context): void {
     answerFigures(this.office, context);
+  }
+
+  onVersionActivated(context: Context): void {
+    if (context.version === EMAIL_EFFECTS) this.handlers.emailHandlers.startEffects(context);
   }
 
   onRestored(context: Context): void {

@@ -114,3 +114,5 @@ export const SHARES = 4;
 
 /** Holds and purchases have the custom fields of extensions. */
 export const CUSTOM_FIELDS = 4;
+/** Effects send the emails. */
+export const EMAIL_EFFECTS = 4;

@@ -105,11 +105,15 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="500"/>
     </composite>
+    <composite name="groupSizeMax1">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="1"/>
+    </composite>
+    <type name="ascii16" primitiveType="char" length="16" characterEncoding="US-ASCII"/>
     <composite name="groupSizeMax20">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="20"/>
     </composite>
-    <type name="ascii16" primitiveType="char" length="16" characterEncoding="US-ASCII"/>
     <type name="ascii8" primitiveType="char" length="8" characterEncoding="US-ASCII"/>
     <composite name="groupSizeMax254">
       <type name="blockLength" primitiveType="uint16"/>
@@ -502,7 +506,7 @@
   <sbe:message name="SendTicketsAgain" id="280" description="Sends a customer all valid tickets that were bought with a mail address, to that address. The reply is the same for an unknown address." sinceVersion="3" blockLength="0">
     <data name="mail" id="1" description="mail address of the customer" type="utf8Max254"/>
   </sbe:message>
-  <sbe:message name="TakeMails" id="271" description="Takes the next mails to send, so that no other sender gets them for a minute. Gateways of a public site send the command." sinceVersion="3" blockLength="0"/>
+  <sbe:message name="TakeMails" id="271" description="Takes the next mails to send, so that no other sender gets them for a minute. For senders outside of the cluster; a public site needs it before version 4 only." sinceVersion="3" blockLength="0"/>
   <sbe:message name="ChooseLanguage" id="269" description="Chooses the language of the mails to a customer." sinceVersion="3" blockLength="24">
     <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
     <field name="language" id="2" description="language of the customer, such as de; empty if unknown" type="ascii20"/>
@@ -735,6 +739,9 @@
   </sbe:message>
   <sbe:message name="Mails" id="273" description="Lists mails that were not delivered, the newest first: of a show, or of all shows." sinceVersion="3" blockLength="4">
     <field name="showId" id="1" description="the show; absent for all, which only the office may see" type="u32Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="WaitingMail" id="360" description="Returns a mail that was not sent yet, with the present name and address of its customer." sinceVersion="4" blockLength="8">
+    <field name="mailId" id="1" description="the mail" type="id"/>
   </sbe:message>
   <sbe:message name="Letter" id="274" description="Returns a mail of an organiser to the guests of a show." sinceVersion="3" blockLength="8">
     <field name="letterId" id="1" description="the letter" type="id"/>
@@ -1128,6 +1135,24 @@
     <data name="name" id="2" description="name of the customer; may be empty" type="utf8Max100"/>
     <data name="mail" id="3" description="mail address of the customer; may be empty" type="utf8Max254"/>
   </sbe:message>
+  <sbe:message name="WaitingMailDetails" id="361" description="A mail that was not sent yet." sinceVersion="4" blockLength="8">
+    <field name="takenUntil" id="1" description="time until which a sender has taken or delayed the mail, or 0 (microseconds since 1970)" type="u53"/>
+    <group name="mails" id="2" description="the mail; none if it is sent, or the customer's data are deleted" dimensionType="groupSizeMax1" blockLength="94">
+      <field name="mailId" id="1" description="the mail" type="id"/>
+      <field name="kind" id="2" description="reason of the mail: tickets, tickets-again, seats-held, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
+      <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
+      <field name="showId" id="4" description="the show" type="u32"/>
+      <field name="notedAt" id="5" description="cluster time of the mail's reason (microseconds since 1970)" type="u53"/>
+      <field name="firstTicketId" id="6" description="the first of the new tickets" type="idOptional" presence="optional"/>
+      <field name="ticketCount" id="7" description="new tickets; their ids are consecutive" type="u16"/>
+      <field name="amount" id="8" description="money of a refund; 0 for other mails (minor units)" type="u53"/>
+      <field name="deadline" id="9" description="time until which the seats are held (microseconds since 1970)" type="u53Optional" presence="optional"/>
+      <field name="letterId" id="10" description="the organiser's letter" type="idOptional" presence="optional"/>
+      <field name="language" id="11" description="language of the customer, such as de; empty if unknown" type="ascii20"/>
+      <data name="name" id="12" description="name of the customer" type="utf8Max100"/>
+      <data name="mail" id="13" description="mail address of the customer" type="utf8Max254"/>
+    </group>
+  </sbe:message>
   <sbe:message name="LanguageChosen" id="268" description="The language is stored." sinceVersion="3" blockLength="4">
     <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
   </sbe:message>
@@ -1158,10 +1183,11 @@
   <sbe:message name="MailNoted" id="277" description="The outcome is noted." sinceVersion="3" blockLength="8">
     <field name="mailId" id="1" description="the mail" type="id"/>
   </sbe:message>
-  <sbe:message name="MailList" id="278" description="Mails that were not delivered, and those that wait." sinceVersion="3" blockLength="5">
+  <sbe:message name="MailList" id="278" description="Mails that were not delivered, and those that wait." sinceVersion="3" blockLength="6">
     <field name="isDue" id="1" description="true if a mail can be sent now" type="bool"/>
     <field name="waitingCount" id="2" description="mails that were not sent yet" type="u32"/>
-    <group name="undelivered" id="3" description="the mails" dimensionType="groupSizeMax100" blockLength="40">
+    <field name="usesEffects" id="3" description="true if an effect is started for each mail" type="bool" sinceVersion="4"><?lockstep fallback="0"?></field>
+    <group name="undelivered" id="4" description="the mails" dimensionType="groupSizeMax100" blockLength="40">
       <field name="mailId" id="1" description="the mail" type="id"/>
       <field name="kind" id="2" description="reason of the mail: tickets, tickets-again, seats-held, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
       <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>

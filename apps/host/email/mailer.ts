@@ -39,7 +39,8 @@ export interface Mailer {
   /**
    * Settled when the mail server has accepted the email.
    *
-   * @throws MailRefusedError if this email can never be delivered; other errors are passing, and a later attempt may succeed
+   * @throws EmailRefusedError if this email can never be delivered; after SendingLimitError and other errors, a later
+   * attempt may succeed
    */
   send(mail: Email): Promise<void>;
   close(): void;
@@ -49,6 +50,13 @@ export interface Mailer {
 export class EmailRefusedError extends CodedError {
   constructor(reason: string, options?: ErrorOptions) {
     super("MAIL_REFUSED", reason, options);
+  }
+}
+
+/** The mail server takes no more emails from this sender for some time, such as after its daily limit. */
+export class SendingLimitError extends CodedError {
+  constructor(reason: string, options?: ErrorOptions) {
+    super("MAIL_LIMIT", reason, options);
   }
 }
 

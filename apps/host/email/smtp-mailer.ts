@@ -1,10 +1,23 @@
 import { type MailServer } from "../options/mail-server.ts";
 import { createTransport } from "nodemailer";
-import { addressProblem, type Email, type EmailAddress, type Mailer, EmailRefusedError } from "./mailer.ts";
+import {
+  addressProblem,
+  type Email,
+  type EmailAddress,
+  type Mailer,
+  EmailRefusedError,
+  SendingLimitError,
+} from "./mailer.ts";
 
-/** Longest silence of a mail server. */
-const SILENCE_MS = 20_000;
+const CONNECT_MS = 20_000;
+/** Longest silence after the greeting. A client that gives up earlier sends emails twice (RFC 5321, 4.5.3.2.6). */
+const SILENCE_MS = 600_000;
 const CONNECTIONS_MAX = 3;
+/** Replies that have a permanent code, but are about the sender's quota. No standard code covers them all. */
+const SENDING_LIMIT =
+  /\b5\.4\.5\b|(daily|hourly|sending|sender|relay|submission|rate) ?(message |mail |email )?(limit|quota)|too many (messages|mails|emails)/i;
+/** Replies to a recipient that are about the sender's account. */
+const NOT_ALLOWED = /relay(ing)? (access )?(denied|not permitted)|authentication (is )?required/i;
 
 /** Error of nodemailer. */
 interface SmtpError extends Error {
@@ -50,9 +63,12 @@ export class SmtpMailer implements Mailer {
       });
     } catch (error) {
       const { permanent, command = "", response, message } = error as SmtpError;
-      // Other commands fail for every email, such as a login with a wrong password: the operator can mend that.
-      const isForGood = permanent === true && /^(RCPT TO|DATA)/.test(command);
-      throw isForGood ? new EmailRefusedError(response ?? message, { cause: error }) : error;
+      const reply = response ?? message;
+      if (permanent !== true) throw error;
+      if (SENDING_LIMIT.test(reply)) throw new SendingLimitError(reply, { cause: error });
+      // Other refusals hit every email, such as that of a wrong password: the operator can mend that.
+      const isForGood = /^(RCPT TO|DATA)/.test(command) && !NOT_ALLOWED.test(reply);
+      throw isForGood ? new EmailRefusedError(reply, { cause: error }) : error;
     }
   }
 
@@ -62,7 +78,7 @@ export class SmtpMailer implements Mailer {
 }
 
 function connect({ host, port, isTls, user, password }: MailServer) {
-  const isLocal = /^(localhost|127\..*|::1)$/.test(host);
+  const isLocal = /^(localhost|127(\.\d{1,3}){3}|::1)$/.test(host);
   return createTransport({
     pool: true,
     maxConnections: CONNECTIONS_MAX,
@@ -70,9 +86,10 @@ function connect({ host, port, isTls, user, password }: MailServer) {
     port,
     secure: isTls,
     requireTLS: user !== undefined && !isLocal, // A password never crosses a network in clear text.
+    tls: { rejectUnauthorized: !isLocal }, // A server on this machine usually signs its own certificate.
     ...(user === undefined ? {} : { auth: { user, pass: password ?? "" } }),
-    connectionTimeout: SILENCE_MS,
-    greetingTimeout: SILENCE_MS,
+    connectionTimeout: CONNECT_MS,
+    greetingTimeout: CONNECT_MS,
     socketTimeout: SILENCE_MS,
     disableFileAccess: true,
     disableUrlAccess: true,

@@ -16,6 +16,8 @@ export class TestMailServer {
   attemptCount = 0;
   /** True to refuse every email for the moment. */
   isBusy = false;
+  /** Text with which the server refuses every recipient with the code 550; undefined for none. */
+  refusal: string | undefined;
   readonly #server: SMTPServer;
 
   private constructor() {
@@ -28,7 +30,9 @@ export class TestMailServer {
       onRcptTo: ({ address }, _session, done) => {
         this.attemptCount++;
         if (this.isBusy) done(Object.assign(new Error("too busy"), { responseCode: 451 }));
-        else if (address.startsWith("gone@")) {
+        else if (this.refusal !== undefined) {
+          done(Object.assign(new Error(this.refusal), { responseCode: 550 }));
+        } else if (address.startsWith("gone@")) {
           done(Object.assign(new Error("no such mailbox"), { responseCode: 550 }));
         } else done();
       },

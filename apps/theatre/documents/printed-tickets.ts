@@ -3,31 +3,41 @@ import type { TicketsOfPerformance } from "../site/guest-tickets.ts";
 import type { Language } from "../site/language.ts";
 import type { Site } from "../site/site.ts";
 import { type CalendarEntry, calendarFile } from "./calendar-entry.ts";
-import { type Letterhead, type PrintedTicket, ticketDocument } from "./ticket-document.ts";
+import type { Letterhead, PrintedTicket } from "./ticket-document.ts";
 
-/** Makes the PDF with a guest's tickets. */
-export function printTickets(
+const THREAD = new URL("document-thread.ts", import.meta.url);
+/** Most passes that Apple allows in a bundle. */
+export const PASSES_MAX = 10;
+
+/** Makes the PDF with a guest's tickets, in a worker thread. */
+export async function printTickets(
   site: Site,
   language: Language,
   performances: readonly TicketsOfPerformance[],
 ): Promise<Buffer> {
-  return ticketDocument(
-    letterheadOf(site, language),
-    performances.flatMap((one) => printedOf(language, one)),
-  );
+  const tickets = performances.flatMap((one) => printedOf(language, one));
+  const input = { venue: letterheadOf(site, language), tickets };
+  return Buffer.from(await site.workers.run<Uint8Array>(THREAD, "renderPdf", input));
 }
 
-/** Makes the file with a guest's tickets for Apple Wallet; undefined if the venue has no certificate for it. */
+/**
+ * Makes a file with a guest's tickets for Apple Wallet, in a worker thread.
+ *
+ * @param bundle number of the file, from 1
+ * @returns undefined if the venue has no certificate, or the guest has fewer tickets
+ */
 export async function passesOf(
   site: Site,
   language: Language,
   performances: readonly TicketsOfPerformance[],
+  bundle: number = 1,
 ): Promise<Buffer | undefined> {
-  const { passSigner } = site.venue;
-  if (passSigner === undefined) return undefined;
-  const { walletPasses } = await import("./wallet-passes.ts");
-  const tickets = performances.flatMap((one) => printedOf(language, one));
-  return walletPasses(passSigner, letterheadOf(site, language), tickets);
+  const { passSigner: signer } = site.venue;
+  const all = performances.flatMap((one) => printedOf(language, one));
+  const tickets = all.filter((_, nth) => Math.floor(nth / PASSES_MAX) + 1 === bundle);
+  if (signer === undefined || tickets.length === 0) return undefined;
+  const input = { signer, venue: letterheadOf(site, language), tickets };
+  return Buffer.from(await site.workers.run<Uint8Array>(THREAD, "renderPasses", input));
 }
 
 /** Makes the calendar file of shows. A show without a date has no entry; `undefined` if none has one. */
@@ -48,8 +58,15 @@ export function calendarOf(
 }
 
 function letterheadOf({ venue }: Site, language: Language): Letterhead {
-  const { printedLogo, printedFont: font } = venue;
-  return { ...venue, logo: printedLogo?.path, font, terms: inLanguage(venue.terms, language, venue) };
+  const { name, address, colour, printedLogo, printedFont: font } = venue;
+  return {
+    name,
+    address,
+    colour,
+    logo: printedLogo?.path,
+    font,
+    terms: inLanguage(venue.terms, language, venue),
+  };
 }
 
 /** Returns a setting's text in a language, or else in that of the venue. */

@@ -141,7 +141,9 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
   });
   // The address stays in the browser after the form.
   for (const path of ["/cart/answers", "/cart/pay"]) {
-    app.get(path, PAGE, (_request, reply) => reply.redirect("/cart", 303));
+    app.get<{ Querystring: { bundle?: string } }>(path, PAGE, (_request, reply) =>
+      reply.redirect("/cart", 303),
+    );
   }
 
   app.post<CartRoute>("/cart/pay", FORM, async (request, reply) => {
@@ -256,11 +258,13 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     ["/tickets.pdf", "application/pdf", printTickets],
     ["/tickets.pkpasses", "application/vnd.apple.pkpasses", passesOf],
   ] as const) {
-    app.get(path, PAGE, async (request, reply) => {
+    app.get<{ Querystring: { bundle?: string } }>(path, PAGE, async (request, reply) => {
       const guest = await guests.find(request);
       const all = guest === undefined ? [] : await ticketsOf(site, guest);
       const valid = all.filter(({ tickets }) => tickets.length > 0);
-      const file = valid.length === 0 ? undefined : await write(site, site.visit(request).language, valid);
+      const { language } = site.visit(request);
+      const bundle = Number(request.query.bundle ?? 1);
+      const file = valid.length === 0 ? undefined : await write(site, language, valid, bundle);
       if (file === undefined) return reply.redirect("/tickets", 303);
       return reply.type(type).header("cache-control", "private, no-store").send(file);
     });

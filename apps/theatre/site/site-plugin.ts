@@ -3,6 +3,7 @@ import type { FastifyError, FastifyReply } from "fastify";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { toProblem } from "@lockstep/gateway/requests/to-problem";
 import type {} from "@lockstep/host/node-plugin"; // app.secretFor
+import { provideEmailEffects } from "../emails/email-effects.ts";
 import { giftRoutes } from "./after-sale/gift-routes.ts";
 import { Gifts } from "./after-sale/gifts.ts";
 import { ticketSwapRoutes } from "./after-sale/ticket-swap-routes.ts";
@@ -32,6 +33,10 @@ export function theatreSite(folder: string): GatewayPlugin {
     const { publicUrl } = app;
     const venue = { ...readVenue(folder), ...(publicUrl !== undefined && { url: publicUrl }) };
     const site = new Site(app, venue);
+    provideEmailEffects(app, site);
+    if (app.nodeOptions.production && app.nodeOptions.mail === undefined) {
+      app.log.warn("guests get no mails and no tickets by mail: without --mail, these stay in the outbox");
+    }
     app.removeAllContentTypeParsers(); // Handlers read forms only.
     app.addHook("preValidation", async (request) => void (request.body ??= new URLSearchParams()));
     app.addContentTypeParser(

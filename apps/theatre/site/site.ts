@@ -5,8 +5,8 @@ import { Role } from "@lockstep/domain/contract/context";
 import { cookieOf, secureAttribute } from "@lockstep/gateway/access/session-cookie";
 import { ANONYMOUS } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/host/node-plugin"; // app.secretFor
+import type { WorkerPool } from "@lockstep/host/workers/worker-pool";
 import { assetTags } from "@lockstep/web/page-assets";
-import { sendEmails } from "../emails/email-sender.ts";
 import type { Mailer } from "@lockstep/host/email/mailer";
 import type { HostedPayments } from "../payments/payment-provider.ts";
 import type {} from "../payments/payments-plugin.ts"; // app.payments
@@ -41,20 +41,19 @@ export class Site {
   readonly takesMoney: boolean;
   /** The cluster's services in the site's own name. */
   readonly staff: Office;
+  /** Threads for documents. */
+  readonly workers: WorkerPool;
   readonly #app: FastifyInstance;
 
   constructor(app: FastifyInstance, venue: Venue) {
     this.#app = app;
     this.venue = venue;
     this.mailer = app.mailer as Mailer; // As `application.mailer` makes it.
+    this.workers = app.workers;
     this.payments = app.payments;
     const { demo, production } = app.nodeOptions;
     this.takesMoney = app.payments !== undefined || (demo && !production); // The demo does not run in production.
     this.staff = officeFor(app.cluster, { principalId: 0, roles: Role.Operator });
-    app.addHook(
-      "onClose",
-      sendEmails(this, () => app.effects.mayAct, app.log),
-    );
     this.programme = new Programme(officeFor(app.cluster, ANONYMOUS), () => this.nowUs, venue.timeZone);
     this.guests = new Guests(app.cluster, app.secretFor("sessions of guests"));
     this.questions = new Questions(app.cluster);

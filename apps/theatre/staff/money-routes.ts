@@ -4,12 +4,11 @@ import { refuseOtherSites } from "@lockstep/gateway/access/session-cookie";
 import { signatureKey } from "@lockstep/gateway/access/signed-write";
 import { ANONYMOUS, type GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { Problem } from "@lockstep/gateway/problem";
-import { TextFileError } from "@lockstep/host/files/text-file";
 import type {} from "@lockstep/host/node-plugin"; // app.nodeOptions
 import { allPages } from "../books/all-pages.ts";
 import { Bills, type Issuer } from "../books/bills.ts";
 import { BankFileError } from "../payments/bank/bank-entry.ts";
-import { readBankFile } from "../payments/bank/bank-file.ts";
+import { readBankFileIn } from "../payments/bank/bank-file.ts";
 import { type MatchedTransfer, matchTransfers } from "../payments/bank/match-transfers.ts";
 import { readVenue } from "../site/venue.ts";
 import { type Html, html } from "@lockstep/host/pages/html";
@@ -124,11 +123,12 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
       const file = request.body.get("file");
       try {
         const bytes = file instanceof Blob ? Buffer.from(await file.arrayBuffer()) : Buffer.alloc(0);
-        const transfers = await matchTransfers(bookkeeperOf(request), readBankFile(bytes));
+        const entries = await readBankFileIn(app.workers, bytes);
+        const transfers = await matchTransfers(bookkeeperOf(request), entries);
         const isProgram = request.headers.accept === "application/json";
         return isProgram ? await reply.send({ transfers }) : await send(request, reply, { transfers });
       } catch (error) {
-        if (!(error instanceof BankFileError || error instanceof TextFileError)) throw error;
+        if (!(error instanceof BankFileError)) throw error;
         return send(request, reply.code(400), { said: error.message });
       }
     },

@@ -27,7 +27,7 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
     SendTicketsAgain TakeMails ChooseLanguage ReportMail TransferTickets OfferTicket RequestPayment
     ReportRefund WriteInvoice CancelInvoice PayRefund ReopenRefund OpenQueue JoinQueue CreateVoucher
     UseVoucher JoinWaitingList ConfirmCustomer LeaveWaitingList WithdrawVoucher LimitVoucher StoreSeries
-    ShowLeaves SaleEnds SaleBegins HoldEnds OutageWatch QueueAdmits OffersGoOn`,
+    ShowLeaves SaleEnds SaleBegins HoldEnds OutageWatch QueueAdmits OffersGoOn MailsGoOn`,
   ),
 ]);
 

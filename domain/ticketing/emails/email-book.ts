@@ -1,7 +1,9 @@
+import type { Context } from "../../contract/context.ts";
 import {
   key,
   number,
   numbers,
+  since,
   StoredEntity,
   type StoredField,
   type StoredIn,
@@ -11,7 +13,8 @@ import {
 import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
 import { Holdings } from "../../contract/values/shares.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
-import { EMAILS } from "../ticketing-versions.ts";
+import { effects } from "../ticketing-messages.ts";
+import { EMAIL_EFFECTS, EMAILS } from "../ticketing-versions.ts";
 import { type EmailKind, takenMax } from "./emails-part.ts";
 
 const storedEmails = new StoredEntity("mail", {
@@ -32,11 +35,15 @@ const storedEmails = new StoredEntity("mail", {
   deadline: number,
   /** Round of an email to all guests, whose letter it is; 0 for other emails. */
   letterId: number,
+  /** Effect that sends the email. */
+  effectId: since(EMAIL_EFFECTS, number, 0),
+  /** Position of the command that noted the email. */
+  position: since(EMAIL_EFFECTS, number, 0),
 });
 export type DueEmail = Unchanged<StoredIn<typeof storedEmails>>;
 type Reason = Pick<DueEmail, "kind" | "accountId" | "showId"> & Partial<DueEmail>;
 
-/** Email to all guests of a show. Its emails are made when a sender takes them. */
+/** Email to all guests of a show. Its emails are made in portions. */
 const storedRounds = new StoredEntity("mailRound", {
   letterId: key,
   kind: text as StoredField<EmailKind>,
@@ -73,8 +80,8 @@ const undeliveredMax = 1_000;
 const roundsMax = 200;
 
 /**
- * Emails to customers. An email is noted with the change that it is about, and forgotten when a sender has reported
- * that it is sent. So no email is lost or sent twice when a sender or its node is killed between two emails.
+ * Emails to customers. An email is noted with the change that it is about, and forgotten when it is sent. Since
+ * version 4 each one has an effect. Before, and outside of the cluster, a sender takes emails and reports the outcomes.
  */
 export class EmailBook {
   lastId = 0;
@@ -88,14 +95,36 @@ export class EmailBook {
   /** @param waitingMax most emails that wait while no sender runs */
   constructor(private readonly waitingMax: number = 100_000) {}
 
-  add(reason: Reason, now: number): void {
-    if (this.join(reason)) return;
+  add(reason: Reason, context: Context): void {
+    if (this.join(reason, context)) return;
+    const { now } = context;
     const mailId = ++this.lastId;
-    const rest = { firstTicketId: 0, ticketCount: 0, amount: 0, deadline: 0, letterId: 0 };
-    this.due.set(mailId, { ...rest, notedAt: now, dueAt: now, takenCount: 0, ...reason, mailId });
+    const rest = {
+      firstTicketId: 0,
+      ticketCount: 0,
+      amount: 0,
+      deadline: 0,
+      letterId: 0,
+      effectId: 0,
+      position: 0,
+    };
+    this.start({ ...rest, notedAt: now, dueAt: now, takenCount: 0, ...reason, mailId }, context);
     if (this.due.size <= this.waitingMax) return;
     const [oldest] = this.due.values();
-    this.fail(oldest, "too many mails were waiting", now);
+    this.fail(oldest, "too many mails were waiting", context);
+  }
+
+  /** Stores an email, and starts its effect. */
+  start(email: DueEmail, context: Context): void {
+    const { mailId } = email;
+    if (context.version < EMAIL_EFFECTS) return void this.due.set(mailId, email);
+    const effectId = effectOf(email).start(context, { mailId });
+    this.due.set(mailId, { ...email, effectId, position: context.position });
+  }
+
+  remove(email: DueEmail, context: Context): void {
+    this.due.delete(email.mailId);
+    effectOf(email).cancel(context, email.effectId);
   }
 
   /** @param senderOf returns the organiser of a show. Without room, the one with the most rounds loses its oldest */
@@ -130,8 +159,9 @@ export class EmailBook {
   }
 
   /** Gives the next emails to a sender. */
-  take(now: number): DueEmail[] {
-    if (this.findDue(now, takenMax).length < takenMax) this.makeEmails(now);
+  take(context: Context): DueEmail[] {
+    const { now } = context;
+    if (this.findDue(now, takenMax).length < takenMax) this.makeEmails(takenMax, context);
     return this.findDue(now, takenMax).map((email) => {
       const taken = { ...email, dueAt: now + takenUs, takenCount: email.takenCount + 1 };
       this.due.set(email.mailId, taken);
@@ -140,22 +170,27 @@ export class EmailBook {
   }
 
   /** Tries an email again after a pause, which grows with the number of attempts. */
-  delay(email: DueEmail, reason: string, now: number): void {
-    if (now - email.notedAt > triedUs) return this.fail(email, reason, now);
+  delay(email: DueEmail, reason: string, context: Context): void {
+    const { now } = context;
+    if (now - email.notedAt > triedUs) return this.fail(email, reason, context);
     const pauseUs = Math.min(firstPauseUs * (1 << Math.min(email.takenCount - 1, 8)), longestPauseUs);
     this.due.set(email.mailId, { ...email, dueAt: now + pauseUs });
   }
 
-  fail({ mailId, kind, accountId, showId }: DueEmail, reason: string, now: number): void {
-    this.due.delete(mailId);
-    this.undelivered.set(mailId, { mailId, kind, accountId, showId, failedAt: now, reason });
+  fail(email: DueEmail, reason: string, context: Context): void {
+    const { mailId, kind, accountId, showId } = email;
+    this.remove(email, context);
+    this.undelivered.set(mailId, { mailId, kind, accountId, showId, failedAt: context.now, reason });
     if (this.undelivered.size > undeliveredMax) this.undelivered.delete(Math.min(...this.undelivered.keys()));
   }
 
   /** Adds tickets of the same purchase, or money for the same show, to the newest email. */
-  private join({ kind, accountId, showId, firstTicketId = 0, ticketCount = 0, amount = 0 }: Reason): boolean {
+  private join(reason: Reason, { now, position, version }: Context): boolean {
+    const { kind, accountId, showId, firstTicketId = 0, ticketCount = 0, amount = 0 } = reason;
     const newest = this.due.get(this.lastId);
     if (newest?.kind !== kind || newest.accountId !== accountId || newest.takenCount > 0) return false;
+    // The effect of an earlier command may have read its email already.
+    if (version >= EMAIL_EFFECTS && (newest.position !== position || newest.notedAt !== now)) return false;
     const isNext = firstTicketId > 0 && newest.firstTicketId + newest.ticketCount === firstTicketId;
     if (!isNext && !(amount > 0 && newest.showId === showId)) return false;
     const joined = { ticketCount: newest.ticketCount + ticketCount, amount: newest.amount + amount };
@@ -173,20 +208,22 @@ export class EmailBook {
   }
 
   /** Makes the next emails of a round. */
-  private makeEmails(now: number): void {
+  makeEmails(countMax: number, context: Context): void {
     for (const round of this.rounds.values()) {
       const { letterId, kind, showId, notedAt, accountIds, madeCount } = round;
-      const next = accountIds.slice(madeCount, madeCount + takenMax);
+      const next = accountIds.slice(madeCount, madeCount + countMax);
       if (next.length === 0) continue;
       const isLast = madeCount + next.length === accountIds.length;
       // The letter is needed until its last email is sent; the list of its receivers is not.
       const rest = isLast ? { accountIds: [], madeCount: 0 } : { madeCount: madeCount + next.length };
       this.rounds.set(letterId, { ...round, ...rest });
-      for (const accountId of next) this.add({ kind, accountId, showId, letterId, notedAt }, now);
+      for (const accountId of next) this.add({ kind, accountId, showId, letterId, notedAt }, context);
       return;
     }
   }
 }
+
+const effectOf = ({ letterId }: DueEmail) => (letterId > 0 ? effects.SendBulkMail : effects.SendMail);
 
 export const emailParts: readonly StatePart<TicketingState>[] = [
   partOf(

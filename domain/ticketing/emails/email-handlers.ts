@@ -2,9 +2,16 @@ import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import type { DueEmail, EmailBook } from "./email-book.ts";
 import type { EmailKind } from "./emails-part.ts";
-import { type Decoder, encoders, RejectionCode, TicketStatus } from "../ticketing-messages.ts";
+import {
+  type Decoder,
+  encoders,
+  type Message,
+  type Outcome,
+  RejectionCode,
+  TicketStatus,
+} from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import { SHARES } from "../ticketing-versions.ts";
+import { EMAIL_EFFECTS, SHARES } from "../ticketing-versions.ts";
 import type { HoldTable } from "../holds/hold-table.ts";
 import type { TicketTable } from "../tickets/ticket-table.ts";
 import type { Permissions } from "../office/permissions.ts";
@@ -15,6 +22,12 @@ const listMax = 100;
 const languagesMax = 1_000_000;
 /** Accounts of one address whose tickets are sent again, the newest first: each browser of a guest has one. */
 const accountsOfEmailMax = 5;
+
+/** Emails to all guests start in portions, so that no command takes long, and leave room for the emails to buyers. */
+const portionMax = 250;
+const portionPauseUs = 250_000;
+const bulkWaitingMax = 50_000;
+const fullPauseUs = 60_000_000;
 
 const again: EmailKind = "tickets-again";
 
@@ -28,7 +41,7 @@ interface Parts {
   readonly permissions: Permissions;
 }
 
-/** Notes the emails that follow from changes, and gives them to the gateway that sends them. Cold path. */
+/** Notes the emails that follow from changes, and the outcomes of sending them. Cold path. */
 export class EmailHandlers {
   constructor(private readonly parts: Parts) {}
 
@@ -56,10 +69,11 @@ export class EmailHandlers {
   writeToAll(
     kind: EmailKind,
     show: Show,
-    { now, version }: Context,
+    context: Context,
     letter: { readonly subject: string; readonly text: string } = { subject: "", text: "" },
   ): number {
     const { catalogue, contacts, emails, tickets } = this.parts;
+    const { now, version } = context;
     const showId = show.terms.id;
     const accountIds = new Set<number>();
     if (contacts.byAccount.size === 0) return 0;
@@ -73,13 +87,14 @@ export class EmailHandlers {
     };
     if (accountIds.size > 0) {
       emails.addRound({ kind, showId, accountIds: [...accountIds], ...letter }, now, senderOf);
+      if (version >= EMAIL_EFFECTS) this.goOn(context);
     }
     return accountIds.size;
   }
 
   /** Notes an email to a customer, provided that the customer has given an address. */
-  note(kind: EmailKind, accountId: number, showId: number, { now }: Context, facts: Partial<DueEmail>): void {
-    if (this.hasMail(accountId)) this.parts.emails.add({ kind, accountId, showId, ...facts }, now);
+  note(kind: EmailKind, accountId: number, showId: number, context: Context, facts: Partial<DueEmail>): void {
+    if (this.hasMail(accountId)) this.parts.emails.add({ kind, accountId, showId, ...facts }, context);
   }
 
   /** Notes an email with tickets of one account whose former codes are void: exchanged ones, or a resold one. */
@@ -110,33 +125,45 @@ export class EmailHandlers {
     new encoders.LanguageChosen().reply(context).accountId = accountId;
   }
 
-  onTakeMails(_command: Decoder<"TakeMails">, context: Context): void {
-    const { emails, contacts } = this.parts;
-    const taken = emails.take(context.now).flatMap((email) => {
-      const contact = contacts.byAccount.get(email.accountId);
-      const { mailId, kind, accountId, showId, notedAt, ticketCount, amount } = email;
-      const { firstTicketId, deadline, letterId } = email;
-      if (contact === undefined) {
-        emails.due.delete(mailId); // The office has deleted the customer's data.
-        return [];
-      }
-      return {
-        mailId,
-        kind,
-        accountId,
-        showId,
-        notedAt,
-        ticketCount,
-        amount,
-        ...(firstTicketId > 0 && { firstTicketId }),
-        ...(deadline > 0 && { deadline }),
-        ...(letterId > 0 && { letterId }),
-        name: contact.name,
-        mail: contact.mail,
-        language: emails.languages.get(accountId) ?? "",
-      };
+  /** Starts the effects of the emails that wait at the activation. Each waits for a sender that has taken its email. */
+  startEffects(context: Context): void {
+    const { emails } = this.parts;
+    for (const email of emails.due.values()) emails.start(email, context);
+    this.goOn(context);
+  }
+
+  onMailsGoOn(_timer: Decoder<"MailsGoOn">, context: Context): void {
+    this.goOn(context);
+  }
+
+  onSendMailOutcome(outcome: Outcome<"SendMail">, context: Context): void {
+    const { emails } = this.parts;
+    const email = emails.due.get(outcome.fields.mailId);
+    if (email === undefined) return;
+    if (outcome.status === "succeeded") emails.remove(email, context);
+    else emails.fail(email, outcome.reason, context);
+  }
+
+  onSendBulkMailOutcome(outcome: Outcome<"SendBulkMail">, context: Context): void {
+    this.onSendMailOutcome(outcome, context);
+  }
+
+  onWaitingMail({ mailId }: Decoder<"WaitingMail">, context: Context): void {
+    const email = this.parts.emails.due.get(mailId);
+    new encoders.WaitingMailDetails().reply(context).set({
+      takenUntil: email !== undefined && email.takenCount > 0 ? email.dueAt : 0,
+      mails: email === undefined ? [] : this.addressed(email),
     });
-    new encoders.TakenMails().reply(context).set({ mails: taken });
+  }
+
+  onTakeMails(_command: Decoder<"TakeMails">, context: Context): void {
+    const { emails } = this.parts;
+    const mails = emails.take(context).flatMap((email) => {
+      const addressed = this.addressed(email);
+      if (addressed.length === 0) emails.remove(email, context);
+      return addressed;
+    });
+    new encoders.TakenMails().reply(context).set({ mails });
   }
 
   onReportMail(command: Decoder<"ReportMail">, context: Context): void {
@@ -144,9 +171,9 @@ export class EmailHandlers {
     const { emails } = this.parts;
     const email = emails.due.get(mailId); // Absent if it was reported before.
     if (email !== undefined) {
-      if (isSent) emails.due.delete(mailId);
-      else if (isRefused) emails.fail(email, reason, context.now);
-      else emails.delay(email, reason, context.now);
+      if (isSent) emails.remove(email, context);
+      else if (isRefused) emails.fail(email, reason, context);
+      else emails.delay(email, reason, context);
     }
     new encoders.MailNoted().reply(context).mailId = mailId;
   }
@@ -168,13 +195,40 @@ export class EmailHandlers {
     const { waitingCount } = emails;
     new encoders.MailList()
       .reply(context)
-      .set({ isDue: emails.isDue(context.now), waitingCount, undelivered });
+      .set({ isDue: emails.isDue(context.now), waitingCount, usesEffects: true, undelivered });
   }
 
   onLetter({ letterId }: Decoder<"Letter">, context: Context): void {
     const round = this.parts.emails.rounds.get(letterId);
     const { showId, subject, text } = round ?? { showId: 0, subject: "", text: "" };
     new encoders.LetterDetails().reply(context).set({ showId, subject, text });
+  }
+
+  private goOn(context: Context): void {
+    const { emails } = this.parts;
+    const hasRoom = emails.due.size < bulkWaitingMax;
+    if (hasRoom) emails.makeEmails(portionMax, context);
+    if (emails.waitingCount === emails.due.size) return;
+    new encoders.MailsGoOn().schedule(context, context.now + (hasRoom ? portionPauseUs : fullPauseUs), 0);
+  }
+
+  /** @returns no email if the office has deleted the customer's data */
+  private addressed(email: DueEmail): Message<"TakenMails">["mails"] {
+    const { contacts, emails } = this.parts;
+    const { firstTicketId, deadline, letterId, ...facts } = email;
+    const contact = contacts.byAccount.get(email.accountId);
+    if (contact === undefined) return [];
+    return [
+      {
+        ...facts,
+        ...(firstTicketId > 0 && { firstTicketId }),
+        ...(deadline > 0 && { deadline }),
+        ...(letterId > 0 && { letterId }),
+        name: contact.name,
+        mail: contact.mail,
+        language: emails.languages.get(email.accountId) ?? "",
+      },
+    ];
   }
 
   private hasMail(accountId: number): boolean {

@@ -1,9 +1,21 @@
-import { ascii, bool, group, id, optional, u16, u32, u53, utf8, whenAbsent } from "../../contract/fields.ts";
+import {
+  ascii,
+  bool,
+  group,
+  id,
+  optional,
+  since,
+  u16,
+  u32,
+  u53,
+  utf8,
+  whenAbsent,
+} from "../../contract/fields.ts";
 import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { accountId, showId } from "../messages/ticketing-fields.ts";
 import { buyers, organisers } from "../ticketing-roles.ts";
-import { EMAILS } from "../ticketing-versions.ts";
+import { EMAIL_EFFECTS, EMAILS } from "../ticketing-versions.ts";
 
 const mailId = id("the mail");
 const kind = ascii(
@@ -16,6 +28,22 @@ const reason = utf8(300, "reason why the mail was not delivered, as the mail ser
 const language = ascii(20, "language of the customer, such as de; empty if unknown");
 const name = utf8(100, "name of the customer");
 const mail = utf8(254, "mail address of the customer");
+
+const notedMail = {
+  mailId,
+  kind,
+  accountId,
+  showId,
+  notedAt: u53("cluster time of the mail's reason", "microseconds since 1970"),
+  firstTicketId: optional(id("the first of the new tickets")),
+  ticketCount: u16("new tickets; their ids are consecutive"),
+  amount: u53("money of a refund; 0 for other mails", "minor units"),
+  deadline: optional(u53("time until which the seats are held", "microseconds since 1970")),
+  letterId: optional(id("the organiser's letter")),
+  name,
+  mail,
+  language,
+};
 
 /** Reason of an email. */
 export type EmailKind =
@@ -53,7 +81,7 @@ export const emailsPart = addedIn(EMAILS, {
     },
     TakeMails: {
       id: 271,
-      doc: "Takes the next mails to send, so that no other sender gets them for a minute. Gateways of a public site send the command.",
+      doc: "Takes the next mails to send, so that no other sender gets them for a minute. For senders outside of the cluster; a public site needs it before version 4 only.",
       roles: Role.Operator,
       reply: "TakenMails",
       fields: {},
@@ -87,6 +115,14 @@ export const emailsPart = addedIn(EMAILS, {
       reply: "MailList",
       fields: { showId: optional(u32("the show; absent for all, which only the office may see")) },
     },
+    WaitingMail: {
+      id: 360,
+      since: EMAIL_EFFECTS,
+      doc: "Returns a mail that was not sent yet, with the present name and address of its customer.",
+      roles: Role.Operator,
+      reply: "WaitingMailDetails",
+      fields: { mailId },
+    },
     Letter: {
       id: 274,
       doc: "Returns a mail of an organiser to the guests of a show.",
@@ -95,7 +131,37 @@ export const emailsPart = addedIn(EMAILS, {
       fields: { letterId: id("the letter") },
     },
   },
+  effects: {
+    SendMail: { id: 362, since: EMAIL_EFFECTS, doc: "Sends a mail to one customer.", fields: { mailId } },
+    SendBulkMail: {
+      id: 363,
+      since: EMAIL_EFFECTS,
+      doc: "Sends one of the mails to all guests of a show. They have their own queue, so that buyers do not wait for them.",
+      fields: { mailId },
+    },
+  },
+  timers: {
+    MailsGoOn: {
+      id: 364,
+      since: EMAIL_EFFECTS,
+      doc: "Starts more of the mails to all guests of a show.",
+      key: "always 0",
+      fields: {},
+    },
+  },
   replies: {
+    WaitingMailDetails: {
+      id: 361,
+      since: EMAIL_EFFECTS,
+      doc: "A mail that was not sent yet.",
+      fields: {
+        takenUntil: u53(
+          "time until which a sender has taken or delayed the mail, or 0",
+          "microseconds since 1970",
+        ),
+        mails: group(1, "the mail; none if it is sent, or the customer's data are deleted", notedMail),
+      },
+    },
     LanguageChosen: { id: 268, doc: "The language is stored.", fields: { accountId } },
     TicketsRequested: {
       id: 281,
@@ -111,21 +177,7 @@ export const emailsPart = addedIn(EMAILS, {
       id: 276,
       doc: "Mails to send now.",
       fields: {
-        mails: group(takenMax, "the mails", {
-          mailId,
-          kind,
-          accountId,
-          showId,
-          notedAt: u53("cluster time of the mail's reason", "microseconds since 1970"),
-          firstTicketId: optional(id("the first of the new tickets")),
-          ticketCount: u16("new tickets; their ids are consecutive"),
-          amount: u53("money of a refund; 0 for other mails", "minor units"),
-          deadline: optional(u53("time until which the seats are held", "microseconds since 1970")),
-          letterId: optional(id("the organiser's letter")),
-          name,
-          mail,
-          language,
-        }),
+        mails: group(takenMax, "the mails", notedMail),
       },
     },
     MailNoted: { id: 277, doc: "The outcome is noted.", fields: { mailId } },
@@ -135,6 +187,7 @@ export const emailsPart = addedIn(EMAILS, {
       fields: {
         isDue: bool("true if a mail can be sent now"),
         waitingCount: u32("mails that were not sent yet"),
+        usesEffects: since(EMAIL_EFFECTS, bool("true if an effect is started for each mail"), false),
         undelivered: group(100, "the mails", {
           mailId,
           kind,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Role } from "../../contract/context.ts";
+import { type Context, Role } from "../../contract/context.ts";
 import { EmailBook } from "../emails/email-book.ts";
 import { PaymentOutcome } from "../ticketing-messages.ts";
 import { type BoxOfficeHost, type Caller, customer, type Message } from "./ticketing-host.ts";
@@ -156,7 +156,8 @@ test("a customer who reserves seats learns until when they are held", () => {
 
 test("mails wait within a bound, and the oldest counts as undelivered beyond it", () => {
   const mails = new EmailBook(2);
-  for (const accountId of [1, 2, 3]) mails.add({ kind: "show-moved", accountId, showId: 7 }, 0);
+  const context = { now: 0, version: 3 } as Context;
+  for (const accountId of [1, 2, 3]) mails.add({ kind: "show-moved", accountId, showId: 7 }, context);
   expect([...mails.due.keys()]).toEqual([2, 3]);
   expect(mails.undelivered.get(1)?.reason).toBe("too many mails were waiting");
 });

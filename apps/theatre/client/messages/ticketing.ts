@@ -192,6 +192,8 @@ export interface TakeMails extends JsonOf<Contract, "TakeMails"> {}
 export interface ChooseLanguage extends JsonOf<Contract, "ChooseLanguage"> {}
 export interface ReportMail extends JsonOf<Contract, "ReportMail"> {}
 export interface Mails extends JsonOf<Contract, "Mails"> {}
+export interface WaitingMail extends JsonOf<Contract, "WaitingMail"> {}
+export interface WaitingMailDetails extends JsonOf<Contract, "WaitingMailDetails"> {}
 export interface Letter extends JsonOf<Contract, "Letter"> {}
 export interface LanguageChosen extends JsonOf<Contract, "LanguageChosen"> {}
 export interface GuestsWritten extends JsonOf<Contract, "GuestsWritten"> {}

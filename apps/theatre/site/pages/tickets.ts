@@ -1,3 +1,4 @@
+import { PASSES_MAX } from "../../documents/printed-tickets.ts";
 import type { ticketing } from "../../client/index.ts";
 import { renderSVG } from "uqr";
 import { Html, html } from "@lockstep/host/pages/html";
@@ -35,10 +36,7 @@ export function ticketsPage(
         html`<p class="files">
           <a href="/tickets.pdf">${language.say("asDocument")}</a> ·
           <a href="/tickets.ics">${language.say("asCalendar")}</a>
-          ${
-            visit.venue.passSigner !== undefined &&
-            html`· <a href="/tickets.pkpasses">${language.say("asPasses")}</a>`
-          }
+          ${visit.venue.passSigner !== undefined && passLinks(language.say("asPasses"), all)}
         </p>`
       }
       ${all.map(({ performance, tickets }) => {
@@ -105,4 +103,14 @@ export function paymentPage(
       <button class="quiet">${language.say("backToSeats")}</button>
     </form>`,
   };
+}
+
+/** Links the files for Apple Wallet: one for every ten tickets. */
+function passLinks(text: string, all: readonly TicketsOfPerformance[]): Html[] {
+  const count = Math.ceil(all.flatMap(({ tickets }) => tickets).length / PASSES_MAX);
+  if (count === 1) return [html`· <a href="/tickets.pkpasses">${text}</a>`];
+  return Array.from(
+    { length: count },
+    (_, nth) => html`· <a href="/tickets.pkpasses?bundle=${nth + 1}">${text} (${nth + 1}/${count})</a> `,
+  );
 }
