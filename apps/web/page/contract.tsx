@@ -3,7 +3,7 @@ import "./look/base.css";
 import "./look/controls.css";
 import { followActivity } from "./cluster/activity.ts";
 import { clusterScreen } from "./cluster/screen.ts";
-import { effectsScreen } from "./effects/screen.ts";
+import { effectsScreen } from "./operator/screens.ts";
 import { loadContract } from "./contract/contract.ts";
 import { ContractScreen } from "./contract/contract-screen.tsx";
 import { followEvents } from "./contract/event-log.tsx";

@@ -4,22 +4,14 @@ import "./look/base.css";
 import "./look/controls.css";
 import { followActivity } from "./cluster/activity.ts";
 import { clusterScreen } from "./cluster/screen.ts";
-import { effectsScreen } from "./effects/screen.ts";
+import { effectsScreen, keysScreen } from "./operator/screens.ts";
 import { keepTrying } from "./session/keep-trying.ts";
 import { loadReferenceData } from "./session/reference-data.ts";
 import { begin, client, isOnline } from "./session/session.ts";
-import { features, type Screen } from "./shell/features.ts";
+import { features } from "./shell/features.ts";
 import { openScreens, Shell } from "./shell/shell.tsx";
 
 // The node puts the scripts of the application's features before this one, so they have all been added by now.
-
-const keysScreen: Screen = {
-  name: "keys",
-  title: "Keys",
-  order: 90,
-  roles: ["operator"],
-  load: async () => (await import("./operator/keys-screen.tsx")).KeysScreen,
-};
 
 effect(() => {
   const from = client.value;

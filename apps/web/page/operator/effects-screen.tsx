@@ -8,7 +8,7 @@ import { Tick } from "../controls/tick.tsx";
 import { type Answer, answered, refusalText } from "../session/answered.ts";
 import { http } from "../session/session.ts";
 import { dateText } from "../units/time.ts";
-import "./effects.css";
+import "./operator.css";
 
 interface Kind {
   readonly kind: string;

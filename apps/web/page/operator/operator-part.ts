@@ -1,0 +1,2 @@
+export { EffectsScreen } from "./effects-screen.tsx";
+export { KeysScreen } from "./keys-screen.tsx";
