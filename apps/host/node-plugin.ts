@@ -64,7 +64,7 @@ export function nodePlugin(
     const directory = join(options.data, `node-${options.node}`);
     app.decorate("eventSource", eventSourceOf(application, node, directory));
     await app.effects.load();
-    app.addHook("onReady", async () => node.node.effects.complete());
+    app.addHook("onReady", async () => app.effects.complete());
     app.addHook("onRequest", refuseWhileMisconfigured(node));
     const nodeUrls = (): string[] => node.status().members.flatMap(({ gatewayUrl }) => gatewayUrl ?? []);
     app.decorate("nodeUrls", nodeUrls);

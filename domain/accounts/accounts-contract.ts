@@ -14,6 +14,7 @@ import {
   u8,
 } from "../contract/fields.ts";
 import { PAY_OUTS, WITHDRAWAL_LIMITS } from "./accounts-versions.ts";
+import { funding } from "./funding/funding-definitions.ts";
 import { accountsRejections } from "./accounts-rejections.ts";
 
 const accountId = u32("the account");
@@ -28,7 +29,7 @@ const held = u53("the held balance, reserved for orders and holds", "minor units
 export const accountsContract = defineContract({
   name: "accounts",
   schemaId: 1,
-  version: 3,
+  version: 4,
   doc: "Accounts with free and held balances of assets, in double entry.",
   enums: {
     BalanceReason: enumeration("u8", {
@@ -37,6 +38,7 @@ export const accountsContract = defineContract({
       TransferIn: [2, "money came from another account"],
       TransferOut: [3, "money went to another account"],
     }),
+    ...funding.enums,
   },
   commands: {
     CreateAsset: {
@@ -104,6 +106,7 @@ export const accountsContract = defineContract({
       reply: "WithdrawalApproved",
       fields: { accountId, assetId, amount },
     },
+    ...funding.commands,
   },
   queries: {
     Balances: {
@@ -145,6 +148,7 @@ export const accountsContract = defineContract({
       reply: "WithdrawalLimitList",
       fields: {},
     },
+    ...funding.queries,
   },
   replies: {
     AssetCreated: { id: 40, doc: "The asset exists.", fields: { assetId } },
@@ -225,6 +229,7 @@ export const accountsContract = defineContract({
         }),
       },
     },
+    ...funding.replies,
   },
   timers: {
     WithdrawalDayEnds: {
@@ -256,6 +261,7 @@ export const accountsContract = defineContract({
       channel: "payOuts",
       fields: { principalId: u32("the clerk"), accountId, assetId, amount },
     },
+    ...funding.events,
   },
   channels: {
     balances: {
@@ -265,7 +271,9 @@ export const accountsContract = defineContract({
       private: true,
     },
     payOuts: { doc: "Cash that a clerk has paid out.", key: "principalId", private: true },
+    ...funding.channels,
   },
+  effects: funding.effects,
   rejections: {
     ...accountsRejections,
     AssetCodeTaken: { code: 100, doc: "another asset has this code; value is its id" },
@@ -283,5 +291,6 @@ export const accountsContract = defineContract({
       doc: "the withdrawal exceeds the day's limit, and no other principal has approved it; value is the rest of the limit, in minor units",
     },
     LedgerFull: { code: 103, doc: "there is no room for another account or asset" },
+    ...funding.rejections,
   },
 });

@@ -12,8 +12,12 @@ export const decoders: codec.DecodersOf<Accounts> = messages.decoders();
 export const encoders: codec.EncodersOf<Accounts> = messages.encoders();
 export const RejectionCode: codec.RejectionCodesOf<Accounts> = messages.rejectionCodes();
 
-export const { BalanceReason }: codec.NumbersOf<Accounts> = messages.numbers();
+export const effects: codec.EffectsOf<Accounts> = messages.effects();
+export type Outcome<Name extends codec.EffectNameOf<Accounts>> = codec.OutcomeOf<Accounts, Name>;
+
+export const { BalanceReason, WithdrawalStatus }: codec.NumbersOf<Accounts> = messages.numbers();
 export type BalanceReason = codec.EnumOf<Accounts, "BalanceReason">;
+export type WithdrawalStatus = codec.EnumOf<Accounts, "WithdrawalStatus">;
 
 export interface AccountsMessages extends codec.MessagesOf<Accounts> {}
 export const accountsCodecs: codec.Codecs<AccountsMessages> = messages.codecs();

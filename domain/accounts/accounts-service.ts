@@ -20,7 +20,9 @@ import { Extensions } from "../contract/extensions/extensions.ts";
 import type { Hook } from "../contract/extensions/hook.ts";
 import type { Withdrawal } from "./accounts-hooks.ts";
 import { accountsMaxWith, assetsMax, hasRoom } from "./accounts-limits.ts";
+import { Funding, type FundingCopy } from "./funding/funding.ts";
 import type { Ledger, LedgerCopy } from "./ledger.ts";
+import { Movements } from "./movements.ts";
 import { MORE_DECIMALS, PAY_OUTS } from "./accounts-versions.ts";
 import { skippedIds } from "../contract/values/restored-ids.ts";
 import { WithdrawalLimits, type WithdrawalsCopy } from "./withdrawal-limits.ts";
@@ -44,14 +46,14 @@ export function createAccounts(ledger: Ledger, extensions?: Extensions): Service
 interface OfficeCopy {
   readonly ledger: LedgerCopy;
   readonly withdrawals: WithdrawalsCopy;
+  readonly funding: FundingCopy;
 }
 
 /** Handles the commands and queries of the accounts contract. */
-export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLimits> {
-  readonly handledBy: readonly [WithdrawalLimits];
+export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLimits | keyof Funding> {
+  readonly handledBy: readonly [WithdrawalLimits, Funding];
   private readonly balanceMoved = new encoders.BalanceMoved();
-  private readonly balanceChanged = new encoders.BalanceChanged();
-
+  private readonly movements: Movements;
   private readonly beforeWithdrawal: Hook<Withdrawal>;
 
   constructor(
@@ -59,7 +61,9 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     private readonly extensions: Extensions = new Extensions(),
   ) {
     this.beforeWithdrawal = extensions.hook("beforeWithdrawal");
-    this.handledBy = [new WithdrawalLimits(ledger)];
+    this.movements = new Movements(ledger);
+    const limits = new WithdrawalLimits(ledger);
+    this.handledBy = [limits, new Funding(ledger, this.movements, limits, extensions)];
   }
 
   onCreateAsset(command: Decoder<"CreateAsset">, context: Context): void {
@@ -93,18 +97,18 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
 
   onDeposit(command: Decoder<"Deposit">, context: Context): void {
     const { accountId, assetId, amount } = command;
-    if (!this.mayMove(accountId, assetId, amount, context)) return;
+    if (!this.movements.mayMove(accountId, assetId, amount, context)) return;
     const code = this.ledger.transfer(EXTERNAL_ACCOUNT, accountId, assetId, amount);
     if (code !== 0) return context.reject(code, amount);
     this.confirm(accountId, assetId, context);
-    this.publish(accountId, assetId, amount, BalanceReason.Deposit, context);
+    this.movements.publish(accountId, assetId, amount, BalanceReason.Deposit, context);
   }
 
   onWithdraw(command: Decoder<"Withdraw">, context: Context): void {
     const { accountId, assetId, amount } = command;
     const isOperator = (context.roles & Role.Operator) !== 0;
     if (!isOperator && context.version < PAY_OUTS) return context.reject(RejectionCode.Forbidden);
-    if (!this.mayMove(accountId, assetId, amount, context)) return;
+    if (!this.movements.mayMove(accountId, assetId, amount, context)) return;
     const { owed } = this.ledger;
     const owedAmount = owed.of(accountId, assetId);
     if (!isOperator && amount > owedAmount) return context.reject(RejectionCode.NotOwed, owedAmount);
@@ -122,7 +126,7 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     owed.take(accountId, assetId, amount);
     limits.note(command, context);
     this.confirm(accountId, assetId, context);
-    this.publish(accountId, assetId, amount, BalanceReason.Withdrawal, context);
+    this.movements.publish(accountId, assetId, amount, BalanceReason.Withdrawal, context);
     if (amount > owedAmount || context.version < PAY_OUTS) return;
     const { principalId } = context;
     new encoders.PaidOut().publish(context).set({ principalId, accountId, assetId, amount });
@@ -130,17 +134,17 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
 
   onTransfer(command: Decoder<"Transfer">, context: Context): void {
     const { accountId, assetId, amount, toAccountId } = command;
-    if (!this.mayAct(accountId, context)) return;
+    if (!this.movements.mayAct(accountId, context)) return;
     if (this.ledger.isSuspended(accountId)) return context.reject(RejectionCode.AccountSuspended, accountId);
-    if (!this.mayMove(accountId, assetId, amount, context)) return;
+    if (!this.movements.mayMove(accountId, assetId, amount, context)) return;
     if (!this.ledger.hasAccount(toAccountId)) {
       return context.reject(RejectionCode.UnknownAccount, toAccountId);
     }
     const code = this.ledger.transfer(accountId, toAccountId, assetId, amount);
     if (code !== 0) return context.reject(code, this.ledger.freeOf(accountId, assetId));
     this.confirm(accountId, assetId, context);
-    this.publish(accountId, assetId, amount, BalanceReason.TransferOut, context);
-    this.publish(toAccountId, assetId, amount, BalanceReason.TransferIn, context);
+    this.movements.publish(accountId, assetId, amount, BalanceReason.TransferOut, context);
+    this.movements.publish(toAccountId, assetId, amount, BalanceReason.TransferIn, context);
   }
 
   onSuspendAccount(command: Decoder<"SuspendAccount">, context: Context): void {
@@ -152,7 +156,7 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
 
   onBalances(query: Decoder<"Balances">, context: Context): void {
     const { accountId } = query;
-    if (!this.mayAct(accountId, context)) return;
+    if (!this.movements.mayAct(accountId, context)) return;
     const balances = this.assetIds().map((assetId) => {
       return {
         assetId,
@@ -171,7 +175,7 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
 
   onAccount(query: Decoder<"Account">, context: Context): void {
     const { accountId } = query;
-    if (!this.mayAct(accountId, context)) return;
+    if (!this.movements.mayAct(accountId, context)) return;
     const ownerPrincipalId = this.ledger.ownerOf(accountId);
     const suspended = this.ledger.isSuspended(accountId);
     new encoders.AccountState().reply(context).set({ accountId, ownerPrincipalId, suspended });
@@ -210,25 +214,31 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
 
   takeSnapshot(writer: StateWriter, version: number): void {
     this.ledger.takeSnapshot(writer, version);
-    this.handledBy[0].write(writer, version);
+    for (const part of this.handledBy) part.write(writer, version);
   }
 
   loadSnapshot(reader: StateReader, version: number): void {
     this.ledger.loadSnapshot(reader, version);
-    this.handledBy[0].read(reader, version);
+    for (const part of this.handledBy) part.read(reader, version);
   }
 
   copyState(copy: ArrayCopier): OfficeCopy {
-    return { ledger: this.ledger.copyState(copy), withdrawals: this.handledBy[0].copyState() };
+    const [limits, funding] = this.handledBy;
+    return {
+      ledger: this.ledger.copyState(copy),
+      withdrawals: limits.copyState(),
+      funding: funding.copyState(copy),
+    };
   }
 
-  adoptState({ ledger, withdrawals }: OfficeCopy): void {
+  adoptState({ ledger, withdrawals, funding }: OfficeCopy): void {
     this.ledger.adoptState(ledger);
     this.handledBy[0].adoptState(withdrawals);
+    this.handledBy[1].adoptState(funding);
   }
 
   violations(): string[] {
-    return this.ledger.violations();
+    return [...this.ledger.violations(), ...this.handledBy[1].violations()];
   }
 
   bounds(): readonly Bound[] {
@@ -236,27 +246,12 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     return [
       { name: "accounts", count: accountsCount - 1, max: accountsMaxWith(assetsCount) - 1 },
       { name: "assets", count: assetsCount - 1, max: assetsMax - 1 },
+      ...this.handledBy[1].bounds(),
     ];
   }
 
   private assetIds(): number[] {
     return Array.from({ length: this.ledger.assetsCount - 1 }, (_, at) => at + 1);
-  }
-
-  /** Rejects the command unless the caller may act for the account. */
-  private mayAct(accountId: number, context: Context): boolean {
-    const refusal = this.ledger.authorize(accountId, context.principalId, context.roles);
-    if (refusal !== 0) context.reject(refusal, accountId);
-    return refusal === 0;
-  }
-
-  /** Rejects a movement that is invalid whatever the balances are. */
-  private mayMove(accountId: number, assetId: number, amount: number, context: Context): boolean {
-    if (!this.ledger.hasAccount(accountId)) context.reject(RejectionCode.UnknownAccount, accountId);
-    else if (!this.ledger.hasAsset(assetId)) context.reject(RejectionCode.UnknownAsset, assetId);
-    else if (amount === 0) context.reject(RejectionCode.AmountOutOfRange, amount);
-    else return true;
-    return false;
   }
 
   private confirm(accountId: number, assetId: number, context: Context): void {
@@ -265,21 +260,5 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     reply.assetId = assetId;
     reply.free = this.ledger.freeOf(accountId, assetId);
     reply.held = this.ledger.heldOf(accountId, assetId);
-  }
-
-  private publish(
-    accountId: number,
-    assetId: number,
-    amount: number,
-    reason: BalanceReason,
-    context: Context,
-  ): void {
-    const event = this.balanceChanged.publish(context);
-    event.accountId = accountId;
-    event.assetId = assetId;
-    event.reason = reason;
-    event.amount = amount;
-    event.free = this.ledger.freeOf(accountId, assetId);
-    event.held = this.ledger.heldOf(accountId, assetId);
   }
 }

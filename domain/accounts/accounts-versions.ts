@@ -8,3 +8,5 @@ export const MORE_DECIMALS = 2;
 export const PAY_OUTS = 3;
 /** Withdrawals have a limit for a day, beyond which a second person approves them. */
 export const WITHDRAWAL_LIMITS = 3;
+/** Deposits have a reference, and traders request withdrawals, which a provider pays. */
+export const FUNDING = 4;

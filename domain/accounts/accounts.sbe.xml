@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="accounts" id="1" version="3" description="Accounts with free and held balances of assets, in double entry." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="accounts" id="1" version="4" description="Accounts with free and held balances of assets, in double entry." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -16,7 +16,18 @@
       <validValue name="True">1</validValue>
     </enum>
     <type name="u53Optional" primitiveType="uint64" presence="optional" maxValue="9007199254740991"/>
+    <type name="ascii128" primitiveType="char" length="128" characterEncoding="US-ASCII"/>
+    <composite name="utf8Max200">
+      <type name="length" primitiveType="uint32" maxValue="200"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <type name="id" primitiveType="uint64" maxValue="9007199254740991" semanticType="id"/>
+    <composite name="utf8Max300">
+      <type name="length" primitiveType="uint32" maxValue="300"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <type name="u32Optional" primitiveType="uint32" presence="optional"/>
+    <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
     <composite name="groupSizeMax256">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="256"/>
@@ -26,6 +37,10 @@
       <type name="numInGroup" primitiveType="uint16" maxValue="1000"/>
     </composite>
     <type name="i53" primitiveType="int64" minValue="-9007199254740991" maxValue="9007199254740991"/>
+    <composite name="groupSizeMax100">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="100"/>
+    </composite>
     <type name="u16" primitiveType="uint16" maxValue="65535"/>
     <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <enum name="BalanceReason" encodingType="uint8">
@@ -33,6 +48,15 @@
       <validValue name="Withdrawal" description="money left the cluster">1</validValue>
       <validValue name="TransferIn" description="money came from another account">2</validValue>
       <validValue name="TransferOut" description="money went to another account">3</validValue>
+    </enum>
+    <enum name="WithdrawalStatus" encodingType="uint8">
+      <validValue name="AwaitingApproval" description="it exceeds the day's limit; the money is held">0</validValue>
+      <validValue name="Paying" description="the provider is asked to pay; the money is held">1</validValue>
+      <validValue name="Unknown" description="it may have been paid; the money is held until an operator finds out">2</validValue>
+      <validValue name="Completed" description="the provider has paid, and the money has left the account">3</validValue>
+      <validValue name="Failed" description="it was not paid; the money is free again">4</validValue>
+      <validValue name="Cancelled" description="it was cancelled before its approval; the money is free again">5</validValue>
+      <validValue name="Returned" description="it was paid, came back, and was credited again">6</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
       <validValue name="Forbidden" description="the caller's roles do not allow this request">1</validValue>
@@ -51,6 +75,14 @@
       <validValue name="NotOwed" description="clerks may pay out only money that the account got back for tickets; value is that amount, in minor units">104</validValue>
       <validValue name="NeedsApproval" description="the withdrawal exceeds the day's limit, and no other principal has approved it; value is the rest of the limit, in minor units">105</validValue>
       <validValue name="LedgerFull" description="there is no room for another account or asset">103</validValue>
+      <validValue name="BadReference" description="the reference is empty, or begins or ends with a space">106</validValue>
+      <validValue name="ReferenceTaken" description="a deposit of another account, asset or amount has this reference">107</validValue>
+      <validValue name="BadDestination" description="the destination is empty">108</validValue>
+      <validValue name="UnknownWithdrawal" description="there is no such withdrawal, or it is no longer remembered">109</validValue>
+      <validValue name="WrongWithdrawalStatus" description="the withdrawal's status does not allow this; value is that status">110</validValue>
+      <validValue name="TooManyWithdrawals" description="too many withdrawals have not ended; value is the limit">111</validValue>
+      <validValue name="PaymentNotAbandoned" description="the effect that pays the withdrawal may still be retried: abandon it first">113</validValue>
+      <validValue name="TooManyDeposits" description="there is no room for another reference; value is the limit">112</validValue>
     </enum>
   </types>
   <sbe:message name="CreateAsset" id="1" description="Adds an asset, such as a currency or a share." blockLength="13">
@@ -89,6 +121,31 @@
     <field name="assetId" id="2" description="the asset" type="u32"/>
     <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
   </sbe:message>
+  <sbe:message name="CreditDeposit" id="9" description="Adds money from outside the cluster to an account, once for each reference, however late it is repeated." sinceVersion="4" blockLength="144">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="assetId" id="2" description="the asset" type="u32"/>
+    <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
+    <field name="reference" id="4" description="id of the payment at the bank or provider, unique among all deposits" type="ascii128"/>
+  </sbe:message>
+  <sbe:message name="RequestWithdrawal" id="10" description="Holds free money of an account, and has the provider pay it out. Beyond the day's limit it waits for an approval." sinceVersion="4" blockLength="16">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="assetId" id="2" description="the asset" type="u32"/>
+    <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
+    <data name="destination" id="4" description="bank account or address that gets the money, as the provider names it" type="utf8Max200"/>
+  </sbe:message>
+  <sbe:message name="ApproveWithdrawalRequest" id="11" description="Lets the provider pay a withdrawal that awaits an approval. The principal that requested it may not approve it." sinceVersion="4" blockLength="8">
+    <field name="withdrawalId" id="1" description="the withdrawal" type="id"/>
+  </sbe:message>
+  <sbe:message name="CancelWithdrawal" id="12" description="Ends a withdrawal that awaits an approval, and frees its money." sinceVersion="4" blockLength="12">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="withdrawalId" id="2" description="the withdrawal" type="id"/>
+    <data name="note" id="3" description="reason, for the owner of the account" type="utf8Max300"/>
+  </sbe:message>
+  <sbe:message name="ResolveWithdrawal" id="13" description="Records what the provider reports: an unknown withdrawal has completed or failed, or a completed one was returned." sinceVersion="4" blockLength="9">
+    <field name="withdrawalId" id="1" description="the withdrawal" type="id"/>
+    <field name="status" id="2" description="completed, failed or returned" type="WithdrawalStatus"/>
+    <data name="note" id="3" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
+  </sbe:message>
   <sbe:message name="Balances" id="20" description="Lists the balances of an account that are not zero." blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
   </sbe:message>
@@ -102,6 +159,12 @@
   </sbe:message>
   <sbe:message name="Conservation" id="24" description="Compares, for each asset, the net deposits with the sum of all balances. The two are equal." blockLength="0"/>
   <sbe:message name="WithdrawalLimits" id="25" description="Lists the assets whose withdrawals have a limit." sinceVersion="3" blockLength="0"/>
+  <sbe:message name="Withdrawals" id="26" description="Lists the last withdrawals that an account has requested, the newest first." sinceVersion="4" blockLength="4">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+  </sbe:message>
+  <sbe:message name="WaitingWithdrawals" id="27" description="Lists the withdrawals that wait for an operator, the oldest first: for an approval, or because their outcome is unknown." sinceVersion="4" blockLength="8">
+    <field name="afterWithdrawalId" id="1" description="lists withdrawals after this one; absent for the first page" type="idOptional" presence="optional"/>
+  </sbe:message>
   <sbe:message name="AssetCreated" id="40" description="The asset exists." blockLength="4">
     <field name="assetId" id="1" description="the asset" type="u32"/>
   </sbe:message>
@@ -168,6 +231,35 @@
       <field name="held" id="4" description="held in all accounts (minor units of the asset)" type="u53"/>
     </group>
   </sbe:message>
+  <sbe:message name="DepositCredited" id="52" description="The account has the money." sinceVersion="4" blockLength="9">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="assetId" id="2" description="the asset" type="u32"/>
+    <field name="isRepeated" id="3" description="true if the reference was credited before" type="bool"/>
+  </sbe:message>
+  <sbe:message name="WithdrawalState" id="53" description="A withdrawal." sinceVersion="4" blockLength="37">
+    <field name="withdrawalId" id="1" description="the withdrawal" type="id"/>
+    <field name="accountId" id="2" description="the account" type="u32"/>
+    <field name="assetId" id="3" description="the asset" type="u32"/>
+    <field name="amount" id="4" description="more than zero (minor units of the asset)" type="u53"/>
+    <field name="status" id="5" description="state of the withdrawal" type="WithdrawalStatus"/>
+    <field name="requestedBy" id="6" description="the principal that requested it" type="u32"/>
+    <field name="requestedAtUs" id="7" description="time of the request, in microseconds since 1970" type="u53"/>
+    <data name="destination" id="8" description="bank account or address that gets the money, as the provider names it" type="utf8Max200"/>
+    <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
+  </sbe:message>
+  <sbe:message name="WithdrawalList" id="54" description="Withdrawals." sinceVersion="4" blockLength="0">
+    <group name="withdrawals" id="1" description="at most 100 withdrawals" dimensionType="groupSizeMax100" blockLength="37">
+      <field name="withdrawalId" id="1" description="the withdrawal" type="id"/>
+      <field name="accountId" id="2" description="the account" type="u32"/>
+      <field name="assetId" id="3" description="the asset" type="u32"/>
+      <field name="amount" id="4" description="more than zero (minor units of the asset)" type="u53"/>
+      <field name="status" id="5" description="state of the withdrawal" type="WithdrawalStatus"/>
+      <field name="requestedBy" id="6" description="the principal that requested it" type="u32"/>
+      <field name="requestedAtUs" id="7" description="time of the request, in microseconds since 1970" type="u53"/>
+      <data name="destination" id="8" description="bank account or address that gets the money, as the provider names it" type="utf8Max200"/>
+      <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
+    </group>
+  </sbe:message>
   <sbe:message name="BalanceChanged" id="60" description="A deposit, withdrawal or transfer changed a balance. Trades and fees are in the events of the orders." blockLength="33">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="assetId" id="2" description="the asset" type="u32"/>
@@ -181,6 +273,17 @@
     <field name="accountId" id="2" description="the account" type="u32"/>
     <field name="assetId" id="3" description="the asset" type="u32"/>
     <field name="amount" id="4" description="more than zero (minor units of the asset)" type="u53"/>
+  </sbe:message>
+  <sbe:message name="WithdrawalChanged" id="62" description="A withdrawal was requested, or has a new status." sinceVersion="4" blockLength="37">
+    <field name="withdrawalId" id="1" description="the withdrawal" type="id"/>
+    <field name="accountId" id="2" description="the account" type="u32"/>
+    <field name="assetId" id="3" description="the asset" type="u32"/>
+    <field name="amount" id="4" description="more than zero (minor units of the asset)" type="u53"/>
+    <field name="status" id="5" description="state of the withdrawal" type="WithdrawalStatus"/>
+    <field name="requestedBy" id="6" description="the principal that requested it" type="u32"/>
+    <field name="requestedAtUs" id="7" description="time of the request, in microseconds since 1970" type="u53"/>
+    <data name="destination" id="8" description="bank account or address that gets the money, as the provider names it" type="utf8Max200"/>
+    <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
   </sbe:message>
   <sbe:message name="Rejected" id="65535" description="The service rejected the request. Nothing has changed." blockLength="16">
     <field name="code" id="1" description="reason, one of RejectionCode" type="u16"/>

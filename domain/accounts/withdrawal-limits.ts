@@ -70,14 +70,17 @@ export class WithdrawalLimits {
    *
    * @returns true if the withdrawal may go on; `note` it afterwards
    */
-  admit({ accountId, assetId, amount }: Withdrawal, context: Context): boolean {
-    const limit = this.limits.get(assetId);
-    if (limit === undefined || context.version < WITHDRAWAL_LIMITS) return true;
-    const day = this.dayOf(accountId, assetId);
-    const rest = Math.max(0, limit.amount - day.amount);
-    if (amount <= rest || isApproved(day, amount, context)) return true;
-    context.reject(RejectionCode.NeedsApproval, rest);
+  admit(withdrawal: Withdrawal, context: Context): boolean {
+    if (this.allows(withdrawal, context)) return true;
+    context.reject(RejectionCode.NeedsApproval, this.restOf(withdrawal));
     return false;
+  }
+
+  /** True if a withdrawal is within the day's limit, or has an approval. */
+  allows(withdrawal: Withdrawal, context: Context): boolean {
+    const { accountId, assetId, amount } = withdrawal;
+    if (context.version < WITHDRAWAL_LIMITS || amount <= this.restOf(withdrawal)) return true;
+    return isApproved(this.dayOf(accountId, assetId), amount, context);
   }
 
   /** Counts an admitted withdrawal, or uses up its approval. */
@@ -107,6 +110,11 @@ export class WithdrawalLimits {
   adoptState(copied: WithdrawalsCopy): void {
     for (const limit of copied.limits) this.limits.set(limit.assetId, limit);
     for (const day of copied.days) this.days.set(placeOf(day), day);
+  }
+
+  private restOf({ accountId, assetId }: Withdrawal): number {
+    const limit = this.limits.get(assetId);
+    return limit === undefined ? Infinity : Math.max(0, limit.amount - this.dayOf(accountId, assetId).amount);
   }
 
   private dayOf(accountId: number, assetId: number): Day {

@@ -17,6 +17,9 @@ const OPERATOR = { principalId: 0, roles: Role.Operator };
 
 /** Connects the functions of effects with the node that runs them: `app.effects`. */
 export class NodeEffects {
+  private readonly provided = new Set<string>();
+  private readonly defaults: EffectFunctions[] = [];
+
   constructor(
     private readonly app: FastifyInstance,
     private readonly node: RunningNode,
@@ -41,6 +44,22 @@ export class NodeEffects {
     this.connect(functions, undefined);
   }
 
+  /** Provides functions for those effects that have no other when the node is ready. */
+  provideDefault(functions: EffectFunctions): void {
+    this.defaults.push(functions);
+  }
+
+  /** Called when all plugins have provided their functions. */
+  complete(): void {
+    for (const { contract, functions } of this.defaults) {
+      const open = Object.entries(functions).filter(
+        ([name]) => !this.provided.has(`${contract.name}.${name}`),
+      );
+      this.provide({ contract, functions: Object.fromEntries(open) });
+    }
+    this.node.node.effects.complete();
+  }
+
   /** @param loader index in the application's `effects`, by which a thread finds the functions */
   private connect({ contract, functions }: EffectFunctions, loader: number | undefined): void {
     for (const [name, effect] of Object.entries(functions)) {
@@ -50,6 +69,7 @@ export class NodeEffects {
           `${name} cannot run in a worker thread: list it in a feature's effects, or call app.workers.run`,
         );
       }
+      this.provided.add(`${contract.name}.${name}`);
       this.node.node.effects.provide(
         { schemaId: contract.schemaId, name },
         {

@@ -69,8 +69,9 @@ export function newMachine(tested: Tested, vocabulary: Vocabulary, skips?: Skips
   });
   const names = machine.services.all.map(({ service }) => service.name);
   const unknown = Object.keys(tested.activeVersions ?? {}).find((name) => !names.includes(name));
-  if (unknown !== undefined)
-    {throw new RangeError(`versions names ${unknown}, which is none of ${names.join(", ")}`);}
+  if (unknown !== undefined) {
+    throw new RangeError(`versions names ${unknown}, which is none of ${names.join(", ")}`);
+  }
   // Sets the versions as if the log had activated them at its start.
   machine.version = EACH_ITS_OWN;
   for (const { service, supported } of machine.services.all) {

@@ -51,7 +51,10 @@ export function followOwnAccount(): void {
       balances.value = own.balances;
     });
     const own = new OwnAccount(from, {
-      paymentChannels: features.flatMap(({ paymentChannels = [] }) => paymentChannels),
+      paymentChannels: [
+        "accounts.withdrawals",
+        ...features.flatMap(({ paymentChannels = [] }) => paymentChannels),
+      ],
       accountId: id,
       onChange: draw,
       onOrderEvent: ({ event, body, place }, order) => {

@@ -221,3 +221,14 @@ export function withoutTrailingZeros(decimal: string): string {
   while (decimal[end - 1] === "0") end--;
   return decimal.slice(0, decimal[end - 1] === "." && end < decimal.length ? end - 1 : end);
 }
+
+/** Cuts a text to at most so many bytes of UTF-8, between two characters. */
+export function cutToBytes(text: string, bytesMax: number): string {
+  let [bytes, end] = [0, 0];
+  for (const character of text) {
+    bytes += utf8Length(character);
+    if (bytes > bytesMax) break;
+    end += character.length;
+  }
+  return text.slice(0, end);
+}

@@ -7,6 +7,7 @@ type Contract = typeof accountsContract;
 export interface Api extends ApiOf<Contract> {}
 
 export type BalanceReason = JsonNamesOf<Contract, "BalanceReason">;
+export type WithdrawalStatus = JsonNamesOf<Contract, "WithdrawalStatus">;
 
 export interface CreateAsset extends JsonOf<Contract, "CreateAsset"> {}
 export interface OpenAccount extends JsonOf<Contract, "OpenAccount"> {}
@@ -16,6 +17,11 @@ export interface Transfer extends JsonOf<Contract, "Transfer"> {}
 export interface SuspendAccount extends JsonOf<Contract, "SuspendAccount"> {}
 export interface SetWithdrawalLimit extends JsonOf<Contract, "SetWithdrawalLimit"> {}
 export interface ApproveWithdrawal extends JsonOf<Contract, "ApproveWithdrawal"> {}
+export interface CreditDeposit extends JsonOf<Contract, "CreditDeposit"> {}
+export interface RequestWithdrawal extends JsonOf<Contract, "RequestWithdrawal"> {}
+export interface ApproveWithdrawalRequest extends JsonOf<Contract, "ApproveWithdrawalRequest"> {}
+export interface CancelWithdrawal extends JsonOf<Contract, "CancelWithdrawal"> {}
+export interface ResolveWithdrawal extends JsonOf<Contract, "ResolveWithdrawal"> {}
 
 export interface Balances extends JsonOf<Contract, "Balances"> {}
 export interface Assets extends JsonOf<Contract, "Assets"> {}
@@ -23,6 +29,8 @@ export interface Account extends JsonOf<Contract, "Account"> {}
 export interface MyAccounts extends JsonOf<Contract, "MyAccounts"> {}
 export interface Conservation extends JsonOf<Contract, "Conservation"> {}
 export interface WithdrawalLimits extends JsonOf<Contract, "WithdrawalLimits"> {}
+export interface Withdrawals extends JsonOf<Contract, "Withdrawals"> {}
+export interface WaitingWithdrawals extends JsonOf<Contract, "WaitingWithdrawals"> {}
 
 export interface AssetCreated extends JsonOf<Contract, "AssetCreated"> {}
 export interface AccountOpened extends JsonOf<Contract, "AccountOpened"> {}
@@ -36,6 +44,10 @@ export interface WithdrawalApproved extends JsonOf<Contract, "WithdrawalApproved
 export interface WithdrawalLimitList extends JsonOf<Contract, "WithdrawalLimitList"> {}
 export interface AccountList extends JsonOf<Contract, "AccountList"> {}
 export interface ConservationReport extends JsonOf<Contract, "ConservationReport"> {}
+export interface DepositCredited extends JsonOf<Contract, "DepositCredited"> {}
+export interface WithdrawalState extends JsonOf<Contract, "WithdrawalState"> {}
+export interface WithdrawalList extends JsonOf<Contract, "WithdrawalList"> {}
 
 export interface BalanceChanged extends JsonOf<Contract, "BalanceChanged"> {}
 export interface PaidOut extends JsonOf<Contract, "PaidOut"> {}
+export interface WithdrawalChanged extends JsonOf<Contract, "WithdrawalChanged"> {}

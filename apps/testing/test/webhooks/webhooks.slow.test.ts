@@ -84,8 +84,9 @@ test("a receiver that was down gets every event in order, after a killed leader 
   const cluster = await startCluster(3);
   const [down, up] = [await receive(cluster), await receive(cluster)];
   down.receiver.status = 307;
-  for (let round = 0; round < 3; round++)
-    {await send(cluster, "ticker/note", { desk: 1, times: 400, text: "" });}
+  for (let round = 0; round < 3; round++) {
+    await send(cluster, "ticker/note", { desk: 1, times: 400, text: "" });
+  }
   await up.messages(100);
   await cluster.kill(await cluster.leader());
   await send(cluster, "ticker/note", { desk: 1, times: 100, text: "" });

@@ -21,6 +21,7 @@ export function OrdersPanel(): JSX.Element {
     ["history", "History"],
     ["fills", "Fills"],
     ["statement", "Statement"],
+    ["withdrawals", "Withdrawals"],
   ] as const;
   const shown = tab.value;
   return (

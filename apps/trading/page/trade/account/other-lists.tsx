@@ -4,10 +4,11 @@ import { type Download, DownloadButton } from "./download.tsx";
 import { ClosedOrderRows, FillRows } from "./past-orders.tsx";
 import { Positions } from "./positions.tsx";
 import { shownAssetId, Statement, StatementAsset } from "./statement.tsx";
+import { Withdrawals } from "./withdrawals.tsx";
 import { AlgoOrders } from "./algo-orders.tsx";
 
 /** Lists of the account beside its open orders. The page loads them after the rest. */
-export type OtherList = "algo" | "positions" | "history" | "fills" | "statement";
+export type OtherList = "algo" | "positions" | "history" | "fills" | "statement" | "withdrawals";
 
 export function ListRows({ list }: { readonly list: OtherList }): JSX.Element {
   switch (list) {
@@ -21,6 +22,8 @@ export function ListRows({ list }: { readonly list: OtherList }): JSX.Element {
       return <FillRows fills={fills.value} />;
     case "statement":
       return <Statement />;
+    case "withdrawals":
+      return <Withdrawals />;
   }
 }
 

@@ -1,0 +1,128 @@
+import { type Signal, signal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { LinkButton, SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { Choice } from "@lockstep/web/page/controls/choice.tsx";
+import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
+import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
+import { refusalText } from "@lockstep/web/page/session/answered.ts";
+import { accountId, assets } from "@lockstep/web/page/session/reference-data.ts";
+import type { Reply } from "@lockstep/web/page/session/reply.ts";
+import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { amountText } from "@lockstep/web/page/units/decimal.ts";
+import { momentText } from "@lockstep/web/page/units/time.ts";
+import { readAmount } from "../../../client/index.ts";
+import { balances } from "../../own-account.ts";
+import "./algo-orders.css";
+
+type Withdrawal = Reply<"accounts.withdrawals">["withdrawals"][number];
+
+const STATES: Readonly<Record<Withdrawal["status"], string>> = {
+  awaitingApproval: "awaiting approval",
+  paying: "being paid",
+  unknown: "being checked",
+  completed: "completed",
+  failed: "failed",
+  cancelled: "cancelled",
+  returned: "returned",
+};
+
+const withdrawals: Signal<readonly Withdrawal[]> = signal([]);
+const chosenAssetId: Signal<number> = signal(0);
+const amount: Signal<string> = signal("");
+const destination: Signal<string> = signal("");
+const complaint: Signal<string | undefined> = signal();
+
+/** Form that requests a withdrawal, and the account's withdrawals with their states. */
+export function Withdrawals(): JSX.Element {
+  // The balances are loaded again after each event of a withdrawal.
+  useEffect(() => void load(), [accountId.value, balances.value]);
+  const own = balances.value.map(({ assetId }) => [assetId, assets.value.get(assetId)?.code ?? ""] as const);
+  const [assetId = 0] = own.find(([id]) => id === chosenAssetId.value) ?? own[0] ?? [];
+  const rows = withdrawals.value.filter((each) => each.accountId === accountId.value);
+  return (
+    <>
+      <form class="algo-order-form" aria-label="Withdrawal" onSubmit={submitted(() => void request(assetId))}>
+        <Choice label="Asset" options={own} value={assetId} onChange={(id) => (chosenAssetId.value = id)} />
+        <TextField label="Amount" inputMode="decimal" {...typedInto(amount)} />
+        <TextField label="To" placeholder="account or address" {...typedInto(destination)} />
+        <SmallButton type="submit" disabled={!isOnline.value || assetId === 0}>
+          Withdraw
+        </SmallButton>
+        {complaint.value !== undefined && (
+          <p role="alert" class="complaint">
+            {complaint.value}
+          </p>
+        )}
+      </form>
+      {rows.length > 0 && (
+        <table>
+          <ColumnHeads names={["Time", "Amount", "To", "State", "Note"]} spoken={["Actions"]} />
+          <tbody>
+            {rows.map((each) => (
+              <WithdrawalRow key={each.withdrawalId} withdrawal={each} />
+            ))}
+          </tbody>
+        </table>
+      )}
+    </>
+  );
+}
+
+function WithdrawalRow({ withdrawal }: { readonly withdrawal: Withdrawal }): JSX.Element {
+  const { status } = withdrawal;
+  const asset = assets.value.get(withdrawal.assetId);
+  return (
+    <tr>
+      <td class="dim">{momentText(withdrawal.requestedAtUs)}</td>
+      <td>{asset !== undefined && `${amountText(withdrawal.amount, asset)} ${asset.code}`}</td>
+      <td>{withdrawal.destination}</td>
+      <td class={status === "failed" ? "sell" : ""}>{STATES[status]}</td>
+      <td class="dim">{withdrawal.note}</td>
+      <td>
+        {status === "awaitingApproval" && (
+          <LinkButton onClick={() => void cancel(withdrawal)}>Cancel</LinkButton>
+        )}
+      </td>
+    </tr>
+  );
+}
+
+async function load(): Promise<void> {
+  try {
+    const list = await client.peek()?.query("accounts.withdrawals", { accountId: accountId.peek() });
+    withdrawals.value = list?.withdrawals ?? [];
+  } catch (error) {
+    complaint.value = refusalText(error as Error);
+  }
+}
+
+function request(assetId: number): Promise<void> {
+  return tried(async () => {
+    await client.peek()!.command("accounts.request-withdrawal", {
+      accountId: accountId.peek(),
+      assetId,
+      amount: readTyped(amount.peek(), (decimal) => readAmount(assets.peek().get(assetId)!, decimal)),
+      destination: destination.peek(),
+    });
+    amount.value = "";
+  });
+}
+
+function cancel({ accountId: account, withdrawalId }: Withdrawal): Promise<void> {
+  return tried(() =>
+    client.peek()!.command("accounts.cancel-withdrawal", { accountId: account, withdrawalId }),
+  );
+}
+
+async function tried(send: () => Promise<unknown>): Promise<void> {
+  try {
+    await send();
+    complaint.value = undefined;
+  } catch (error) {
+    complaint.value =
+      error instanceof RangeError ? `The amount ${error.message}.` : refusalText(error as Error);
+  }
+}

@@ -1,0 +1,196 @@
+import { Role } from "../../contract/context.ts";
+import {
+  ascii,
+  bool,
+  enumeration,
+  enumOf,
+  group,
+  id,
+  optional,
+  u32,
+  u53,
+  u8,
+  utf8,
+} from "../../contract/fields.ts";
+import { FUNDING } from "../accounts-versions.ts";
+
+export const REFERENCE_BYTES = 128;
+export const NOTE_BYTES = 300;
+/** Most withdrawals that the service remembers of one account. */
+export const WITHDRAWALS_OF_ACCOUNT_MAX = 100;
+
+const accountId = u32("the account");
+const assetId = u32("the asset");
+const amount = u53("more than zero", "minor units of the asset");
+const withdrawalId = id("the withdrawal");
+const destination = utf8(200, "bank account or address that gets the money, as the provider names it");
+const withdrawal = {
+  withdrawalId,
+  accountId,
+  assetId,
+  amount,
+  status: enumOf("WithdrawalStatus", "state of the withdrawal"),
+  requestedBy: u32("the principal that requested it"),
+  requestedAtUs: u53("time of the request, in microseconds since 1970"),
+  destination,
+  note: utf8(NOTE_BYTES, "the provider's reference of the payment, or the reason why it was not made"),
+};
+const since = FUNDING;
+
+/** Parts of the accounts contract for deposits and withdrawals through a bank or another provider. */
+export const funding = {
+  enums: {
+    WithdrawalStatus: enumeration("u8", {
+      AwaitingApproval: [0, "it exceeds the day's limit; the money is held"],
+      Paying: [1, "the provider is asked to pay; the money is held"],
+      Unknown: [2, "it may have been paid; the money is held until an operator finds out"],
+      Completed: [3, "the provider has paid, and the money has left the account"],
+      Failed: [4, "it was not paid; the money is free again"],
+      Cancelled: [5, "it was cancelled before its approval; the money is free again"],
+      Returned: [6, "it was paid, came back, and was credited again"],
+    }),
+  },
+  commands: {
+    CreditDeposit: {
+      id: 9,
+      since,
+      doc: "Adds money from outside the cluster to an account, once for each reference, however late it is repeated.",
+      roles: Role.Operator,
+      movesMoney: true,
+      reply: "DepositCredited",
+      fields: {
+        accountId,
+        assetId,
+        amount,
+        reference: ascii(
+          REFERENCE_BYTES,
+          "id of the payment at the bank or provider, unique among all deposits",
+        ),
+      },
+    },
+    RequestWithdrawal: {
+      id: 10,
+      since,
+      doc: "Holds free money of an account, and has the provider pay it out. Beyond the day's limit it waits for an approval.",
+      roles: Role.Trader | Role.MarketMaker | Role.Operator,
+      movesMoney: true,
+      starts: ["PayWithdrawal"],
+      reply: "WithdrawalState",
+      fields: { accountId, assetId, amount, destination },
+    },
+    ApproveWithdrawalRequest: {
+      id: 11,
+      since,
+      doc: "Lets the provider pay a withdrawal that awaits an approval. The principal that requested it may not approve it.",
+      roles: Role.Operator,
+      starts: ["PayWithdrawal"],
+      reply: "WithdrawalState",
+      fields: { withdrawalId },
+    },
+    CancelWithdrawal: {
+      id: 12,
+      since,
+      doc: "Ends a withdrawal that awaits an approval, and frees its money.",
+      roles: Role.Trader | Role.MarketMaker | Role.Operator,
+      reducesRisk: true,
+      reply: "WithdrawalState",
+      fields: { accountId, withdrawalId, note: utf8(NOTE_BYTES, "reason, for the owner of the account") },
+    },
+    ResolveWithdrawal: {
+      id: 13,
+      since,
+      doc: "Records what the provider reports: an unknown withdrawal has completed or failed, or a completed one was returned.",
+      roles: Role.Operator,
+      movesMoney: true,
+      reply: "WithdrawalState",
+      fields: {
+        withdrawalId,
+        status: enumOf("WithdrawalStatus", "completed, failed or returned"),
+        note: withdrawal.note,
+      },
+    },
+  },
+  queries: {
+    Withdrawals: {
+      id: 26,
+      since,
+      doc: "Lists the last withdrawals that an account has requested, the newest first.",
+      reply: "WithdrawalList",
+      fields: { accountId },
+    },
+    WaitingWithdrawals: {
+      id: 27,
+      since,
+      doc: "Lists the withdrawals that wait for an operator, the oldest first: for an approval, or because their outcome is unknown.",
+      roles: Role.Operator,
+      reply: "WithdrawalList",
+      fields: {
+        afterWithdrawalId: optional(id("lists withdrawals after this one; absent for the first page")),
+      },
+    },
+  },
+  replies: {
+    DepositCredited: {
+      id: 52,
+      since,
+      doc: "The account has the money.",
+      fields: { accountId, assetId, isRepeated: bool("true if the reference was credited before") },
+    },
+    WithdrawalState: { id: 53, since, doc: "A withdrawal.", fields: withdrawal },
+    WithdrawalList: {
+      id: 54,
+      since,
+      doc: "Withdrawals.",
+      fields: { withdrawals: group(WITHDRAWALS_OF_ACCOUNT_MAX, "at most 100 withdrawals", withdrawal) },
+    },
+  },
+  events: {
+    WithdrawalChanged: {
+      id: 62,
+      since,
+      doc: "A withdrawal was requested, or has a new status.",
+      channel: "withdrawals",
+      fields: withdrawal,
+    },
+  },
+  channels: {
+    withdrawals: {
+      doc: "Withdrawals that an account has requested.",
+      key: "accountId",
+      image: "Withdrawals",
+      private: true,
+    },
+  },
+  effects: {
+    PayWithdrawal: {
+      id: 90,
+      since,
+      doc: "Has the provider pay a withdrawal.",
+      fields: {
+        withdrawalId,
+        accountId,
+        amount,
+        assetCode: ascii(12, "code of the asset, such as USD"),
+        decimals: u8("decimal places of the asset"),
+        destination,
+      },
+      result: { reference: utf8(REFERENCE_BYTES, "id of the payment at the provider") },
+    },
+  },
+  rejections: {
+    BadReference: { code: 106, doc: "the reference is empty, or begins or ends with a space" },
+    ReferenceTaken: { code: 107, doc: "a deposit of another account, asset or amount has this reference" },
+    BadDestination: { code: 108, doc: "the destination is empty" },
+    UnknownWithdrawal: { code: 109, doc: "there is no such withdrawal, or it is no longer remembered" },
+    WrongWithdrawalStatus: {
+      code: 110,
+      doc: "the withdrawal's status does not allow this; value is that status",
+    },
+    TooManyWithdrawals: { code: 111, doc: "too many withdrawals have not ended; value is the limit" },
+    PaymentNotAbandoned: {
+      code: 113,
+      doc: "the effect that pays the withdrawal may still be retried: abandon it first",
+    },
+    TooManyDeposits: { code: 112, doc: "there is no room for another reference; value is the limit" },
+  },
+} as const;

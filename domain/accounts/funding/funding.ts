@@ -1,0 +1,251 @@
+import type { ArrayCopier, Bound, Context, StateReader, StateWriter } from "../../contract/context.ts";
+import type { Extensions } from "../../contract/extensions/extensions.ts";
+import type { Hook } from "../../contract/extensions/hook.ts";
+import { cutToBytes } from "../../contract/values/text.ts";
+import type { Withdrawal as HookedWithdrawal } from "../accounts-hooks.ts";
+import {
+  BalanceReason,
+  type Decoder,
+  effects,
+  encoders,
+  type Outcome,
+  RejectionCode,
+  WithdrawalStatus,
+} from "../accounts-messages.ts";
+import { FUNDING } from "../accounts-versions.ts";
+import { EXTERNAL_ACCOUNT } from "../accounts.ts";
+import type { Ledger } from "../ledger.ts";
+import type { Movements } from "../movements.ts";
+import type { WithdrawalLimits } from "../withdrawal-limits.ts";
+import { DepositReferences, REFERENCES_MAX, type ReferencesCopy } from "./deposit-references.ts";
+import { NOTE_BYTES, WITHDRAWALS_OF_ACCOUNT_MAX } from "./funding-definitions.ts";
+import { isOpen, type Withdrawal, WithdrawalBook } from "./withdrawal-book.ts";
+
+const { AwaitingApproval, Paying, Unknown, Completed, Failed, Cancelled, Returned } = WithdrawalStatus;
+
+export interface FundingCopy {
+  readonly references: ReferencesCopy;
+  readonly withdrawals: readonly Withdrawal[];
+}
+
+/**
+ * Handles deposits with a reference, and withdrawals that a provider pays:
+ *
+ *     AwaitingApproval -> Paying -> Completed -> Returned
+ *            |             |    \-> Failed
+ *        Cancelled       Unknown -> Completed or Failed
+ *
+ * Money is freed only when it is known that nothing was paid. Cold path.
+ */
+export class Funding {
+  private readonly references = new DepositReferences();
+  private readonly book = new WithdrawalBook();
+  private readonly beforeWithdrawal: Hook<HookedWithdrawal>;
+
+  constructor(
+    private readonly ledger: Ledger,
+    private readonly movements: Movements,
+    private readonly limits: WithdrawalLimits,
+    private readonly extensions: Extensions,
+  ) {
+    this.beforeWithdrawal = extensions.hook("beforeWithdrawal");
+  }
+
+  onCreditDeposit(command: Decoder<"CreditDeposit">, context: Context): void {
+    const { accountId, assetId, amount, reference } = command;
+    if (!this.movements.mayMove(accountId, assetId, amount, context)) return;
+    if (reference === "" || reference !== reference.trim()) return context.reject(RejectionCode.BadReference);
+    const before = this.references.find(reference);
+    if (before === undefined) {
+      if (this.references.bound.count >= REFERENCES_MAX) {
+        return context.reject(RejectionCode.TooManyDeposits, REFERENCES_MAX);
+      }
+      if (!this.credit(command, context)) return;
+      this.references.add(reference, { accountId, assetId, amount });
+    } else if (before.accountId !== accountId || before.assetId !== assetId || before.amount !== amount) {
+      return context.reject(RejectionCode.ReferenceTaken);
+    }
+    new encoders.DepositCredited()
+      .reply(context)
+      .set({ accountId, assetId, isRepeated: before !== undefined });
+  }
+
+  onRequestWithdrawal(command: Decoder<"RequestWithdrawal">, context: Context): void {
+    const { accountId, assetId, amount } = command;
+    const destination = command.destination.trim();
+    const { ledger, movements, limits, book } = this;
+    if (!movements.mayAct(accountId, context)) return;
+    if (ledger.isSuspended(accountId)) return context.reject(RejectionCode.AccountSuspended, accountId);
+    if (!movements.mayMove(accountId, assetId, amount, context)) return;
+    if (destination === "") return context.reject(RejectionCode.BadDestination);
+    const limit = book.limitReachedBy(accountId);
+    if (limit !== 0) return context.reject(RejectionCode.TooManyWithdrawals, limit);
+    const freeAmount = ledger.freeOf(accountId, assetId);
+    if (amount > freeAmount) return context.reject(RejectionCode.InsufficientFunds, freeAmount);
+    if (!this.beforeWithdrawal.ask({ accountId, assetId, amount, freeAmount }, context)) return;
+    this.extensions.keep(context);
+
+    ledger.hold(accountId, assetId, amount);
+    book.makeRoom(accountId);
+    const requested: Withdrawal = {
+      withdrawalId: context.nextId(),
+      accountId,
+      assetId,
+      amount,
+      status: AwaitingApproval,
+      requestedBy: context.principalId,
+      requestedAtUs: context.now,
+      isAbandoned: false,
+      destination,
+      note: "",
+    };
+    if (!limits.allows(requested, context)) return this.confirm(requested, context);
+    limits.note(requested, context);
+    this.confirm(this.pay(requested, context), context);
+  }
+
+  onApproveWithdrawalRequest({ withdrawalId }: Decoder<"ApproveWithdrawalRequest">, context: Context): void {
+    const withdrawal = this.find(withdrawalId, AwaitingApproval, context);
+    if (withdrawal === undefined) return;
+    const { accountId, requestedBy } = withdrawal;
+    if (requestedBy === context.principalId) return context.reject(RejectionCode.NeedsApproval, 0);
+    if (this.ledger.isSuspended(accountId)) return context.reject(RejectionCode.AccountSuspended, accountId);
+    this.confirm(this.pay(withdrawal, context), context);
+  }
+
+  onCancelWithdrawal({ accountId, withdrawalId, note }: Decoder<"CancelWithdrawal">, context: Context): void {
+    if (!this.movements.mayAct(accountId, context)) return;
+    if (this.book.get(withdrawalId)?.accountId !== accountId) {
+      return context.reject(RejectionCode.UnknownWithdrawal, withdrawalId);
+    }
+    const withdrawal = this.find(withdrawalId, AwaitingApproval, context);
+    if (withdrawal !== undefined) this.confirm(this.end(withdrawal, Cancelled, note, context), context);
+  }
+
+  onResolveWithdrawal({ withdrawalId, status, note }: Decoder<"ResolveWithdrawal">, context: Context): void {
+    const withdrawal = this.find(withdrawalId, status === Returned ? Completed : Unknown, context);
+    if (withdrawal === undefined) return;
+    if (status === Returned) {
+      if (this.credit(withdrawal, context)) this.confirm({ ...withdrawal, status, note }, context);
+    } else if (status !== Completed && status !== Failed) {
+      context.reject(RejectionCode.WrongWithdrawalStatus, withdrawal.status);
+    } else if (!withdrawal.isAbandoned) {
+      context.reject(RejectionCode.PaymentNotAbandoned); // A retry could still pay money that is free again.
+    } else {
+      this.confirm(this.end(withdrawal, status, note, context), context);
+    }
+  }
+
+  onPayWithdrawalOutcome(outcome: Outcome<"PayWithdrawal">, context: Context): void {
+    const withdrawal = this.book.get(outcome.fields.withdrawalId)!; // Only an ended one is forgotten.
+    if (outcome.status === "succeeded") {
+      this.store(this.end(withdrawal, Completed, outcome.result.reference, context), context);
+    } else if (outcome.status === "failed") {
+      this.store(this.end(withdrawal, Failed, cutToBytes(outcome.reason, NOTE_BYTES), context), context);
+    } else {
+      // The reason is for operators, who find it with the effect. An abandoned payment may have been made, too.
+      this.store({ ...withdrawal, status: Unknown, isAbandoned: outcome.status === "abandoned" }, context);
+    }
+  }
+
+  onWithdrawals({ accountId }: Decoder<"Withdrawals">, context: Context): void {
+    if (!this.movements.mayAct(accountId, context)) return;
+    const withdrawals = this.book.ofAccount(accountId).toReversed();
+    new encoders.WithdrawalList().reply(context).set({ withdrawals });
+  }
+
+  onWaitingWithdrawals(query: Decoder<"WaitingWithdrawals">, context: Context): void {
+    const { afterWithdrawalId = 0 } = query.toObject();
+    const withdrawals = this.book
+      .all()
+      .filter((each) => each.withdrawalId > afterWithdrawalId && isOpen(each) && each.status !== Paying)
+      .slice(0, WITHDRAWALS_OF_ACCOUNT_MAX);
+    new encoders.WithdrawalList().reply(context).set({ withdrawals });
+  }
+
+  write(writer: StateWriter, version: number): void {
+    if (version < FUNDING || writer.only !== undefined) return;
+    this.references.write(writer);
+    this.book.write(writer);
+  }
+
+  read(reader: StateReader): void {
+    this.references.read(reader);
+    this.book.read(reader);
+  }
+
+  copyState(copy: ArrayCopier): FundingCopy {
+    return { references: this.references.copyState(copy), withdrawals: this.book.all() };
+  }
+
+  adoptState({ references, withdrawals }: FundingCopy): void {
+    this.references.adoptState(references);
+    for (const withdrawal of withdrawals) this.book.set(withdrawal);
+  }
+
+  bounds(): readonly Bound[] {
+    return [this.references.bound, this.book.bound];
+  }
+
+  violations(): string[] {
+    return this.book
+      .all()
+      .filter(isOpen)
+      .filter(({ accountId, assetId }) => {
+        const same = this.book
+          .ofAccount(accountId)
+          .filter((each) => isOpen(each) && each.assetId === assetId);
+        return same.reduce((sum, { amount }) => sum + amount, 0) > this.ledger.heldOf(accountId, assetId);
+      })
+      .map(({ withdrawalId }) => `withdrawal ${withdrawalId}: its money is not held`);
+  }
+
+  /** Rejects the command unless the withdrawal has this status. */
+  private find(withdrawalId: number, status: WithdrawalStatus, context: Context): Withdrawal | undefined {
+    const withdrawal = this.book.get(withdrawalId);
+    if (withdrawal === undefined) context.reject(RejectionCode.UnknownWithdrawal, withdrawalId);
+    else if (withdrawal.status !== status) {
+      context.reject(RejectionCode.WrongWithdrawalStatus, withdrawal.status);
+    } else return withdrawal;
+    return undefined;
+  }
+
+  /** @returns false if it has rejected the command */
+  private credit(
+    { accountId, assetId, amount }: Pick<Withdrawal, "accountId" | "assetId" | "amount">,
+    context: Context,
+  ): boolean {
+    const code = this.ledger.transfer(EXTERNAL_ACCOUNT, accountId, assetId, amount);
+    if (code === 0) this.movements.publish(accountId, assetId, amount, BalanceReason.Deposit, context);
+    else context.reject(code, amount);
+    return code === 0;
+  }
+
+  private pay(withdrawal: Withdrawal, context: Context): Withdrawal {
+    const { code: assetCode, decimals } = this.ledger.assetAt(withdrawal.assetId);
+    effects.PayWithdrawal.start(context, { ...withdrawal, assetCode, decimals });
+    return { ...withdrawal, status: Paying };
+  }
+
+  /** Frees the money of an open withdrawal, or takes it out of the cluster if it is completed. */
+  private end(withdrawal: Withdrawal, status: WithdrawalStatus, note: string, context: Context): Withdrawal {
+    const { accountId, assetId, amount } = withdrawal;
+    this.ledger.release(accountId, assetId, amount);
+    if (status === Completed) {
+      this.ledger.transfer(accountId, EXTERNAL_ACCOUNT, assetId, amount);
+      this.ledger.owed.take(accountId, assetId, amount);
+      this.movements.publish(accountId, assetId, amount, BalanceReason.Withdrawal, context);
+    }
+    return { ...withdrawal, status, note };
+  }
+
+  private store(withdrawal: Withdrawal, context: Context): void {
+    this.book.set(withdrawal);
+    new encoders.WithdrawalChanged().publish(context).set(withdrawal);
+  }
+
+  private confirm(withdrawal: Withdrawal, context: Context): void {
+    this.store(withdrawal, context);
+    new encoders.WithdrawalState().reply(context).set(withdrawal);
+  }
+}
