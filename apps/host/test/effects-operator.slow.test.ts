@@ -1,6 +1,6 @@
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
-import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { endProcesses, lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
 
@@ -12,6 +12,7 @@ describe.skipIf(!hasBrowser)("an operator of three nodes", () => {
   });
   afterAll(async () => {
     await cluster.close();
+    await endProcesses(); // Nodes outlive a killed launcher for a moment, and would write while their files are removed.
     await stopProcesses();
   });
 
