@@ -1,16 +1,15 @@
-import { setTimeout as delay } from "node:timers/promises";
-
 export interface Polling {
   /** Settles when the step that is under way has ended. */
   idle(): Promise<void>;
   stop(): void;
 }
 
-/** Repeats a step, with a pause after each. Of several failures in a row, `onError` gets the first. */
+/** Repeats a step, with a pause before each. Of several failures in a row, `onError` gets the first. */
 export function poll(pauseMs: number, step: () => Promise<void>, onError: (error: unknown) => void): Polling {
   let isStopped = false;
   let isFailing = false;
   let current = Promise.resolve();
+  const timer = setTimeout(() => (current = attempt()), pauseMs);
   async function attempt(): Promise<void> {
     try {
       await step();
@@ -19,10 +18,13 @@ export function poll(pauseMs: number, step: () => Promise<void>, onError: (error
       if (!isFailing && !isStopped) onError(error);
       isFailing = true;
     }
+    if (!isStopped) timer.refresh();
   }
-  async function run(): Promise<void> {
-    for (await delay(pauseMs); !isStopped; await delay(pauseMs)) await (current = attempt());
-  }
-  void run();
-  return { idle: () => current, stop: () => void (isStopped = true) };
+  return {
+    idle: () => current,
+    stop() {
+      isStopped = true;
+      clearTimeout(timer);
+    },
+  };
 }

@@ -14,7 +14,7 @@ export const effects: codec.EffectsOf<Ticketing> = messages.effects();
 export type Outcome<Name extends codec.EffectNameOf<Ticketing>> = codec.OutcomeOf<Ticketing, Name>;
 export const RejectionCode: codec.RejectionCodesOf<Ticketing> = messages.rejectionCodes();
 
-export const { SectionKind, SeatState, SalePhase, SaleSwitch, SeatUse, PaymentOutcome, PaymentStatus, PaymentWay, Together, HoldStatus, RefundWay, TicketStatus, SeatAttributes }: codec.NumbersOf<Ticketing> = messages.numbers();
+export const { SectionKind, SeatState, SalePhase, SaleSwitch, SeatUse, PaymentOutcome, PaymentStatus, ReversalStatus, PaymentWay, Together, HoldStatus, RefundWay, TicketStatus, SeatAttributes }: codec.NumbersOf<Ticketing> = messages.numbers();
 export type SectionKind = codec.EnumOf<Ticketing, "SectionKind">;
 export type SeatState = codec.EnumOf<Ticketing, "SeatState">;
 export type SalePhase = codec.EnumOf<Ticketing, "SalePhase">;
@@ -22,6 +22,7 @@ export type SaleSwitch = codec.EnumOf<Ticketing, "SaleSwitch">;
 export type SeatUse = codec.EnumOf<Ticketing, "SeatUse">;
 export type PaymentOutcome = codec.EnumOf<Ticketing, "PaymentOutcome">;
 export type PaymentStatus = codec.EnumOf<Ticketing, "PaymentStatus">;
+export type ReversalStatus = codec.EnumOf<Ticketing, "ReversalStatus">;
 export type PaymentWay = codec.EnumOf<Ticketing, "PaymentWay">;
 export type Together = codec.EnumOf<Ticketing, "Together">;
 export type HoldStatus = codec.EnumOf<Ticketing, "HoldStatus">;

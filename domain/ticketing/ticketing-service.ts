@@ -19,6 +19,8 @@ import type { EmailHandlers } from "./emails/email-handlers.ts";
 import { numberAfterRestore } from "./office/restored-numbers.ts";
 import type { TicketingState } from "./office/ticketing-state.ts";
 import type { PaymentHandlers } from "./payments/payment-handlers.ts";
+import type { RefundHandlers } from "./payments/refund-handlers.ts";
+import { reversalsPart } from "./payments/reversals.ts";
 import type { ContactHandlers } from "./customers/contact-handlers.ts";
 import type { ShowHandlers } from "./shows/show-handlers.ts";
 import type { ShowReport } from "./shows/show-report.ts";
@@ -33,13 +35,18 @@ import { type TicketingLimits, ticketingLimits } from "./ticketing-limits.ts";
 import type { Decoder } from "./ticketing-messages.ts";
 import type { TicketingQueries } from "./ticketing-queries.ts";
 import { ticketingState } from "./ticketing-snapshot.ts";
-import { EMAIL_EFFECTS } from "./ticketing-versions.ts";
+import { EMAIL_EFFECTS, REFUND_EFFECTS } from "./ticketing-versions.ts";
 import { createHandlers, type OfficeHandlers } from "./office/office-handlers.ts";
 import { Extensions } from "../contract/extensions/extensions.ts";
 import type { CustomFieldHandlers } from "./extensions/custom-field-handlers.ts";
 import { extensionParts } from "./extensions/extension-records.ts";
 
-const wholeState = new StoredState<TicketingState>([ticketingState, ...emailParts, ...extensionParts]);
+const wholeState = new StoredState<TicketingState>([
+  ticketingState,
+  ...emailParts,
+  ...extensionParts,
+  reversalsPart,
+]);
 
 /** Keeps the state of the box office, and lists the handlers of its messages. */
 export class Ticketing implements Lifecycle {
@@ -51,6 +58,7 @@ export class Ticketing implements Lifecycle {
     ChartHandlers, ShowHandlers, ShowArchive, HoldHandlers, DoorHandlers, AfterSaleHandlers, QueueHandlers, VoucherHandlers,
     WaitingListHandlers, SeriesHandlers, SubscriptionHandlers, Settlement, PaymentHandlers, ShowReport, TakingsReport,
     ContactHandlers, EmailHandlers, InvoiceHandlers, OwedMoneyHandlers, CustomFieldHandlers, TicketingQueries,
+    RefundHandlers,
   ];
 
   /** @param accounts accounts that pay for the tickets */
@@ -84,6 +92,7 @@ export class Ticketing implements Lifecycle {
       handlers.owedMoneyHandlers,
       handlers.customFieldHandlers,
       handlers.queries,
+      handlers.refundHandlers,
     ];
   }
 
@@ -142,6 +151,7 @@ export class Ticketing implements Lifecycle {
 
   onVersionActivated(context: Context): void {
     if (context.version === EMAIL_EFFECTS) this.handlers.emailHandlers.startEffects(context);
+    if (context.version === REFUND_EFFECTS) this.handlers.refundHandlers.startEffects(context);
   }
 
   onRestored(context: Context): void {

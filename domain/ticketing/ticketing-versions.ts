@@ -116,3 +116,5 @@ export const SHARES = 4;
 export const CUSTOM_FIELDS = 4;
 /** Effects send the emails. */
 export const EMAIL_EFFECTS = 4;
+/** Effects pay the refunds to cards, less what has gone back by a dispute or in the payment service's dashboard. */
+export const REFUND_EFFECTS = 4;

@@ -75,6 +75,7 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="49"/>
     </composite>
+    <type name="ascii64" primitiveType="char" length="64" characterEncoding="US-ASCII"/>
     <composite name="utf8Max400">
       <type name="length" primitiveType="uint32" maxValue="400"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
@@ -182,6 +183,12 @@
       <validValue name="Bought" description="the payment has bought tickets">3</validValue>
       <validValue name="Failed" description="the payment has failed">4</validValue>
       <validValue name="Refunded" description="the money came too late for the seats and is refunded">5</validValue>
+    </enum>
+    <enum name="ReversalStatus" encodingType="uint8">
+      <validValue name="Disputed" description="the customer disputes the charge, and the bank has not decided">1</validValue>
+      <validValue name="ChargedBack" description="the customer has won the dispute, and has the money">2</validValue>
+      <validValue name="Refunded" description="the venue has refunded the money at the payment service itself">3</validValue>
+      <validValue name="Void" description="the venue has the money after all: it has won the dispute, or the refund has failed">4</validValue>
     </enum>
     <enum name="PaymentWay" encodingType="uint8">
       <validValue name="Account" description="through the customer's account">1</validValue>
@@ -580,9 +587,16 @@
     <field name="reference" id="3" description="reference of the payment service" type="ascii40"/>
     <field name="amount" id="4" description="amount taken; absent if it is the amount requested (minor units)" type="u53Optional" presence="optional"/>
   </sbe:message>
-  <sbe:message name="ReportRefund" id="184" description="Reports whether the payment service has paid a refund. An unpaid refund stays due." sinceVersion="2" blockLength="9">
+  <sbe:message name="ReportRefund" id="184" description="Reports whether the payment service has paid a refund. An unpaid refund stays due, and the office may pay it: report no unknown outcome." sinceVersion="2" blockLength="9">
     <field name="refundId" id="1" description="the refund" type="id"/>
     <field name="isPaid" id="2" description="true if the customer has the money back" type="bool"/>
+  </sbe:message>
+  <sbe:message name="ReportReversal" id="365" description="Reports a dispute, or a refund that the office has not ordered. Later refunds of the charge are less by money that the customer has got this way. Reports may be repeated or late." sinceVersion="4" blockLength="121">
+    <field name="paymentId" id="1" description="the payment" type="id"/>
+    <field name="reference" id="2" description="reference of the payment service" type="ascii40"/>
+    <field name="reversalId" id="3" description="id of the dispute or refund at the payment service" type="ascii64"/>
+    <field name="status" id="4" description="its state" type="ReversalStatus"/>
+    <field name="amount" id="5" description="its amount (minor units)" type="u53"/>
   </sbe:message>
   <sbe:message name="WriteInvoice" id="320" description="Writes an invoice for held seats, which a school or group pays by bank transfer. The seats stay held until `payBy`." sinceVersion="3" blockLength="16">
     <field name="holdId" id="1" description="the hold" type="id"/>
@@ -1273,15 +1287,19 @@
   <sbe:message name="RefundNoted" id="189" description="The report about the refund is stored." sinceVersion="2" blockLength="8">
     <field name="refundId" id="1" description="the refund" type="id"/>
   </sbe:message>
-  <sbe:message name="DuePaymentList" id="190" description="Pending payments and due refunds." sinceVersion="2" blockLength="0">
-    <group name="payments" id="1" description="pending payments" dimensionType="groupSizeMax500" blockLength="64">
+  <sbe:message name="ReversalNoted" id="366" description="The report is stored." sinceVersion="4" blockLength="8">
+    <field name="paymentId" id="1" description="the payment" type="id"/>
+  </sbe:message>
+  <sbe:message name="DuePaymentList" id="190" description="Pending payments and due refunds." sinceVersion="2" blockLength="1">
+    <field name="usesEffects" id="1" description="true if an effect is started for each refund" type="bool" sinceVersion="4"><?lockstep fallback="0"?></field>
+    <group name="payments" id="2" description="pending payments" dimensionType="groupSizeMax500" blockLength="64">
       <field name="paymentId" id="1" description="the payment" type="id"/>
       <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="assetId" id="3" description="asset of the amount" type="u32"/>
       <field name="amount" id="4" description="amount to pay (minor units)" type="u53"/>
       <field name="cardToken" id="5" description="token of the customer's card at the payment service; empty without a card" type="ascii40"/>
     </group>
-    <group name="refunds" id="2" description="due refunds" dimensionType="groupSizeMax500" blockLength="64">
+    <group name="refunds" id="3" description="due refunds" dimensionType="groupSizeMax500" blockLength="64">
       <field name="refundId" id="1" description="the refund" type="id"/>
       <field name="paymentId" id="2" description="the payment" type="id"/>
       <field name="amount" id="3" description="amount to pay (minor units)" type="u53"/>
@@ -1323,7 +1341,7 @@
     </group>
   </sbe:message>
   <sbe:message name="OwedMoneyList" id="328" description="Money that guests have not got back yet, by its way." sinceVersion="3" blockLength="0">
-    <group name="refunds" id="1" description="refunds to cards and bank accounts" dimensionType="groupSizeMax500" blockLength="30">
+    <group name="refunds" id="1" description="refunds to cards and bank accounts" dimensionType="groupSizeMax500" blockLength="32">
       <field name="refundId" id="1" description="the refund" type="id"/>
       <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="3" description="the show" type="u32"/>
@@ -1331,7 +1349,9 @@
       <field name="amount" id="5" description="amount, with tax (minor units)" type="u53"/>
       <field name="way" id="6" description="way by which the money goes back" type="PaymentWay"/>
       <field name="isRefused" id="7" description="true if the payment service could not pay it, so that the office does" type="bool"/>
-      <data name="name" id="8" description="name of the customer; empty if unknown" type="utf8Max100"/>
+      <field name="isUnknown" id="8" description="true if an operator has to find out whether it was paid" type="bool" sinceVersion="4"><?lockstep fallback="0"?></field>
+      <field name="isDisputed" id="9" description="true while the customer disputes the charge" type="bool" sinceVersion="4"><?lockstep fallback="0"?></field>
+      <data name="name" id="10" description="name of the customer; empty if unknown" type="utf8Max100"/>
     </group>
     <group name="accounts" id="2" description="money on accounts, which guests get at the window" dimensionType="groupSizeMax500" blockLength="16">
       <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1345,6 +1365,17 @@
       <field name="amount" id="3" description="amount, with tax (minor units)" type="u53"/>
       <field name="ticketCount" id="4" description="number of these tickets" type="u32"/>
       <data name="name" id="5" description="name of the show" type="utf8Max100"/>
+    </group>
+    <group name="reversals" id="4" description="disputes, and refunds that the office has not ordered, of the latest payments first" dimensionType="groupSizeMax500" blockLength="45" sinceVersion="4">
+      <field name="paymentId" id="1" description="the payment" type="id"/>
+      <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
+      <field name="showId" id="3" description="the show" type="u32"/>
+      <field name="assetId" id="4" description="asset of the amount" type="u32"/>
+      <field name="amount" id="5" description="amount, with tax (minor units)" type="u53"/>
+      <field name="status" id="6" description="state of the dispute or refund" type="ReversalStatus"/>
+      <field name="openAmount" id="7" description="part of the amount for which no tickets were taken back (minor units)" type="u53"/>
+      <field name="firstTicketId" id="8" description="the first ticket that the payment has bought, if any" type="idOptional" presence="optional"/>
+      <data name="name" id="9" description="name of the customer; empty if unknown" type="utf8Max100"/>
     </group>
   </sbe:message>
   <sbe:message name="QueueChanged" id="209" description="The terms and the state of the queue." sinceVersion="2" blockLength="36">

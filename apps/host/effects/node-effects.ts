@@ -32,6 +32,11 @@ export class NodeEffects {
     return nodeState.isLeader && !report.isPaused;
   }
 
+  /** True on every node of a restored cluster, until an operator resumes its effects. */
+  get isPaused(): boolean {
+    return this.node.node.report.isPaused;
+  }
+
   /** Provides the functions that the application and its features list. */
   async load(): Promise<void> {
     for (const [loader, load] of (this.application.effects ?? []).entries()) {

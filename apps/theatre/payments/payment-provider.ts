@@ -42,7 +42,12 @@ export interface PaymentProvider {
   onFailedRefund?(listener: (refund: FailedRefund) => Promise<boolean>): void;
   /** Charges a payment. Repeating the call for the same payment makes no second charge. */
   charge(charge: Charge): Promise<void>;
-  /** Pays a refund. Repeating the call for the same refund pays once. @returns true if the money went back */
+  /**
+   * Pays a refund. Repeating the call for the same refund pays once.
+   *
+   * @returns true if the money went back; false if the service has refused it, so that the office may pay it
+   * @throws if the outcome is open or unknown
+   */
   refund(refund: Refund): Promise<boolean>;
 }
 

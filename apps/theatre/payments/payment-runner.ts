@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { poll } from "../polling.ts";
 import type { Office } from "../site/office.ts";
 import type { ChargeOutcome, FailedRefund, PaymentProvider, Refund } from "./payment-provider.ts";
 
@@ -8,9 +9,15 @@ const REFUND_AGAIN_MS = 60_000;
 /** Begins the ids of refunds whose payments the office has forgotten. */
 const FORGOTTEN = "unknown";
 
+interface RunnerOptions {
+  /** True if effects pay the refunds, once the cluster has activated version 4. */
+  readonly hasRefundEffect?: boolean;
+  readonly onError?: (error: unknown) => void;
+}
+
 /**
- * Carries out the ticket office's payments and refunds at a payment service, and reports the outcomes. The log has the open
- * payments, so that a restarted runner continues, and repeats a lost report.
+ * Connects a payment service with the ticket office: passes on the open payments, and reports the outcomes. It also pays the
+ * refunds that no effect pays: before version 4, and for a service that runs outside of the nodes.
  *
  * @param office requests of an operator
  * @param isActive false while another node's runner has the work; outcomes are reported all the same
@@ -20,41 +27,39 @@ export function runPayments(
   office: Office,
   provider: PaymentProvider,
   isActive: () => boolean = () => true,
+  { hasRefundEffect = false, onError = console.error }: RunnerOptions = {},
 ): () => void {
   const ending = new AbortController();
-  const { signal } = ending;
+  const warn = (error: unknown): void => void (ending.signal.aborted || onError(error));
   const failedRefunds = new Map<string, number>();
-  provider.onOutcome((outcome) => report(office, provider, outcome, signal));
+  provider.onOutcome((outcome) => report(office, provider, outcome, ending.signal));
   provider.onFailedRefund?.((refund) => reopen(office, refund));
 
-  /** Pays refunds one by one: the failure of one must not keep the others. */
+  /** Reports nothing if the provider throws: the office would pay a refund that may be under way. */
   async function payBack(refund: Refund): Promise<void> {
     const { refundId } = refund;
     if ((failedRefunds.get(refundId) ?? 0) > performance.now()) return;
-    const isPaid = await provider.refund(refund).catch(() => false);
+    failedRefunds.set(refundId, performance.now() + REFUND_AGAIN_MS);
+    const isPaid = await provider.refund(refund);
     if (isPaid) failedRefunds.delete(refundId);
-    else failedRefunds.set(refundId, performance.now() + REFUND_AGAIN_MS);
     await office.command("ticketing.report-refund", { refundId, isPaid });
   }
 
   async function step(): Promise<void> {
-    const { payments, refunds } = await office.query("ticketing.due-payments", {});
+    if (!isActive()) return;
+    const { payments, refunds, usesEffects } = await office.query("ticketing.due-payments", {});
     for (const { paymentId, assetId, amount, cardToken } of payments) {
-      // The next round asks again.
-      await provider.charge({ paymentId, assetId, amount, cardToken }).catch(() => undefined);
+      await provider.charge({ paymentId, assetId, amount, cardToken }).catch(warn);
     }
-    for (const refund of refunds) await payBack(refund);
+    if (usesEffects && hasRefundEffect) return;
+    for (const refund of refunds) await payBack(refund).catch(warn);
   }
 
-  async function run(): Promise<void> {
-    while (!signal.aborted) {
-      // The cluster has no leader, or does not answer; the next round reads the open payments again.
-      if (isActive()) await step().catch(() => undefined);
-      await delay(INTERVAL_MS, undefined, { signal }).catch(() => undefined);
-    }
-  }
-  void run();
-  return () => ending.abort();
+  const polling = poll(INTERVAL_MS, step, onError);
+  return () => {
+    ending.abort();
+    polling.stop();
+  };
 }
 
 /** Makes a refund due again. @returns false if the office has forgotten its payment */

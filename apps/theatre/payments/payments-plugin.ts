@@ -1,4 +1,6 @@
 import { Role } from "@lockstep/domain/contract/context";
+import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
+import { defineEffects } from "@lockstep/host/effects/effect-functions";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { sharedPlugin } from "@lockstep/gateway/shared-plugin";
 import type {} from "@lockstep/host/node-plugin"; // app.nodeOptions
@@ -32,9 +34,23 @@ export const payments: GatewayPlugin = sharedPlugin(async (app) => {
     office,
     returnUrlOf: (paymentId) => (site === undefined ? `${publicUrl}/` : `${publicUrl}/payments/${paymentId}`),
     log: app.log,
+    isPaused: () => app.effects.isPaused,
   });
   app.decorate("payments", provider);
-  const stop = runPayments(office, provider, () => app.effects.mayAct);
+  app.effects.provide(
+    defineEffects(ticketingContract, {
+      RefundCard: {
+        concurrency: 4, // Stripe limits the requests per second.
+        timeoutMs: 180_000, // The library repeats requests that get no answer.
+        run: ({ refundId, paymentId, ...rest }) =>
+          provider.payRefund({ ...rest, refundId: String(refundId), paymentId: String(paymentId) }),
+      },
+    }),
+  );
+  const stop = runPayments(office, provider, () => app.effects.mayAct, {
+    hasRefundEffect: true,
+    onError: (error) => app.log.warn(`a payment or refund at Stripe has to wait: ${String(error)}`),
+  });
   app.addHook("onClose", async () => stop());
   await app.register(stripeWebhook(provider));
   await app.register(paymentRoutes(provider));

@@ -63,6 +63,7 @@ export function moneyPage(facts: MoneyFacts): Html {
     transfers,
     said,
   } = facts;
+  const { reversals = [] } = owed;
   const titleOf = (showId: number): string => {
     const { name = "", startsAt } = shows.get(showId) ?? {};
     return startsAt === undefined ? name : `${name}, ${clock.text(startsAt)}`;
@@ -77,16 +78,24 @@ export function moneyPage(facts: MoneyFacts): Html {
     ${table(
       ["Guest", "Show", "Amount", "Way", "Action"],
       [
-        ...owed.refunds.map(({ refundId, name, accountId, showId, assetId, amount, way, isRefused }) => [
-          name || `account ${accountId}`,
-          titleOf(showId),
-          money(assetId, amount),
-          isRefused ? "the card could not take it" : PAYMENT_METHODS[way],
-          (isRefused || way === "transfer") &&
-            html`<form method="post" action="/staff/money/refunds/${refundId}">
-              ${confirmed("Book the refund", `Has the guest received ${money(assetId, amount)}?`, [isRefused && html`<button>Paid in cash</button> `, html`<button name="way" value="transfer">Transferred</button>`])}
-            </form>`,
-        ]),
+        ...owed.refunds.map(
+          ({ refundId, name, accountId, showId, assetId, amount, way, isRefused, isUnknown, isDisputed }) => [
+            name || `account ${accountId}`,
+            titleOf(showId),
+            money(assetId, amount),
+            isDisputed
+              ? "disputed: do not pay, the bank decides"
+              : isUnknown
+                ? "the card may have got it: do not pay, ask an operator"
+                : isRefused
+                  ? "the card could not take it"
+                  : PAYMENT_METHODS[way],
+            (isRefused || way === "transfer") &&
+              html`<form method="post" action="/staff/money/refunds/${refundId}">
+                ${confirmed("Book the refund", `Has the guest received ${money(assetId, amount)}?`, [isRefused && html`<button>Paid in cash</button> `, html`<button name="way" value="transfer">Transferred</button>`])}
+              </form>`,
+          ],
+        ),
         ...owed.accounts.map(({ accountId, name, assetId, amount }) => [
           name || `account ${accountId}`,
           "",
@@ -106,6 +115,22 @@ export function moneyPage(facts: MoneyFacts): Html {
         ]),
       ],
     )}
+    ${
+      reversals.length > 0 &&
+      html`<h2>Disputes, and refunds at the payment service</h2>
+        <p>Tickets stay valid until you take them back. The guest does not get this money a second time.</p>
+        ${table(
+          ["Guest", "Show", "Amount", "State", "First ticket", "Not taken back"],
+          reversals.map(({ name, accountId, showId, assetId, amount, status, firstTicketId, openAmount }) => [
+            name || `account ${accountId}`,
+            titleOf(showId),
+            money(assetId, amount),
+            status === "chargedBack" ? "charged back" : status,
+            firstTicketId,
+            money(assetId, openAmount),
+          ]),
+        )}`
+    }
     <h2>Invoices</h2>
     ${table(
       ["Invoice", "For", "Amount", "Reference", "Seats held until", "Action"],

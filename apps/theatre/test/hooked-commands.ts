@@ -25,6 +25,7 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
     ReleaseHold ReserveHold ChangeShow ChangePrices ChangeCapacity AssignSeats RepeatShow SettleShow
     SettleOrganiser CheckIn CheckOut StoreContact ForgetCustomer ForgetGuest WriteToGuests
     SendTicketsAgain TakeMails ChooseLanguage ReportMail TransferTickets OfferTicket RequestPayment
+    ReportReversal
     ReportRefund WriteInvoice CancelInvoice PayRefund ReopenRefund OpenQueue JoinQueue CreateVoucher
     UseVoucher JoinWaitingList ConfirmCustomer LeaveWaitingList WithdrawVoucher LimitVoucher StoreSeries
     ShowLeaves SaleEnds SaleBegins HoldEnds OutageWatch QueueAdmits OffersGoOn MailsGoOn`,

@@ -19,6 +19,9 @@ interface Session {
   readonly success_url: string;
   readonly cancel_url: string;
   url: string | null;
+  readonly excluded_payment_method_types: readonly string[];
+  /** True to refuse refunds, as after a chargeback. */
+  isDisputed?: boolean;
 }
 
 interface Refund {
@@ -33,6 +36,7 @@ interface Refund {
 interface Answer {
   readonly status: number;
   readonly body: unknown;
+  readonly isReplayed?: boolean;
 }
 
 /** Form fields of a request, such as `line_items[0][quantity]`. */
@@ -46,7 +50,7 @@ export class TestStripeServer {
   readonly sessions: Map<string, Session> = new Map();
   readonly refunds: Refund[] = [];
   /** Status of new refunds. */
-  refundStatus: "succeeded" | "failed" = "succeeded";
+  refundStatus: "succeeded" | "failed" | "requires_action" = "succeeded";
   readonly #answers = new Map<string, Answer & { readonly form: string }>();
   readonly #server: Server;
   /** True to answer no request, as during an outage. */
@@ -55,9 +59,10 @@ export class TestStripeServer {
 
   private constructor() {
     this.#server = createServer((request, response) => {
-      void this.#answer(request).then(({ status, body }) => {
+      void this.#answer(request).then(({ status, body, isReplayed = false }) => {
         response.writeHead(status, {
           "content-type": "application/json",
+          ...(isReplayed && { "idempotent-replayed": "true" }),
           "request-id": `req_${this.#count}`,
         });
         response.end(JSON.stringify(body));
@@ -126,7 +131,7 @@ export class TestStripeServer {
     }
     const answer = known ?? this.#carryOut(request.method!, new URL(request.url!, this.url), formOf(body));
     if (key !== undefined) this.#answers.set(key, { ...structuredClone(answer), form: body });
-    return answer;
+    return { ...answer, isReplayed: known !== undefined };
   }
 
   #carryOut(method: string, { pathname, searchParams }: URL, form: Form): Answer {
@@ -135,6 +140,12 @@ export class TestStripeServer {
     if (method === "POST" && pathname === "/v1/refunds") return this.#refund(form);
     if (resource === "refunds") {
       const data = this.refunds.filter((each) => each.payment_intent === searchParams.get("payment_intent"));
+      return { status: 200, body: { object: "list", data, has_more: false, url: pathname } };
+    }
+    if (pathname === "/v1/checkout/sessions") {
+      const data = [...this.sessions.values()].filter(
+        (each) => each.payment_intent === searchParams.get("payment_intent"),
+      );
       return { status: 200, body: { object: "list", data, has_more: false, url: pathname } };
     }
     const session = name === "sessions" ? this.sessions.get(id!) : undefined;
@@ -168,6 +179,9 @@ export class TestStripeServer {
       amount_total: amount,
       currency: form.get(`${item}[currency]`)!,
       customer_email: form.get("customer_email") ?? null,
+      excluded_payment_method_types: [...form].flatMap(([name, value]) =>
+        name.startsWith("excluded_") ? value : [],
+      ),
       metadata: metadataOf(form),
       success_url: form.get("success_url")!,
       cancel_url: form.get("cancel_url")!,
@@ -182,6 +196,9 @@ export class TestStripeServer {
     const charge = [...this.sessions.values()].find((each) => each.payment_intent === reference);
     if (charge === undefined) {
       return refusal(404, "invalid_request_error", `No such payment_intent: '${reference}'`);
+    }
+    if (charge.isDisputed === true) {
+      return refusal(400, "invalid_request_error", "This charge has been charged back.", "charge_disputed");
     }
     const amount = Number(form.get("amount"));
     const before = this.refunds.filter((each) => each.payment_intent === reference);

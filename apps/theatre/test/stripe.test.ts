@@ -83,6 +83,7 @@ test("a guest pays on Stripe's page and comes back to the tickets", async () => 
   expect(session).toMatchObject({
     amount_total: (await client.query("ticketing.payment", { paymentId })).amount,
     currency: "usd",
+    excluded_payment_method_types: expect.arrayContaining(["sepa_debit"]) as unknown,
     customer_email: "ann@example.org",
     success_url: `https://tickets.theatre.example${paying}?paid`,
   });
@@ -215,4 +216,59 @@ test("a refund that the guest's bank sends back is owed again, and the office pa
   await client.command("ticketing.pay-refund", { refundId: (await owed())[0]!.refundId });
   expect(await deliver("refund.failed", { ...paid, status: "failed" })).toBe(200);
   expect(await owed()).toEqual([]);
+});
+
+/** Buys a ticket by card. */
+async function buy() {
+  const { paymentId, amount } = await order();
+  await pageOf(paymentId);
+  const session = stripe.pay(paymentId);
+  await deliver("checkout.session.completed", session);
+  const { firstTicketId } = await client.query("ticketing.payment", { paymentId });
+  const giveBack = () =>
+    client.command("ticketing.return-tickets", { tickets: [{ ticketId: firstTicketId! }] });
+  return { paymentId, amount, session, payment_intent: session.payment_intent!, giveBack };
+}
+
+const owedMoney = () => client.query("ticketing.owed-money", {});
+
+test("a disputed charge is refunded neither by Stripe nor in cash, until the venue has won", async () => {
+  const { session, amount, payment_intent, giveBack } = await buy();
+  const dispute = { id: "dp_1", object: "dispute", amount, payment_intent };
+  session.isDisputed = true;
+  await deliver("charge.dispute.created", { ...dispute, status: "needs_response" });
+  await giveBack();
+  const waiting = [{ isUnknown: true, isDisputed: true, isRefused: false }];
+  await vi.waitFor(async () => expect((await owedMoney()).refunds).toMatchObject(waiting), PATIENCE);
+  session.isDisputed = false;
+  await deliver("charge.dispute.closed", { ...dispute, status: "won" });
+  await vi.waitFor(async () => expect((await owedMoney()).refunds).toEqual([]), PATIENCE);
+  expect(stripe.refunds.filter((each) => each.payment_intent === payment_intent)).toMatchObject([{ amount }]);
+});
+
+test("a refund in Stripe's dashboard is recorded, and the ticket's refund is less by it", async () => {
+  const { paymentId, amount, payment_intent, giveBack } = await buy();
+  const outside = {
+    id: "re_outside",
+    object: "refund",
+    payment_intent,
+    amount: 100,
+    status: "succeeded",
+    metadata: {},
+  } as const;
+  stripe.refunds.push(outside);
+  expect(await deliver("refund.created", outside)).toBe(200);
+  expect((await owedMoney()).reversals).toMatchObject([{ paymentId, status: "refunded", openAmount: 100 }]);
+  await giveBack();
+  const amounts = () =>
+    stripe.refunds.filter((each) => each.payment_intent === payment_intent).map((each) => each.amount);
+  await vi.waitFor(() => expect(amounts()).toEqual([100, amount - 100]), PATIENCE);
+});
+
+test("a refund that waits for the guest's bank account counts neither as paid nor as refused", async () => {
+  const { paymentId, payment_intent: reference } = await buy();
+  stripe.refundStatus = "requires_action";
+  const refunding = takeOver().refund({ refundId: "901", paymentId, reference, amount: 100 });
+  await expect(refunding).rejects.toThrow("the refund is requires_action");
+  stripe.refundStatus = "succeeded";
 });

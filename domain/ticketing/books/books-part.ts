@@ -6,6 +6,7 @@ import {
   group,
   id,
   optional,
+  since,
   u32,
   u53,
   utf8,
@@ -15,7 +16,7 @@ import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { accountId, holdId, showId } from "../messages/ticketing-fields.ts";
 import { office } from "../ticketing-roles.ts";
-import { BOOKS } from "../ticketing-versions.ts";
+import { BOOKS, REFUND_EFFECTS } from "../ticketing-versions.ts";
 
 const paymentId = id("the payment, whose number is also in the reference of the bank transfer");
 const refundId = id("the refund");
@@ -153,6 +154,12 @@ export const booksPart = addedIn(BOOKS, {
           amount,
           way: enumOf("PaymentWay", "way by which the money goes back"),
           isRefused: bool("true if the payment service could not pay it, so that the office does"),
+          isUnknown: since(
+            REFUND_EFFECTS,
+            bool("true if an operator has to find out whether it was paid"),
+            false,
+          ),
+          isDisputed: since(REFUND_EFFECTS, bool("true while the customer disputes the charge"), false),
           name,
         }),
         accounts: group(500, "money on accounts, which guests get at the window", {
@@ -168,6 +175,20 @@ export const booksPart = addedIn(BOOKS, {
           ticketCount: u32("number of these tickets"),
           name: utf8(100, "name of the show"),
         }),
+        reversals: since(
+          REFUND_EFFECTS,
+          group(500, "disputes, and refunds that the office has not ordered, of the latest payments first", {
+            paymentId: id("the payment"),
+            accountId,
+            showId,
+            assetId,
+            amount,
+            status: enumOf("ReversalStatus", "state of the dispute or refund"),
+            openAmount: u53("part of the amount for which no tickets were taken back", "minor units"),
+            firstTicketId: optional(id("the first ticket that the payment has bought, if any")),
+            name,
+          }),
+        ),
       },
     },
   },

@@ -1,10 +1,17 @@
 import type { Context } from "../../contract/context.ts";
 import type { DueRefund, PaymentBook } from "../payments/payment-book.ts";
 import { Takings } from "../shows/takings.ts";
-import { type Decoder, encoders, PaymentWay, RejectionCode, SalePhase } from "../ticketing-messages.ts";
+import {
+  type Decoder,
+  encoders,
+  PaymentWay,
+  RejectionCode,
+  ReversalStatus,
+  SalePhase,
+} from "../ticketing-messages.ts";
 import type { Accounts } from "../../accounts/accounts.ts";
 import type { Contacts } from "../customers/contacts.ts";
-import type { PaymentHandlers } from "../payments/payment-handlers.ts";
+import type { RefundHandlers } from "../payments/refund-handlers.ts";
 import type { Show } from "../halls/show.ts";
 import type { ReceiptBook } from "./receipt-book.ts";
 import type { TicketTable } from "../tickets/ticket-table.ts";
@@ -18,7 +25,7 @@ interface Parts {
   readonly payments: PaymentBook;
   readonly contacts: Contacts;
   readonly receipts: ReceiptBook;
-  readonly paymentHandlers: PaymentHandlers;
+  readonly refundHandlers: RefundHandlers;
 }
 
 /** Lists the money that guests have not got back yet, and notes what the office has paid itself. Cold path. */
@@ -33,15 +40,17 @@ export class OwedMoneyHandlers {
       refunds: this.refunds(),
       accounts: this.accounts(),
       shows: this.shows(),
+      reversals: this.reversals(),
     });
   }
 
   onPayRefund({ refundId, isByTransfer }: Decoder<"PayRefund">, context: Context): void {
-    const { payments, paymentHandlers, shows, receipts } = this.parts;
+    const { payments, refundHandlers, shows, receipts } = this.parts;
     const due = payments.refunds.get(refundId);
     // The payment service still pays the others, and the guest would get the money twice.
-    const isPayable = due !== undefined && (due.isForOffice || due.isRefused);
-    if (!isPayable) return context.reject(RejectionCode.UnknownPayment, refundId);
+    if (due === undefined || !this.isPayable(due)) {
+      return context.reject(RejectionCode.UnknownPayment, refundId);
+    }
     this.noted.reply(context).refundId = refundId;
     const planned = this.paymentMethodOf(due);
     const way = isByTransfer || planned === PaymentWay.Transfer ? PaymentWay.Transfer : PaymentWay.Cash;
@@ -50,18 +59,38 @@ export class OwedMoneyHandlers {
     if (show && way !== planned) {
       receipts.paymentMethodChanged(show, accountId, due.amount, planned, way, context);
     }
-    paymentHandlers.endRefund(due, way === PaymentWay.Cash ? "cash-back" : "money-back", context);
+    refundHandlers.end(due, way === PaymentWay.Cash ? "cash-back" : "money-back", context);
   }
 
-  onReopenRefund({ refundId, paymentId, amount }: Decoder<"ReopenRefund">, context: Context): void {
-    const { payments, paymentHandlers } = this.parts;
-    const payment = payments.get(paymentId);
-    if (payment === undefined) return context.reject(RejectionCode.UnknownPayment, paymentId);
-    if (refundId > payments.lastRefundId) return context.reject(RejectionCode.UnknownPayment, refundId);
-    if (amount === 0) return context.reject(RejectionCode.AmountOutOfRange, amount);
-    this.noted.reply(context).refundId = refundId;
-    const due = payments.reopen(refundId, payment, amount);
-    if (due) paymentHandlers.noteEmail("refund-failed", due, context);
+  private isPayable(due: DueRefund): boolean {
+    return (due.isForOffice || due.isRefused) && !this.parts.payments.reversals.isDisputed(due);
+  }
+
+  private reversals() {
+    const { payments } = this.parts;
+    const latest = [...payments.reversals.byPayment]
+      .toSorted(([one], [other]) => other - one)
+      .slice(0, listMax);
+    const listed = latest.flatMap(([paymentId, entries]) => {
+      const { accountId, assetId, places, firstTicketId } = payments.get(paymentId)!;
+      const payment = {
+        paymentId,
+        accountId,
+        assetId,
+        showId: places[0]?.showId ?? 0,
+        name: this.nameOf(accountId),
+      };
+      return entries
+        .filter(({ status }) => status !== ReversalStatus.Void)
+        .map(({ status, amount, usedAmount }) => ({
+          ...payment,
+          ...(firstTicketId > 0 && { firstTicketId }),
+          status,
+          amount,
+          openAmount: Math.max(0, amount - usedAmount),
+        }));
+    });
+    return listed.slice(0, listMax);
   }
 
   /** Lists the money that accounts got back for tickets, less what customers have used since. */
@@ -82,8 +111,11 @@ export class OwedMoneyHandlers {
     return [...payments.refunds.values()].slice(0, listMax).map((due) => {
       const { accountId = 0, assetId = 0, places = [] } = payments.get(due.paymentId) ?? {};
       const showId = places[0]?.showId ?? 0;
+      const isDisputed = payments.reversals.isDisputed(due);
       return {
         ...due,
+        isRefused: due.isRefused && !isDisputed,
+        isDisputed,
         accountId,
         assetId,
         showId,

@@ -1,12 +1,15 @@
 import type { Context } from "../../contract/context.ts";
 import { OfficeEvents, type EventParts } from "../office/office-events.ts";
+import type { Show } from "../halls/show.ts";
+import type { RefundHandlers } from "../payments/refund-handlers.ts";
 import type { EmailHandlers } from "./email-handlers.ts";
 
 interface Parts extends EventParts {
   readonly emailHandlers: EmailHandlers;
+  readonly refundHandlers: RefundHandlers;
 }
 
-/** Publishes the changes of a command, and notes the emails that follow from them. */
+/** Publishes the changes of a command, and starts the emails and refunds that follow from them. */
 export class EmailingEvents extends OfficeEvents {
   constructor(protected override readonly parts: Parts) {
     super(parts);
@@ -18,6 +21,12 @@ export class EmailingEvents extends OfficeEvents {
     const { slot } = change;
     const tickets = { firstTicketId: holds.firstTicketId[slot], ticketCount: holds.count[slot] };
     emailHandlers.note("tickets", holds.accountId[slot], holds.showId[slot], context, tickets);
+  }
+
+  override paidBack(show: Show, context: Context): void {
+    super.paidBack(show, context);
+    const { change, refundHandlers } = this.parts;
+    for (const { refundId } of change.refundsDue) refundHandlers.start(refundId, context);
   }
 
   override refund(context: Context): void {

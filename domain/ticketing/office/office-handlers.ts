@@ -19,6 +19,7 @@ import { EmailHandlers } from "../emails/email-handlers.ts";
 import { EmailingEvents } from "../emails/emailing-events.ts";
 import { Permissions } from "./permissions.ts";
 import { PaymentHandlers } from "../payments/payment-handlers.ts";
+import { RefundHandlers } from "../payments/refund-handlers.ts";
 import { PaymentRequests } from "../payments/payment-requests.ts";
 import { TicketMoney } from "../payments/ticket-money.ts";
 import { SeriesHandlers } from "../series/series-handlers.ts";
@@ -58,6 +59,7 @@ export interface OfficeHandlers {
   readonly takingsReport: TakingsReport;
   readonly contactHandlers: ContactHandlers;
   readonly emailHandlers: EmailHandlers;
+  readonly refundHandlers: RefundHandlers;
   readonly invoiceHandlers: InvoiceHandlers;
   readonly owedMoneyHandlers: OwedMoneyHandlers;
   readonly customFieldHandlers: CustomFieldHandlers;
@@ -90,7 +92,17 @@ export function createHandlers(office: BoxOffice, extensions: Extensions): Offic
     emails,
     permissions,
   });
-  const events = new EmailingEvents({ holds, tickets, change, receipts, emailHandlers, records, hooks });
+  const refundHandlers = new RefundHandlers({ payments, emailHandlers });
+  const events = new EmailingEvents({
+    holds,
+    tickets,
+    change,
+    receipts,
+    emailHandlers,
+    refundHandlers,
+    records,
+    hooks,
+  });
   const checks = new HoldChecks({ accounts, shows, holds, payments, proofs, change, hooks });
   const review = new HoldReview({ holds, tickets, checks, hooks });
   const deadlines = new HoldDeadlines({ holds, payments });
@@ -210,7 +222,7 @@ export function createHandlers(office: BoxOffice, extensions: Extensions): Offic
     guests,
     change,
     permissions,
-    emailHandlers,
+    refundHandlers,
     events,
     checks,
     deadlines,
@@ -232,6 +244,7 @@ export function createHandlers(office: BoxOffice, extensions: Extensions): Offic
     settlement,
     paymentHandlers,
     emailHandlers,
+    refundHandlers,
     invoiceHandlers,
     outageWatch,
     chartHandlers: new ChartHandlers({ catalogue }),
@@ -296,7 +309,7 @@ export function createHandlers(office: BoxOffice, extensions: Extensions): Offic
       payments,
       contacts,
       receipts,
-      paymentHandlers,
+      refundHandlers,
     }),
     queries: new TicketingQueries({ catalogue, shows, holds, tickets, payments, permissions }),
   };

@@ -14,8 +14,9 @@ import {
   type Unchanged,
 } from "../../contract/state/stored-entity.ts";
 import { PaymentStatus } from "../ticketing-messages.ts";
+import { Reversals } from "./reversals.ts";
 import { NumberSeries } from "../books/number-series.ts";
-import { ALLOCATION_DISCOUNTS, BOOKS, REFUND_METHODS } from "../ticketing-versions.ts";
+import { ALLOCATION_DISCOUNTS, BOOKS, REFUND_EFFECTS, REFUND_METHODS } from "../ticketing-versions.ts";
 
 /** Terms of a hold when its payment was requested. A late payment buys the same places on these terms. */
 const placesFields = {
@@ -102,8 +103,14 @@ const storedRefunds = new StoredEntity("refund", {
   isForOffice: since(BOOKS, flag, false),
   /** True if the payment service could not pay it. */
   isRefused: since(BOOKS, flag, false),
+  /** True if the payment service may have paid it. */
+  isUnknown: since(REFUND_EFFECTS, flag, false),
+  /** Effect that pays it; 0 for none. */
+  effectId: since(REFUND_EFFECTS, number, 0),
 });
 export type DueRefund = Readonly<StoredIn<typeof storedRefunds>>;
+
+const noEffect = { isUnknown: false, effectId: 0 };
 
 const storedBook = new StoredEntity("paymentBook", { lastPaymentId: number, lastRefundId: number });
 
@@ -123,6 +130,7 @@ export class PaymentBook {
   readonly receiptNumbers: NumberSeries = new NumberSeries();
   readonly invoiceNumbers: NumberSeries = new NumberSeries();
   readonly refunds: Map<number, DueRefund> = new Map();
+  readonly reversals: Reversals = new Reversals();
   /** Pending payments, by id in ascending order. */
   readonly open: Map<number, Payment> = new Map();
   private readonly openOfHold = new Map<number, number>();
@@ -175,7 +183,7 @@ export class PaymentBook {
   giveBack(paymentId: number, amount: number, reference: string): DueRefund {
     const isForOffice = this.isInvoice(paymentId);
     const refundId = ++this.lastRefundId;
-    const due = { refundId, paymentId, amount, reference, isForOffice, isRefused: false };
+    const due = { refundId, paymentId, amount, reference, isForOffice, isRefused: false, ...noEffect };
     this.refunds.set(due.refundId, due);
     return due;
   }
@@ -185,7 +193,7 @@ export class PaymentBook {
     const { paymentId, reference, reopenedIds } = payment;
     if (reopenedIds.includes(refundId)) return undefined;
     this.change(payment, { reopenedIds: [...reopenedIds, refundId] });
-    const due = { refundId, paymentId, amount, reference, isForOffice: true, isRefused: true };
+    const due = { refundId, paymentId, amount, reference, isForOffice: true, isRefused: true, ...noEffect };
     this.refunds.set(refundId, due);
     return due;
   }
@@ -206,7 +214,9 @@ export class PaymentBook {
       this.settledOfShow.delete(showId);
       for (const paymentId of paymentIds) {
         const isNeeded = this.get(paymentId)?.places.some((place) => shows.has(place.showId)) === true;
-        if (!isNeeded) this.settled.delete(paymentId);
+        if (isNeeded) continue;
+        this.settled.delete(paymentId);
+        this.reversals.byPayment.delete(paymentId);
       }
     }
   }

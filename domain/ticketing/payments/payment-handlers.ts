@@ -1,6 +1,5 @@
 import type { Context } from "../../contract/context.ts";
 import { noSlot, type HoldTable } from "../holds/hold-table.ts";
-import type { EmailKind } from "../emails/emails-part.ts";
 import {
   type Decoder,
   encoders,
@@ -12,9 +11,8 @@ import {
   SalePhase,
 } from "../ticketing-messages.ts";
 import { checkHolds } from "./held-together.ts";
-import { BOOKS } from "../ticketing-versions.ts";
-import { type DueRefund, isOpen, type Payment, type PaymentBook } from "./payment-book.ts";
-import type { EmailHandlers } from "../emails/email-handlers.ts";
+import { isOpen, type Payment, type PaymentBook } from "./payment-book.ts";
+import type { RefundHandlers } from "./refund-handlers.ts";
 import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
 import type { PaymentRequests } from "./payment-requests.ts";
 import type { TicketExchange } from "../after-sale/ticket-exchange.ts";
@@ -41,7 +39,7 @@ interface Parts {
   readonly guests: Map<number, string>;
   readonly change: OfficeChange;
   readonly permissions: Permissions;
-  readonly emailHandlers: EmailHandlers;
+  readonly refundHandlers: RefundHandlers;
   readonly events: OfficeEvents;
   readonly checks: HoldChecks;
   readonly deadlines: HoldDeadlines;
@@ -134,31 +132,6 @@ export class PaymentHandlers {
     if (settled !== payment) paymentRequests.publish(settled, context);
   }
 
-  onReportRefund({ refundId, isPaid }: Decoder<"ReportRefund">, context: Context): void {
-    const { refunds } = this.parts.payments;
-    const due = refunds.get(refundId);
-    if (due === undefined) return context.reject(RejectionCode.UnknownPayment, refundId);
-    new encoders.RefundNoted().reply(context).refundId = refundId;
-    if (due.isForOffice) return; // The report is older than the notice that the money has come back.
-    if (isPaid) return this.endRefund(due, "money-back", context);
-    if (context.version >= BOOKS) refunds.set(refundId, { ...due, isRefused: true });
-    new encoders.RefundDue().publish(context).set(due);
-  }
-
-  /** Removes a refund that the customer has got, and notes an email about it. */
-  endRefund(due: DueRefund, kind: EmailKind, context: Context): void {
-    this.parts.payments.refunds.delete(due.refundId);
-    this.noteEmail(kind, due, context);
-  }
-
-  /** Notes an email to the customer of a refund. */
-  noteEmail(kind: EmailKind, { paymentId, amount }: DueRefund, context: Context): void {
-    const { emailHandlers, payments } = this.parts;
-    const payment = payments.get(paymentId);
-    const showId = payment?.places[0]?.showId ?? 0;
-    if (payment) emailHandlers.note(kind, payment.accountId, showId, context, { amount });
-  }
-
   onPayment({ paymentId }: Decoder<"Payment">, context: Context): void {
     const { payments, permissions } = this.parts;
     const payment = payments.get(paymentId);
@@ -176,6 +149,7 @@ export class PaymentHandlers {
     const { open, refunds } = this.parts.payments;
     // The office takes bank transfers and pays them back itself.
     new encoders.DuePaymentList().reply(context).set({
+      usesEffects: true,
       payments: firstOf(open.values(), ({ invoiceNumber }) => invoiceNumber === 0),
       refunds: firstOf(refunds.values(), ({ isForOffice }) => !isForOffice),
     });
@@ -199,7 +173,7 @@ export class PaymentHandlers {
     const wasCaptured = payment.status === PaymentStatus.Bought || payment.status === PaymentStatus.Refunded;
     if (wasCaptured && payment.reference === reference) return payment; // A repeated report.
     if (wasCaptured) {
-      this.giveBack(paymentId, taken, reference, context); // A second charge.
+      this.parts.refundHandlers.giveBack(paymentId, taken, reference, context); // A second charge.
       return payment;
     }
     if (payment.exchangedIds.length > 0 || payment.offeredId !== 0) {
@@ -207,7 +181,7 @@ export class PaymentHandlers {
     }
     const slots = taken === payment.amount ? this.takePlaces(payment, context) : undefined;
     if (slots === undefined) {
-      this.giveBack(paymentId, taken, reference, context);
+      this.parts.refundHandlers.giveBack(paymentId, taken, reference, context);
       return payments.change(payment, { status: PaymentStatus.Refunded, reference });
     }
     for (const slot of slots) {
@@ -230,7 +204,7 @@ export class PaymentHandlers {
         ? ticketExchange.carryOut(payment, charge, context)
         : afterSaleHandlers.resell(offeredId, charge, context));
     const status = isDone ? PaymentStatus.Bought : PaymentStatus.Refunded;
-    if (!isDone) this.giveBack(paymentId, taken, reference, context);
+    if (!isDone) this.parts.refundHandlers.giveBack(paymentId, taken, reference, context);
     const firstTicketId = isDone ? offeredId || exchangedIds[0] : 0;
     return payments.change(payment, { status, reference, firstTicketId });
   }
@@ -277,11 +251,6 @@ export class PaymentHandlers {
     const { guests, holds, events } = this.parts;
     guests.set(holds.id[slot], name);
     events.guest(holds.accountId[slot], holds.id[slot], name, context);
-  }
-
-  private giveBack(paymentId: number, amount: number, reference: string, context: Context): void {
-    const due = this.parts.payments.giveBack(paymentId, amount, reference);
-    if (!due.isForOffice) new encoders.RefundDue().publish(context).set(due);
   }
 }
 

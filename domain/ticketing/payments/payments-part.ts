@@ -16,7 +16,7 @@ import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { accountId, holdId, showId } from "../messages/ticketing-fields.ts";
 import { buyers, office } from "../ticketing-roles.ts";
-import { REFUND_METHODS } from "../ticketing-versions.ts";
+import { REFUND_EFFECTS, REFUND_METHODS } from "../ticketing-versions.ts";
 
 const paymentId = id("the payment");
 const refundId = id("the refund");
@@ -51,6 +51,12 @@ export const paymentsPart = addedIn(2, {
       Bought: [3, "the payment has bought tickets"],
       Failed: [4, "the payment has failed"],
       Refunded: [5, "the money came too late for the seats and is refunded"],
+    }),
+    ReversalStatus: enumeration("u8", {
+      Disputed: [1, "the customer disputes the charge, and the bank has not decided"],
+      ChargedBack: [2, "the customer has won the dispute, and has the money"],
+      Refunded: [3, "the venue has refunded the money at the payment service itself"],
+      Void: [4, "the venue has the money after all: it has won the dispute, or the refund has failed"],
     }),
   },
   channels: {
@@ -101,10 +107,32 @@ export const paymentsPart = addedIn(2, {
     },
     ReportRefund: {
       id: 184,
-      doc: "Reports whether the payment service has paid a refund. An unpaid refund stays due.",
+      doc: "Reports whether the payment service has paid a refund. An unpaid refund stays due, and the office may pay it: report no unknown outcome.",
       roles: Role.Operator,
       reply: "RefundNoted",
       fields: { refundId, isPaid: bool("true if the customer has the money back") },
+    },
+    ReportReversal: {
+      id: 365,
+      since: REFUND_EFFECTS,
+      doc: "Reports a dispute, or a refund that the office has not ordered. Later refunds of the charge are less by money that the customer has got this way. Reports may be repeated or late.",
+      roles: Role.Operator,
+      reply: "ReversalNoted",
+      fields: {
+        paymentId,
+        reference,
+        reversalId: ascii(64, "id of the dispute or refund at the payment service"),
+        status: enumOf("ReversalStatus", "its state"),
+        amount: u53("its amount", "minor units"),
+      },
+    },
+  },
+  effects: {
+    RefundCard: {
+      id: 367,
+      since: REFUND_EFFECTS,
+      doc: "Pays a refund through the payment service.",
+      fields: { refundId, paymentId, amount, reference },
     },
   },
   queries: {
@@ -166,10 +194,12 @@ export const paymentsPart = addedIn(2, {
       },
     },
     RefundNoted: { id: 189, doc: "The report about the refund is stored.", fields: { refundId } },
+    ReversalNoted: { id: 366, since: REFUND_EFFECTS, doc: "The report is stored.", fields: { paymentId } },
     DuePaymentList: {
       id: 190,
       doc: "Pending payments and due refunds.",
       fields: {
+        usesEffects: since(REFUND_EFFECTS, bool("true if an effect is started for each refund"), false),
         payments: group(500, "pending payments", {
           paymentId,
           accountId,

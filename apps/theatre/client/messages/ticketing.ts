@@ -13,6 +13,7 @@ export type SaleSwitch = JsonNamesOf<Contract, "SaleSwitch">;
 export type SeatUse = JsonNamesOf<Contract, "SeatUse">;
 export type PaymentOutcome = JsonNamesOf<Contract, "PaymentOutcome">;
 export type PaymentStatus = JsonNamesOf<Contract, "PaymentStatus">;
+export type ReversalStatus = JsonNamesOf<Contract, "ReversalStatus">;
 export type PaymentWay = JsonNamesOf<Contract, "PaymentWay">;
 export type Together = JsonNamesOf<Contract, "Together">;
 export type HoldStatus = JsonNamesOf<Contract, "HoldStatus">;
@@ -174,6 +175,8 @@ export interface WriteInvoice extends JsonOf<Contract, "WriteInvoice"> {}
 export interface CancelInvoice extends JsonOf<Contract, "CancelInvoice"> {}
 export interface ForgetGuest extends JsonOf<Contract, "ForgetGuest"> {}
 export interface PayRefund extends JsonOf<Contract, "PayRefund"> {}
+export interface ReportReversal extends JsonOf<Contract, "ReportReversal"> {}
+export interface ReversalNoted extends JsonOf<Contract, "ReversalNoted"> {}
 export interface ReopenRefund extends JsonOf<Contract, "ReopenRefund"> {}
 export interface Invoice extends JsonOf<Contract, "Invoice"> {}
 export interface OpenInvoices extends JsonOf<Contract, "OpenInvoices"> {}

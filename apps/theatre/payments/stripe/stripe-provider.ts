@@ -1,9 +1,11 @@
 import { createHash } from "node:crypto";
+import { EffectFailed, EffectPostponed, EffectUnknown } from "@lockstep/host/effects/effect-functions";
 import type { FastifyBaseLogger } from "fastify";
 import { Stripe } from "stripe";
 import type { Office } from "../../site/office.ts";
 import type { Charge, ChargeOutcome, FailedRefund, HostedPayments, Refund } from "../payment-provider.ts";
 import { isOver, type Order, readOrder } from "./order.ts";
+import { hasFailed, idOf, recordReversal } from "./stripe-reversals.ts";
 
 type Session = Stripe.Checkout.Session;
 
@@ -18,6 +20,8 @@ interface StripeOptions {
   /** Returns the address to which the guest comes back after the payment. */
   readonly returnUrlOf: (paymentId: string) => string;
   readonly log: Pick<FastifyBaseLogger, "warn" | "error">;
+  /** True while the cluster is a paused restore. */
+  readonly isPaused?: () => boolean;
   /** Time between two looks at an open payment. Usually the webhook reports its outcome before. */
   readonly lookMs?: number;
 }
@@ -29,6 +33,15 @@ interface Checkout {
 
 const LOOK_MS = 15_000;
 const CHECKOUTS_MAX = 10_000;
+/** Time between two looks at a refund that waits for the guest, such as for a bank account. */
+const ACTION_MS = 600_000;
+/** Most further idempotency keys for one refund. */
+const KEYS_MAX = 5;
+/** Codes of refused requests that may work later. */
+const PASSING: readonly string[] = ["lock_timeout", "rate_limit", "idempotency_key_in_use"];
+/** Payment methods whose money takes days, while seats are held for minutes. */
+const SLOW_METHODS =
+  "acss_debit au_becs_debit bacs_debit boleto customer_balance konbini multibanco nz_bank_account oxxo sepa_debit sofort us_bank_account";
 
 /**
  * Takes payments on Stripe's own pages (Checkout). Stripe remembers the requests of a day by their idempotency keys. These
@@ -57,7 +70,14 @@ export class StripeProvider implements HostedPayments {
   }
 
   async pageOf(paymentId: string): Promise<string | undefined> {
-    return (await this.#open(paymentId))?.session.url ?? undefined;
+    try {
+      return (await this.#open(paymentId))?.session.url ?? undefined;
+    } catch (error) {
+      // With a wrong key no page will come, so the guest goes back to the cart.
+      const { statusCode } = error as Stripe.errors.StripeError;
+      if (statusCode !== 401 && statusCode !== 403) throw error;
+      return this.#fail(paymentId, `Stripe refuses the secret key: ${(error as Error).message}`);
+    }
   }
 
   async close(paymentId: string): Promise<void> {
@@ -82,22 +102,57 @@ export class StripeProvider implements HostedPayments {
     if (!isDebit) await this.#tell(current); // The money of a debit arrives days later, and needs no report until then.
   }
 
-  async refund({ refundId, paymentId, reference, amount }: Refund): Promise<boolean> {
-    const { stripe, cluster, log } = this.#options;
-    const metadata = { lockstep: cluster, payment: paymentId, refund: refundId };
-    const idempotencyKey = `${cluster} refund ${refundId}`;
+  async refund(refund: Refund): Promise<boolean> {
     try {
-      const refund =
-        (await this.#findRefund(reference, refundId)) ??
-        (await stripe.refunds.create({ payment_intent: reference, amount, metadata }, { idempotencyKey }));
-      if (refund.status === "failed") await this.#reopen(refund); // Its notice was lost.
-      return refund.status === "succeeded" || refund.status === "pending";
+      await this.payRefund(refund);
+      return true;
     } catch (error) {
-      const { code, message } = error as Stripe.errors.StripeError;
-      if (code === "charge_already_refunded") return true; // The venue has paid it back on Stripe's own page.
-      log.warn(`Stripe has not paid refund ${refundId} of charge ${reference}: ${message}`);
+      if (!(error instanceof EffectFailed)) throw error;
+      this.#options.log.warn(`Stripe has not paid refund ${refund.refundId}: ${error.message}`);
       return false;
     }
+  }
+
+  /** Function of the effect `RefundCard`. The key follows from the refund, so that all versions use the same. */
+  async payRefund({ refundId, paymentId, reference, amount }: Refund): Promise<void> {
+    const { stripe, cluster, isPaused } = this.#options;
+    if (isPaused?.() === true) {
+      throw new Error("a restored cluster pays no refunds until its effects are resumed");
+    }
+    const metadata = { lockstep: cluster, payment: paymentId, refund: refundId };
+    const idempotencyKey = `${cluster} refund ${refundId}`;
+    // Stripe forgets idempotency keys after a day.
+    const all = await stripe.refunds
+      .list({ payment_intent: reference, limit: 100 })
+      .autoPagingToArray({ limit: 1_000 });
+    let refund = all.find((each) => this.#isOwn(each) && each.metadata!["refund"] === refundId);
+    try {
+      refund ??= await this.#createRefund({ payment_intent: reference, amount, metadata }, idempotencyKey);
+    } catch (error) {
+      if (
+        !(
+          error instanceof Stripe.errors.StripeInvalidRequestError ||
+          error instanceof Stripe.errors.StripeCardError
+        )
+      ) {
+        throw error;
+      }
+      const { code = "", message, statusCode } = error;
+      if (code === "charge_already_refunded") return; // The venue has paid it back in Stripe's dashboard.
+      if (/dispute/.test(code)) throw new EffectUnknown(`the charge is disputed: ${message}`);
+      if (statusCode === 409 || PASSING.includes(code)) throw error;
+      // The office pays only what is left after refunds in the dashboard, whose notices may be lost.
+      for (const other of all) if (!this.#isOwn(other)) await recordReversal(this.#options, paymentId, other);
+      throw new EffectFailed(message);
+    }
+    if (refund.status === "succeeded" || refund.status === "pending") return;
+    if (!hasFailed(refund)) {
+      throw new EffectPostponed(`the refund is ${refund.status}`, { delayMs: ACTION_MS });
+    }
+    await this.#reopen(refund); // First, so that its notice cannot reopen a refund that the office has paid.
+    throw new EffectFailed(
+      `the refund is ${refund.status}: ${refund.failure_reason ?? "Stripe names no reason"}`,
+    );
   }
 
   /**
@@ -110,13 +165,16 @@ export class StripeProvider implements HostedPayments {
   async receive(body: Buffer, signature: string): Promise<boolean> {
     const event = this.#verified(body, signature);
     if (event === undefined) return false;
-    if (event.type === "refund.failed") {
-      await this.#reopen(event.data.object);
+    const { object } = event.data;
+    if (object.object === "refund" && this.#isOwn(object)) {
+      if (hasFailed(object)) await this.#reopen(object);
+    } else if (object.object === "refund" || object.object === "dispute") {
+      await this.#reverse(object);
     } else if (event.type === "checkout.session.async_payment_failed") {
       const paymentId = this.#paymentOf(event.data.object);
       if (paymentId !== undefined) await this.#listener({ paymentId, outcome: "failed", reference: "" });
-    } else if (event.data.object.object === "checkout.session") {
-      await this.#tell(event.data.object);
+    } else if (object.object === "checkout.session") {
+      await this.#tell(object);
     }
     return true;
   }
@@ -141,13 +199,20 @@ export class StripeProvider implements HostedPayments {
       return await known;
     } catch (error) {
       this.#checkouts.delete(paymentId);
+      // Stripe repeats a 500 for a day to each request with the same key. The guest's next payment has another.
       const isForGood =
-        error instanceof Stripe.errors.StripeInvalidRequestError || error instanceof RangeError;
+        error instanceof Stripe.errors.StripeInvalidRequestError ||
+        (error instanceof Stripe.errors.StripeAPIError && error.statusCode === 500) ||
+        error instanceof RangeError;
       if (!isForGood) throw error;
-      this.#options.log.error(`no card payment is possible for payment ${paymentId}: ${error.message}`);
-      await this.#listener({ paymentId, outcome: "failed", reference: "" });
-      return undefined;
+      return this.#fail(paymentId, error.message);
     }
+  }
+
+  async #fail(paymentId: string, reason: string): Promise<undefined> {
+    this.#options.log.error(`no card payment is possible for payment ${paymentId}: ${reason}`);
+    await this.#listener({ paymentId, outcome: "failed", reference: "" });
+    return undefined;
   }
 
   async #create(paymentId: string): Promise<Checkout> {
@@ -158,6 +223,7 @@ export class StripeProvider implements HostedPayments {
     const returnUrl = returnUrlOf(paymentId);
     const terms: Stripe.Checkout.SessionCreateParams = {
       mode: "payment",
+      excluded_payment_method_types: SLOW_METHODS.split(" "),
       line_items: [
         { quantity: 1, price_data: { currency, unit_amount: amount, product_data: { name: title } } },
       ],
@@ -185,7 +251,7 @@ export class StripeProvider implements HostedPayments {
     const paymentId = this.#paymentOf(session);
     if (paymentId === undefined || session.status === "open") return;
     const { status, payment_status: paid, payment_intent: intent, amount_total: amount } = session;
-    const reference = typeof intent === "string" ? intent : (intent?.id ?? "");
+    const reference = idOf(intent);
     if (status === "expired") await this.#listener({ paymentId, outcome: "failed", reference: "" });
     else if (paid === "paid") {
       await this.#listener({ paymentId, outcome: "captured", reference, amount: amount! });
@@ -197,15 +263,37 @@ export class StripeProvider implements HostedPayments {
     return metadata?.["lockstep"] === this.#options.cluster ? metadata["payment"] : undefined;
   }
 
-  /** Finds a refund that was paid before: Stripe forgets idempotency keys after a day. */
-  async #findRefund(reference: string, refundId: string): Promise<Stripe.Refund | undefined> {
-    const { cluster, stripe } = this.#options;
-    const refunds = stripe.refunds.list({ payment_intent: reference, limit: 100 });
-    for await (const refund of refunds) {
-      const { lockstep, refund: id } = refund.metadata ?? {};
-      if (lockstep === cluster && id === refundId) return refund;
+  /**
+   * Stripe repeats a refusal for a day to each request with the same key, also when the dispute has ended. A repeated
+   * refusal proves that the key has paid nothing, so the next key follows from it, and is the same for each leader.
+   */
+  async #createRefund(terms: Stripe.RefundCreateParams, key: string): Promise<Stripe.Refund> {
+    for (let nth = 0; ; nth++) {
+      try {
+        const idempotencyKey = nth === 0 ? key : `${key} ${nth}`;
+        return await this.#options.stripe.refunds.create(terms, { idempotencyKey });
+      } catch (error) {
+        const { code = "", headers } = error as Stripe.errors.StripeError;
+        const isOldRefusal = /dispute/.test(code) && headers?.["idempotent-replayed"] === "true";
+        if (!isOldRefusal || nth === KEYS_MAX) throw error;
+      }
     }
-    return undefined;
+  }
+
+  #isOwn({ metadata }: Stripe.Refund): boolean {
+    return metadata?.["lockstep"] === this.#options.cluster && metadata["refund"] !== undefined;
+  }
+
+  /** Records a dispute or a refund in the dashboard, if it is about a payment of this cluster. */
+  async #reverse(reversal: Stripe.Dispute | Stripe.Refund): Promise<void> {
+    const reference = idOf(reversal.payment_intent);
+    if (reference === "") return;
+    const { data } = await this.#options.stripe.checkout.sessions.list({
+      payment_intent: reference,
+      limit: 1,
+    });
+    const paymentId = data[0] && this.#paymentOf(data[0]);
+    if (paymentId !== undefined) await recordReversal(this.#options, paymentId, reversal);
   }
 
   /** Reports a refund that the customer's bank has sent back. */

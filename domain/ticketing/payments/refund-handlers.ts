@@ -1,0 +1,142 @@
+import type { Context } from "../../contract/context.ts";
+import type { EmailHandlers } from "../emails/email-handlers.ts";
+import type { EmailKind } from "../emails/emails-part.ts";
+import {
+  type Decoder,
+  effects,
+  encoders,
+  type Outcome,
+  RejectionCode,
+  ReversalStatus,
+} from "../ticketing-messages.ts";
+import { BOOKS, REFUND_EFFECTS } from "../ticketing-versions.ts";
+import type { DueRefund, PaymentBook } from "./payment-book.ts";
+
+/** Most disputes and outside refunds of one payment. */
+const reversalsMax = 100;
+
+interface Parts {
+  readonly payments: PaymentBook;
+  readonly emailHandlers: EmailHandlers;
+}
+
+/**
+ * Pays refunds through the payment service. The venue must never pay twice, so the office may pay a refund itself only
+ * if the service has refused it for good and the charge is not disputed. Cold path.
+ */
+export class RefundHandlers {
+  constructor(private readonly parts: Parts) {}
+
+  /** Starts the effect of a refund, for the part that the customer has not got in another way. */
+  start(refundId: number, context: Context): void {
+    const { refunds } = this.parts.payments;
+    const whole = refunds.get(refundId);
+    if (context.version < REFUND_EFFECTS || whole === undefined) return;
+    if (whole.isForOffice || whole.effectId !== 0) return;
+    const due = this.deduct(whole, context);
+    if (due === undefined) return;
+    const { paymentId, amount, reference } = due;
+    const effectId = effects.RefundCard.start(context, { refundId, paymentId, amount, reference });
+    refunds.set(refundId, { ...due, effectId, isRefused: false });
+  }
+
+  /** Starts the effects of the refunds that are due at the activation. Until then, "refused" could mean "unknown". */
+  startEffects(context: Context): void {
+    for (const refundId of this.parts.payments.refunds.keys()) this.start(refundId, context);
+  }
+
+  onRefundCardOutcome({ fields, status }: Outcome<"RefundCard">, context: Context): void {
+    const due = this.parts.payments.refunds.get(fields.refundId);
+    if (due === undefined) return;
+    if (status === "succeeded") return this.end(due, "money-back", context);
+    const isRefused = status === "failed";
+    this.deduct({ ...due, isRefused, isUnknown: !isRefused }, context);
+  }
+
+  onReportRefund({ refundId, isPaid }: Decoder<"ReportRefund">, context: Context): void {
+    const due = this.parts.payments.refunds.get(refundId);
+    if (due === undefined) return context.reject(RejectionCode.UnknownPayment, refundId);
+    new encoders.RefundNoted().reply(context).refundId = refundId;
+    if (due.isForOffice) return; // The report is older than the notice that the money has come back.
+    if (isPaid) return this.end(due, "money-back", context);
+    effects.RefundCard.cancel(context, due.effectId);
+    if (context.version >= BOOKS) this.deduct({ ...due, isRefused: true, isUnknown: false }, context);
+    new encoders.RefundDue().publish(context).set(due);
+  }
+
+  onReopenRefund({ refundId, paymentId, amount }: Decoder<"ReopenRefund">, context: Context): void {
+    const { payments } = this.parts;
+    const payment = payments.get(paymentId);
+    if (payment === undefined) return context.reject(RejectionCode.UnknownPayment, paymentId);
+    if (refundId > payments.lastRefundId) return context.reject(RejectionCode.UnknownPayment, refundId);
+    if (amount === 0) return context.reject(RejectionCode.AmountOutOfRange, amount);
+    new encoders.RefundNoted().reply(context).refundId = refundId;
+    const effectId = payments.refunds.get(refundId)?.effectId ?? 0;
+    const reopened = payments.reopen(refundId, payment, amount);
+    if (reopened === undefined) return;
+    effects.RefundCard.cancel(context, effectId);
+    const due = this.deduct(reopened, context);
+    if (due !== undefined) this.noteEmail("refund-failed", due, context);
+  }
+
+  onReportReversal(command: Decoder<"ReportReversal">, context: Context): void {
+    const { paymentId, reference, reversalId, status, amount } = command.toObject();
+    const { payments } = this.parts;
+    const { reversals, refunds } = payments;
+    if (payments.get(paymentId) === undefined) return context.reject(RejectionCode.UnknownPayment, paymentId);
+    const others = reversals.byPayment.get(paymentId)?.filter((one) => one.reversalId !== reversalId) ?? [];
+    if (others.length >= reversalsMax) return context.reject(RejectionCode.LimitReached, reversalsMax);
+    new encoders.ReversalNoted().reply(context).paymentId = paymentId;
+    const owedAgain = reversals.note(paymentId, { reversalId, reference, status, amount });
+    for (const due of refunds.values()) {
+      if (due.paymentId !== paymentId || due.reference !== reference) continue;
+      const mayWork = due.isUnknown && status === ReversalStatus.Void;
+      if (mayWork && effects.RefundCard.retry(context, due.effectId)) {
+        refunds.set(due.refundId, { ...due, isUnknown: false });
+      } else if (due.isRefused || due.isUnknown) this.deduct(due, context);
+    }
+    if (owedAgain > 0) this.giveBack(paymentId, owedAgain, reference, context);
+  }
+
+  /** Adds a refund that has no tickets, such as that of a second charge. */
+  giveBack(paymentId: number, amount: number, reference: string, context: Context): void {
+    const due = this.parts.payments.giveBack(paymentId, amount, reference);
+    if (!due.isForOffice) new encoders.RefundDue().publish(context).set(due);
+    this.start(due.refundId, context);
+  }
+
+  /** Removes a refund that the customer has got, and notes an email about it. */
+  end(due: DueRefund, kind: EmailKind, context: Context): void {
+    this.remove(due, context);
+    this.noteEmail(kind, due, context);
+  }
+
+  /**
+   * Stores a refund less the money that has gone back in other ways.
+   *
+   * @returns undefined if nothing is left to pay
+   */
+  private deduct(due: DueRefund, context: Context): DueRefund | undefined {
+    const { reversals, refunds } = this.parts.payments;
+    const credit = Math.min(reversals.creditOf(due), due.amount);
+    // An effect that may have worked keeps its amount, because a retry has the same idempotency key.
+    const deducted = due.isUnknown && credit < due.amount ? 0 : credit;
+    if (deducted > 0) reversals.use(due, deducted);
+    if (deducted > 0 && deducted === due.amount) return void this.remove(due, context);
+    const rest = { ...due, amount: due.amount - deducted };
+    refunds.set(due.refundId, rest);
+    return rest;
+  }
+
+  private remove({ refundId, effectId }: DueRefund, context: Context): void {
+    this.parts.payments.refunds.delete(refundId);
+    effects.RefundCard.cancel(context, effectId);
+  }
+
+  private noteEmail(kind: EmailKind, { paymentId, amount }: DueRefund, context: Context): void {
+    const { emailHandlers, payments } = this.parts;
+    const payment = payments.get(paymentId);
+    const showId = payment?.places[0]?.showId ?? 0;
+    if (payment) emailHandlers.note(kind, payment.accountId, showId, context, { amount });
+  }
+}
