@@ -36,7 +36,7 @@ export function AlgoOrderForm(): JSX.Element | null {
   if (market === undefined) return null;
   const { base, quote } = market.units;
   return (
-    <form class="algo-order-form" aria-label="Order in parts" onSubmit={submitted(() => void send(market))}>
+    <form class="list-form" aria-label="Order in parts" onSubmit={submitted(() => void send(market))}>
       <Segments label="Parts" options={ALGORITHMS} {...chosenInto(algorithm)} />
       <Segments label="Side" options={SIDES} tone={side.value} {...chosenInto(side)} />
       <TextField label="Quantity" unit={base} inputMode="decimal" {...typedInto(texts.quantity)} />

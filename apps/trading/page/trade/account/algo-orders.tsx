@@ -11,7 +11,7 @@ import { client } from "@lockstep/web/page/session/session.ts";
 import { momentText } from "@lockstep/web/page/units/time.ts";
 import { cancelAlgoOrder } from "../ticket/order-commands.ts";
 import { AlgoOrderForm } from "./algo-order-form.tsx";
-import "./algo-orders.css";
+import "./list-forms.css";
 
 type AlgoOrder = Reply<"exchange.worked-orders">["orders"][number];
 

@@ -15,7 +15,7 @@ import { amountText } from "@lockstep/web/page/units/decimal.ts";
 import { momentText } from "@lockstep/web/page/units/time.ts";
 import { readAmount } from "../../../client/index.ts";
 import { balances } from "../../own-account.ts";
-import "./algo-orders.css";
+import "./list-forms.css";
 
 type Withdrawal = Reply<"accounts.withdrawals">["withdrawals"][number];
 
@@ -44,7 +44,7 @@ export function Withdrawals(): JSX.Element {
   const rows = withdrawals.value.filter((each) => each.accountId === accountId.value);
   return (
     <>
-      <form class="algo-order-form" aria-label="Withdrawal" onSubmit={submitted(() => void request(assetId))}>
+      <form class="list-form" aria-label="Withdrawal" onSubmit={submitted(() => void request(assetId))}>
         <Choice label="Asset" options={own} value={assetId} onChange={(id) => (chosenAssetId.value = id)} />
         <TextField label="Amount" inputMode="decimal" {...typedInto(amount)} />
         <TextField label="To" placeholder="account or address" {...typedInto(destination)} />
