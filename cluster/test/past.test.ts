@@ -269,5 +269,5 @@ test("a node notes a build when it is another than before, and a line that was c
     ["def", 9],
   ]);
   const other = { ...BUILD, version: 2, contracts: [{ schemaId: 3, fingerprint: "1" }] };
-  expect(buildDifferences(other, BUILD)).toEqual(["version 2, not 1", "another edition of contract 3"]);
+  expect(buildDifferences(other, BUILD)).toEqual(["version 2, not 1", "the further service 3"]);
 });

@@ -23,14 +23,23 @@ const TABLE: readonly Row[] = [
     roles: [...TRADERS, "viewer"],
     requests: { access: "open-fix-session record-fix-reports" },
   },
-  { right: "moveMoney", roles: TRADERS, requests: { accounts: "transfer" } },
-  { right: "moveMoney", roles: ["operator"], requests: { accounts: "deposit" } },
+  {
+    right: "moveMoney",
+    roles: TRADERS,
+    requests: { accounts: "transfer request-withdrawal cancel-withdrawal" },
+  },
+  {
+    right: "moveMoney",
+    roles: ["operator"],
+    requests: { accounts: "deposit credit-deposit resolve-withdrawal" },
+  },
   { right: "moveMoney", roles: ["operator", "clerk"], requests: { accounts: "withdraw" } },
   {
     right: "operate",
     roles: ["operator"],
     requests: {
-      accounts: "create-asset open-account suspend-account set-withdrawal-limit approve-withdrawal",
+      accounts: `create-asset open-account suspend-account set-withdrawal-limit approve-withdrawal
+        approve-withdrawal-request`,
       access: "create-principal revoke-api-key revoke-all-api-keys end-browser-sessions",
     },
   },
@@ -43,11 +52,12 @@ const TABLE: readonly Row[] = [
     right: "read",
     roles: "all",
     requests: {
-      accounts: "balances assets account my-accounts withdrawal-limits",
+      accounts: "balances assets account my-accounts withdrawal-limits withdrawals",
       access: "fix-reports",
     },
   },
   { right: "read", roles: ["operator", "viewer"], requests: { accounts: "conservation" } },
+  { right: "read", roles: ["operator"], requests: { accounts: "waiting-withdrawals" } },
   {
     right: "read",
     roles: ["operator"], // Others read what is about themselves.

@@ -92,7 +92,7 @@ export const funding = {
       since,
       doc: "Ends a withdrawal that awaits an approval, and frees its money.",
       roles: Role.Trader | Role.MarketMaker | Role.Operator,
-      reducesRisk: true,
+      movesMoney: true,
       reply: "WithdrawalState",
       fields: { accountId, withdrawalId, note: utf8(NOTE_BYTES, "reason, for the owner of the account") },
     },

@@ -143,7 +143,7 @@ export class Funding {
     } else if (outcome.status === "failed") {
       this.store(this.end(withdrawal, Failed, cutToBytes(outcome.reason, NOTE_BYTES), context), context);
     } else {
-      // The reason is for operators, who find it with the effect. An abandoned payment may have been made, too.
+      // Operators find the reason with the effect. An abandoned payment may have been made, too.
       this.store({ ...withdrawal, status: Unknown, isAbandoned: outcome.status === "abandoned" }, context);
     }
   }

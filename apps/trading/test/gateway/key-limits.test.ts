@@ -43,7 +43,7 @@ const TABLE: readonly Row[] = [
     roles: "all",
     requests: {
       exchange: `order open-orders worked-orders book top-of-book book-orders markets market trading-hours auction
-        account-terms`,
+        account-terms order-fields`,
     },
   },
   { right: "read", roles: TRADERS, requests: { exchange: "check-order" } },

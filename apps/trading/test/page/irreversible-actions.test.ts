@@ -3,6 +3,7 @@ import { expectQuestions } from "../../../web/test/page-commands.ts";
 
 /** Commands of the web UI that cannot be undone, with the question that each asks first. */
 const QUESTIONS: Readonly<Record<string, string>> = {
+  "accounts.request-withdrawal": "Send ",
   "exchange.bust-trade": "Bust trade ",
   "exchange.cancel-market-orders": "Cancel those of all accounts?",
   "exchange.clear-trading-hours": "Delete all its trading hours?",
@@ -11,7 +12,7 @@ const QUESTIONS: Readonly<Record<string, string>> = {
 
 /** Commands that another one undoes or replaces, and the orders for which a form was filled in. */
 const WITHOUT_QUESTION = `
-  accounts: create-asset deposit
+  accounts: cancel-withdrawal create-asset deposit
   exchange: amend-order cancel-all-after cancel-all-orders cancel-order cancel-trading-hours cancel-worked-order
     change-market create-market halt-market place-bracket place-ladder place-order place-twap resume-market
     schedule-trading-hours set-market-phase`;

@@ -15,6 +15,7 @@ test.skipIf(!hasBrowser)("the Trade page follows withdrawals through the simulat
     await form.getByLabel("Amount").fill(amount);
     await form.getByLabel("To", { exact: true }).fill(destination);
     await form.getByRole("button", { name: "Withdraw" }).click();
+    await form.getByRole("button", { name: `Send ${amount} USD?` }).click();
   };
   const row = (destination: string) => page.getByRole("row").filter({ hasText: destination });
 

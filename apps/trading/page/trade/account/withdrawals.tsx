@@ -1,10 +1,11 @@
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
-import { LinkButton, SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { LinkButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { Choice } from "@lockstep/web/page/controls/choice.tsx";
 import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
+import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
 import { refusalText } from "@lockstep/web/page/session/answered.ts";
@@ -44,13 +45,17 @@ export function Withdrawals(): JSX.Element {
   const rows = withdrawals.value.filter((each) => each.accountId === accountId.value);
   return (
     <>
-      <form class="list-form" aria-label="Withdrawal" onSubmit={submitted(() => void request(assetId))}>
+      <form class="list-form" aria-label="Withdrawal">
         <Choice label="Asset" options={own} value={assetId} onChange={(id) => (chosenAssetId.value = id)} />
         <TextField label="Amount" inputMode="decimal" {...typedInto(amount)} />
         <TextField label="To" placeholder="account or address" {...typedInto(destination)} />
-        <SmallButton type="submit" disabled={!isOnline.value || assetId === 0}>
-          Withdraw
-        </SmallButton>
+        <ConfirmButton
+          type="submit"
+          text="Withdraw"
+          question={`Send ${amount.value} ${assets.value.get(assetId)?.code}?`}
+          disabled={!isOnline.value || assetId === 0}
+          onConfirm={() => void request(assetId)}
+        />
         {complaint.value !== undefined && (
           <p role="alert" class="complaint">
             {complaint.value}
