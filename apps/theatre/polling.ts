@@ -9,7 +9,7 @@ export function poll(pauseMs: number, step: () => Promise<void>, onError: (error
   let isStopped = false;
   let isFailing = false;
   let current = Promise.resolve();
-  const timer = setTimeout(() => (current = attempt()), pauseMs);
+  const timer = setTimeout(() => void (current = attempt()), pauseMs);
   async function attempt(): Promise<void> {
     try {
       await step();

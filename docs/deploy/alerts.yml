@@ -119,6 +119,14 @@ groups:
           {
             summary: "the cluster was restored, and sends no emails or refunds until lockstep effects resume",
           }
+      - alert: LockstepMailsWait
+        expr: max by (cluster, partition) (lockstep_ticketing_waiting_mails) > 0
+        for: 1h
+        annotations: { summary: "mails to guests have been waiting for an hour: see /staff/mails" }
+      - alert: LockstepRefundsOwed
+        expr: max by (cluster, partition) (lockstep_ticketing_due_refunds) > 0
+        for: 1h
+        annotations: { summary: "refunds to cards have been unpaid for an hour: see /staff/money" }
       - alert: LockstepBackupOld
         expr: >
           time() - max by (cluster, partition) (lockstep_backup_timestamp_seconds) > 2 * 86400

@@ -1,3 +1,4 @@
+import { Role } from "@lockstep/domain/contract/context";
 import { ANONYMOUS, type GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { addGauges } from "@lockstep/gateway/metrics/gauges";
 import type {} from "@lockstep/gateway/metrics/metrics"; // app.metrics
@@ -19,6 +20,13 @@ export const ticketMetrics: GatewayPlugin = async (app) => {
     const figures = await ask();
     return figures && read(figures);
   };
+  const count =
+    <Reply>(path: string, read: (reply: Reply) => number) =>
+    () =>
+      app.cluster.query({ principalId: 0, roles: Role.Operator }, path, {}, { consistency: "local" }).then(
+        ({ body }) => read(body as Reply),
+        () => undefined, // As above.
+      );
   addGauges(app.metrics.registry, "lockstep_ticketing_", {
     shows: ["Shows in memory.", of(({ showCount }) => showCount)],
     places: ["Seats and places of all shows.", of(({ capacity }) => capacity)],
@@ -34,5 +42,13 @@ export const ticketMetrics: GatewayPlugin = async (app) => {
       of(({ oversoldCount }) => oversoldCount),
     ],
     orphaned_places: ["Held without a live hold: always 0.", of(({ orphanedCount }) => orphanedCount)],
+    waiting_mails: [
+      "Mails to guests that were not sent yet.",
+      count<Message<"MailList">>("ticketing.mails", ({ waitingCount }) => waitingCount),
+    ],
+    due_refunds: [
+      "Refunds to cards that are under way, refused or unknown; at most 500.",
+      count<Message<"DuePaymentList">>("ticketing.due-payments", ({ refunds }) => refunds.length),
+    ],
   });
 };

@@ -210,8 +210,10 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     const performance = await programme.performance(holds[0]!.showId);
     const isPaid = "paid" in request.query || status !== "requested";
     // While the payment service does not answer, the page loads itself again.
-    const warn = (error: unknown): undefined =>
-      void request.log.warn(`the payment service opens no page now: ${String(error)}`);
+    const warn = (error: unknown): undefined => {
+      request.log.warn(`the payment service opens no page now: ${String(error)}`);
+      return undefined;
+    };
     const url = isPaid ? undefined : await site.payments?.pageOf(request.params.id).catch(warn);
     const service = { url, isBack: "back" in request.query, takesMoney: isPaid || site.takesMoney };
     return site.send(request, reply, paymentPage(site.visit(request), payment, performance, service));

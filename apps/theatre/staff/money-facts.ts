@@ -34,7 +34,7 @@ export async function moneyFacts(
   const receipts = await latestReceipts(records, payees, clock.day(day));
   const shows = await showNames(
     office,
-    [...owed.refunds, ...owed.shows, ...(owed.reversals ?? []), ...receipts].map(({ showId }) => showId),
+    [...owed.refunds, ...owed.shows, ...owed.reversals, ...receipts].map(({ showId }) => showId),
   );
   const people = new Map<number, string>();
   for (const { clerkPrincipalId: principalId } of clerks) {

@@ -63,7 +63,7 @@ export function moneyPage(facts: MoneyFacts): Html {
     transfers,
     said,
   } = facts;
-  const { reversals = [] } = owed;
+  const { reversals } = owed;
   const titleOf = (showId: number): string => {
     const { name = "", startsAt } = shows.get(showId) ?? {};
     return startsAt === undefined ? name : `${name}, ${clock.text(startsAt)}`;

@@ -122,7 +122,10 @@ export class RefundHandlers {
     // An effect that may have worked keeps its amount, because a retry has the same idempotency key.
     const deducted = due.isUnknown && credit < due.amount ? 0 : credit;
     if (deducted > 0) reversals.use(due, deducted);
-    if (deducted > 0 && deducted === due.amount) return void this.remove(due, context);
+    if (deducted > 0 && deducted === due.amount) {
+      this.remove(due, context);
+      return undefined;
+    }
     const rest = { ...due, amount: due.amount - deducted };
     refunds.set(due.refundId, rest);
     return rest;
