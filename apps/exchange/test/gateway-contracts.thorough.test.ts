@@ -82,6 +82,7 @@ test("the channels of the services", () => {
   expect(new Catalog(protocols).channelPaths).toEqual([
     "accounts.balances",
     "accounts.pay-outs",
+    "accounts.withdrawals",
     "exchange.markets",
     "exchange.market-rules",
     "exchange.auctions",

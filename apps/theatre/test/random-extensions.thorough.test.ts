@@ -2,5 +2,10 @@ import { expect, test } from "vitest";
 import { playRandomExtensions } from "./random-extensions.ts";
 
 test("with random extensions the invariants hold, the books add up, and snapshots and replays agree", () => {
-  expect([...playRandomExtensions(1, 120)]).toEqual(expect.arrayContaining(["HoldSeats", "BuyHold"]));
+  const seen = new Set<string>();
+  // Not every seed comes to a purchase, and each new command of the contract changes the draws.
+  for (let seed = 1; seed <= 10 && !seen.has("BuyHold"); seed++) {
+    for (const name of playRandomExtensions(seed, 120)) seen.add(name);
+  }
+  expect([...seen]).toEqual(expect.arrayContaining(["HoldSeats", "BuyHold"]));
 });
