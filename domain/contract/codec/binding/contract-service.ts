@@ -228,7 +228,8 @@ function requestsOf(
 ): readonly (Request | undefined)[] {
   const requests: Request[] = [];
   for (const [name, definition] of Object.entries(definitions)) {
-    const { id, roles = 0, since = 0, starts = [] } = definition as CommandDefinition;
+    const { id, roles = 0, since = 0 } = definition;
+    const { starts = [] } = definition as CommandDefinition;
     const kinds = starts.map((effect) => messages.effectKinds.get(effect)!);
     const handler = withRoomFor(kinds, handlerOf<Decoder<object>>(parts, name));
     const decoder = new (messages.decoder<Decoder<object>>(name))();

@@ -41,7 +41,7 @@ export function Withdrawals(): JSX.Element {
   // The balances are loaded again after each event of a withdrawal.
   useEffect(() => void load(), [accountId.value, balances.value]);
   const own = balances.value.map(({ assetId }) => [assetId, assets.value.get(assetId)?.code ?? ""] as const);
-  const [assetId = 0] = own.find(([id]) => id === chosenAssetId.value) ?? own[0] ?? [];
+  const assetId = (own.find(([id]) => id === chosenAssetId.value) ?? own.at(0))?.[0] ?? 0;
   const rows = withdrawals.value.filter((each) => each.accountId === accountId.value);
   return (
     <>
