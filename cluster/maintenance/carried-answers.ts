@@ -6,7 +6,7 @@ import {
   encodeAnswerFileHeader,
   StoredAnswers,
 } from "../consistency/answer-files.ts";
-import { noteForHash } from "../consistency/answer-notes.ts";
+import { type AnswerNote, noteForHash } from "../consistency/answer-notes.ts";
 import { syncDirectory, syncFile } from "../log/disk/directory.ts";
 
 const WRITE_BYTES = 1_048_576;
@@ -15,22 +15,23 @@ const FILE_BYTES_MAX = 16_777_216;
 
 /** Copies the notes of a node's answers along with its batches, so that a changed build is refused on the copy too. */
 export class CarriedAnswers {
-  private readonly stored: StoredAnswers;
+  private readonly stored: readonly StoredAnswers[];
   private readonly directory: string;
   private readonly paths: string[] = [];
   private waiting: Uint8Array[] = [];
   private waitingBytes = 0;
   private fileBytes = FILE_BYTES_MAX;
 
-  /** @param from directory of the node @param into directory of the copy */
-  constructor(from: string, into: string) {
-    this.stored = new StoredAnswers(join(from, ANSWERS_NAME));
+  /** @param from directory of the node, or of several @param into directory of the copy */
+  constructor(from: string | readonly string[], into: string) {
+    this.stored = [from].flat().map((directory) => new StoredAnswers(join(directory, ANSWERS_NAME)));
     this.directory = join(into, ANSWERS_NAME);
   }
 
   /** Copies the note of the next batch, if it has one. @param copyHash hash of the batch in the copy's log */
   add(index: number, hash: number, copyHash: number): void {
-    const note = this.stored.at(index, hash);
+    let note: AnswerNote | undefined;
+    for (const stored of this.stored) note ??= stored.at(index, hash);
     if (note === undefined) return;
     if (this.fileBytes >= FILE_BYTES_MAX) this.beginFile(index);
     this.waiting.push(noteForHash(note, copyHash));

@@ -11,6 +11,10 @@ export interface CarriedData {
    */
   copy(from: string, into: string): Promise<number>;
 
-  /** Moves the copy forward, or back, to the position where the log's copy ends. */
-  complete(from: string, into: string, position: number): Promise<void>;
+  /**
+   * Moves the copy forward, or back, to a position. The last call names the one where the log's copy ends.
+   *
+   * @param logDirectory data directory whose log leads there; by default `from`
+   */
+  complete(from: string, into: string, position: number, logDirectory?: string): Promise<void>;
 }

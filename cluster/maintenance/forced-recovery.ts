@@ -1,9 +1,18 @@
 import { Batch, BATCH_HEADER_BYTES, BatchKind, sealBatch } from "../log/batches/batch.ts";
+import { batchPrefix } from "../log/batches/batch-prefix.ts";
 import { recoveredClusterId } from "../members/cluster-id.ts";
 import { CarriedAnswers } from "./carried-answers.ts";
 import type { CarriedData } from "./carried-data.ts";
+import { ContinuedLog } from "./continued-log.ts";
 import { NewDataDirectory } from "./data-directory.ts";
 import { noteRestore } from "./restore-note.ts";
+import {
+  pointAt,
+  type RestorePoint,
+  type RestoreRange,
+  restoreRangeOf,
+  type RestoreTarget,
+} from "./restore-point.ts";
 import { copyConfirmedSettings } from "../consistency/confirmed-settings.ts";
 import { DirectoryLock } from "../log/disk/directory-lock.ts";
 import { LogReader } from "../log/log-reader.ts";
@@ -19,6 +28,14 @@ const READ_BYTES = 1_048_576;
 /** Configuration of the new cluster: its founder alone, whatever the old one had become. */
 const AS_BOOTSTRAPPED: KnownConfiguration = { index: 0, configuration: EMPTY_CONFIGURATION, members: [] };
 
+/** Point-in-time recovery: more log than the directory has, or less. */
+export interface RecoveryReach {
+  /** Folders of later segments, or directories of nodes, in any order. */
+  readonly archives?: readonly string[] | undefined;
+  /** Default: the end of the log. */
+  readonly target?: RestoreTarget | undefined;
+}
+
 /** Content of a disk, for the operator's decision whether to make a cluster of it. */
 export interface ForcedRecoveryPlan {
   readonly clusterId: number;
@@ -33,11 +50,20 @@ export interface ForcedRecoveryPlan {
   readonly tornTail: string | undefined;
   /** Snapshot that stands for older log, which is not here; `undefined` when the log begins with the first command. */
   readonly beginsBehind: Pick<SnapshotInfo, "position" | "clusterTimeUs"> | undefined;
+  /** End of the directory's own log. */
+  readonly ownEnd: RestorePoint;
+  /** End of the log with the archives, whatever the target. */
+  readonly logEnd: RestorePoint;
+  /** Position up to which the commands are known to be committed. */
+  readonly committedPosition: number;
+  /** Gap or damage at `logEnd`, which lies beyond the target. */
+  readonly obstacle: string | undefined;
 }
 
 /**
  * Makes a cluster of one disk, after a majority of the disks is gone for good, with everything that is in its log,
- * committed or not. Batches that only the others held are lost.
+ * committed or not. Batches that only the others held are lost. A restore does the same with a backup, which it may
+ * continue with archived segments and end at a target.
  *
  * The directory stays as it is. A new one is created beside it, in which every batch is sealed again, for a new cluster
  * id: the new cluster refuses the lost members, should they come back, and other disks of the old one. Changes of
@@ -51,35 +77,48 @@ export class ForcedRecovery {
     private readonly lock: DirectoryLock,
     private readonly reader: LogReader,
     private readonly snapshots: StoredSnapshots,
-    /** Snapshot that stands for the log's beginning, if that was trimmed. */
-    private readonly snapshot: SnapshotInfo | undefined,
+    private readonly archives: readonly string[],
+    private readonly log: ContinuedLog,
+    private readonly range: RestoreRange,
   ) {
-    const { clusterId, nodeId, highWater } = reader.state;
+    const { clusterId, nodeId } = reader.state;
+    const { snapshot, end } = range;
+    const at = (index: number): RestorePoint => pointAt(log, snapshots.list, index);
     this.plan = {
       clusterId,
       nodeId,
-      lastIndex: reader.lastIndex,
-      ...endOf(reader, snapshot),
-      acknowledgedIndex: highWater.index,
+      lastIndex: end.index,
+      lastPosition: end.position,
+      clusterTimeUs: end.clusterTimeUs,
+      acknowledgedIndex: log.committedIndex,
       tornTail: reader.tornTail?.reason,
       beginsBehind: snapshot,
+      ownEnd: at(reader.lastIndex),
+      logEnd: at(log.lastIndex),
+      committedPosition: at(log.committedIndex).position,
+      obstacle: log.obstacle,
     };
   }
 
   /**
    * Opens a directory and locks it until `close`, so that no node is started on it meanwhile.
    *
-   * @throws DirectoryInUseError, LogCorruptError, ForcedRecoveryError, ENOENT when there is no node's data
+   * @throws DirectoryInUseError, LogCorruptError, CodedError FORCED_RECOVERY, RESTORE_SOURCE or RESTORE_TARGET,
+   *   ENOENT when there is no node's data
    */
-  static async open(directory: string): Promise<ForcedRecovery> {
+  static async open(
+    directory: string,
+    { archives = [], target }: RecoveryReach = {},
+  ): Promise<ForcedRecovery> {
     const lock = await DirectoryLock.acquire(directory);
     let reader: LogReader | undefined;
+    let log: ContinuedLog | undefined;
     try {
       reader = await LogReader.open(directory);
       const reasons: string[] = [];
       const snapshots = new StoredSnapshots(directory, (reason) => reasons.push(reason));
-      const snapshot = reader.firstIndex === 1 ? undefined : snapshotFor(reader, snapshots);
-      if (reader.firstIndex > 1 && snapshot === undefined) {
+      const usable = reader.firstIndex === 1 ? [] : snapshotsFor(reader, snapshots);
+      if (reader.firstIndex > 1 && usable.length === 0) {
         throw new CodedError(
           "FORCED_RECOVERY",
           `the log in ${directory} begins at index ${reader.firstIndex}, its archive does not go back to the first batch, ` +
@@ -87,11 +126,14 @@ export class ForcedRecovery {
             "put the missing segments into its archive folder",
         );
       }
-      if (snapshot === undefined && reader.lastIndex < reader.firstIndex) {
+      if (usable.length === 0 && reader.lastIndex < reader.firstIndex) {
         throw new CodedError("FORCED_RECOVERY", `${directory} holds no batch: start an empty node instead`);
       }
-      return new ForcedRecovery(directory, lock, reader, snapshots, snapshot);
+      log = await ContinuedLog.open(reader, archives);
+      const range = restoreRangeOf(log, usable, target);
+      return new ForcedRecovery(directory, lock, reader, snapshots, archives, log, range);
     } catch (error) {
+      log?.close();
       await reader?.close();
       await lock.release();
       throw error;
@@ -111,7 +153,8 @@ export class ForcedRecovery {
     makeMachine: (clusterId: number) => StateMachine,
     carried?: CarriedData,
   ): Promise<number> {
-    const { reader, snapshot, snapshots, directory, plan } = this;
+    const { reader, snapshots, directory, plan } = this;
+    const { snapshot } = this.range;
     const { nodeId, hardState } = reader.state;
     const clusterId = recoveredClusterId(reader.state.clusterId, random);
     const target = await NewDataDirectory.make(into, { clusterId, nodeId });
@@ -121,21 +164,11 @@ export class ForcedRecovery {
         snapshots.load(snapshot, machine);
         target.begin(machine, { term: snapshot.term, hash: snapshot.hash, membership: AS_BOOTSTRAPPED });
       }
-      const { log } = target;
-      const answers = new CarriedAnswers(directory, target.unfinished);
-      for (let next = log.lastIndex + 1; next <= reader.lastIndex;) {
-        next = reader.read(next, READ_BYTES, (bytes, index) => {
-          log.append(sealedAnew(bytes, log, clusterId));
-          answers.add(index, new Batch(bytes).hash, log.lastHash);
-        });
-        await target.room();
-      }
-      answers.finish();
+      await this.copyLog(target, clusterId);
       copyConfirmedSettings(directory, target.unfinished);
       noteRestore(target.unfinished, plan.lastPosition);
       await target.finish(hardState.term, { incarnation: 1, founders: [nodeId] }, async () => {
-        await carried?.copy(directory, target.unfinished);
-        await carried?.complete(directory, target.unfinished, plan.lastPosition);
+        if (carried !== undefined) await this.carry(carried, target.unfinished);
       });
     } catch (error) {
       await target.abandon();
@@ -145,37 +178,62 @@ export class ForcedRecovery {
   }
 
   async close(): Promise<void> {
+    this.log.close();
     await this.reader.close();
     await this.lock.release();
   }
+
+  private async copyLog(target: NewDataDirectory, clusterId: number): Promise<void> {
+    const { log } = target;
+    const { end } = this.range;
+    const answers = new CarriedAnswers([this.directory, ...this.archives], target.unfinished);
+    const copy = (bytes: Uint8Array, index: number): void => {
+      const { firstPosition, count, hash } = new Batch(bytes);
+      const kept = Math.min(count, end.position - firstPosition + 1);
+      log.append(sealedAnew(bytes, log, clusterId, kept));
+      // One digest covers all answers to a batch, so the note of a batch that was cut would not match.
+      if (kept === count) answers.add(index, hash, log.lastHash);
+    };
+    for (let next = log.lastIndex + 1; next <= end.index;) {
+      next = this.log.read(next, READ_BYTES, copy, end.index);
+      await target.room();
+    }
+    answers.finish();
+  }
+
+  /** Brings the data as far as the directory's own log tells the same story as the new one, and then to the end. */
+  private async carry(carried: CarriedData, into: string): Promise<void> {
+    const { directory } = this;
+    const { ownEnd, lastPosition } = this.plan;
+    const unknownSkips = this.range.skips.filter(({ byIndex }) => byIndex > ownEnd.index);
+    const shared = Math.min(
+      lastPosition,
+      ownEnd.position,
+      ...unknownSkips.map(({ position }) => position - 1),
+    );
+    await carried.copy(directory, into);
+    await carried.complete(directory, into, shared);
+    if (shared < lastPosition) await carried.complete(directory, into, lastPosition, into);
+  }
 }
 
-/** Finds the newest snapshot behind which the log has no gap. */
-function snapshotFor(reader: LogReader, { list }: StoredSnapshots): SnapshotInfo | undefined {
-  return list.find(
+/** Lists the snapshots behind which the log has no gap, newest first. */
+function snapshotsFor(reader: LogReader, { list }: StoredSnapshots): SnapshotInfo[] {
+  return list.filter(
     ({ index, hash }) =>
       index >= reader.firstIndex - 1 && index <= reader.lastIndex && reader.hashAt(index) === hash,
   );
 }
 
-/** Reads the position and time of the last batch; of the snapshot, when there is no batch behind it. */
-function endOf(
-  reader: LogReader,
-  snapshot: SnapshotInfo | undefined,
-): { lastPosition: number; clusterTimeUs: number } {
-  if (snapshot?.index === reader.lastIndex) {
-    return { lastPosition: snapshot.position, clusterTimeUs: snapshot.clusterTimeUs };
-  }
-  const last = new Batch();
-  reader.read(reader.lastIndex, 1, (bytes) => last.wrap(bytes.slice()));
-  return { lastPosition: last.firstPosition + last.count - 1, clusterTimeUs: last.clusterTimeUs };
-}
-
-/** Seals the batch again as the next one of another cluster's log. */
-export function sealedAnew(bytes: Uint8Array, log: LogStore, clusterId: number): Uint8Array {
+/** Seals the batch again as the next one of another cluster's log. @param kept commands to keep; by default all */
+export function sealedAnew(bytes: Uint8Array, log: LogStore, clusterId: number, kept?: number): Uint8Array {
   const before = new Batch(bytes);
+  const count = kept ?? before.count;
   const isCommands = before.kind === BatchKind.Commands;
-  const after = bytes.slice(0, isCommands ? undefined : BATCH_HEADER_BYTES);
+  const after =
+    count < before.count
+      ? batchPrefix(before, count)
+      : bytes.slice(0, isCommands ? undefined : BATCH_HEADER_BYTES);
   // Batches before the new log's beginning have no hash in it.
   const highWaterIndex = before.highWaterIndex < log.firstIndex ? 0 : before.highWaterIndex;
   const highWater = { index: highWaterIndex, term: 0, hash: 0 };
@@ -189,7 +247,7 @@ export function sealedAnew(bytes: Uint8Array, log: LogStore, clusterId: number):
     index: before.index,
     term: before.term,
     firstPosition: before.firstPosition,
-    count: before.count,
+    count,
     previousHash: log.lastHash,
     clusterTimeUs: before.clusterTimeUs,
     highWater,

@@ -44,11 +44,12 @@ export const layers: readonly Layer[] = [
       "mails.md",
       "limits.md#Ticket office",
       "web-ui.md#Pay by card",
+      "reconcile.md#Ticket office",
       ...["codes", "drawing", "hall", "new-show", "site"].map((name) => `theatre-${name}.png`),
     ],
   },
   { name: "binance", folders: ["apps/binance"], uses: ["trading"], docs: ["bots.md"] },
-  { name: "fix", folders: ["apps/fix"], uses: ["trading"], docs: ["fix.md"] },
+  { name: "fix", folders: ["apps/fix"], uses: ["trading"], docs: ["fix.md", "reconcile.md#FIX sessions"] },
   {
     name: "demo",
     folders: ["apps/exchange", "apps/partitions", "apps/client", "loadtest"],

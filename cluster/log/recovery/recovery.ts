@@ -112,11 +112,16 @@ export function refuse(firstBad: FirstBad, highWaterIndex: number): LogCorruptEr
   });
 }
 
-/** Verifies each segment. @returns the verdicts, oldest first */
-async function verifySegments(
+/**
+ * Verifies each segment.
+ *
+ * @param state without a node's id, segments of any node of the cluster are valid
+ * @returns the verdicts, oldest first
+ */
+export async function verifySegments(
   directory: string,
   numbers: readonly number[],
-  state: StoredNodeState,
+  state: Pick<StoredNodeState, "clusterId"> & Partial<StoredNodeState>,
   lastIndexMax: number,
 ): Promise<SegmentVerdict[]> {
   const request: VerificationRequest = {
@@ -125,7 +130,7 @@ async function verifySegments(
     nodeId: state.nodeId,
     numbers: numbers.toReversed(),
     lastIndexMax,
-    highWaterIndex: state.highWater.index,
+    highWaterIndex: state.highWater?.index ?? 0,
     deadly: {},
     careful: false,
   };

@@ -18,7 +18,8 @@ import {
 export interface VerificationRequest {
   directory: string;
   clusterId: number;
-  nodeId: number;
+  /** `undefined` accepts the segments of any node. */
+  nodeId: number | undefined;
   /** Numbers of the segments, falling. */
   numbers: number[];
   /** Highest index that counts: a segment verified earlier has replaced the batches after it. */
@@ -205,7 +206,8 @@ function checkHeader(
     reason: `the segment belongs to ${what} ${stored}, not ${expected}`,
   });
   if (header.clusterId !== request.clusterId) return foreign("cluster", header.clusterId, request.clusterId);
-  if (header.nodeId !== request.nodeId) return foreign("node", header.nodeId, request.nodeId);
+  const { nodeId = header.nodeId } = request;
+  if (header.nodeId !== nodeId) return foreign("node", header.nodeId, nodeId);
   if (header.number !== verdict.number) return foreign("file number", header.number, verdict.number);
   verdict.header = header;
   verdict.last = header.previous;

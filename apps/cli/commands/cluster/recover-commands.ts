@@ -2,15 +2,27 @@ import { randomInt } from "node:crypto";
 import { basename, dirname, join, resolve } from "node:path";
 import { backUp, type BackupReport } from "@lockstep/cluster/maintenance/backup";
 import { ForcedRecovery, type ForcedRecoveryPlan } from "@lockstep/cluster/maintenance/forced-recovery";
+import { pointText } from "@lockstep/cluster/maintenance/restore-point";
 import type { Application } from "@lockstep/host/application";
 import { noteBackup } from "@lockstep/host/files/backup-note";
 import { CarriedRows } from "@lockstep/host/history/rows/carried-rows";
 import { shellWord, startCommandOf, toolCommandOf } from "@lockstep/host/options/command-lines";
-import type { Command } from "commander";
+import { nodeDirectoriesIn } from "@lockstep/host/node-addresses";
+import { type Command, Option } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
+import { exactTimeOf } from "../../input/exact-time-option.ts";
+import { positiveInteger } from "../../input/positive-integer.ts";
 import { copySharedFiles, machinesOf } from "../../node-data/application-machine.ts";
 import { checkDirectory, nodeDirectoryIn } from "../../node-data/node-directory.ts";
 import { pausedText } from "../../output/effects-text.ts";
+
+interface RestoreOptions {
+  readonly into: string;
+  readonly archive?: readonly string[];
+  readonly to?: number;
+  /** Microseconds since 1970. */
+  readonly toTime?: number;
+}
 
 interface RecoverOptions {
   readonly forceSingle?: true;
@@ -57,12 +69,31 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     )
     .argument("<backup>", "directory that backup --into wrote, or a node's directory in it: backup/node-1")
     .option("--into <directory>", "data directory of the new cluster", "restored")
-    .action(async (backup: string, { into }: { into: string }) => {
+    .option(
+      "--archive <directory>",
+      "continue the backup with the log segments in this folder, or in this data directory; may be repeated",
+      (directory: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), directory],
+    )
+    .option("--to <position>", "stop after this position; default: the end of the log", positiveInteger)
+    .addOption(
+      new Option(
+        "--to-time <time>",
+        "stop after the last command up to this time, such as 2026-01-31T09:30:00Z",
+      )
+        .argParser(exactTimeOf)
+        .conflicts("to"),
+    )
+    .action(async (backup: string, { into, archive = [], to, toTime }: RestoreOptions) => {
       const directory = await nodeDirectoryIn(backup);
       checkDirectory(directory);
-      const recovery = await ForcedRecovery.open(directory);
+      const archives = archive.flatMap(segmentSourcesIn);
+      const byTime = toTime === undefined ? undefined : { timeUs: toTime };
+      const target = to === undefined ? byTime : { position: to };
+      const recovery = await ForcedRecovery.open(directory, { archives, target });
       try {
-        await recoverInto(application, into, recovery, directory);
+        const isPlain = archives.length === 0 && target === undefined;
+        const reach = isPlain ? [] : reachLines(recovery.plan, archives.length > 0);
+        await recoverInto(application, into, recovery, directory, reach);
       } finally {
         await recovery.close();
       }
@@ -98,11 +129,40 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     });
 }
 
+/** Expands a cluster's data directory to those of its nodes. */
+function segmentSourcesIn(path: string): string[] {
+  const nodes = nodeDirectoriesIn(path);
+  return nodes.length > 0 ? nodes : [path];
+}
+
+/** Says where a restore with archives or a target has stopped, and what it has left out. */
+function reachLines(plan: ForcedRecoveryPlan, hasArchives: boolean): string[] {
+  const { ownEnd, logEnd, lastPosition, clusterTimeUs, committedPosition, obstacle } = plan;
+  const lines = [`backup ends    ${pointText(ownEnd)}`];
+  if (hasArchives) {
+    const isLonger = logEnd.index > ownEnd.index;
+    lines.push(`archive ends   ${isLonger ? pointText(logEnd) : "it adds nothing to the backup"}`);
+  }
+  if (obstacle !== undefined) lines.push(`beyond that    ${obstacle}`);
+  lines.push(`stopped after  ${pointText({ position: lastPosition, clusterTimeUs })}`);
+  if (lastPosition < logEnd.position) {
+    lines.push(`left out       positions ${lastPosition + 1} to ${logEnd.position}`);
+  }
+  if (committedPosition < lastPosition) {
+    lines.push(
+      `unconfirmed    positions ${committedPosition + 1} to ${lastPosition} are restored, but the old cluster may not have committed them`,
+    );
+  }
+  return lines;
+}
+
+/** @param heading lines to print first, if the cluster was made */
 async function recoverInto(
   application: Application,
   into: string,
   recovery: ForcedRecovery,
   data: string,
+  heading: readonly string[] = [],
 ): Promise<void> {
   const { nodeId, lastPosition, beginsBehind } = recovery.plan;
   const rows = new CarriedRows(application, notice);
@@ -114,6 +174,7 @@ async function recoverInto(
     rows,
   );
   copySharedFiles(dirname(resolve(data)), into);
+  for (const line of heading) console.log(line);
   console.log(
     `${directory} holds cluster ${clusterId}, a copy of node ${nodeId} alone, up to position ${lastPosition}. Start it\n` +
       "with the options that the cluster had, such as --production, and these:\n" +
@@ -123,7 +184,7 @@ async function recoverInto(
   console.log(AFTER_A_RESTORE);
   console.log(pausedText(application, ` --data ${shellWord(into)}`));
   console.log(
-    `Once it runs, ${toolCommandOf(application)} effects --data ${shellWord(into)} lists what is waiting`,
+    `Once it runs, ${toolCommandOf(application)} effects --data ${shellWord(into)} lists what is waiting. Before you resume, see docs/reconcile.md`,
   );
   if (application.site !== undefined) {
     console.log(
@@ -131,7 +192,13 @@ async function recoverInto(
     );
   }
   const missing = rows.reach?.completeSince ?? beginsBehind?.position ?? 0;
-  if (application.projections !== undefined && missing > 0) console.log(missingRows(data, missing));
+  if (application.projections === undefined || missing === 0) return;
+  console.log(missingRows(rows.isRewound ? directory : data, missing));
+  if (rows.isRewound) {
+    console.log(
+      "The backup's history went beyond the restored log: an older backup with --archive keeps all rows",
+    );
+  }
 }
 
 const AFTER_A_RESTORE =

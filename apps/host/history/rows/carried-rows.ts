@@ -15,6 +15,8 @@ import { remakeRows } from "./remake-rows.ts";
 export class CarriedRows implements CarriedData {
   /** Reach of the copied rows; `undefined` when the node keeps no rows. */
   reach: RowsReach | undefined;
+  /** True if the copied rows were ahead of the log, and had to be made anew from it. */
+  isRewound = false;
 
   constructor(
     private readonly application: Application,
@@ -40,14 +42,18 @@ export class CarriedRows implements CarriedData {
     return this.reach.position;
   }
 
-  async complete(from: string, into: string, position: number): Promise<void> {
+  async complete(from: string, into: string, position: number, logDirectory: string = from): Promise<void> {
     if (this.reach === undefined) return;
     const making = join(into, "history");
-    // A power cut may destroy the end of the log, but not the rows that were made of it.
-    if (this.reach.position > position) emptyHistoryDirectory(making, this.application);
+    // A restore may stop before the rows' end; and a power cut may destroy the end of the log, but not its rows.
+    if (this.reach.position > position) {
+      emptyHistoryDirectory(making, this.application);
+      this.isRewound = true;
+    }
     if (this.reach.position !== position) {
       await remakeRows({
         directory: from,
+        logDirectory,
         making,
         application: this.application,
         position: () => position,
@@ -56,7 +62,7 @@ export class CarriedRows implements CarriedData {
         onProgress: () => Promise.resolve(),
         notice: this.notice,
       });
-      this.reach = await reachOfRows(making, this.application);
+      this.reach = (await reachOfRows(making, this.application)) ?? { position: 0, completeSince: 0 };
     }
     if (!existsSync(join(making, "data.mdb"))) return; // No event has happened yet.
     rmSync(join(making, "lock.mdb"), { force: true });

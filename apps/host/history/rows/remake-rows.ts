@@ -14,6 +14,8 @@ const NEAR = 1_000;
 export interface RemakeOptions {
   /** The node's directory. */
   readonly directory: string;
+  /** Data directory with the log and the snapshots; by default the node's. */
+  readonly logDirectory?: string;
   /** Directory of the new rows; an earlier attempt may have left some there. */
   readonly making: string;
   readonly application: Application;
@@ -35,7 +37,7 @@ export type Remade = "made" | "trimmed" | "halted";
 
 /** Rebuilds a node's rows from its log, beside those that answer queries. */
 export async function remakeRows(options: RemakeOptions): Promise<Remade> {
-  const { directory, making, application, notice } = options;
+  const { directory, logDirectory = directory, making, application, notice } = options;
   const services = replayableOf(compiled(application), directory);
   let machine: StateMachine | undefined;
   for (let leaveOutThrough: number | undefined; ;) {
@@ -46,7 +48,7 @@ export async function remakeRows(options: RemakeOptions): Promise<Remade> {
     );
     do {
       machine = await takeMissedEvents({
-        directory,
+        directory: logDirectory,
         application: services,
         taker: history,
         throughPosition: options.position(),
