@@ -3,7 +3,7 @@ import { compiledBeside } from "@lockstep/cluster/compiled-beside";
 import { Role } from "@lockstep/domain/contract/context";
 import type { FastifyInstance } from "fastify";
 import { EventThread } from "../history/event-thread.ts";
-import type {} from "../node-plugin.ts"; // app.effects, app.eventSource
+import type {} from "../node-plugin.ts"; // app.eventSource
 import type { Batch } from "./channel-reader.ts";
 import type { FromReader, ReaderThreadData, ToReader } from "./reader-thread.ts";
 import { WAITING_MAX, type Webhook } from "./webhooks-service.ts";
@@ -44,7 +44,9 @@ export class Deliveries {
   }
 
   private async follow(): Promise<void> {
-    const isOurs = this.app.effects.mayAct && this.app.eventSource.isActive("webhooks");
+    const { cluster, eventSource } = this.app;
+    // A paused cluster queues, too, so that its operator sees what would be posted.
+    const isOurs = cluster.port.status().role === "leader" && eventSource.isActive("webhooks");
     const webhooks = isOurs ? await this.list() : [];
     const ids = new Set(webhooks.map(({ webhookId }) => webhookId));
     for (const webhookId of this.readers.keys()) if (!ids.has(webhookId)) this.stop(webhookId);

@@ -4,7 +4,7 @@ import { createHmac } from "node:crypto";
 export interface WebhookRequest {
   readonly url: string;
   readonly secret: Uint8Array;
-  /** The same in all attempts, so that the receiver can ignore a repetition. */
+  /** Result of `messageIdOf`. */
   readonly id: string;
   readonly body: string;
   readonly signal: AbortSignal;
@@ -23,14 +23,22 @@ export function secretText(secret: Uint8Array): string {
   return `whsec_${Buffer.from(secret).toString("base64")}`;
 }
 
+/**
+ * Names the delivery of an event, so that the receiver can ignore a repetition. The effect's key would not do: a restored cluster
+ * queues events again that the original has delivered. Its own events repeat places, but at a later time.
+ */
+export function messageIdOf(webhookId: number, body: string): string {
+  const { timestamp, place } = JSON.parse(body) as { timestamp: string; place: string };
+  return `msg_${webhookId}_${Date.parse(timestamp)}_${place.replace(".", "_")}`; // Full stops separate the signed parts.
+}
+
 /** @throws Error unless the receiver answers with a status from 200 to 299 */
 export async function postWebhook({ url, secret, id, body, signal }: WebhookRequest): Promise<void> {
-  const messageId = `msg_${id.replaceAll(".", "_")}`; // Full stops separate the signed parts.
   const timestamp = String(Math.floor(Date.now() / 1_000));
-  const signature = createHmac("sha256", secret).update(`${messageId}.${timestamp}.${body}`).digest("base64");
+  const signature = createHmac("sha256", secret).update(`${id}.${timestamp}.${body}`).digest("base64");
   const headers = {
     "content-type": "application/json",
-    "webhook-id": messageId,
+    "webhook-id": id,
     "webhook-timestamp": timestamp,
     "webhook-signature": `v1,${signature}`,
   };

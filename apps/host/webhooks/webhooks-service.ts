@@ -1,7 +1,7 @@
 import { defineExtension, group, id, Role, table, u32, u53, utf8 } from "../extension.ts";
 import type { Feature } from "../feature.ts";
 import { access } from "../features/access.ts";
-import { postWebhook, secretOf } from "./standard-webhooks.ts";
+import { messageIdOf, postWebhook, secretOf } from "./standard-webhooks.ts";
 
 export const WEBHOOKS_MAX = 16;
 /** Most events of a webhook that wait as effects. Further ones stay in the log until there is room. */
@@ -114,12 +114,19 @@ export const webhooksService: Feature = defineExtension(access, {
       orderBy: "webhookId",
       attemptsMax: 90, // About three days.
       timeoutMs: 15_000,
-      async run(fields, { query, secretFor, idempotencyKey, signal }) {
+      async run(fields, { query, secretFor, signal }) {
         const { webhooks } = await query<{ webhooks: Webhook[] }>("webhooks.list-webhooks");
         const webhook = webhooks.find((each) => Number(each.webhookId) === fields.webhookId);
         if (webhook === undefined) return;
         const secret = secretOf(webhook, secretFor);
-        await postWebhook({ url: webhook.url, secret, id: idempotencyKey, body: fields.body, signal });
+        const { body } = fields;
+        await postWebhook({
+          url: webhook.url,
+          secret,
+          id: messageIdOf(fields.webhookId, body),
+          body,
+          signal,
+        });
       },
       handle({ fields, status }, { state }) {
         const webhook = state.webhooks.get(fields.webhookId);

@@ -1,6 +1,7 @@
 import { Role } from "@lockstep/domain/contract/context";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { expect, test } from "vitest";
+import { messageIdOf } from "@lockstep/host/webhooks/standard-webhooks";
 import { targetOf } from "@lockstep/host/webhooks/webhooks-plugin";
 import { webhooksService } from "@lockstep/host/webhooks/webhooks-service";
 import { application } from "../../ticker/application.ts";
@@ -30,4 +31,12 @@ test("no client can add an unchecked webhook or make up its events", () => {
   const { commands } = webhooksService.protocols![0].contract;
   const open = Object.keys(commands).filter((name) => commands[name].roles !== Role.Gateway);
   expect(open).toEqual(["RemoveWebhook"]);
+});
+
+test("a restored cluster gives an old event the same id, and its own event at that place another", () => {
+  const event = { timestamp: "2026-03-02T09:30:00.000Z", place: "81.2", logId: "1" };
+  const idOf = (changes: object): string => messageIdOf(4, JSON.stringify({ ...event, ...changes }));
+  expect(idOf({ logId: "77" })).toBe(idOf({}));
+  expect(idOf({ logId: "77", timestamp: "2026-03-02T11:00:00.000Z" })).not.toBe(idOf({}));
+  expect(idOf({})).toMatch(/^\w+$/);
 });
