@@ -1,4 +1,3 @@
-import type { WithCustomFields } from "@lockstep/domain/contract/extensions/extension-declaration";
 import type { Api } from "./api.ts";
 
 interface TypedExtension {
@@ -23,3 +22,14 @@ type All<Extensions, Part extends "customFields" | "api"> = Extensions extends r
 ]
   ? NonNullable<First["types"]>[Part] & All<Rest, Part>
   : unknown;
+
+/** Gives every `customFields` within a type the declared values. The client's own package cannot import that of the hooks. */
+type WithCustomFields<Type, Values> = Type extends object
+  ? {
+      [Name in keyof Type]: Name extends "customFields"
+        ? Readonly<Record<string, string | number | boolean>> extends Type[Name]
+          ? Values
+          : Type[Name]
+        : WithCustomFields<Type[Name], Values>;
+    }
+  : Type;

@@ -42,7 +42,7 @@ type CustomValue<Of, N> = Of extends { readonly kind: "enum"; readonly of: infer
       : number;
 
 /** Gives every `customFields` within a type the declared values. */
-export type WithCustomFields<Type, Values> = Type extends object
+type WithCustomFields<Type, Values> = Type extends object
   ? {
       [Name in keyof Type]: Name extends "customFields"
         ? CustomValues extends Type[Name]
