@@ -45,8 +45,8 @@ export async function statusOfAll(cluster: NamedCluster): Promise<NodeReport[]> 
     .sort((one, other) => one.nodeId - other.nodeId);
 }
 
-/** Formats the reports for the terminal. */
-export function statusText(application: Application, nodes: readonly NodeReport[]): string {
+/** Formats the reports for the terminal. @param options name the cluster in suggested commands */
+export function statusText(application: Application, nodes: readonly NodeReport[], options = ""): string {
   const head = [
     "node",
     "role",
@@ -88,7 +88,7 @@ export function statusText(application: Application, nodes: readonly NodeReport[
     if (lines.length === 0) {
       const time = new Date(node.clusterTimeUs / 1_000).toISOString();
       lines.push(`cluster ${node.clusterId}, ${versionsText(node)}, time ${time}`);
-      if (node.isPaused === true) lines.push(pausedText(application));
+      if (node.isPaused === true) lines.push(pausedText(application, options));
       lines.push(...effectKindsText(node.effects ?? []));
     }
     if (node.quarantine !== undefined) lines.push(`node ${nodeId}: ${node.quarantine.text}`);

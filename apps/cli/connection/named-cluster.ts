@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { type Api, type Credentials, HttpClient, type LockstepApi } from "@lockstep/gateway/client";
 import type { AdminRequest } from "@lockstep/cluster/client/admin-messages";
 import { type Application, dataDirectoryOf } from "@lockstep/host/application";
+import { shellWord } from "@lockstep/host/options/command-lines";
 import { addressesIn, clusterDirectoryIn, nodeDirectoryIn, secretOf } from "../node-data/node-directory.ts";
 import { replyWith } from "../output/refusal.ts";
 import { readKeyFile } from "./credentials.ts";
@@ -62,6 +63,14 @@ export class NamedCluster {
   /** Path of `--data`: a node's directory, a cluster's, or for some commands a file. */
   get path(): string {
     return this.names.find(({ data }) => data !== undefined)?.data ?? dataDirectoryOf(this.application);
+  }
+
+  /** Options that name this cluster in a command that the CLI suggests, each behind a space; empty for the default one. */
+  get options(): string {
+    const { data, url, client } = this.given().find((names) => names.data ?? names.url ?? names.client) ?? {};
+    return Object.entries({ data, url: url?.join(","), client: client?.join(",") })
+      .map(([name, value]) => (value === undefined ? "" : ` --${name} ${shellWord(value)}`))
+      .join("");
   }
 
   /** True if only a directory names the cluster; commands then leave out nodes on other machines. */

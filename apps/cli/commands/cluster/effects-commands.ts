@@ -89,7 +89,7 @@ async function change(
 function listText(
   { isPaused, kinds, effects, hasMore }: EffectList,
   isOne: boolean,
-  { application }: NamedCluster,
+  { application, options }: NamedCluster,
 ): string {
   const rows = effects.map(({ id, kind, state, attempts, startedUs, dueUs, reason }) => [
     id,
@@ -102,7 +102,7 @@ function listText(
   ]);
   const head = ["id", "effect", "state", "attempts", "started", "next attempt", "last failure"];
   return [
-    ...(isPaused ? [pausedText(application)] : []),
+    ...(isPaused ? [pausedText(application, options)] : []),
     ...effectKindsText(kinds),
     rows.length === 0 ? "no effects are waiting" : textTable(head, rows),
     ...(isOne

@@ -27,7 +27,11 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         return;
       }
       const nodes = await statusOfAll(cluster);
-      console.log(options.json ? JSON.stringify(nodes, null, 2) : statusText(cluster.application, nodes));
+      console.log(
+        options.json
+          ? JSON.stringify(nodes, null, 2)
+          : statusText(cluster.application, nodes, cluster.options),
+      );
     });
 
   program
