@@ -79,9 +79,10 @@
       <validValue name="ReferenceTaken" description="a deposit of another account, asset or amount has this reference">107</validValue>
       <validValue name="BadDestination" description="the destination is empty">108</validValue>
       <validValue name="UnknownWithdrawal" description="there is no such withdrawal, or it is no longer remembered">109</validValue>
-      <validValue name="WrongWithdrawalStatus" description="the withdrawal's status does not allow this; value is that status">110</validValue>
+      <validValue name="WrongWithdrawalStatus" description="the withdrawal's status does not allow this; value is the number of that status">110</validValue>
       <validValue name="TooManyWithdrawals" description="too many withdrawals have not ended; value is the limit">111</validValue>
       <validValue name="PaymentNotAbandoned" description="the effect that pays the withdrawal may still be retried: abandon it first">113</validValue>
+      <validValue name="OwnWithdrawal" description="the principal that requested a withdrawal may not approve it">114</validValue>
       <validValue name="TooManyDeposits" description="there is no room for another reference; value is the limit">112</validValue>
     </enum>
   </types>

@@ -14,6 +14,7 @@ const COUNTED = {
   orderId: ["bidOrderId", "offerOrderId", "takeProfitOrderId", "stopOrderId", "restingOrderId"],
   tradeId: [],
   workedOrderId: [],
+  withdrawalId: [],
   holdId: [],
   ticketId: ["firstTicketId"],
   issue: [],
@@ -91,6 +92,8 @@ async function giveOutIds(client: LockstepClient, before: Before): Promise<Ids> 
   }
   const twap = { ...BID, quantityLots: 30, partCount: 2, durationUs: 3_600_000_000 };
   const { workedOrderId } = await client.command("exchange.place-twap", twap);
+  const withdrawal = { accountId: 1, assetId: 1, amount: 1, destination: "DE89" };
+  const { withdrawalId } = await client.command("accounts.request-withdrawal", withdrawal);
 
   await client.command("ticketing.transfer-tickets", {
     toAccountId: accountId,
@@ -128,6 +131,7 @@ async function giveOutIds(client: LockstepClient, before: Before): Promise<Ids> 
     orderId: orders.map(({ orderId }) => orderId),
     tradeId: orders[2]!.fills.map(({ tradeId }) => tradeId),
     workedOrderId: [workedOrderId],
+    withdrawalId: [withdrawalId],
     holdId: [holdId],
     ticketId: [ticketId],
     issue: [issue],

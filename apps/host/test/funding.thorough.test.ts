@@ -114,7 +114,7 @@ test("beyond the day's limit a second person approves, or the owner cancels", ()
   scenario(({ given, when, effects, request, balance, newest }) => {
     const withdrawalId = request(301, operator);
     expect([newest(), effects("PayWithdrawal")]).toMatchObject([{ status: AwaitingApproval }, []]);
-    when(operator, "ApproveWithdrawalRequest", { withdrawalId }).expectRejection("NeedsApproval");
+    when(operator, "ApproveWithdrawalRequest", { withdrawalId }).expectRejection("OwnWithdrawal");
     given(operator, "SuspendAccount", { accountId: 1, suspended: true });
     when(second, "ApproveWithdrawalRequest", { withdrawalId }).expectRejection("AccountSuspended");
     given(operator, "SuspendAccount", { accountId: 1, suspended: false });

@@ -184,13 +184,14 @@ export const funding = {
     UnknownWithdrawal: { code: 109, doc: "there is no such withdrawal, or it is no longer remembered" },
     WrongWithdrawalStatus: {
       code: 110,
-      doc: "the withdrawal's status does not allow this; value is that status",
+      doc: "the withdrawal's status does not allow this; value is the number of that status",
     },
     TooManyWithdrawals: { code: 111, doc: "too many withdrawals have not ended; value is the limit" },
     PaymentNotAbandoned: {
       code: 113,
       doc: "the effect that pays the withdrawal may still be retried: abandon it first",
     },
+    OwnWithdrawal: { code: 114, doc: "the principal that requested a withdrawal may not approve it" },
     TooManyDeposits: { code: 112, doc: "there is no room for another reference; value is the limit" },
   },
 } as const;

@@ -108,7 +108,7 @@ export class Funding {
     const withdrawal = this.find(withdrawalId, AwaitingApproval, context);
     if (withdrawal === undefined) return;
     const { accountId, requestedBy } = withdrawal;
-    if (requestedBy === context.principalId) return context.reject(RejectionCode.NeedsApproval, 0);
+    if (requestedBy === context.principalId) return context.reject(RejectionCode.OwnWithdrawal);
     if (this.ledger.isSuspended(accountId)) return context.reject(RejectionCode.AccountSuspended, accountId);
     this.confirm(this.pay(withdrawal, context), context);
   }
