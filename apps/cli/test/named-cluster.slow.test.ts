@@ -63,7 +63,7 @@ test("in production the tools sign with the key that create-key made", async () 
   expect((await lockstep("revoke-key", key!, "--data", data)).code).toBe(0);
   const keys = await lockstep("keys", "--data", data);
   expect(keys.stdout).toMatch(new RegExp(`^7 +Operator +operator +${key} +revoked`, "m"));
-  expect(keys.stdout).toMatch(/^8 +Operator +trader +key-\w+ +good/m);
+  expect(keys.stdout).toMatch(/^8 +Operator +user +key-\w+ +good/m);
   const revoked = await lockstep("--key-file", file, ...gateway, "ask", "assets");
   expect([revoked.code, revoked.stderr]).toEqual([1, expect.stringMatching(/^UNKNOWN_KEY: /)]);
 });
