@@ -257,7 +257,7 @@ export class Catalog {
         message.fromJson(json, this.#buffer);
         return this.#buffer.message();
       };
-      const { whenGone } = definition as Partial<CommandDefinition>;
+      const { example, whenGone } = definition as Partial<CommandDefinition>;
       let layouts: Layouts | undefined;
       const entry: RequestEntry = {
         kind: message.kind,
@@ -267,8 +267,12 @@ export class Catalog {
         doc: definition.doc,
         isOfHistory: protocol.isOfHistory === true,
         fields: definition.fields,
-        schema: message.jsonSchema,
-        example: (definition as Partial<CommandDefinition>).example ?? exampleOf(message.jsonSchema),
+        get schema() {
+          return message.jsonSchema;
+        },
+        get example() {
+          return example ?? exampleOf(message.jsonSchema);
+        },
         replies: replyNames.flatMap((reply) => protocol.named(reply) ?? []),
         encode,
         encodeUsual: (json) =>

@@ -20,7 +20,7 @@ export interface MessageCodec {
    * Contract from which the codec was made at run time; undefined for generated code, which may be older than
    * the contract.
    */
-  readonly madeFrom?: Contract;
+  readonly madeFrom?: Contract | undefined;
   encode(value: object, output: Output): void;
   decode(view: DataView, offset: number): object;
   validate(view: DataView, offset: number, length: number): string | undefined;
@@ -134,7 +134,15 @@ export function withContract<Types extends MessageTypes>(
   base: Protocol<Types>,
   contract: Contract,
 ): Protocol<Types> {
-  return protocol(contract, base.messages as unknown as Codecs<Types>);
+  const codecs = base.messages.map((message): MessageCodec => ({
+    name: message.name,
+    madeFrom: message.madeFrom === base.contract ? contract : message.madeFrom,
+    encode: (value, output) => message.encode(value, output),
+    decode: (view, offset) => message.decode(view, offset),
+    validate: (view, offset, length) => message.validate(view, offset, length),
+    valuesEncoder: () => message.valuesEncoder?.(),
+  }));
+  return protocol(contract, codecs);
 }
 
 function messageProtocol(
@@ -143,8 +151,10 @@ function messageProtocol(
   definition: MessageDefinition,
   codec: MessageCodec,
 ): MessageProtocol {
-  const form: JsonForm = jsonForm(contract, codec.name, definition.fields);
   // Made when they are first needed: most messages are never sent.
+  let madeForm: JsonForm | undefined;
+  const form = (): JsonForm => (madeForm ??= jsonForm(contract, codec.name, definition.fields));
+  let schema: JsonSchema | undefined;
   let text: ReturnType<typeof messageText> | undefined;
   let compiled: ReturnType<typeof messageJson> | undefined;
   let encodeJson: MessageProtocol["fromJson"] | undefined;
@@ -154,13 +164,11 @@ function messageProtocol(
     kind,
     templateId: definition.id,
     definition,
-    jsonSchema: jsonSchema(
-      contract,
-      definition.doc,
-      definition.fields,
-      kind === "command" || kind === "query" ? "in" : "out",
-    ),
-    toJson: (view, offset) => form.toJson(codec.decode(view, offset)),
+    get jsonSchema() {
+      const direction = kind === "command" || kind === "query" ? "in" : "out";
+      return (schema ??= jsonSchema(contract, definition.doc, definition.fields, direction));
+    },
+    toJson: (view, offset) => form().toJson(codec.decode(view, offset)),
     toJsonCompiled(view, offset) {
       compiled ??= messageJson(contract, codec.name, definition.fields);
       return compiled(view, offset);
@@ -170,11 +178,11 @@ function messageProtocol(
       return text(view, offset);
     },
     fromJson(json, output) {
-      encodeJson ??= jsonEncoder(codec, form);
+      encodeJson ??= jsonEncoder(codec, form());
       encodeJson(json, output);
     },
     fromUsualJson(json, output) {
-      encodeUsual ??= usualJsonEncoder(contract, codec, form);
+      encodeUsual ??= usualJsonEncoder(contract, codec, form());
       return encodeUsual(json, output);
     },
   };

@@ -8,7 +8,7 @@ import { WELL_KNOWN_KEY } from "../access/authenticator.ts";
 import { KEY_HEADER, SIGNATURE_HEADER, TIMESTAMP_HEADER } from "../access/request-signature.ts";
 import type { Catalog, ChannelEntry, RequestEntry } from "../catalog.ts";
 import type { FieldForm, FieldForms } from "../http/field-forms.ts";
-import type { DocumentationOptions } from "./openapi.ts";
+import { commandSchema, type DocumentationOptions, querySchema } from "./openapi.ts";
 
 /** Makes a server without a socket that has the page at `/docs`, and the OpenAPI document of a gateway's routes. */
 export async function documentationServer(
@@ -19,7 +19,9 @@ export async function documentationServer(
 ): Promise<FastifyInstance> {
   const isOpen = developmentKeys.some(({ key }) => key === WELL_KNOWN_KEY);
   const app = Fastify({ exposeHeadRoutes: false });
-  app.setValidatorCompiler(() => () => true); // These routes are described, and never called.
+  // These routes are described, and never called.
+  app.setValidatorCompiler(() => () => true);
+  app.setSerializerCompiler(() => (body) => JSON.stringify(body));
   await app.register(swagger, {
     openapi: {
       openapi: "3.1.0",
@@ -43,9 +45,11 @@ export async function documentationServer(
   const entries = new Map(catalog.requests.map((entry) => [entry.url, entry]));
   for (const route of routes) {
     const entry = entries.get(route.url);
-    const schema = { operationId: operationIdOf(route), ...route.schema };
-    const told = entry === undefined || forms === undefined ? schema : withOtherForms(schema, entry, forms);
-    app.route({ ...route, schema: told, handler: () => undefined });
+    const schema =
+      entry === undefined
+        ? { operationId: operationIdOf(route), ...route.schema }
+        : requestSchema(catalog, entry, forms);
+    app.route({ ...route, schema, handler: () => undefined });
   }
   await app.register(apiReference, {
     routePrefix: "/docs",
@@ -62,6 +66,11 @@ export async function documentationServer(
     },
   });
   return app;
+}
+
+function requestSchema(catalog: Catalog, entry: RequestEntry, forms: FieldForms | undefined): FastifySchema {
+  const schema = entry.kind === "command" ? commandSchema(catalog, entry) : querySchema(catalog, entry);
+  return forms === undefined ? schema : withOtherForms(schema, entry, forms);
 }
 
 /** Makes an operation id for routes without one: generated clients name their functions after it. */

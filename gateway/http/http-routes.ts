@@ -7,7 +7,6 @@ import { columnsOf, csvTable, hasNames, rowsIn } from "./csv.ts";
 import { checkIdempotencyKey } from "../requests/idempotency.ts";
 import { redirectToLeader } from "./leader-redirect.ts";
 import { LOG_HEADER, parseLogId } from "../requests/log-id.ts";
-import { commandSchema, querySchema } from "../documentation/openapi.ts";
 import { Problem } from "../problem.ts";
 import { sendProblem, sendProblemBody } from "./problem-answers.ts";
 import { checkEscapes } from "./parameters.ts";
@@ -15,7 +14,10 @@ import { invalidParameter, parseReadOptions, READ_PARAMETERS } from "../requests
 import { outcomeProblem, type ReadOptions } from "../requests/requests.ts";
 import { expiringSignatureKey, SignedWriteAnswer } from "../access/signed-write.ts";
 
-/** Adds `POST /<service>/<command>` and `GET /<service>/<query>` for all contracts. */
+/**
+ * Adds `POST /<service>/<command>` and `GET /<service>/<query>` for all contracts. The routes have no Fastify schemas: the
+ * contract's JSON form checks a request while it encodes it, and its errors name field, value and what the field takes.
+ */
 export const contractRoutes: FastifyPluginAsync = async (app) => {
   for (const entry of app.cluster.catalog.requests) {
     if (entry.kind === "command") addCommand(app, entry);
@@ -28,8 +30,6 @@ function addCommand(app: FastifyInstance, entry: RequestEntry): void {
   app.route({
     method: "POST",
     url: `/${entry.service}/${entry.name}`,
-    schema: commandSchema(catalog, entry),
-    ...contractValidates,
     config: { access: "caller" },
     // Before the body is read and the key is checked: the leader does both.
     onRequest: redirectToLeader(requests, isForwarded),
@@ -54,14 +54,10 @@ function addQuery(app: FastifyInstance, entry: RequestEntry): void {
   const { catalog, requests } = app.cluster;
   // A field of the query itself takes precedence over the option of that name.
   const options: readonly string[] =
-    "format" in ((entry.schema["properties"] ?? {}) as object)
-      ? READ_PARAMETERS
-      : [...READ_PARAMETERS, "format"];
+    "format" in entry.fields ? READ_PARAMETERS : [...READ_PARAMETERS, "format"];
   app.route({
     method: "GET",
     url: `/${entry.service}/${entry.name}`,
-    schema: querySchema(catalog, entry),
-    ...contractValidates,
     config: { access: "caller" },
     handler: (request, reply) => {
       checkEscapes(request.url);
@@ -79,15 +75,6 @@ function addQuery(app: FastifyInstance, entry: RequestEntry): void {
     },
   });
 }
-
-/**
- * Turns off Fastify's validation. The route's schema is for OpenAPI: the contract's own JSON form checks the same while
- * it encodes, once instead of twice, and its errors name field, value and what the field takes.
- */
-const contractValidates = {
-  validatorCompiler: () => () => true,
-  serializerCompiler: () => (body: unknown) => JSON.stringify(body),
-};
 
 /** Waits for the cluster's answer to one HTTP request and sends it. */
 class HttpAnswer implements AnswerHandler {

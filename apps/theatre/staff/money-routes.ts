@@ -20,6 +20,15 @@ import { explainErrors, sendPage, staffPages } from "@lockstep/host/pages/staff-
 const ERASED =
   "The guest's data has been erased. An unassigned bank transfer keeps its payer's name until you assign or dismiss it.";
 
+/** Issuer of a node without a site. It asks for the time zone late, since the first use of `Intl` would delay the start. */
+const UNNAMED_ISSUER: Issuer = {
+  name: "",
+  invoiceTerms: "",
+  get timeZone() {
+    return Intl.DateTimeFormat().resolvedOptions().timeZone;
+  },
+};
+
 interface MoneyRoute {
   readonly Querystring: Partial<
     Readonly<Record<"day" | "hold" | "account" | "month" | "time" | "number", string>>
@@ -33,9 +42,8 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   const { site, history: hasHistory = true } = app.nodeOptions;
   const liveVenue = site === undefined ? undefined : LiveVenue.of(app.cluster, site, app.publicUrl);
   const venue = liveVenue?.folder;
-  const timeZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const issuer: Issuer = venue ?? { name: "", timeZone, invoiceTerms: "" };
-  const clock = new VenueClock(issuer.timeZone);
+  const issuer = venue ?? UNNAMED_ISSUER;
+  const clock = new VenueClock(venue?.timeZone);
   const pageFor = staffPages(app);
   const page = pageFor({ ...BOX_OFFICE, right: "read" });
   const books = pageFor({

@@ -8,11 +8,11 @@ interface TimeRange {
 
 /** Clock of the venue, by which its days and months begin. */
 export class VenueClock {
-  readonly #timeZone: string;
+  readonly #timeZone: string | undefined;
   readonly #clock: WallClock = { offsetUs: (timeUs) => this.#zone.offsetAt(timeUs / 1_000) * 60_000_000 };
 
-  /** @param timeZone such as `Europe/Berlin` */
-  constructor(timeZone: string) {
+  /** @param timeZone such as `Europe/Berlin`; by default this machine's */
+  constructor(timeZone?: string) {
     this.#timeZone = timeZone;
   }
 

@@ -11,7 +11,8 @@ export function contractShape(extended: Contract): string {
   const rejections = Object.entries(extended.rejections).filter(
     ([, { extension }]) => extension === undefined,
   );
-  const contract = { ...extended, rejections: Object.fromEntries(rejections) };
+  const isExtended = rejections.length < Object.keys(extended.rejections).length;
+  const contract = isExtended ? { ...extended, rejections: Object.fromEntries(rejections) } : extended;
   const withoutDocs = ([name, definition]: [string, object]) => [
     name,
     { ...definition, docs: undefined, naming: undefined },
@@ -32,22 +33,47 @@ export function contractShape(extended: Contract): string {
       .flatMap((schemaOf) => schemaOf(contract).messages)
       .sort((a, b) => a.id - b.id),
   };
-  return JSON.stringify(shape, canonical);
+  return canonicalText("", shape, new Map())!;
 }
 
+const LEFT_OUT: ReadonlySet<string> = new Set([
+  "example",
+  "absent",
+  "movesMoney",
+  "grantsAccess",
+  "reducesRisk",
+]);
+
 /**
- * Replaces values for `JSON.stringify`: leaves out docs, examples, JSON defaults and the rules of admission, and sorts
- * names. Fields keep the order of their bytes.
+ * Writes a member as JSON without docs, examples, JSON defaults and the rules of admission, and with sorted names. Fields keep
+ * the order of their bytes.
+ *
+ * @param written texts of the objects so far: many fields have the same type
+ * @returns undefined for a member that is left out
  */
-function canonical(key: string, value: unknown): unknown {
-  if (typeof value === "bigint") return `${value}n`;
-  if (key === "doc" && typeof value === "string") return undefined;
-  if ((key === "declared" || key === "starts") && Array.isArray(value)) return undefined;
-  if (["example", "absent", "movesMoney", "grantsAccess", "reducesRisk"].includes(key)) return undefined;
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
-  return key === "fields"
-    ? Object.entries(value)
-    : Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+function canonicalText(key: string, value: unknown, written: Map<object, string>): string | undefined {
+  if (typeof value === "bigint") return `"${value}n"`;
+  if (LEFT_OUT.has(key) || (key === "doc" && typeof value === "string")) return undefined;
+  if (typeof value !== "object" || value === null) return JSON.stringify(value);
+  if (Array.isArray(value))
+    return key === "declared" || key === "starts" ? undefined : listText(value, written);
+  if (key === "fields") return listText(Object.entries(value), written);
+  const text = written.get(value) ?? objectText(value as Record<string, unknown>, written);
+  written.set(value, text);
+  return text;
+}
+
+function listText(list: readonly unknown[], written: Map<object, string>): string {
+  return `[${list.map((item) => canonicalText("", item, written) ?? "null").join()}]`;
+}
+
+function objectText(object: Record<string, unknown>, written: Map<object, string>): string {
+  let members = "";
+  for (const name of Object.keys(object).sort()) {
+    const text = canonicalText(name, object[name], written);
+    if (text !== undefined) members += `,${JSON.stringify(name)}:${text}`;
+  }
+  return `{${members.slice(1)}}`;
 }
 
 function byName(one: readonly unknown[], other: readonly unknown[]): number {
