@@ -97,6 +97,10 @@ export class RecentEvents {
 
   /** Lists the events after the cursor that were not replaced, in order. */
   after(cursor: EventCursor): DecodedEvent[] {
+    // A prompt reader lacks only the newest one, and a list that grows takes room for 17.
+    const { newest } = this;
+    const isOnly = newest?.older !== undefined && compareCursors(newest.older, cursor) <= 0;
+    if (isOnly && compareCursors(newest, cursor) > 0) return [newest];
     const found: DecodedEvent[] = [];
     for (
       let event = this.newest;

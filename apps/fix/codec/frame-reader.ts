@@ -1,4 +1,4 @@
-import { SEPARATOR } from "./message.ts";
+import { byteSum, SEPARATOR } from "./message.ts";
 
 /** Longest body of a message, in bytes. Orders have a few hundred. */
 export const BODY_BYTES_MAX = 65_536;
@@ -9,13 +9,14 @@ const HEAD = new RegExp(`8=FIX[^${SEPARATOR}]{1,12}${SEPARATOR}9=(\\d{1,10})${SE
 const HEAD_BYTES_MAX = 39;
 const TRAILER = new RegExp(`10=\\d{3}${SEPARATOR}`, "y");
 const CHECKSUM_BYTES = 7;
+const NO_BYTES: Buffer = Buffer.alloc(0);
 
 /**
  * Cuts a stream of bytes into messages. As the standard says, it skips a message whose length or checksum is wrong,
  * and continues at the next one that begins. It keeps no more than one message of the greatest length.
  */
 export class FrameReader {
-  #bytes: Buffer = Buffer.alloc(0);
+  #bytes: Buffer = NO_BYTES;
   /** Number of messages that were skipped because they were garbled. */
   garbledCount = 0;
 
@@ -28,6 +29,7 @@ export class FrameReader {
   push(chunk: Buffer): string[] {
     const bytes = this.#bytes.length === 0 ? chunk : Buffer.concat([this.#bytes, chunk]);
     const all = bytes.toString("latin1");
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     const messages: string[] = [];
     let at = 0;
     for (;;) {
@@ -46,13 +48,13 @@ export class FrameReader {
         continue;
       }
       // A message with a wrong checksum is skipped whole, so that no byte is summed twice.
-      const isWhole = Number(all.slice(end - 4, end - 1)) === sumOf(bytes, begin, end - CHECKSUM_BYTES);
+      const isWhole = Number(all.slice(end - 4, end - 1)) === byteSum(view, begin, end - CHECKSUM_BYTES);
       // A copy: an id that is cut from the message keeps it in memory, and should not keep the whole chunk.
       if (isWhole) messages.push(bytes.toString("latin1", begin, end));
       else this.garbledCount++;
       at = end;
     }
-    this.#bytes = Buffer.from(bytes.subarray(at)); // A copy, so that the large chunk can be freed.
+    this.#bytes = at === bytes.length ? NO_BYTES : Buffer.from(bytes.subarray(at)); // A copy frees the large chunk.
     return messages;
   }
 
@@ -71,9 +73,3 @@ export class FrameReader {
 }
 
 const GARBLED = -1;
-
-function sumOf(bytes: Buffer, begin: number, end: number): number {
-  let sum = 0;
-  for (let at = begin; at < end; at++) sum += bytes[at]!;
-  return sum & 255;
-}

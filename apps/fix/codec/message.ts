@@ -13,6 +13,9 @@ interface Columns {
   readonly values: readonly string[];
 }
 
+/** Room for the fields that `parse` finds: lists that grow would take several times their size. */
+const parsed = { tags: [] as number[], values: [] as string[] };
+
 /** A message as its fields in order. Each character stands for one byte. */
 export class FixMessage implements Columns {
   readonly tags: readonly number[];
@@ -32,8 +35,8 @@ export class FixMessage implements Columns {
 
   /** Reads a message from `8=` to its last separator. A field without a number as its tag gets NO_TAG. */
   static parse(text: string): FixMessage {
-    const tags: number[] = [];
-    const values: string[] = [];
+    const { tags, values } = parsed;
+    let count = 0;
     let isBehindLength = false;
     for (let at = 0; at < text.length;) {
       const next = text.indexOf(SEPARATOR, at);
@@ -44,15 +47,15 @@ export class FixMessage implements Columns {
       const type = knownFields[tag]?.type;
       // Data may contain the separator, so the field before it counts its characters.
       if (isBehindLength && type === "DATA") {
-        const dataEnd = equals + 1 + Number(values.at(-1));
+        const dataEnd = equals + 1 + Number(values[count - 1]);
         if (dataEnd > equals && text[dataEnd] === SEPARATOR) end = dataEnd;
       }
-      tags.push(tag);
-      values.push(text.slice(equals < end ? equals + 1 : at, end));
+      tags[count] = tag;
+      values[count++] = text.slice(equals < end ? equals + 1 : at, end);
       isBehindLength = type === "LENGTH";
       at = end + 1;
     }
-    return new FixMessage({ tags, values });
+    return new FixMessage({ tags: tags.slice(0, count), values: values.slice(0, count) });
   }
 
   get fields(): readonly Field[] {
@@ -61,10 +64,10 @@ export class FixMessage implements Columns {
 
   /** Returns the first value of a field; undefined if the message does not have the field. */
   get(tag: number): string | undefined {
-    // For the twenty fields of an order, a search takes less time than making a map.
     const { tags } = this;
-    for (let at = 0; at < tags.length; at++) if (tags[at] === tag) return this.values[at];
-    return undefined;
+    if (indexed !== tags) index(tags);
+    const at = tag >= 0 && tag < places.length ? places[tag]! : tags.indexOf(tag);
+    return at >= 0 && at < tags.length && tags[at] === tag ? this.values[at] : undefined;
   }
 
   /** True if a Boolean field says yes; it is no by default. */
@@ -73,10 +76,25 @@ export class FixMessage implements Columns {
   }
 }
 
+/**
+ * First index of each tag in the message that was read last; other tags have old ones. An order is asked for fifty tags, most
+ * of which it lacks, and a map for each message would cost as much as the searches.
+ */
+const places = new Int32Array(knownFields.length);
+let indexed: readonly number[] | undefined;
+
+function index(tags: readonly number[]): void {
+  indexed = tags;
+  for (let at = tags.length - 1; at >= 0; at--) {
+    const tag = tags[at]!;
+    if (tag >= 0 && tag < places.length) places[tag] = at;
+  }
+}
+
 /** Fields of a message, or of an entry of a group. */
 export type Fields = Pick<FixMessage, "get">;
 
-export const NO_TAG: number = Number.MIN_SAFE_INTEGER;
+export const NO_TAG: number = -1_000_000_000; // Beyond nine digits, and still a small integer for V8.
 const EQUALS = 61;
 const MINUS = 45;
 const ZERO = 48;
@@ -108,11 +126,13 @@ export function writeMessage(fields: readonly Field[]): string {
 /** Writes fields, each with its separator. */
 export function writeFields(fields: readonly Field[]): string {
   let text = "";
-  for (const field of fields) {
-    const tag = field[0];
-    text += `${tag}=${tag === Tag.Text || tag === Tag.ListStatusText ? plainText(field[1]) : field[1]}${SEPARATOR}`;
-  }
+  for (const field of fields) text += `${field[0]}=${textOf(field)}${SEPARATOR}`;
   return text;
+}
+
+/** Returns a field's value as it is sent. */
+export function textOf(field: Field): string {
+  return field[0] === Tag.Text || field[0] === Tag.ListStatusText ? plainText(field[1]) : field[1];
 }
 
 /** Puts begin string, length and checksum around written fields. */
@@ -121,24 +141,22 @@ export function frame(body: string): string {
   return `${counted}10=${checksumOf(counted)}${SEPARATOR}`;
 }
 
-/** Room for the bytes of a usual message, with the same memory as words. */
-const scratch = Buffer.alloc(4_096);
-const scratchWords = new Uint32Array(scratch.buffer, scratch.byteOffset, scratch.length / 4);
-const CHECKSUMS = Array.from({ length: 256 }, (_, sum) => String(sum).padStart(3, "0"));
-
-/** Sums the characters modulo 256, in three digits. Hot path. */
+/** Sums the characters modulo 256, in three digits. */
 export function checksumOf(text: string): string {
+  const { buffer, byteOffset, length } = Buffer.from(text, "latin1");
+  return String(byteSum(new DataView(buffer), byteOffset, byteOffset + length)).padStart(3, "0");
+}
+
+/** Sums bytes modulo 256. Hot path. */
+export function byteSum(view: DataView, begin: number, end: number): number {
   let sum = 0;
-  for (let from = 0; from < text.length; from += scratch.length) {
-    const length = scratch.write(from === 0 ? text : text.slice(from), "latin1");
-    // Higher bytes of a word only add multiples of 256.
-    for (let at = 0; at < length >> 2; at++) {
-      const word = scratchWords[at]!;
-      sum = (sum + word + (word >>> 8) + (word >>> 16) + (word >>> 24)) & 255;
-    }
-    for (let at = length & ~3; at < length; at++) sum += scratch[at]!;
+  let at = begin;
+  for (; at + 4 <= end; at += 4) {
+    const word = view.getInt32(at, true);
+    sum = (sum + word + (word >> 8) + (word >> 16) + (word >> 24)) & 255; // Higher bytes only add multiples of 256.
   }
-  return CHECKSUMS[sum & 255]!;
+  for (; at < end; at++) sum += view.getUint8(at);
+  return sum & 255;
 }
 
 const TEXT_LENGTH_MAX = 200;

@@ -102,11 +102,12 @@ function readGroup(
   group: Shape,
   entries: Map<number, string>[],
 ): number | FieldFault {
-  const [counter, count] = message.fields[counterAt]!;
+  const { tags, values } = message;
+  const [counter, count] = [tags[counterAt]!, values[counterAt]!];
   const [first] = group.tags;
   let at = counterAt + 1;
-  while (at < message.fields.length && group.tags.has(message.fields[at]![0])) {
-    const [tag, value] = message.fields[at]!;
+  while (at < tags.length && group.tags.has(tags[at]!)) {
+    const [tag, value] = [tags[at]!, values[at]!];
     const own = faultOf(tag, value);
     if (own !== undefined) return own;
     if (tag === first) entries.push(new Map());

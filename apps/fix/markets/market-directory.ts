@@ -8,10 +8,12 @@ const bySymbol = new WeakMap<Markets, ReadonlyMap<string, Market>>();
 /** Finds the market that a request names. Hot path. @throws LockstepError UNKNOWN_MARKET */
 export function marketOf(markets: Markets, message: Fields): Market {
   const symbol = message.get(Tag.Symbol)!;
-  if (!bySymbol.has(markets)) {
-    bySymbol.set(markets, new Map(markets.all.map((market) => [market.symbol, market])));
+  let known = bySymbol.get(markets);
+  if (known === undefined) {
+    known = new Map(markets.all.map((market) => [market.symbol, market]));
+    bySymbol.set(markets, known);
   }
-  return bySymbol.get(markets)!.get(symbol) ?? markets.market(symbol);
+  return known.get(symbol) ?? markets.market(symbol);
 }
 
 /** Markets of the exchange. A symbol may have had several, each with its own ticks and lots. */

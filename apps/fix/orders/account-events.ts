@@ -8,7 +8,8 @@ export interface OrdersImage {
   readonly place: string;
 }
 
-export type Reporter = (next: OrderEvent | OrdersImage) => Promise<void>;
+/** @returns a promise if the report has to wait; the next one follows when it resolves */
+export type Reporter = (next: OrderEvent | OrdersImage) => Promise<void> | void;
 
 /** Last step of a position. */
 const STEP_MAX = 65_535;
@@ -175,7 +176,8 @@ export class AccountEvents {
   async #reportAll(): Promise<void> {
     await Promise.resolve(); // Further events that were read from the socket with this one.
     while (this.hasNext && this.#reporter !== undefined) {
-      await this.#reporter(this.#queue[this.#at++]!);
+      const reporting = this.#reporter(this.#queue[this.#at++]!);
+      if (reporting !== undefined) await reporting;
       if (this.#at * 2 < this.#queue.length) continue;
       this.#queue = this.#queue.slice(this.#at);
       this.#at = 0;

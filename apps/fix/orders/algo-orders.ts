@@ -167,7 +167,8 @@ export class AlgoOrders implements ParentOrders {
 
   noteChild({ order: child, type, id }: EventReport, before: ReportedOrder | undefined, place: string): void {
     const { reports } = this.#account;
-    const parent = reports.known(termOf(child, Tag.SecondaryOrderID));
+    const parentId = termOf(child, Tag.SecondaryOrderID);
+    const parent = parentId === undefined ? undefined : reports.known(parentId);
     const progress = parent && this.#open.get(parent.orderId);
     if (progress !== undefined && type === ExecType.New) progress.childCount++;
     if (parent !== undefined && before !== undefined && child.executedLots !== before.executedLots) {

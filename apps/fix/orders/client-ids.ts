@@ -1,6 +1,7 @@
 import type { ChannelSubscription, LockstepClient } from "@lockstep/trading/client";
 import { standsForText } from "@lockstep/trading/adapters/order-numbers";
 import { RecentValues } from "@lockstep/trading/adapters/recent-values";
+import { RecentOrderIds } from "./recent-order-ids.ts";
 import type { ReportedOrder } from "./reported-order.ts";
 
 const KNOWN_MIN = 50_000;
@@ -12,8 +13,8 @@ const LOOK_AGAIN_MS = 10;
 export class ClientIds {
   /** Texts by the numbers that stand for them. */
   readonly #texts = new RecentValues<string>(KNOWN_MIN);
-  /** Exchange's ids of orders by the ids of all their requests; "" before the first report. */
-  readonly #orderIds: RecentValues<string>;
+  /** Exchange's ids of orders by the ids of all their requests. */
+  readonly #orderIds: RecentOrderIds;
   readonly #subscription: ChannelSubscription;
   #caughtUpAtMs = performance.now() + CATCH_UP_MS_MAX;
   #isClosed = false;
@@ -28,7 +29,7 @@ export class ClientIds {
     from: string,
     openOrders: () => readonly ReportedOrder[] = () => [],
   ) {
-    this.#orderIds = new RecentValues(KNOWN_MIN, () =>
+    this.#orderIds = new RecentOrderIds(KNOWN_MIN, () =>
       openOrders().flatMap(({ clientId, orderId }) =>
         clientId === undefined ? [] : [[clientId, orderId] as const],
       ),
@@ -51,7 +52,7 @@ export class ClientIds {
 
   /** Notes the id of a request that this client has sent. @param number of an order, by which its events name it */
   noteSent(text: string, number?: string): void {
-    if (!this.isKnown(text)) this.#orderIds.set(text, "");
+    if (!this.isKnown(text)) this.#orderIds.set(text, undefined);
     if (standsForText(number)) this.#texts.set(number, text);
   }
 
@@ -65,12 +66,12 @@ export class ClientIds {
 
   /** True if a request with this id was sent or reported lately. */
   isKnown(text: string): boolean {
-    return this.#orderIds.get(text) !== undefined;
+    return this.#orderIds.has(text);
   }
 
   /** Finds the exchange's id of an order; undefined if no report had the client's id lately. */
   orderIdOf(text: string): string | undefined {
-    return this.#orderIds.get(text) || undefined;
+    return this.#orderIds.get(text);
   }
 
   /** Returns the client's text for a number; undefined if the text is not known here. */

@@ -1,7 +1,8 @@
 import { type ChannelEvent, type exchange, type Market, writeAmount } from "@lockstep/trading/client";
 import { evolve, type OrderEvent as LifeEvent } from "@lockstep/domain/exchange/order-life";
 import { writeTime } from "../codec/fix-time.ts";
-import { type Field, SEPARATOR, writeFields } from "../codec/message.ts";
+import type { Field } from "../codec/message.ts";
+import type { MessageWriter } from "../codec/message-writer.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { ExecType } from "../dictionary/values.ts";
 import { type Changes, type KnownTerms, termFields } from "./order-terms.ts";
@@ -25,6 +26,8 @@ export interface EventReport {
   /** Value of ExecType. */
   readonly type: string;
   readonly fields: readonly Field[];
+  /** Trade that the report has beside its fields. */
+  readonly fill?: exchange.OrderFilled;
   /** Request that the report answers. */
   readonly request?: ChangeRequest | undefined;
   /** ExecID, if that is not the event's place. */
@@ -33,20 +36,34 @@ export interface EventReport {
   readonly timeUs?: number;
 }
 
-/** Writes the body of a report, without a TransactTime unless the event has one. @param id ExecID by default */
-export function writeReport(
-  report: EventReport,
-  accountId: number,
-  id: string,
-  hasPrivateTags: boolean,
-): string {
-  const { order, type, fields, request, timeUs } = report;
-  let text = writeOrder(order, request?.clientId ?? order.clientId, hasPrivateTags);
-  text += `1=${accountId}\x0117=${report.id ?? id}\x01150=${type}\x01`;
-  if (timeUs) text += `60=${writeTime(timeUs / 1_000)}${SEPARATOR}`;
-  if (request !== undefined) text += `41=${request.originalId}${SEPARATOR}`;
-  return text + writeFields(fields);
+/** Body of an ExecutionReport. Its TransactTime is that of the event, if that has one, or else the SendingTime. */
+export class ReportBody {
+  readonly #report: EventReport;
+  readonly #accountId: number;
+  readonly #id: string;
+  readonly #hasPrivateTags: boolean;
+
+  /** @param id ExecID, unless the report has one of its own */
+  constructor(report: EventReport, accountId: number, id: string, hasPrivateTags: boolean) {
+    this.#report = report;
+    this.#accountId = accountId;
+    this.#id = report.id ?? id;
+    this.#hasPrivateTags = hasPrivateTags;
+  }
+
+  writeTo(writer: MessageWriter, sendingTime: string): void {
+    const { order, type, fields, fill, request, timeUs } = this.#report;
+    writeOrder(writer, order, request?.clientId ?? order.clientId, this.#hasPrivateTags);
+    writer.integer(Tag.Account, this.#accountId).field(Tag.ExecID, this.#id).field(Tag.ExecType, type);
+    if (timeUs) writer.field(Tag.TransactTime, writeTime(timeUs / 1_000));
+    if (request !== undefined) writer.field(Tag.OrigClOrdID, request.originalId);
+    if (fill !== undefined) writeFill(writer, fill, order.market);
+    writer.fields(fields);
+    if (!timeUs) writer.field(Tag.TransactTime, sendingTime);
+  }
 }
+
+const NO_FIELDS: readonly Field[] = [];
 
 /** Describes a new order. @param timeInForce as the client has sent it: the exchange has fewer kinds */
 export function acceptedOrder(
@@ -57,7 +74,7 @@ export function acceptedOrder(
   listId?: string,
 ): EventReport {
   const order = reportedOrder(known, market, clientId, listId, timeInForce);
-  return { order, type: ExecType.New, fields: [] };
+  return { order, type: ExecType.New, fields: NO_FIELDS };
 }
 
 /**
@@ -81,7 +98,8 @@ export function reportOf(
       return {
         order,
         type: ExecType.Trade,
-        fields: tradeFields(body, before.market),
+        fields: NO_FIELDS,
+        fill: body,
         id: fillId(body),
         timeUs: body.timeUs,
       };
@@ -97,7 +115,7 @@ export function reportOf(
         order: withStatus(before, "cancelled"),
         type: ExecType.Canceled,
         request,
-        fields: request ? [] : [[Tag.Text, event.body.reason]],
+        fields: request ? NO_FIELDS : [[Tag.Text, event.body.reason]],
       };
     case "order-expired":
       return { order: evolved(), type: ExecType.Expired, fields: [] };
@@ -183,16 +201,15 @@ function changedTerms({ terms, market }: ReportedOrder, changes: KnownTerms): re
   return [...all];
 }
 
-function tradeFields(fill: exchange.OrderFilled, market: Market): Field[] {
-  return [
-    [Tag.SecondaryExecID, fill.tradeId],
-    [Tag.LastQty, market.quantity(fill.quantityLots)],
-    [Tag.LastPx, market.price(fill.priceTicks)],
-    [Tag.LastLiquidityInd, fill.liquidity === "maker" ? "1" : "2"],
-    [Tag.Commission, writeAmount(market.quote, fill.feeAmount)],
-    [Tag.CommType, "3"],
-    [Tag.CommCurrency, market.quote.code],
-  ];
+function writeFill(writer: MessageWriter, fill: exchange.OrderFilled, market: Market): void {
+  writer
+    .field(Tag.SecondaryExecID, fill.tradeId)
+    .field(Tag.LastQty, market.quantity(fill.quantityLots))
+    .field(Tag.LastPx, market.price(fill.priceTicks))
+    .field(Tag.LastLiquidityInd, fill.liquidity === "maker" ? "1" : "2")
+    .field(Tag.Commission, writeAmount(market.quote, fill.feeAmount))
+    .field(Tag.CommType, "3")
+    .field(Tag.CommCurrency, market.quote.code);
 }
 
 export const restated = (text: string): Field[] => [

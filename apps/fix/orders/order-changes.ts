@@ -37,8 +37,8 @@ export async function changeOrder(
     order = referenceOf(account, message, originalId);
     if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is a request ${clientId} already`);
     checkAccount(message, accountId);
-    market = reports.known(order.orderId)?.market ?? marketOf(markets, message);
     const open = reports.open(order.orderId);
+    market = (open ?? reports.known(order.orderId))?.market ?? marketOf(markets, message);
     const earlier = pending.get(originalId);
     const meant = open && { symbol: open.market.symbol, side: termOf(open, Tag.Side)! };
     const { symbol, side } = meant ??
@@ -57,16 +57,12 @@ export async function changeOrder(
     }
     const sending = send(account, message, order, changes);
     const isDone = sending.then(
-      () => true,
-      () => false,
+      () => (change.isDone = true),
+      () => (change.isDone = false),
     );
+    const change: PendingChange = { clientId, originalId, changes, order, isDone };
     ids.noteSent(clientId);
-    pending.add({
-      clientId,
-      identity: { symbol, side },
-      change: { clientId, originalId, changes, order, isDone },
-      onEnd: () => request.answer(),
-    });
+    pending.add({ clientId, identity: { symbol, side }, change, onEnd: () => request.answer() });
     isPending = true;
     await sending;
     pending.noteDone(clientId);

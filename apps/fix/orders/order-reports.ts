@@ -7,7 +7,7 @@ import { Tag } from "../dictionary/fields.ts";
 import { ExecType, MsgType } from "../dictionary/values.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { Outbox } from "../session/outbox.ts";
-import type { AccountEvents, OrdersImage } from "./account-events.ts";
+import type { AccountEvents, OrdersImage, Reporter } from "./account-events.ts";
 import type { ClientIds } from "./client-ids.ts";
 import {
   acceptedOrder,
@@ -15,13 +15,13 @@ import {
   type EventReport,
   type OrderEvent,
   reducedOrder,
+  ReportBody,
   reportOf,
-  writeReport,
 } from "./event-report.ts";
 import type { KeptOrderReport } from "./kept-markets.ts";
 import type { OrderLists } from "./order-lists.ts";
 import type { OrderReference } from "./order-terms.ts";
-import type { PendingRequests } from "./pending-requests.ts";
+import type { PendingChange, PendingRequests } from "./pending-requests.ts";
 import { acceptanceNote, changeNote } from "./rebuilt-reports.ts";
 import { unlessUnanswered } from "./refusals.ts";
 import {
@@ -57,6 +57,9 @@ export interface ParentOrders {
   /** Takes the report of an order that may be a child. */
   noteChild(report: EventReport, before: ReportedOrder | undefined, place: string): void;
 }
+
+type Acceptance = OrderEvent & { readonly event: "order-accepted" };
+type Reporting = ReturnType<Reporter>;
 
 const CLOSED_KNOWN_MIN = 2_000;
 /** Value of SelfTradePrevention. */
@@ -153,8 +156,8 @@ export class OrderReports {
     id = "0",
   ): void {
     const { accountId, hasPrivateTags, outbox } = this.#options;
-    const body = writeReport({ order, type, fields }, accountId, id, hasPrivateTags);
-    outbox.sendBody(MsgType.ExecutionReport, body, { isUntimed: true });
+    const body = new ReportBody({ order, type, fields }, accountId, id, hasPrivateTags);
+    outbox.sendBody(MsgType.ExecutionReport, body, {});
   }
 
   /**
@@ -166,17 +169,16 @@ export class OrderReports {
    */
   send(report: EventReport, id: string, isFollowed = true, note?: string): void {
     const { accountId, hasPrivateTags, ids, lists, outbox } = this.#options;
-    const { order, request, type, timeUs } = report;
+    const { order, request, type } = report;
     const { orderId, bustedLots = 0 } = order;
     const clientId = request?.clientId ?? order.clientId;
     if (clientId !== undefined) ids.noteReported(clientId, orderId);
     if (isFollowed || bustedLots > 0) this.#remember(order);
-    outbox.sendBody(MsgType.ExecutionReport, writeReport(report, accountId, id, hasPrivateTags), {
+    outbox.sendBody(MsgType.ExecutionReport, new ReportBody(report, accountId, id, hasPrivateTags), {
       orderId: keyOf(orderId),
       isOpen: bustedLots > 0 || (isFollowed && !isClosed(order)),
       isFirst: type === ExecType.New,
       reference: note === undefined ? undefined : { accountId, place: id, note },
-      isUntimed: !timeUs,
       memo: bustedLots > 0 ? writeFields([[BUSTED_LOTS, String(bustedLots)]]) : undefined,
     });
     lists.note(order);
@@ -225,59 +227,123 @@ export class OrderReports {
     outbox.notePlace(accountId, place);
   }
 
-  async #report(event: OrderEvent): Promise<void> {
-    const { accountId, events, ids, lists, markets, outbox, pending } = this.#options;
+  /** Reports an event. Most need nothing that has to be waited for, and then make no promise. Hot path. */
+  #report(event: OrderEvent): Reporting {
+    const { accountId, markets, outbox } = this.#options;
     if (event.event === "self-trade-prevented") return this.#reportPrevention(event.body, event.place);
     const rejection = this.#rejection;
     this.#rejection = event.event === "order-rejected" ? event.body.code : undefined;
     const { orderId, marketId } = event.body;
     const before = event.event === "fill-busted" ? this.known(orderId) : this.#orders.get(orderId);
-    const market = before?.market ?? markets.knownById(marketId) ?? (await markets.byId(marketId));
-    if (market === undefined) return outbox.notePlace(accountId, event.place);
-    let report: EventReport | undefined;
-    let note: string | undefined;
-    let waits: ReturnType<AccountEvents["takeConditions"]>;
+    const market = before?.market ?? markets.knownById(marketId);
+    if (market !== undefined) return this.#reportIn(market, event, before, rejection);
+    return markets
+      .byId(marketId)
+      .then((found) =>
+        found === undefined
+          ? outbox.notePlace(accountId, event.place)
+          : this.#reportIn(found, event, before, rejection),
+      );
+  }
+
+  #reportIn(market: Market, event: OrderEvent, before?: ReportedOrder, rejection?: string): Reporting {
+    const { events, ids, pending } = this.#options;
     if (event.event === "order-accepted") {
       const { clientOrderId: number } = event.body;
-      const clientId = ids.textOf(number) ?? (number && (await ids.lateTextOf(number)));
-      const link = number === undefined && this.#parents.areOpen ? await this.#parents.linkOf(orderId) : [];
-      const { terms, timeInForce } = pending.get(clientId) ?? {};
-      const listId = lists.idOf(clientId);
-      const mayHaveConditions =
-        terms === undefined || terms.trigger || terms.validFor === "closing" || listId;
-      if (!events.hasNext && mayHaveConditions) await events.restOfCommand();
-      waits = events.takeConditions(orderId);
-      const { quoteAmount, visibleLots } = terms ?? {};
-      const more = [...link];
-      if (quoteAmount !== undefined) more.push([Tag.CashOrderQty, writeAmount(market.quote, quoteAmount)]);
-      if (visibleLots !== undefined) more.push([Tag.MaxFloor, market.quantity(visibleLots)]);
-      const known =
-        waits === undefined ? event.body : ({ ...event.body, ...waits.body, status: "waiting" } as const);
-      report = acceptedOrder(known, market, clientId, timeInForce, listId);
-      if (more.length > 0) {
-        report = { ...report, order: { ...report.order, terms: [...report.order.terms, ...more] } };
-      } else if ((waits ?? listId) === undefined) note = acceptanceNote(number, clientId, timeInForce);
-    } else if (before === undefined) {
-      report = await this.#reportOfUnknown(event, market);
-    } else if (event.event === "fill-busted") {
-      report = bustedTrade(before, event.body);
-    } else {
-      const request = event.event === "order-filled" ? undefined : await pending.causeOf(event);
-      if (event.event === "order-amended") {
-        if (!events.hasNext && mayWait(before)) await events.restOfCommand();
-        waits = events.takeConditions(orderId);
-      }
-      report = reportOf(event, before, request, waits?.body);
-      if (report !== undefined && rejection !== undefined) {
-        report = { ...report, fields: [[Tag.Text, rejection]] };
-      } else if (report !== undefined && waits === undefined) note = changeNote(before, report);
+      const clientId = ids.textOf(number);
+      const isNamed = clientId !== undefined || (number === undefined && !this.#parents.areOpen);
+      return isNamed && !this.#awaitsConditions(clientId)
+        ? this.#reportAcceptance(event, market, before, clientId)
+        : this.#reportAcceptanceLater(event, market, before);
     }
+    if (before === undefined) {
+      return this.#reportOfUnknown(event, market).then((report) => this.#conclude(event, before, report));
+    }
+    if (event.event === "fill-busted") return this.#conclude(event, before, bustedTrade(before, event.body));
+    const cause = pending.causeOf(event);
+    const awaitsConditions = event.event === "order-amended" && !events.hasNext && mayWait(before);
+    if (!(cause instanceof Promise) && !awaitsConditions)
+      return this.#reportChange(event, before, cause, rejection);
+    return Promise.all([cause, awaitsConditions && events.restOfCommand()]).then(([request]) =>
+      this.#reportChange(event, before, request, rejection),
+    );
+  }
+
+  /** True if the conditions of a new order may follow in an event that has not arrived yet. */
+  #awaitsConditions(clientId: string | undefined): boolean {
+    const { events, lists, pending } = this.#options;
+    if (events.hasNext) return false;
+    const terms = pending.get(clientId)?.terms;
+    if (terms === undefined || lists.idOf(clientId) !== undefined) return true;
+    return terms.trigger !== undefined || terms.validFor === "closing";
+  }
+
+  /** Waits for the name of a new order, its parent, and its conditions. */
+  async #reportAcceptanceLater(event: Acceptance, market: Market, before?: ReportedOrder): Promise<void> {
+    const { events, ids } = this.#options;
+    const { clientOrderId: number, orderId } = event.body;
+    const clientId = number && (await ids.lateTextOf(number));
+    const link = number === undefined && this.#parents.areOpen ? await this.#parents.linkOf(orderId) : [];
+    if (this.#awaitsConditions(clientId)) await events.restOfCommand();
+    this.#reportAcceptance(event, market, before, clientId, link);
+  }
+
+  #reportAcceptance(
+    event: Acceptance,
+    market: Market,
+    before: ReportedOrder | undefined,
+    clientId: string | undefined,
+    link: readonly Field[] = [],
+  ): void {
+    const { events, lists, pending } = this.#options;
+    const { body } = event;
+    const request = pending.get(clientId);
+    const listId = lists.idOf(clientId);
+    const waits = events.takeConditions(body.orderId);
+    const known = waits === undefined ? body : ({ ...body, ...waits.body, status: "waiting" } as const);
+    const report = acceptedOrder(known, market, clientId, request?.timeInForce, listId);
+    const more = [...link];
+    const [amount, visibleLots] = [request?.terms?.quoteAmount, request?.terms?.visibleLots];
+    if (amount !== undefined) more.push([Tag.CashOrderQty, writeAmount(market.quote, amount)]);
+    if (visibleLots !== undefined) more.push([Tag.MaxFloor, market.quantity(visibleLots)]);
+    if (more.length === 0 && (waits ?? listId) === undefined) {
+      const note = acceptanceNote(body.clientOrderId, clientId, request?.timeInForce);
+      return this.#conclude(event, before, report, note);
+    }
+    const order = { ...report.order, terms: [...report.order.terms, ...more] };
+    this.#conclude(event, before, { ...report, order }, undefined, waits?.place);
+  }
+
+  #reportChange(event: OrderEvent, before: ReportedOrder, request?: PendingChange, rejection?: string): void {
+    const { events } = this.#options;
+    const waits = event.event === "order-amended" ? events.takeConditions(before.orderId) : undefined;
+    let report = reportOf(event, before, request, waits?.body);
+    let note: string | undefined;
+    if (report !== undefined && rejection !== undefined)
+      report = { ...report, fields: [[Tag.Text, rejection]] };
+    else if (report !== undefined && waits === undefined) note = changeNote(before, report);
+    this.#conclude(event, before, report, note, waits?.place);
+  }
+
+  /**
+   * Sends the report of an event, if it has one, and ends the request that this answers.
+   *
+   * @param lastPlace of the last event that the report covers
+   */
+  #conclude(
+    { place }: OrderEvent,
+    before: ReportedOrder | undefined,
+    report: EventReport | undefined,
+    note?: string,
+    lastPlace: string = place,
+  ): void {
+    const { accountId, outbox, pending } = this.#options;
     outbox.together(() => {
       if (report !== undefined) {
-        this.send(report, event.place, before !== undefined || report.type === ExecType.New, note);
-        this.#parents.noteChild(report, before, event.place);
+        this.send(report, place, before !== undefined || report.type === ExecType.New, note);
+        this.#parents.noteChild(report, before, place);
       }
-      outbox.notePlace(accountId, waits?.place ?? event.place);
+      outbox.notePlace(accountId, lastPlace);
     });
     const answered = report?.type === ExecType.New ? report.order.clientId : report?.request?.clientId;
     if (answered !== undefined) pending.end(answered);

@@ -20,9 +20,11 @@ export interface PendingRequest {
 
 export interface PendingChange extends ChangeRequest {
   readonly order: OrderReference;
-  /** Resolves with false if the exchange refuses the request. */
-  readonly isDone: Promise<boolean>;
+  /** False if the exchange has refused the request; a promise until it has answered. */
+  isDone: Promise<boolean> | boolean;
 }
+
+type Cause = Promise<PendingChange | undefined> | PendingChange | undefined;
 
 interface Entry {
   readonly request: PendingRequest;
@@ -54,7 +56,7 @@ export class PendingRequests {
     this.#all.set(clientId, { request, sentAtMs: performance.now(), doneAtMs: undefined, isLate: false });
     if (change === undefined) return;
     const key = keyOf(change.order);
-    this.#changes.set(key, [...(this.#changes.get(key) ?? []), change]);
+    this.#changes.set(key, this.#changes.get(key)?.concat(change) ?? [change]);
   }
 
   get(clientId: string | undefined): PendingRequest | undefined {
@@ -92,17 +94,15 @@ export class PendingRequests {
   }
 
   /** Finds the request from which an event follows: the first one of its kind that the exchange has not refused. */
-  async causeOf({ event, body }: OrderEvent): Promise<PendingChange | undefined> {
+  causeOf({ event, body }: OrderEvent): Cause {
     if (event !== "order-amended" && event !== "order-cancelled") return undefined;
     const isReplacement = event === "order-amended" || body.reason === "amended";
     if (!isReplacement && body.reason !== "requested" && body.reason !== "operator") return undefined;
     const { clientOrderId, orderId } = body;
     // A request names the order by the client's id only before its first report.
     const early = clientOrderId === undefined ? undefined : this.#changes.get(keyOf({ clientOrderId }));
-    for (const change of [...(early ?? []), ...(this.#changes.get(orderId) ?? [])]) {
-      if ((change.changes !== undefined) === isReplacement && (await change.isDone)) return change;
-    }
-    return undefined;
+    const late = this.#changes.get(orderId) ?? [];
+    return firstDone(early === undefined ? late : [...early, ...late], isReplacement);
   }
 
   /** Ends the requests whose events are overdue. @param lastEventMs time at which the account's last event arrived */
@@ -117,6 +117,18 @@ export class PendingRequests {
       if (isOverdue) this.remove(clientId)?.onEnd(false);
     }
   }
+}
+
+function firstDone(changes: readonly PendingChange[], isReplacement: boolean): Cause {
+  for (const change of changes) {
+    const { isDone } = change;
+    if (isDone === false || (change.changes !== undefined) !== isReplacement) continue;
+    if (isDone === true) return change;
+    return isDone.then((is) =>
+      is ? change : firstDone(changes.slice(changes.indexOf(change) + 1), isReplacement),
+    );
+  }
+  return undefined;
 }
 
 const keyOf = ({ orderId, clientOrderId }: OrderReference): string => orderId ?? `client ${clientOrderId}`;

@@ -23,10 +23,11 @@ export async function placeQuote(account: AccountSession, request: Request, mark
   const { client, accountId, nowMs, outbox, identities } = account;
   const { message } = request;
   const faults: string[] = [];
+  let market: Market | undefined;
   try {
     identities.checkAge(message);
     checkAccount(message, accountId);
-    const market = markets.market(message.get(Tag.Symbol)!);
+    market = markets.market(message.get(Tag.Symbol)!);
     const [bidPriceTicks, bidQuantityLots] = readQuoted(message, "Bid", market);
     const [offerPriceTicks, offerQuantityLots] = readQuoted(message, "Offer", market);
     const { bidRejection, offerRejection } = await client.command(
@@ -44,7 +45,7 @@ export async function placeQuote(account: AccountSession, request: Request, mark
     if (bidRejection !== 0) faults.push(`bid: ${REJECTIONS.get(bidRejection) ?? bidRejection}`);
     if (offerRejection !== 0) faults.push(`offer: ${REJECTIONS.get(offerRejection) ?? offerRejection}`);
   } catch (error) {
-    faults.push(refusalOf(error).text);
+    faults.push(refusalOf(error, market).text);
   }
   const fields: Field[] = [
     [Tag.QuoteID, message.get(Tag.QuoteID)!],

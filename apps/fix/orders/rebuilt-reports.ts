@@ -2,16 +2,14 @@ import { isClosed } from "@lockstep/domain/exchange/order-life";
 import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { KeptReference } from "../session/event-references.ts";
 import type { AccountEvents } from "./account-events.ts";
-import { acceptedOrder, type EventReport, type OrderEvent, reportOf, writeReport } from "./event-report.ts";
+import { acceptedOrder, type EventReport, type OrderEvent, ReportBody, reportOf } from "./event-report.ts";
 import type { ReportedOrder } from "./reported-order.ts";
 
 export interface RebuiltReport {
   readonly reference: KeptReference;
   readonly orderId: string;
   readonly isOpen: boolean;
-  readonly body: string;
-  /** True if its TransactTime is its SendingTime. */
-  readonly isUntimed: boolean;
+  readonly body: ReportBody;
 }
 
 /** Writes what an order's first report has beyond its event. @param timeInForce as the client has sent it */
@@ -47,10 +45,10 @@ export async function rebuildReports(
     const report =
       event && (await reportAgain(event, reference.note, orders.get(event.body.orderId), markets));
     if (report === undefined) continue;
-    const { order, timeUs } = report;
+    const { order } = report;
     orders.set(order.orderId, order);
-    const body = writeReport(report, reference.accountId, reference.place, hasPrivateTags);
-    reports.push({ reference, orderId: order.orderId, isOpen: !isClosed(order), body, isUntimed: !timeUs });
+    const body = new ReportBody(report, reference.accountId, reference.place, hasPrivateTags);
+    reports.push({ reference, orderId: order.orderId, isOpen: !isClosed(order), body });
   }
   return reports;
 }

@@ -2,7 +2,8 @@ import { type exchange, type Market, readAmount, writeAmount } from "@lockstep/t
 import { isClosed, type LivingOrder, type OrderStatusName } from "@lockstep/domain/exchange/order-life";
 import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
 import { writeTime } from "../codec/fix-time.ts";
-import { type Field, type FixMessage, SEPARATOR } from "../codec/message.ts";
+import type { Field, FixMessage } from "../codec/message.ts";
+import type { MessageWriter } from "../codec/message-writer.ts";
 import { isPrivate, Tag } from "../dictionary/fields.ts";
 import { ExecType, OrdStatus } from "../dictionary/values.ts";
 import { type KnownTerms, termFields } from "./order-terms.ts";
@@ -126,22 +127,24 @@ export function ordStatusOf({ status, executedLots, orderId }: ReportedOrder): s
 
 /** Writes the fields that describe an order in every report. Hot path. */
 export function writeOrder(
+  writer: MessageWriter,
   order: ReportedOrder,
   clientId: string | undefined,
   hasPrivateTags: boolean,
-): string {
+): void {
   const { market, listId } = order;
-  const leavesQty = market.quantity(isClosed(order) ? 0 : order.remainingLots);
-  let text =
-    `37=${order.orderId}\x0139=${ordStatusOf(order)}\x0155=${market.symbol}\x0138=${market.quantity(order.quantityLots)}` +
-    `\x01151=${leavesQty}\x0114=${market.quantity(order.executedLots)}\x016=${averagePrice(order)}` +
-    `\x01381=${writeAmount(market.quote, order.quoteAmount)}\x01`;
-  if (clientId !== undefined) text += `11=${clientId}${SEPARATOR}`;
-  if (listId !== undefined) text += `66=${listId}${SEPARATOR}`;
-  for (const term of order.terms) {
-    if (hasPrivateTags || !isPrivate(term[0])) text += `${term[0]}=${term[1]}${SEPARATOR}`;
-  }
-  return text;
+  writer
+    .field(Tag.OrderID, order.orderId)
+    .field(Tag.OrdStatus, ordStatusOf(order))
+    .field(Tag.Symbol, market.symbol)
+    .field(Tag.OrderQty, market.quantity(order.quantityLots))
+    .field(Tag.LeavesQty, market.quantity(isClosed(order) ? 0 : order.remainingLots))
+    .field(Tag.CumQty, market.quantity(order.executedLots))
+    .field(Tag.AvgPx, averagePrice(order))
+    .field(Tag.GrossTradeAmt, writeAmount(market.quote, order.quoteAmount));
+  if (clientId !== undefined) writer.field(Tag.ClOrdID, clientId);
+  if (listId !== undefined) writer.field(Tag.ListID, listId);
+  for (const term of order.terms) if (hasPrivateTags || !isPrivate(term[0])) writer.field(term[0], term[1]);
 }
 
 /** Values of OrdStatus. */

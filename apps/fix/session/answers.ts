@@ -17,12 +17,30 @@ export interface Request {
   turn(): Promise<void>;
 }
 
-interface Unanswered {
-  readonly sequence: number;
-  next: Unanswered | undefined;
+class Unanswered implements Request {
+  readonly message: FixMessage;
+  next: Unanswered | undefined = undefined;
   /** Set when the request has its answer. */
-  send: (() => void) | undefined;
-  onTurn: (() => void) | undefined;
+  send: (() => void) | undefined = undefined;
+  onTurn: (() => void) | undefined = undefined;
+  readonly #onChange: (request: Unanswered) => void;
+
+  constructor(message: FixMessage, onChange: (request: Unanswered) => void) {
+    this.message = message;
+    this.#onChange = onChange;
+  }
+
+  answer(send: () => void = nothing): void {
+    this.send ??= send;
+    this.#onChange(this);
+  }
+
+  turn(): Promise<void> {
+    return new Promise((resolve) => {
+      this.onTurn = resolve;
+      this.#onChange(this);
+    });
+  }
 }
 
 /**
@@ -35,6 +53,9 @@ export class Answers {
   readonly #onEnd: (send: () => void) => void;
   #first: Unanswered | undefined;
   #last: Unanswered | undefined;
+  readonly #onChange = (request: Unanswered): void => {
+    if (request === this.#first) this.#sendDue();
+  };
 
   /** @param onEnd called when a request has ended, with the function that sends its answer */
   constructor(onEnd: (send: () => void) => void) {
@@ -43,28 +64,16 @@ export class Answers {
 
   /** Number of the first request that has not ended; undefined if all have. */
   get firstSequence(): number | undefined {
-    return this.#first?.sequence;
+    return this.#first?.message.sequence;
   }
 
   add(message: FixMessage): Request {
-    const own: Unanswered = {
-      sequence: message.sequence,
-      next: undefined,
-      send: undefined,
-      onTurn: undefined,
-    };
+    const own = new Unanswered(message, this.#onChange);
     if (this.#first === undefined) this.#first = own;
     else this.#last!.next = own;
     this.#last = own;
     this.count++;
-    return {
-      message,
-      answer: (send = nothing) => {
-        own.send ??= send;
-        if (own === this.#first) this.#sendDue();
-      },
-      turn: () => new Promise((resolve) => (own === this.#first ? resolve() : (own.onTurn = resolve))),
-    };
+    return own;
   }
 
   #sendDue(): void {

@@ -99,9 +99,6 @@ export class Connection {
     const address = socket.remoteAddress;
     try {
       this.#checkLogon(message);
-      // Some engines give up after a refused Logon.
-      const waitMs = message.sequence === 1 ? msUntilOpening(Date.now(), this.#options.resetTime) : 0;
-      if (waitMs > 0) await sleep(waitMs);
       const session = await this.#open(message);
       clearTimeout(this.#deadline);
       this.#session = session;
@@ -153,6 +150,9 @@ export class Connection {
     };
     const client = new LockstepClient({ ...credentials, urls, forwardedFor, openLink });
     this.#client = client;
+    // Some engines give up after a refused Logon, so one with new numbers waits until the closing day is over.
+    const waitMs = logon.sequence === 1 ? msUntilOpening(Date.now(), resetTimeMs) : 0;
+    if (waitMs > 0) await sleep(waitMs);
     const [sender, subId] = [logon.get(Tag.SenderCompID)!, logon.get(Tag.SenderSubID)];
     const { accountIds, isGroup } = await accountsIn(subId, client);
     if (isGroup && logon.is(Tag.CancelOnDisconnect)) {

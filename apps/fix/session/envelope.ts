@@ -1,10 +1,23 @@
 import { writeTime } from "../codec/fix-time.ts";
-import { type Field, FixMessage, frame, SEPARATOR, writeFields, writeMessage } from "../codec/message.ts";
+import { type Field, FixMessage, writeFields, writeMessage } from "../codec/message.ts";
+import { MessageWriter } from "../codec/message-writer.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
 import type { KeptReport } from "./session-log.ts";
 
-export const transactTime = (time: string): string => `${Tag.TransactTime}=${time}${SEPARATOR}`;
+/** Fields behind the header: written ones, or an object that writes them when the message has its SendingTime. */
+export type Body = string | { writeTo(writer: MessageWriter, sendingTime: string): void };
+
+/** Message that has its place in the session. */
+export interface NumberedMessage {
+  readonly type: string;
+  readonly number: number;
+  /** Value of SendingTime. */
+  readonly time: string;
+  readonly body: Body;
+}
+
+const single = new MessageWriter();
 
 /** Writes the headers of a session's messages, also of those that it sends again. */
 export class Envelope {
@@ -12,12 +25,21 @@ export class Envelope {
 
   /** @param names CompIDs and other fields of the header that all messages have */
   constructor(names: readonly Field[]) {
-    this.#names = writeFields(names);
+    this.#names = single.clear().fields(names).text();
   }
 
-  /** @param body written fields @param time value of SendingTime */
-  wrap(type: string, number: number, time: string, body: string): string {
-    return frame(`35=${type}${SEPARATOR}${this.#names}34=${number}${SEPARATOR}52=${time}${SEPARATOR}${body}`);
+  /** Adds a message to those of a writer. */
+  write(writer: MessageWriter, { type, number, time, body }: NumberedMessage): void {
+    writer.begin().field(Tag.MsgType, type).written(this.#names);
+    writer.integer(Tag.MsgSeqNum, number).field(Tag.SendingTime, time);
+    if (typeof body === "string") writer.written(body);
+    else body.writeTo(writer, time);
+    writer.end();
+  }
+
+  textOf(message: NumberedMessage): string {
+    this.write(single.clear(), message);
+    return single.text();
   }
 
   /** Writes the messages from one number until before another one again: the kept ones, and gap fills between them. */
@@ -39,7 +61,7 @@ export class Envelope {
       [Tag.GapFillFlag, "Y"],
       [Tag.NewSeqNo, String(until)],
     ];
-    return this.wrap(MsgType.SequenceReset, from, time, writeFields(fields));
+    return this.textOf({ type: MsgType.SequenceReset, number: from, time, body: writeFields(fields) });
   }
 }
 

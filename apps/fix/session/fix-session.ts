@@ -14,7 +14,7 @@ import { CancelOnDisconnect } from "./cancel-on-disconnect.ts";
 import { Envelope } from "./envelope.ts";
 import { Outbox } from "./outbox.ts";
 import { type EarlierReports, ReportStore } from "./report-store.ts";
-import { CLOSING_MS, dayOf } from "./schedule.ts";
+import { CLOSING_MS, dayOf, type SessionDay } from "./schedule.ts";
 import type { SessionAccounts } from "./session-accounts.ts";
 import type { SessionLog } from "./session-log.ts";
 import { SessionRules, type Step } from "./session-rules.ts";
@@ -71,7 +71,12 @@ export class FixSession {
   readonly #marketRequests: MarketRequests;
   readonly #handlers: Readonly<Record<string, Handler>>;
   readonly #answers: Answers;
+  readonly #day: SessionDay;
   readonly #fail = (error: Error): void => this.end(error.message);
+  readonly #onHandled = (): void => {
+    this.#runningCount--;
+    this.#pace();
+  };
   #timer: NodeJS.Timeout | undefined;
   /** Set while reports wait for the client's repeated requests. */
   #held: NodeJS.Timeout | undefined;
@@ -112,11 +117,8 @@ export class FixSession {
       outbox.together(send);
       this.#pace();
     });
-    const identities = new RequestIdentities(
-      encodeURI(name),
-      log,
-      dayOf(log.beganMs, options.resetTimeMs).beganMs,
-    );
+    this.#day = dayOf(log.beganMs, options.resetTimeMs);
+    const identities = new RequestIdentities(encodeURI(name), log, this.#day.beganMs);
     const shared = { client, markets: directory, outbox, identities, nowMs, onFailed, hasPrivateTags };
     this.#accounts = accountIds.map((accountId, at) => {
       // The log has an account's first place before the client has the answer to its Logon.
@@ -186,8 +188,8 @@ export class FixSession {
 
   /** Answers the Logon, requests missing messages, and reports what happened since the last connection. */
   begin(): void {
-    const { log, logon, resetTimeMs } = this.#options;
-    const endsAtMs = dayOf(log.beganMs, resetTimeMs).endsMs - CLOSING_MS;
+    const { log, logon } = this.#options;
+    const endsAtMs = this.#day.endsMs - CLOSING_MS;
     if (log.nowMs() >= endsAtMs) return this.end(DAY_IS_OVER);
     const steps = this.#rules.logOn(logon.sequence);
     // Further requests of this connection would take the numbers of the other one's.
@@ -302,10 +304,7 @@ export class FixSession {
         : markets.then((known) => handler(request, known));
     this.#runningCount++;
     this.#pace();
-    handling.then(() => {
-      this.#runningCount--;
-      this.#pace();
-    }, this.#fail);
+    handling.then(this.#onHandled, this.#fail);
   }
 
   /** Stops reading while too many requests are under way, until half of them are left. */

@@ -1,8 +1,9 @@
 import { writeTime } from "../codec/fix-time.ts";
 import { type Field, writeFields } from "../codec/message.ts";
+import { MessageWriter } from "../codec/message-writer.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
-import { type Envelope, transactTime } from "./envelope.ts";
+import type { Body, Envelope } from "./envelope.ts";
 import { ReportJournal } from "./report-journal.ts";
 import { BYTES_PER_REPORT, ReportWindow } from "./report-window.ts";
 import type { KeptReport, Progress, SessionLog } from "./session-log.ts";
@@ -14,6 +15,9 @@ const NUMBERS_AHEAD = 1_000;
 const WAITING_MAX = 100_000;
 /** Characters of resent messages that are written before the client must have read some. */
 const RESENT_TOGETHER = 2 ** 18;
+
+/** Shared by all sessions: each takes its messages out before it waits. */
+const writer = new MessageWriter();
 
 export interface OutboxOptions {
   readonly log: Pick<SessionLog, "begin" | "keptBytes" | "nowMs" | "record" | "series">;
@@ -63,7 +67,7 @@ export class Outbox {
   constructor(options: OutboxOptions) {
     const { nextTargetSeqNum, nextSenderSeqNum, places } = options.log.begin;
     this.#options = options;
-    this.journal = new ReportJournal(options.log.series !== 0);
+    this.journal = new ReportJournal(options.envelope, options.log.series !== 0);
     const sent = options.earlier.filter(({ number }) => number > 0);
     this.#window = new ReportWindow(
       this.#weigh(
@@ -82,8 +86,7 @@ export class Outbox {
     this.sendBody(type, writeFields(fields), report);
   }
 
-  /** @param body written fields */
-  sendBody(type: string, body: string, report?: Report): void {
+  sendBody(type: string, body: Body, report?: Report): void {
     this.#add({ type, body, report });
   }
 
@@ -104,7 +107,8 @@ export class Outbox {
     if (this.#state === "open") return this.#add({ type: MsgType.Logout, body, onSent });
     const { envelope, log, write } = this.#options;
     if (this.#nextSenderSeqNum < this.#reserved) {
-      write(envelope.wrap(MsgType.Logout, this.#nextSenderSeqNum++, writeTime(log.nowMs()), body));
+      const number = this.#nextSenderSeqNum++;
+      write(envelope.textOf({ type: MsgType.Logout, number, time: writeTime(log.nowMs()), body }));
     }
     onSent();
   }
@@ -210,17 +214,17 @@ export class Outbox {
     const { journal } = this;
     const [nowMs, bytesBefore] = [log.nowMs(), journal.writtenBytes];
     const time = writeTime(nowMs);
-    let [all, reportCount] = ["", 0];
+    let reportCount = 0;
     const weight = (): number => this.#weigh(reportCount, journal.writtenBytes - bytesBefore);
-    const number = ({ type, body = "", report }: Waiting): void => {
+    const number = ({ type, body = "", report }: Pick<Waiting, "type" | "body" | "report">): void => {
       if (type === undefined) return;
-      const seqNum = this.#nextSenderSeqNum++;
-      const text = envelope.wrap(type, seqNum, time, report?.isUntimed ? body + transactTime(time) : body);
-      all += text;
+      const message = { type, number: this.#nextSenderSeqNum++, time, body };
+      envelope.write(writer, message);
       if (report === undefined) return;
-      journal.add(seqNum, nowMs, text, report);
+      journal.add(message, nowMs, report);
       reportCount++;
     };
+    writer.clear();
     journal.begin(nowMs, log.keptBytes, false);
     const inOrder = this.#waiting.take(
       () => !journal.isFull && this.#window.room - weight() >= JOINED_MAX,
@@ -233,14 +237,8 @@ export class Outbox {
     if (isBlocked) for (const waiting of batch) number(waiting);
     const onSent = batch.at(-1)?.onSent;
     const testId = onSent ? undefined : this.#window.add(weight(), isBlocked);
-    if (testId) {
-      all += envelope.wrap(
-        MsgType.TestRequest,
-        this.#nextSenderSeqNum++,
-        time,
-        writeFields([[Tag.TestReqID, testId]]),
-      );
-    }
+    if (testId) number({ type: MsgType.TestRequest, body: writeFields([[Tag.TestReqID, testId]]) });
+    const all = writer.text();
     const entries = journal.take();
     const isSaved =
       entries.length > 0 ||

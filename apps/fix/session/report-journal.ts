@@ -1,5 +1,6 @@
 import { FIX_RECENT_BYTES_MIN } from "@lockstep/domain/access/fix-sessions";
 import { ChurnMap } from "@lockstep/gateway/client/requests/churn-map";
+import type { Envelope, NumberedMessage } from "./envelope.ts";
 import { ReferenceWriter } from "./event-references.ts";
 import type { KeptReport } from "./session-log.ts";
 import type { Report } from "./waiting-messages.ts";
@@ -7,7 +8,7 @@ import type { Report } from "./waiting-messages.ts";
 /** Open order of which the log has only references to events. */
 interface YoungOrder {
   /** Its last report. */
-  text: string;
+  last: NumberedMessage | string;
   /** Time of its first report, and the bytes that were written before it. */
   readonly beganMs: number;
   readonly beganBytes: number;
@@ -30,6 +31,7 @@ const RECORD_TEXTS_MAX = 200;
  * state, and the text of its further reports, like that of messages which follow from no event.
  */
 export class ReportJournal {
+  readonly #envelope: Envelope;
   readonly #takesReferences: boolean;
   readonly #references = new ReferenceWriter();
   /** By OrderID, the oldest first. */
@@ -41,7 +43,8 @@ export class ReportJournal {
   writtenBytes = 0;
 
   /** @param takesReferences false for a session that a gateway of version 3 may continue */
-  constructor(takesReferences: boolean) {
+  constructor(envelope: Envelope, takesReferences: boolean) {
+    this.#envelope = envelope;
     this.#takesReferences = takesReferences;
   }
 
@@ -51,7 +54,7 @@ export class ReportJournal {
 
   /** Takes an order that an earlier gateway has left without its state, which is stored with the next records. */
   adopt(orderId: string, text: string, beganMs: number): void {
-    this.#young.set(orderId, { text, beganMs, beganBytes: -Infinity });
+    this.#young.set(orderId, { last: text, beganMs, beganBytes: -Infinity });
   }
 
   /**
@@ -63,26 +66,29 @@ export class ReportJournal {
   begin(nowMs: number, keptBytes: number, isClosing: boolean): void {
     this.#sinceMs = nowMs;
     const youngBytesMax = Math.max(YOUNG_BYTES_MIN, YOUNG_SHARE * keptBytes);
-    for (const [orderId, { text, beganMs, beganBytes }] of this.#young) {
+    for (const [orderId, { last, beganMs, beganBytes }] of this.#young) {
       const isOld = this.writtenBytes - beganBytes > youngBytesMax || nowMs - beganMs > YOUNG_MS_MAX;
       if (this.isFull || !(isOld || isClosing)) return void (this.#sinceMs = Math.min(nowMs, beganMs));
       this.#young.delete(orderId);
+      const text = typeof last === "string" ? last : this.#envelope.textOf(last);
       this.#addText({ number: 0, orderId, isOpen: true, text });
     }
   }
 
   /** Adds a message that is about to be sent. */
-  add(number: number, nowMs: number, text: string, report: Report): void {
+  add(message: NumberedMessage, nowMs: number, report: Report): void {
+    const { number } = message;
     const { orderId = "0", isOpen = false, isFirst = false, reference, memo = "" } = report;
     const young = this.#young.get(orderId);
     if (reference === undefined || !this.#takesReferences || (young === undefined && !isFirst)) {
+      const text = this.#envelope.textOf(message);
       this.#young.delete(orderId);
       this.writtenBytes += text.length;
       return this.#addText({ number, orderId, isOpen, text: this.#takesReferences ? text + memo : text });
     }
     if (!isOpen) this.#young.delete(orderId);
-    else if (young !== undefined) young.text = text;
-    else this.#young.set(orderId, { text, beganMs: nowMs, beganBytes: this.writtenBytes });
+    else if (young !== undefined) young.last = message;
+    else this.#young.set(orderId, { last: message, beganMs: nowMs, beganBytes: this.writtenBytes });
     const bytes = this.#references.add(reference, number, nowMs, this.#sinceMs);
     this.#recordBytes += bytes;
     this.writtenBytes += bytes;

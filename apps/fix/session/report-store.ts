@@ -3,7 +3,7 @@ import { MsgType } from "../dictionary/values.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { AccountEvents } from "../orders/account-events.ts";
 import { type RebuiltReport, rebuildReports } from "../orders/rebuilt-reports.ts";
-import { type Envelope, transactTime } from "./envelope.ts";
+import type { Envelope } from "./envelope.ts";
 import { hasReferences, type KeptReference, referencesIn } from "./event-references.ts";
 import type { KeptReport, SessionLog } from "./session-log.ts";
 
@@ -86,14 +86,8 @@ export class ReportStore {
     return (await Promise.all(rebuilding)).flat();
   }
 
-  #wrap({ reference: { number, sentMs }, orderId, isOpen, body, isUntimed }: RebuiltReport): KeptReport {
-    const time = writeTime(sentMs);
-    const whole = isUntimed ? body + transactTime(time) : body;
-    return {
-      number,
-      orderId,
-      isOpen,
-      text: this.#options.envelope.wrap(MsgType.ExecutionReport, number, time, whole),
-    };
+  #wrap({ reference: { number, sentMs }, orderId, isOpen, body }: RebuiltReport): KeptReport {
+    const message = { type: MsgType.ExecutionReport, number, time: writeTime(sentMs), body };
+    return { number, orderId, isOpen, text: this.#options.envelope.textOf(message) };
   }
 }

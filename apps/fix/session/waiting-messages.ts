@@ -1,3 +1,4 @@
+import type { Body } from "./envelope.ts";
 import type { EventReference } from "./event-references.ts";
 
 /** Marks a message that the log keeps before the client gets it. */
@@ -10,22 +11,19 @@ export interface Report {
   readonly isFirst?: boolean;
   /** Set if the report can be built again from an event. */
   readonly reference?: EventReference | undefined;
-  /** True if the body lacks its TransactTime, which is then its SendingTime. */
-  readonly isUntimed?: boolean;
   /** Written fields that the next gateway gets with the message, and the client does not. */
   readonly memo?: string | undefined;
 }
 
-/** Message without a number yet, or the place of an account's last reported event. */
+/** Message without a number yet, the place of an account's last reported event, or both. */
 export interface Waiting {
   readonly type?: string | undefined;
-  /** Written fields behind the header. */
-  readonly body?: string | undefined;
+  readonly body?: Body | undefined;
   readonly report?: Report | undefined;
   /** Set for the last message of a connection. */
   readonly onSent?: (() => void) | undefined;
-  readonly accountId?: number | undefined;
-  readonly place?: string | undefined;
+  accountId?: number | undefined;
+  place?: string | undefined;
   /** Number of the client's first message that is not answered with this one. */
   readonly nextTargetSeqNum: number;
   /** True if the log must get it in one command with the one before. */
@@ -50,6 +48,13 @@ export class WaitingMessages {
   add(waiting: Omit<Waiting, "nextTargetSeqNum" | "isJoined">, nextTargetSeqNum: number): void {
     const { type, body, report, onSent, accountId, place } = waiting;
     const isJoined = this.#joinedCount !== undefined && this.#joinedCount++ % JOINED_MAX > 0;
+    const last = isJoined && type === undefined ? this.#all.at(-1)! : undefined;
+    // Most places follow the report of their event.
+    if (last?.report !== undefined && last.place === undefined && last.nextTargetSeqNum === nextTargetSeqNum) {
+      last.accountId = accountId;
+      last.place = place;
+      return;
+    }
     this.#all.push({ type, body, report, onSent, accountId, place, nextTargetSeqNum, isJoined });
     if (type !== undefined && report === undefined) this.#plainCount++;
   }
@@ -69,7 +74,7 @@ export class WaitingMessages {
   take(hasRoom: () => boolean, onEach: (waiting: Waiting) => void): Waiting[] {
     let count = 0;
     for (const waiting of this.#all) {
-      const mayBeReport = waiting.report !== undefined || this.#all[count + 1]?.isJoined === true;
+      const mayBeReport = waiting.report !== undefined || this.#all.at(count + 1)?.isJoined === true;
       if (mayBeReport && !waiting.isJoined && !hasRoom()) break;
       count++;
       if (isPlain(waiting)) this.#plainCount--;

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import { FrameReader } from "../codec/frame-reader.ts";
 import { type Field, FixMessage, writeFields, writeMessage } from "../codec/message.ts";
+import { MessageWriter } from "../codec/message-writer.ts";
 import { Tag } from "../dictionary/fields.ts";
 
 const heartbeat = writeMessage([
@@ -125,4 +126,44 @@ test("times are of a day that exists", () => {
   expect(readTime("20261221-09:30:00")).toBe(Date.UTC(2026, 11, 21, 9, 30));
   const wrong = ["20260231-00:00:00", "20261221-25:00:00", "2026-12-21", ""];
   expect(wrong.map(readTime)).toEqual(wrong.map(() => undefined));
+});
+
+test("the writer's messages are those of `writeMessage`, whatever their tags, lengths and number", () => {
+  const tag = fc.oneof(fc.integer({ min: 1, max: 120 }), fc.integer({ min: 990, max: 20_000 }));
+  const character = fc.integer({ min: 2, max: 255 }).map((code) => String.fromCharCode(code));
+  const value = fc.oneof(
+    fc.string({ unit: character }),
+    fc.nat(3_000).map((length) => "x".repeat(length)),
+    fc.maxSafeNat(),
+  );
+  const messages = fc.array(fc.array(fc.tuple(tag, value), { minLength: 1 }));
+  const writer = new MessageWriter();
+  fc.assert(
+    fc.property(messages, (all) => {
+      writer.clear();
+      for (const fields of all) {
+        writer.begin();
+        for (const [number, each] of fields) {
+          if (typeof each === "number") writer.integer(number, each);
+          else writer.fields([[number, each]]);
+        }
+        writer.end();
+      }
+      const texts = all.map((fields) => writeMessage(fields.map(([number, each]) => [number, String(each)])));
+      expect(writer.text()).toBe(texts.join(""));
+    }),
+    { seed: 1 },
+  );
+});
+
+test("each message returns its own first value of a tag, whichever message was read before", () => {
+  const one = FixMessage.parse("35=D\x0111=first\x0111=second\x0144=7\x0199999=far\x01");
+  const other = FixMessage.parse("35=F\x0141=original\x01");
+  const tags = [Tag.ClOrdID, Tag.OrigClOrdID, Tag.Price, 99_999];
+  expect(tags.map((tag) => [one.get(tag), other.get(tag)])).toEqual([
+    ["first", undefined],
+    [undefined, "original"],
+    ["7", undefined],
+    ["far", undefined],
+  ]);
 });

@@ -84,3 +84,19 @@ test("a client that asks for all messages gets those that the log has, and gap f
   expect([gap.sequence, report.get(Tag.PossDupFlag)]).toEqual([1, "Y"]);
   expect(report.sequence).toBe(Number(gap.get(Tag.NewSeqNo)));
 });
+
+test("a second Logon, while the first one waits for the daily reset, ends the connection and opens no session", async () => {
+  const reasons: unknown[] = [];
+  const logger = {
+    info: () => undefined,
+    warn: (facts: { reason?: string }) => void reasons.push(facts.reason),
+  };
+  const { port } = await exchange.open({ resetTime: (Date.now() + 1_500) % 86_400_000, logger });
+  const client = new FixClient(port, "IMPATIENT");
+  client.logOn(alice);
+  client.next = 1;
+  client.logOn(alice);
+  await client.closed();
+  expect(client.received).toEqual([]);
+  expect(reasons[0]).toBe("the client did not wait for the answer to its Logon");
+});

@@ -92,6 +92,7 @@ export function jsonForm(
    * absent field costs nothing.
    */
   const parts: unknown[] = members.map(() => undefined);
+  const blank = parts.slice();
   const refuse = (json: object, unknown: string | undefined): void => {
     if (unknown === undefined) return;
     const expected = `no such field; the fields are ${[...places.keys()].join(", ") || "none"}`;
@@ -108,13 +109,13 @@ export function jsonForm(
       if (at === undefined) unknown ??= name;
       else parts[at] = (json as Plain)[name];
     }
-    const values: unknown[] = [];
+    const values = blank.slice(); // A list that grows would be copied on the way.
     for (let at = 0; at < members.length; at++) {
       const { name, path: field, isOptional, mayBeAbsent, form } = members[at];
       const part = parts[at];
       if (members[at].isMoney && typeof part === "number") refuseDecimal(json, name, field);
-      if (part !== undefined && !(part === null && isOptional)) values.push(form.fromJson(part));
-      else if (mayBeAbsent) values.push(absentValue(members[at], values));
+      if (part !== undefined && !(part === null && isOptional)) values[at] = form.fromJson(part);
+      else if (mayBeAbsent) values[at] = absentValue(members[at], values);
       else {
         refuse(json, unknown); // The field may be there under a misspelt name.
         throw new ContractError("MISSING_FIELD", field, undefined, "a value");

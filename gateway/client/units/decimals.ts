@@ -57,24 +57,35 @@ const NUMBER = /^(?=.*\d)(?:(\d{1,3})([ '_.,])(\d{3}(?:\2\d{3})*)(?!\2)|(\d*))(?
 /** Reads `64500.00` as 6450000 with two places, quickly. Returns NaN for unusual forms, which few prices have. */
 export function readUnits(text: string | number, places: number): number {
   if (typeof text !== "string" || text.length > QUICK_LENGTH_MAX) return NaN;
-  const point = text.indexOf(".");
+  let digits = 0;
+  let point = -1;
+  for (let at = 0; at < text.length; at++) {
+    const digit = text.charCodeAt(at) - ZERO;
+    if (digit >= 0 && digit <= 9) digits = digits * 10 + digit;
+    else if (text[at] === "." && point < 0 && at > 0 && at < text.length - 1) point = at;
+    else return NaN;
+  }
   const fraction = point < 0 ? 0 : text.length - point - 1;
-  if (fraction > places || !/^\d+(\.\d+)?$/.test(text)) return NaN;
-  const digits = Number(point < 0 ? text : text.slice(0, point) + text.slice(point + 1));
+  if (fraction > places || text === "") return NaN;
   const units = digits * 10 ** (places - fraction);
   return Number.isSafeInteger(units) ? units : NaN;
 }
 
 /** Writes `units / 10^places` with all its places: 6450000 with 2 places is `64500.00`. */
 export function writeDecimal(units: number | bigint, places: number): string {
+  if (places === 0) return String(units);
+  if (units === 0) return (ZEROS[places] ??= `0.${"0".repeat(places)}`);
   const isNegative = units < 0;
   const digits = String(units)
     .slice(isNegative ? 1 : 0)
     .padStart(places + 1, "0");
-  const text = places === 0 ? digits : `${digits.slice(0, -places)}.${digits.slice(-places)}`;
+  const text = `${digits.slice(0, -places)}.${digits.slice(-places)}`;
   return isNegative ? `-${text}` : text;
 }
 
+const ZERO = 48;
+/** Zero by its number of places. */
+const ZEROS: string[] = [];
 /** Fifteen digits and a point: a number holds them exactly. */
 const QUICK_LENGTH_MAX = 16;
 /** More digits than any amount has. */
