@@ -262,8 +262,9 @@ export class OrderReports {
     if (event.event === "fill-busted") return this.#conclude(event, before, bustedTrade(before, event.body));
     const cause = pending.causeOf(event);
     const awaitsConditions = event.event === "order-amended" && !events.hasNext && mayWait(before);
-    if (!(cause instanceof Promise) && !awaitsConditions)
+    if (!(cause instanceof Promise) && !awaitsConditions) {
       return this.#reportChange(event, before, cause, rejection);
+    }
     return Promise.all([cause, awaitsConditions && events.restOfCommand()]).then(([request]) =>
       this.#reportChange(event, before, request, rejection),
     );
@@ -319,9 +320,9 @@ export class OrderReports {
     const waits = event.event === "order-amended" ? events.takeConditions(before.orderId) : undefined;
     let report = reportOf(event, before, request, waits?.body);
     let note: string | undefined;
-    if (report !== undefined && rejection !== undefined)
+    if (report !== undefined && rejection !== undefined) {
       report = { ...report, fields: [[Tag.Text, rejection]] };
-    else if (report !== undefined && waits === undefined) note = changeNote(before, report);
+    } else if (report !== undefined && waits === undefined) note = changeNote(before, report);
     this.#conclude(event, before, report, note, waits?.place);
   }
 

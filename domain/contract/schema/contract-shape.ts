@@ -55,8 +55,9 @@ function canonicalText(key: string, value: unknown, written: Map<object, string>
   if (typeof value === "bigint") return `"${value}n"`;
   if (LEFT_OUT.has(key) || (key === "doc" && typeof value === "string")) return undefined;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  if (Array.isArray(value))
+  if (Array.isArray(value)) {
     return key === "declared" || key === "starts" ? undefined : listText(value, written);
+  }
   if (key === "fields") return listText(Object.entries(value), written);
   const text = written.get(value) ?? objectText(value as Record<string, unknown>, written);
   written.set(value, text);
