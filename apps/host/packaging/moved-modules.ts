@@ -524,7 +524,10 @@ export const movedModules: Moves = {
   "domain/ticketing/customers/contact-desk#ContactDesk": "#ContactHandlers",
   "domain/ticketing/door/door-desk#DoorDesk": "#DoorHandlers",
   "domain/ticketing/fairness/queue-desk#QueueDesk": "#QueueHandlers",
-  "domain/ticketing/fairness/voucher-seats#seatsOfAllocation": INTERNAL,
+  "domain/ticketing/fairness/voucher-seats#seatsOfAllocation": value(
+    "(office, slot, voucher) => <<domain/ticketing/fairness/voucher-seats#!seatsOfAllocation>>(office, office.holds.showAt(slot), office.holds.accountId[slot], office.holds.placesOf(slot), voucher)",
+    "(office: <<domain/ticketing/office/box-office#BoxOffice>>, slot: number, voucher: <<domain/ticketing/fairness/vouchers#Voucher>>) => number[]",
+  ),
   "domain/ticketing/fairness/voucher-desk#VoucherDesk": "#VoucherHandlers",
   "domain/ticketing/fairness/waiting-list-desk#WaitingListDesk": "#WaitingListHandlers",
   "domain/ticketing/halls/chart-desk#ChartDesk": "#ChartHandlers",
