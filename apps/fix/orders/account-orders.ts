@@ -17,6 +17,7 @@ import { OrderReports } from "./order-reports.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import { placeQuote } from "./quote-entry.ts";
 import type { RequestIdentities } from "./request-identities.ts";
+import { RequestQueue } from "./request-queue.ts";
 import type { AccountSession } from "./account-session.ts";
 import { AlgoOrders } from "./algo-orders.ts";
 import { CHILD_TERMS } from "./algo-terms.ts";
@@ -56,7 +57,7 @@ export class AccountOrders {
       algos.isMeant(request.message, Tag.OrigClOrdID)
         ? algos.change(request)
         : changeOrder(account, request, known);
-    this.handlers = {
+    const handlers: Readonly<Record<string, Handler>> = {
       [MsgType.NewOrderSingle]: (request, known) => this.#place(request, known),
       [MsgType.OrderCancelRequest]: change,
       [MsgType.OrderCancelReplaceRequest]: change,
@@ -66,6 +67,13 @@ export class AccountOrders {
       [MsgType.Quote]: (request, known) => placeQuote(account, request, known),
       ...new ListEntry(account).handlers,
     };
+    const queue = new RequestQueue();
+    this.handlers = Object.fromEntries(
+      Object.entries(handlers).map(([type, handler]) => [
+        type,
+        queue.ordered(handler, type === MsgType.NewOrderList),
+      ]),
+    );
   }
 
   /** Takes an order's report that another gateway has recorded. */

@@ -1,10 +1,11 @@
-import type { Market, Markets } from "@lockstep/trading/client";
+import { LockstepError, type Market, type Markets } from "@lockstep/trading/client";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
-import { ExecType, MsgType } from "../dictionary/values.ts";
+import { BusinessRejectReason, ExecType, MsgType } from "../dictionary/values.ts";
 import { marketOf } from "../markets/market-directory.ts";
 import type { Request } from "../session/answers.ts";
+import { businessReject } from "../session/business-reject.ts";
 import { checkAccount, refuse } from "./order-requests.ts";
 import {
   DUPLICATE,
@@ -104,7 +105,14 @@ export async function tellState(account: AccountSession, request: Request): Prom
       ),
     );
   } catch (error) {
-    refuse(account, request, refusalOf(error), ExecType.OrderStatus);
+    const isEarly = error instanceof LockstepError && error.code === "HISTORY_BEHIND";
+    if (!isEarly || message.type !== MsgType.OrderStatusRequest) {
+      return refuse(account, request, refusalOf(error), ExecType.OrderStatus);
+    }
+    // Not a report, which would call the order rejected.
+    const text = "the node's history of orders is catching up: ask again in a few seconds";
+    const fields = businessReject(message, BusinessRejectReason.Other, text, clientId);
+    request.answer(() => account.outbox.send(MsgType.BusinessMessageReject, fields, {}));
   }
 }
 

@@ -176,7 +176,10 @@ export function readLots(message: Fields, tag: number, market: Market): number |
 /** Returns the fields by which the exchange knows a client's id. @throws OrderRefusal */
 export function readId(text: string): { readonly clientOrderId: string; readonly clientOrderName?: string } {
   if (text.length > ID_LENGTH_MAX || !/^[\x21-\x7e]+$/.test(text)) {
-    throw new OrderRefusal(UNSUPPORTED, `ClOrdID takes 1 to ${ID_LENGTH_MAX} printable characters`);
+    throw new OrderRefusal(
+      UNSUPPORTED,
+      `ClOrdID takes 1 to ${ID_LENGTH_MAX} printable characters without spaces`,
+    );
   }
   const clientOrderId = orderNumberOf(text);
   return clientOrderId === text ? { clientOrderId } : { clientOrderId, clientOrderName: text };

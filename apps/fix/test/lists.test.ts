@@ -4,7 +4,7 @@ import type { Field, FixMessage } from "../codec/message.ts";
 import { entriesOf } from "../dictionary/dictionary.ts";
 import { Tag } from "../dictionary/fields.ts";
 import type { FixClient } from "./fix-client.ts";
-import { alice, bob, connected, fixExchange, order } from "./fix-exchange.ts";
+import { alice, bob, change, connected, fixExchange, order, replacement } from "./fix-exchange.ts";
 
 const exchange = fixExchange();
 
@@ -84,6 +84,32 @@ test("one order triggers the other", async () => {
   expect(await reports(fund, 2)).toEqual(["t-1 t 0 0.50", "t-2 t 0 0.50"]);
   seller.send("D", order("4", { [Tag.Side]: "2", [Tag.Price]: "101" }));
   expect((await reports(fund, 2)).toSorted()).toEqual(["t-1 t F 0.00", "t-2 t D 0.50"]);
+});
+
+test.each([
+  ["a cancel", "F", (id: string) => change(`${id}-c`, `${id}-1`), "4"],
+  ["a replacement", "G", (id: string) => replacement(`${id}-r`, `${id}-1`, "91"), "5"],
+  [
+    "a mass cancel",
+    "q",
+    (id: string): Field[] => [
+      [Tag.ClOrdID, `${id}-m`],
+      [Tag.MassCancelRequestType, "7"],
+      [Tag.TransactTime, writeTime(Date.now())],
+    ],
+    "4",
+  ],
+])("%s right behind two lists finds their orders", async (_, type, fieldsOf, execType) => {
+  const fund = await connected(exchange.acceptor, `HASTY-${type}`, alice);
+  for (const id of [`${type}1`, `${type}2`]) {
+    fund.send("E", list(id, "1", { [Tag.Price]: "90" }, { ...stop, [Tag.StopPx]: "500" }));
+  }
+  fund.send(type, fieldsOf(`${type}2`));
+  await fund.expectReport(execType);
+  fund.send("M", [[Tag.ListID, "unknown"]]);
+  await fund.expect("j");
+  const refusals = fund.received.filter((each) => each.type === "9" || each.get(Tag.ExecType) === "8");
+  expect(refusals).toEqual([]);
 });
 
 test("another gateway knows a client's lists, and cancels all orders of one", async () => {

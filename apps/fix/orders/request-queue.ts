@@ -1,0 +1,32 @@
+import type { Handler } from "../session/answers.ts";
+
+/** Keeps the order of requests behind one that sends several commands, each after the reply to the one before. */
+export class RequestQueue {
+  /** Requests that wait for such a one; undefined while none is under way. */
+  #waiting: (() => void)[] | undefined;
+
+  /**
+   * Returns a handler that waits for its turn.
+   *
+   * @param isBlocking true if later requests wait for this one. If it fails, the session ends, and the client sends them again
+   */
+  ordered(handler: Handler, isBlocking: boolean): Handler {
+    const inTurn: Handler = (request, markets) => {
+      const waiting = this.#waiting;
+      if (waiting !== undefined) {
+        return new Promise((resolve) => waiting.push(() => resolve(inTurn(request, markets))));
+      }
+      const handling = handler(request, markets);
+      if (!isBlocking) return handling;
+      this.#waiting = [];
+      return handling.then(() => this.#release());
+    };
+    return inTurn;
+  }
+
+  #release(): void {
+    const waiting = this.#waiting!;
+    this.#waiting = undefined;
+    for (const handle of waiting) handle();
+  }
+}
