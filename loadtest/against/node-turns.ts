@@ -11,6 +11,8 @@ import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
 
 const TURN_SECONDS = 0.4;
 const WARMUP_TURNS = 6;
+/** At 1,000 commands a second, the latency of new nodes falls for about fifteen turns. */
+const PACED_WARMUP_TURNS = 24;
 
 export interface NodeLoad extends VenueSize {
   readonly nodes: number;
@@ -30,7 +32,8 @@ export async function nodeRound({ own, released }: Builds, load: NodeLoad): Prom
       await clusterOf(own, load, workplace),
       await clusterOf(released, load, workplace),
     ];
-    return await byTurns(first, second, Math.ceil(load.seconds / TURN_SECONDS), WARMUP_TURNS);
+    const warmupTurns = load.rate === undefined ? WARMUP_TURNS : PACED_WARMUP_TURNS;
+    return await byTurns(first, second, Math.ceil(load.seconds / TURN_SECONDS), warmupTurns);
   } finally {
     for (const cluster of workplace.clusters) await cluster.kill(...cluster.runningIds);
     await workplace.close();
