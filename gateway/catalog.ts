@@ -1,4 +1,8 @@
-import type { CommandDefinition, FieldDefinition } from "@lockstep/domain/contract/contract";
+import {
+  type CommandDefinition,
+  type FieldDefinition,
+  rejectedMessage,
+} from "@lockstep/domain/contract/contract";
 import { type UsualJson, Words } from "@lockstep/domain/contract/json/usual-json";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol, Rejection } from "@lockstep/domain/contract/protocol";
@@ -203,6 +207,12 @@ export class Catalog {
   /** @throws Problem when the cluster sends a message of no contract here */
   answer(bytes: Uint8Array): Answer {
     return this.#answer(bytes, (message, view) => message.toJsonCompiled(view, 0));
+  }
+
+  /** True if an answer is a service's reply, and no rejection. It is not decoded. */
+  isReply(bytes: Uint8Array): boolean {
+    const [templateId, schemaId] = [bytes[2] + 256 * bytes[3], bytes[4] + 256 * bytes[5]];
+    return schemaId !== SYSTEM_SCHEMA_ID && templateId !== rejectedMessage.id;
   }
 
   /** Decodes an answer with its body as JSON text, for callers that only send it on. */

@@ -4,7 +4,7 @@ import { Connection, type Link, type OpenLink, type ServerMessage } from "./requ
 import { Signer } from "./requests/credentials.ts";
 import type { LockstepApi } from "./lockstep-api.ts";
 import { isTransient, LockstepError } from "./lockstep-error.ts";
-import type { CommandOptions, QueryOptions, Requester } from "./requests/requester.ts";
+import type { CommandListener, CommandOptions, QueryOptions, Requester } from "./requests/requester.ts";
 import { RequestsInFlight } from "./requests/requests-in-flight.ts";
 import type { ChannelListener, ChannelSubscription, SubscriptionOptions } from "./requests/subscription.ts";
 import { Subscriptions } from "./requests/subscriptions.ts";
@@ -98,6 +98,19 @@ export class LockstepClient<A extends Api = LockstepApi> implements Requester<A>
     options?: CommandOptions,
   ): Promise<A["commands"][Path]["reply"]> {
     return this.#requests.command(path, fields, options);
+  }
+
+  /**
+   * Sends a command like `command`, for a program that reads the results from events. It costs no promise, and in the
+   * node's process no decoded reply. The listener is called after this has returned.
+   */
+  dispatch<Path extends CommandPath<A>>(
+    path: Path,
+    fields: FieldsOf<A["commands"][Path]>,
+    options: CommandOptions | undefined,
+    listener: CommandListener,
+  ): void {
+    this.#requests.dispatch(path, fields, options, listener);
   }
 
   query<Path extends QueryPath<A>>(

@@ -6,7 +6,13 @@ export type { access, accounts, LockstepApi, statement } from "./lockstep-api.ts
 export { isTransient, LockstepError } from "./lockstep-error.ts";
 export type { Credentials } from "./requests/credentials.ts";
 export { HttpClient } from "./requests/http-client.ts";
-export type { CommandOptions, CommandSequence, QueryOptions, Requester } from "./requests/requester.ts";
+export type {
+  CommandListener,
+  CommandOptions,
+  CommandSequence,
+  QueryOptions,
+  Requester,
+} from "./requests/requester.ts";
 export type {
   ChannelEvent,
   ChannelListener,

@@ -50,7 +50,7 @@ export class LocalLink implements Link {
     const { services, turnEnd, url, listener, forwardedFor } = options;
     this.url = url;
     this.#options = options;
-    this.#socket = new LocalSocket(listener, turnEnd, (reason) => this.close(reason));
+    this.#socket = new LocalSocket(listener, (reason) => this.close(reason));
     // The header keeps development keys out, as it does behind any proxy.
     const headers = forwardedFor === undefined ? {} : { "x-forwarded-for": forwardedFor };
     const request = { url: PATH, ip: forwardedFor ?? "127.0.0.1", raw: { headers } as IncomingMessage };
@@ -93,9 +93,9 @@ export class LocalLink implements Link {
     this.#later(() => this.#session.onMessage(frame, true));
   }
 
-  sendCommand(id: number, command: PlainCommand, sequence: CommandSequence): void {
-    if (this.#waiting.length === 0) this.#submit(id, command, sequence);
-    else this.#later(() => this.#submit(id, command, sequence));
+  sendCommand(id: number, command: PlainCommand, sequence: CommandSequence, needsReply: boolean): void {
+    if (this.#waiting.length === 0) this.#submit(id, command, sequence, needsReply);
+    else this.#later(() => this.#submit(id, command, sequence, needsReply));
   }
 
   close(reason: string): void {
@@ -133,14 +133,14 @@ export class LocalLink implements Link {
   }
 
   /** Hot path. */
-  #submit(id: number, { command, body }: PlainCommand, sequence: CommandSequence): void {
+  #submit(id: number, { command, body }: PlainCommand, sequence: CommandSequence, needsReply: boolean): void {
     if (this.#socket.isClosed) return;
     const { catalog, requests } = this.#options.services;
     try {
       const entry = catalog.request("command", command);
       if (entry.whenGone() !== undefined) return this.#submitWatched(id, { command, body }, sequence);
       requests.submit(this.#login.principal, entry.encode(body), this.#placeOf(sequence), {
-        onAnswer: (outcome, bytes, position) => this.#answer(id, outcome, bytes, position),
+        onAnswer: (outcome, bytes, position) => this.#answer(id, outcome, bytes, position, needsReply),
       });
     } catch (error) {
       this.#refuse(id, error);
@@ -174,10 +174,13 @@ export class LocalLink implements Link {
     return session.sequences.of(number);
   }
 
-  #answer(id: number, outcome: Outcome, bytes: Uint8Array, position: number): void {
+  #answer(id: number, outcome: Outcome, bytes: Uint8Array, position: number, needsReply: boolean): void {
     try {
       if (outcome !== Outcome.Replied) throw outcomeProblem(outcome, bytes, "command", true);
-      const answer = this.#options.services.catalog.answer(bytes);
+      const { catalog } = this.#options.services;
+      if (!needsReply && catalog.isReply(bytes))
+        return this.#socket.send({ type: "reply", id, position, reply: undefined });
+      const answer = catalog.answer(bytes);
       this.#socket.send(
         answer.kind === "reply"
           ? { type: "reply", id, position, reply: answer.body }

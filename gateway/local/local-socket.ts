@@ -1,32 +1,31 @@
 import type { ConnectionListener, ServerMessage } from "../client/requests/connection.ts";
 import type { DecodedEvent } from "../events/decoded-event.ts";
-import type { AtTurnEnd, SessionSocket, TurnEnd } from "../websocket/client-socket.ts";
+import type { SessionSocket } from "../websocket/client-socket.ts";
 
 type EventsMessage = ServerMessage & { readonly events: DecodedEvent[] };
 
 /** Hands the gateway's messages to a client in this process: in order, and at the end of the turn, as a WebSocket would. */
-export class LocalSocket implements SessionSocket, AtTurnEnd {
+export class LocalSocket implements SessionSocket {
   joinsTexts = false;
   /** The client takes all messages in each turn. */
   readonly isSlow: boolean = false;
   isClosed = false;
   readonly #listener: ConnectionListener;
-  readonly #turnEnd: TurnEnd;
   readonly #onClose: (reason: string) => void;
   #messages: ServerMessage[] = [];
   /** The last message, while further events can join it. */
   #events: EventsMessage | undefined;
 
   /** @param onClose called when the gateway ends the link */
-  constructor(listener: ConnectionListener, turnEnd: TurnEnd, onClose: (reason: string) => void) {
+  constructor(listener: ConnectionListener, onClose: (reason: string) => void) {
     this.#listener = listener;
-    this.#turnEnd = turnEnd;
     this.#onClose = onClose;
   }
 
   send(message: ServerMessage): void {
     this.#events = undefined;
-    if (this.#messages.push(message) === 1) this.#turnEnd.add(this);
+    // A task for each client: it deals with all its messages, promises included, before the next one begins.
+    if (this.#messages.push(message) === 1) setImmediate(() => this.#deliver());
   }
 
   sendText(message: string | Uint8Array): void {
@@ -47,14 +46,6 @@ export class LocalSocket implements SessionSocket, AtTurnEnd {
     for (const event of events) this.#events.events.push(event);
   }
 
-  endTurn(): void {
-    const messages = this.#messages;
-    this.#messages = [];
-    this.#events = undefined;
-    for (const message of messages) if (!this.isClosed) this.#listener.onMessage(message);
-    this.#listener.onFrameEnd?.();
-  }
-
   checkPace(): void {}
 
   close(_code: number, reason: string): void {
@@ -63,5 +54,13 @@ export class LocalSocket implements SessionSocket, AtTurnEnd {
 
   closed(): void {
     this.isClosed = true;
+  }
+
+  #deliver(): void {
+    const messages = this.#messages;
+    this.#messages = [];
+    this.#events = undefined;
+    for (const message of messages) if (!this.isClosed) this.#listener.onMessage(message);
+    this.#listener.onFrameEnd?.();
   }
 }

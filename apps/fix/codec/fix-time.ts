@@ -1,50 +1,50 @@
-const SECOND = /^(\d{4})(\d\d)(\d\d)-(\d\d):(\d\d):(\d\d)$/;
-const SECOND_LENGTH = 17;
-const FRACTION = /^\.\d{3,9}$/;
+import { MINUS, POINT, wholeIn } from "./wire.ts";
 
-// Most times are in the second of the one before, and a Date takes longer than all other fields of a message.
-const written = { second: NaN, text: "" };
-const read: { text: string; ms: number | undefined } = { text: "", ms: undefined };
-const last: { text: string; ms: number | undefined } = { text: "", ms: undefined };
+/** Characters of a UTCTimestamp up to its second. */
+const SECOND_LENGTH = 17;
+const FRACTION_DIGITS_MAX = 9;
+const COLON = 58;
+
+/** Most times are of the same day as the last one, and a Date takes longer than all other fields of a message. */
+const lastDay = { digits: NaN, ms: NaN };
 
 /** Writes a UTCTimestamp, such as `20261221-09:30:00.125`. */
 export function writeTime(ms: number): string {
-  const second = Math.floor(ms / 1_000);
-  if (second !== written.second) {
-    const text = new Date(ms).toISOString();
-    written.second = second;
-    written.text = `${text.slice(0, 4)}${text.slice(5, 7)}${text.slice(8, 10)}-${text.slice(11, 20)}`;
-  }
-  return written.text + String(Math.floor(ms) - second * 1_000).padStart(3, "0");
+  const text = new Date(ms).toISOString();
+  return `${text.slice(0, 4)}${text.slice(5, 7)}${text.slice(8, 10)}-${text.slice(11, 23)}`;
 }
 
-/** @returns milliseconds since 1970; undefined if the text is no UTCTimestamp */
+/** Hot path. @returns milliseconds since 1970; undefined if the text is no UTCTimestamp */
 export function readTime(text: string): number | undefined {
-  // The checks of a message read its time three times.
-  if (text !== last.text) {
-    last.text = text;
-    last.ms = readOtherTime(text);
-  }
-  return last.ms;
+  if (text.length < SECOND_LENGTH || text.charCodeAt(8) !== MINUS) return undefined;
+  if (text.charCodeAt(11) !== COLON || text.charCodeAt(14) !== COLON) return undefined;
+  const hour = wholeIn(text, 9, 11);
+  const minute = wholeIn(text, 12, 14);
+  const second = wholeIn(text, 15, 17);
+  if (!(hour < 24 && minute < 60 && second < 60)) return undefined;
+  const ms = dayOf(text) + ((hour * 60 + minute) * 60 + second) * 1_000 + millisecondOf(text);
+  return Number.isNaN(ms) ? undefined : ms;
 }
 
-function readOtherTime(text: string): number | undefined {
-  const second = text.slice(0, SECOND_LENGTH);
-  if (second !== read.text) {
-    read.text = second;
-    read.ms = readSecond(second);
-  }
-  if (read.ms === undefined || text.length === SECOND_LENGTH) return read.ms;
-  const fraction = text.slice(SECOND_LENGTH);
-  return FRACTION.test(fraction) ? read.ms + Number(fraction.slice(1, 4)) : undefined;
-}
-
-function readSecond(text: string): number | undefined {
-  const parts = SECOND.exec(text);
-  if (parts === null) return undefined;
-  const [, year, month, day, hour, minute, second] = parts;
-  const iso = `${year}-${month}-${day}T${hour}:${minute}:${second}.000Z`;
+/** @returns NaN for a day that does not exist */
+function dayOf(text: string): number {
+  const digits = wholeIn(text, 0, 8);
+  if (Number.isNaN(digits)) return NaN;
+  if (digits === lastDay.digits) return lastDay.ms;
+  const iso = `${text.slice(0, 4)}-${text.slice(4, 6)}-${text.slice(6, 8)}T00:00:00.000Z`;
   const ms = Date.parse(iso);
+  lastDay.digits = digits;
   // Some engines take 31 February for 3 March.
-  return Number.isNaN(ms) || new Date(ms).toISOString() !== iso ? undefined : ms;
+  lastDay.ms = Number.isNaN(ms) || new Date(ms).toISOString() !== iso ? NaN : ms;
+  return lastDay.ms;
+}
+
+/** @returns NaN unless the second has no fraction, or one of 3 to 9 digits */
+function millisecondOf(text: string): number {
+  const { length } = text;
+  if (length === SECOND_LENGTH) return 0;
+  const from = SECOND_LENGTH + 1;
+  const isFraction = text.charCodeAt(SECOND_LENGTH) === POINT && length <= from + FRACTION_DIGITS_MAX;
+  if (!isFraction || (length > from + 3 && Number.isNaN(wholeIn(text, from + 3)))) return NaN;
+  return wholeIn(text, from, from + 3);
 }

@@ -1,11 +1,11 @@
-import { byteSum, SEPARATOR } from "./message.ts";
+import { byteSum, EQUALS, SEPARATOR, wholeIn } from "./wire.ts";
 
 /** Longest body of a message, in bytes. Orders have a few hundred. */
 export const BODY_BYTES_MAX = 65_536;
 
 const BEGIN = "8=FIX";
 /** Begin string and length, which the message's type must follow; a longer beginning is none. Engines may pad the length. */
-const HEAD = new RegExp(`8=FIX[^${SEPARATOR}]{1,12}${SEPARATOR}9=(\\d{1,10})${SEPARATOR}(?=35=)`, "y");
+const HEAD = new RegExp(`8=FIX[^${SEPARATOR}]{1,12}${SEPARATOR}9=\\d{1,10}${SEPARATOR}(?=35=)`, "y");
 const HEAD_BYTES_MAX = 39;
 const TRAILER = new RegExp(`10=\\d{3}${SEPARATOR}`, "y");
 const CHECKSUM_BYTES = 7;
@@ -48,7 +48,7 @@ export class FrameReader {
         continue;
       }
       // A message with a wrong checksum is skipped whole, so that no byte is summed twice.
-      const isWhole = Number(all.slice(end - 4, end - 1)) === byteSum(view, begin, end - CHECKSUM_BYTES);
+      const isWhole = wholeIn(all, end - 4, end - 1) === byteSum(view, begin, end - CHECKSUM_BYTES);
       // A copy: an id that is cut from the message keeps it in memory, and should not keep the whole chunk.
       if (isWhole) messages.push(bytes.toString("latin1", begin, end));
       else this.garbledCount++;
@@ -61,9 +61,10 @@ export class FrameReader {
   /** @returns undefined if a part of the message has not arrived yet */
   #endOf(all: string, begin: number): number | undefined {
     HEAD.lastIndex = begin;
-    const found = HEAD.exec(all);
-    if (found === null) return all.length - begin < HEAD_BYTES_MAX ? undefined : GARBLED;
-    const bodyBytes = Number(found[1]);
+    if (!HEAD.test(all)) return all.length - begin < HEAD_BYTES_MAX ? undefined : GARBLED;
+    let lengthAt = HEAD.lastIndex - 2;
+    while (all.charCodeAt(lengthAt - 1) !== EQUALS) lengthAt--;
+    const bodyBytes = wholeIn(all, lengthAt, HEAD.lastIndex - 1);
     if (bodyBytes > BODY_BYTES_MAX) return GARBLED;
     TRAILER.lastIndex = HEAD.lastIndex + bodyBytes;
     const end = TRAILER.lastIndex + CHECKSUM_BYTES;

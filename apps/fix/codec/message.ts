@@ -1,11 +1,9 @@
 import { Tag } from "../dictionary/fields.ts";
 import { knownFields } from "../dictionary/shapes.ts";
+import { MessageWriter } from "./message-writer.ts";
+import { byteSum, EQUALS, type Field, SEPARATOR, wholeIn, ZERO } from "./wire.ts";
 
-/** Separator behind each field: the character SOH. */
-export const SEPARATOR = "\x01";
-export const BEGIN_STRING = "FIX.4.4";
-
-export type Field = readonly [tag: number, value: string];
+export { BEGIN_STRING, type Field, SEPARATOR } from "./wire.ts";
 
 /** Fields in two lists. A request stays in memory until it is answered, and pairs would take three times the room. */
 interface Columns {
@@ -22,7 +20,7 @@ export class FixMessage implements Columns {
   readonly values: readonly string[];
   /** MsgType. */
   readonly type: string;
-  /** MsgSeqNum. */
+  /** MsgSeqNum; NaN unless that is a number. */
   readonly sequence: number;
   #fields: readonly Field[] | undefined;
 
@@ -30,29 +28,41 @@ export class FixMessage implements Columns {
     this.tags = "tags" in fields ? fields.tags : fields.map((field) => field[0]);
     this.values = "tags" in fields ? fields.values : fields.map((field) => field[1]);
     this.type = this.get(Tag.MsgType) ?? "";
-    this.sequence = Number(this.get(Tag.MsgSeqNum));
+    this.sequence = wholeIn(this.get(Tag.MsgSeqNum) ?? "");
   }
 
   /** Reads a message from `8=` to its last separator. A field without a number as its tag gets NO_TAG. */
   static parse(text: string): FixMessage {
     const { tags, values } = parsed;
     let count = 0;
-    let isBehindLength = false;
     for (let at = 0; at < text.length;) {
-      const next = text.indexOf(SEPARATOR, at);
-      let end = next < 0 ? text.length : next;
+      let tag = 0;
       let equals = at;
-      while (equals < end && text.charCodeAt(equals) !== EQUALS) equals++;
-      const tag = equals < end ? tagIn(text, at, equals) : NO_TAG;
-      const type = knownFields[tag]?.type;
-      // Data may contain the separator, so the field before it counts its characters.
-      if (isBehindLength && type === "DATA") {
+      let digit = text.charCodeAt(at) - ZERO;
+      for (
+        ;
+        digit >= 0 && digit <= 9 && equals - at < TAG_DIGITS_MAX;
+        digit = text.charCodeAt(++equals) - ZERO
+      ) {
+        tag = tag * 10 + digit;
+      }
+      let end = text.indexOf(SEPARATOR, equals);
+      if (end < 0) end = text.length;
+      if (digit !== EQUALS - ZERO || text.charCodeAt(at) === ZERO || equals === at) {
+        const found = text.slice(at, end).indexOf("=");
+        equals = at + found;
+        tag = found < 0 ? NO_TAG : unusualTagIn(text.slice(at, equals));
+      } else if (
+        tag < DATA_TAGS.length &&
+        DATA_TAGS[tag] === 1 &&
+        knownFields[tags[count - 1] ?? 0]?.type === "LENGTH"
+      ) {
+        // Data may contain the separator, so the field before it counts its characters.
         const dataEnd = equals + 1 + Number(values[count - 1]);
         if (dataEnd > equals && text[dataEnd] === SEPARATOR) end = dataEnd;
       }
       tags[count] = tag;
-      values[count++] = text.slice(equals < end ? equals + 1 : at, end);
-      isBehindLength = type === "LENGTH";
+      values[count++] = text.slice(equals + 1, end);
       at = end + 1;
     }
     return new FixMessage({ tags: tags.slice(0, count), values: values.slice(0, count) });
@@ -95,24 +105,13 @@ function index(tags: readonly number[]): void {
 export type Fields = Pick<FixMessage, "get">;
 
 export const NO_TAG: number = -1_000_000_000; // Beyond nine digits, and still a small integer for V8.
-const EQUALS = 61;
-const MINUS = 45;
-const ZERO = 48;
 const TAG_DIGITS_MAX = 9;
+const DATA_TAGS = Uint8Array.from(knownFields, (known) => (known?.type === "DATA" ? 1 : 0));
 
-/** Reads a whole number without a zero before it. @returns NO_TAG for any other text */
-function tagIn(text: string, from: number, end: number): number {
-  const begin = text.charCodeAt(from) === MINUS ? from + 1 : from;
-  if (begin === end || end - begin > TAG_DIGITS_MAX) return NO_TAG;
-  if (text.charCodeAt(begin) === ZERO && end - from > 1) return NO_TAG;
-  let tag = 0;
-  for (let at = begin; at < end; at++) {
-    const digit = text.charCodeAt(at) - ZERO;
-    if (digit < 0 || digit > 9) return NO_TAG;
-    tag = tag * 10 + digit;
-  }
-  return begin === from ? tag : -tag;
-}
+/** Reads 0, or a number below it, which a Reject can name. @returns NO_TAG for any other text */
+const unusualTagIn = (text: string): number => (/^(0|-[1-9]\d{0,8})$/.test(text) ? Number(text) : NO_TAG);
+
+const writer = new MessageWriter();
 
 /**
  * Writes a message with its length and checksum.
@@ -120,48 +119,21 @@ function tagIn(text: string, from: number, end: number): number {
  * @param fields from the message's type to the last field before the checksum
  */
 export function writeMessage(fields: readonly Field[]): string {
-  return frame(writeFields(fields));
+  return writer.clear().begin().fields(fields).end().text();
 }
 
 /** Writes fields, each with its separator. */
 export function writeFields(fields: readonly Field[]): string {
-  let text = "";
-  for (const field of fields) text += `${field[0]}=${textOf(field)}${SEPARATOR}`;
-  return text;
-}
-
-/** Returns a field's value as it is sent. */
-export function textOf(field: Field): string {
-  return field[0] === Tag.Text || field[0] === Tag.ListStatusText ? plainText(field[1]) : field[1];
+  return writer.clear().fields(fields).text();
 }
 
 /** Puts begin string, length and checksum around written fields. */
 export function frame(body: string): string {
-  const counted = `8=${BEGIN_STRING}${SEPARATOR}9=${body.length}${SEPARATOR}${body}`;
-  return `${counted}10=${checksumOf(counted)}${SEPARATOR}`;
+  return writer.clear().begin().written(body).end().text();
 }
 
 /** Sums the characters modulo 256, in three digits. */
 export function checksumOf(text: string): string {
   const { buffer, byteOffset, length } = Buffer.from(text, "latin1");
   return String(byteSum(new DataView(buffer), byteOffset, byteOffset + length)).padStart(3, "0");
-}
-
-/** Sums bytes modulo 256. Hot path. */
-export function byteSum(view: DataView, begin: number, end: number): number {
-  let sum = 0;
-  let at = begin;
-  for (; at + 4 <= end; at += 4) {
-    const word = view.getInt32(at, true);
-    sum = (sum + word + (word >> 8) + (word >> 16) + (word >> 24)) & 255; // Higher bytes only add multiples of 256.
-  }
-  for (; at < end; at++) sum += view.getUint8(at);
-  return sum & 255;
-}
-
-const TEXT_LENGTH_MAX = 200;
-
-/** Replaces the characters that the field Text cannot have, and cuts it. */
-function plainText(text: string): string {
-  return text.slice(0, TEXT_LENGTH_MAX).replaceAll(/[^\x20-\x7e]/g, "?");
 }

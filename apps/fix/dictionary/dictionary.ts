@@ -1,7 +1,7 @@
 import { type FixMessage, NO_TAG } from "../codec/message.ts";
-import { readTime } from "../codec/fix-time.ts";
 import { Tag } from "./fields.ts";
-import { headerTags, knownFields, type Shape, shapes, standardMessages, trailerTags } from "./shapes.ts";
+import { hasFormat } from "./formats.ts";
+import { knownFields, Part, type Shape, shapes, standardMessages } from "./shapes.ts";
 
 export { isGroup, isRequired, nameOf } from "./shapes.ts";
 
@@ -48,43 +48,40 @@ export function isUnsupported(type: string): boolean {
 const seenIn = new Float64Array(knownFields.length);
 let checkedCount = 0;
 
-type Part = "header" | "body" | "trailer";
-/** Parts of a message by the tags that belong in them. */
-const parts = knownFields.map((_, tag): Part =>
-  headerTags.has(tag) ? "header" : trailerTags.has(tag) ? "trailer" : "body",
-);
-
 /** Compares a message with the dictionary of FIX 4.4 and the gateway's additions. @returns the first fault, if any */
 export function faultIn(message: FixMessage): FieldFault | undefined {
   const shape = shapes.get(message.type);
   if (shape === undefined) return fault(Fault.UnknownType, "this message type is unknown", Tag.MsgType);
   const { tags, values } = message;
   const number = ++checkedCount;
-  let part: Part = "header";
+  let part: number = Part.Header;
   for (let at = 0; at < tags.length; at++) {
     const tag = tags[at]!;
-    if (knownFields[tag] !== undefined && !shape.tags.has(tag)) {
+    const known = knownFields[tag];
+    const next = known === undefined ? Part.None : shape.parts[tag]!;
+    if (known !== undefined && next === Part.None) {
       return fault(Fault.NotInMessage, `${shape.name} has no ${labelOf(tag)} here`, tag);
     }
     const own = faultOf(tag, values[at]!);
     if (own !== undefined) return own;
     if (seenIn[tag] === number) return fault(Fault.Twice, `${labelOf(tag)} appears twice`, tag);
     seenIn[tag] = number;
-    const next = parts[tag]!;
-    if ((next === "header" && part !== "header") || (part === "trailer" && next !== "trailer")) {
-      return fault(Fault.OutOfOrder, `${labelOf(tag)} belongs in the ${next}`, tag);
+    if (next < part) {
+      const name = next === Part.Header ? "header" : "body";
+      return fault(Fault.OutOfOrder, `${labelOf(tag)} belongs in the ${name}`, tag);
     }
     part = next;
-    const group = shape.groups.get(tag);
+    const group = known!.type === "NUMINGROUP" ? shape.groups.get(tag) : undefined;
     if (group === undefined) continue;
     const end = readGroup(message, at, group, []);
     if (typeof end === "object") return end;
     at = end - 1;
   }
-  const missing = shape.required.find((tag) => seenIn[tag] !== number);
-  return missing === undefined
-    ? undefined
-    : fault(Fault.RequiredMissing, `${shape.name} needs ${labelOf(missing)}`, missing);
+  for (const tag of shape.required) {
+    if (seenIn[tag] !== number)
+      return fault(Fault.RequiredMissing, `${shape.name} needs ${labelOf(tag)}`, tag);
+  }
+  return undefined;
 }
 
 /** Reads the entries of a group in a valid message, each as its values by tag, without those of nested groups. */
@@ -142,7 +139,7 @@ function faultOf(tag: number, value: string): FieldFault | undefined {
   if (isUsed && value.length > LENGTH_MAX && value.length > (LONGER.get(tag) ?? 0)) {
     return fault(Fault.WrongValue, `${name} takes at most ${LONGER.get(tag) ?? LENGTH_MAX} characters`, tag);
   }
-  if (formats[tag]?.(value) === false) {
+  if (!hasFormat(known.format, value)) {
     return fault(Fault.WrongFormat, `${name} has no value of type ${type}`, tag);
   }
   if (values === undefined) return undefined;
@@ -154,36 +151,3 @@ const fault = (reason: number, text: string, tag?: number): FieldFault =>
   tag === undefined ? { reason, text } : { reason, text, tag };
 
 const labelOf = (tag: number): string => `${knownFields[tag]?.name} (${tag})`;
-
-const matches =
-  (pattern: RegExp) =>
-  (value: string): boolean =>
-    pattern.test(value);
-const isWhole = matches(/^-?\d{1,15}$/);
-const isCount = matches(/^\d{1,10}$/);
-const isDecimal = matches(/^-?(\d{1,20}(\.\d{0,20})?|\.\d{1,20})$/);
-
-/** Checks by type; the other types take any text. */
-const FORMATS: ReadonlyMap<string, (value: string) => boolean> = new Map(
-  Object.entries({
-    CHAR: matches(/^.$/),
-    BOOLEAN: matches(/^[YN]$/),
-    INT: isWhole,
-    LENGTH: isCount,
-    SEQNUM: isCount,
-    NUMINGROUP: isCount,
-    FLOAT: isDecimal,
-    PERCENTAGE: isDecimal,
-    PRICE: isDecimal,
-    PRICEOFFSET: isDecimal,
-    QTY: isDecimal,
-    AMT: isDecimal,
-    UTCTIMESTAMP: (value: string) => readTime(value) !== undefined,
-    UTCDATEONLY: matches(/^\d{8}$/),
-    UTCTIMEONLY: matches(/^\d\d:\d\d:\d\d(\.\d{3,9})?$/),
-    LOCALMKTDATE: matches(/^\d{8}$/),
-  }),
-);
-
-/** Checks by tag. */
-const formats = knownFields.map((known) => known && FORMATS.get(known.type));

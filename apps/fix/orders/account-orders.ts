@@ -7,7 +7,7 @@ import type { Handler, Request } from "../session/answers.ts";
 import type { Outbox } from "../session/outbox.ts";
 import type { AccountEvents } from "./account-events.ts";
 import { ClientIds } from "./client-ids.ts";
-import { ListEntry } from "./list-entry.ts";
+import { hasSeveralCommands, ListEntry } from "./list-entry.ts";
 import type { KeptOrderReport } from "./kept-markets.ts";
 import { tellAllStates } from "./mass-status.ts";
 import { changeOrder } from "./order-changes.ts";
@@ -69,10 +69,7 @@ export class AccountOrders {
     };
     const queue = new RequestQueue();
     this.handlers = Object.fromEntries(
-      Object.entries(handlers).map(([type, handler]) => [
-        type,
-        queue.ordered(handler, type === MsgType.NewOrderList),
-      ]),
+      Object.entries(handlers).map(([type, handler]) => [type, queue.ordered(handler, hasSeveralCommands)]),
     );
   }
 
@@ -97,14 +94,12 @@ export class AccountOrders {
     for (const part of [this.#events, this.#account.ids, this.#algos]) part.close();
   }
 
-  #place(request: Request, markets: Markets): Promise<void> {
+  #place(request: Request, markets: Markets): Promise<void> | void {
     const { ids } = this.#account;
     const { message } = request;
     const clientId = message.get(Tag.ClOrdID)!;
     // Another gateway has reported the order.
-    if (message.is(Tag.PossDupFlag) && ids.orderIdOf(clientId) !== undefined) {
-      return Promise.resolve(request.answer());
-    }
+    if (message.is(Tag.PossDupFlag) && ids.orderIdOf(clientId) !== undefined) return request.answer();
     if (message.is(Tag.PossResend) && ids.isKnown(clientId)) return tellState(this.#account, request);
     return isAlgoOrder(message)
       ? this.#algos.place(request, markets)

@@ -100,9 +100,12 @@ export class AlgoOrders implements ParentOrders {
         : client.command("exchange.place-ladder", given, key);
       placing = sending.then(({ workedOrderId, quantityLots }) => {
         const orderId = ALGO_PREFIX + workedOrderId;
-        const terms = message.fields.filter(([tag]) => ALGO_TERMS.has(tag) && tag !== Tag.OrderQty);
+        const terms = message.fields.filter(
+          ([tag]) => ALGO_TERMS.has(tag) && tag !== Tag.OrderQty && tag !== Tag.Price,
+        );
         const sums = { quantityLots, remainingLots: quantityLots, executedLots: 0, quoteAmount: 0 };
-        const order = { orderId, market, clientId, terms, status: "open", ...sums } as const;
+        const { priceTicks = 0 } = given;
+        const order = { orderId, market, clientId, priceTicks, terms, status: "open", ...sums } as const;
         this.#open.set(orderId, { stateAtMs: 0, childCount: 0 });
         reports.send({ order, type: ExecType.New, fields: [] }, `${orderId}.0.0`);
         this.#follow();

@@ -1,6 +1,5 @@
-import { type ChannelEvent, type exchange, type Market, writeAmount } from "@lockstep/trading/client";
+import { type ChannelEvent, type exchange, type Market } from "@lockstep/trading/client";
 import { evolve, type OrderEvent as LifeEvent } from "@lockstep/domain/exchange/order-life";
-import { writeTime } from "../codec/fix-time.ts";
 import type { Field } from "../codec/message.ts";
 import type { MessageWriter } from "../codec/message-writer.ts";
 import { Tag } from "../dictionary/fields.ts";
@@ -51,15 +50,14 @@ export class ReportBody {
     this.#hasPrivateTags = hasPrivateTags;
   }
 
-  writeTo(writer: MessageWriter, sendingTime: string): void {
+  writeTo(writer: MessageWriter, sendingMs: number): void {
     const { order, type, fields, fill, request, timeUs } = this.#report;
     writeOrder(writer, order, request?.clientId ?? order.clientId, this.#hasPrivateTags);
     writer.integer(Tag.Account, this.#accountId).field(Tag.ExecID, this.#id).field(Tag.ExecType, type);
-    if (timeUs) writer.field(Tag.TransactTime, writeTime(timeUs / 1_000));
+    writer.time(Tag.TransactTime, timeUs ? timeUs / 1_000 : sendingMs);
     if (request !== undefined) writer.field(Tag.OrigClOrdID, request.originalId);
     if (fill !== undefined) writeFill(writer, fill, order.market);
-    writer.fields(fields);
-    if (!timeUs) writer.field(Tag.TransactTime, sendingTime);
+    if (fields.length > 0) writer.fields(fields);
   }
 }
 
@@ -122,15 +120,12 @@ export function reportOf(
     case "order-amended": {
       const after = evolved();
       const expiresAtUs = request?.changes?.expiresAtUs;
-      const changes = {
-        ...conditions,
-        priceTicks: event.body.priceTicks,
-        ...(expiresAtUs && { expiresAtUs }),
-      };
+      const changes = { ...conditions, ...(expiresAtUs && { expiresAtUs }) };
       const order = {
         ...after,
         quantityLots: before.executedLots + after.remainingLots,
         clientId: request?.clientId ?? before.clientId,
+        priceTicks: event.body.priceTicks || before.priceTicks,
         terms: changedTerms(before, changes),
       };
       return amendment(order, request);
@@ -184,7 +179,6 @@ const fillId = ({ marketId, tradeId, side }: exchange.OrderFilled | exchange.Fil
   `T${marketId}.${tradeId}.${side === "buy" ? 1 : 2}`;
 
 const CHANGEABLE: ReadonlySet<number> = new Set([
-  Tag.Price,
   Tag.StopPx,
   Tag.PegOffsetValue,
   Tag.TrailsFromPx,
@@ -192,9 +186,9 @@ const CHANGEABLE: ReadonlySet<number> = new Set([
   Tag.ExpireTime,
 ]);
 
-function changedTerms({ terms, market }: ReportedOrder, changes: KnownTerms): readonly Field[] {
+function changedTerms({ terms, market, priceTicks }: ReportedOrder, changes: KnownTerms): readonly Field[] {
   const all = new Map(terms);
-  const type = all.has(Tag.Price) ? "limit" : "market";
+  const type = priceTicks === 0 ? "market" : "limit";
   for (const [tag, value] of termFields({ ...changes, type }, market)) {
     if (CHANGEABLE.has(tag) || (tag === Tag.OrdType && changes.trigger !== undefined)) all.set(tag, value);
   }
@@ -204,10 +198,10 @@ function changedTerms({ terms, market }: ReportedOrder, changes: KnownTerms): re
 function writeFill(writer: MessageWriter, fill: exchange.OrderFilled, market: Market): void {
   writer
     .field(Tag.SecondaryExecID, fill.tradeId)
-    .field(Tag.LastQty, market.quantity(fill.quantityLots))
-    .field(Tag.LastPx, market.price(fill.priceTicks))
+    .multiple(Tag.LastQty, market.quantityGrid, fill.quantityLots)
+    .multiple(Tag.LastPx, market.priceGrid, fill.priceTicks)
     .field(Tag.LastLiquidityInd, fill.liquidity === "maker" ? "1" : "2")
-    .field(Tag.Commission, writeAmount(market.quote, fill.feeAmount))
+    .decimal(Tag.Commission, fill.feeAmount, market.quote.decimals)
     .field(Tag.CommType, "3")
     .field(Tag.CommCurrency, market.quote.code);
 }

@@ -19,6 +19,10 @@ import type { AccountSession } from "./account-session.ts";
 
 const ONE_CANCELS_THE_OTHER = "1";
 
+/** True for a list of two orders, which are placed one after the other. A bracket is one command. */
+export const hasSeveralCommands = (message: FixMessage): boolean =>
+  message.type === MsgType.NewOrderList && Number(message.get(Tag.NoOrders)) === 2;
+
 /** Carries out requests for lists: two alternatives, an order behind another one, and brackets. */
 export class ListEntry {
   /** Handlers by message type. */
@@ -59,8 +63,8 @@ export class ListEntry {
         ids.noteSent(clientId, terms.clientOrderId);
         const onEnd = (): void =>
           void (unreported.delete(clientId) && unreported.size === 0 && request.answer());
-        const identity = { symbol: market.symbol, side: orders[nth]!.get(Tag.Side)! };
-        pending.add({ clientId, terms, timeInForce: orders[nth]!.get(Tag.TimeInForce), identity, onEnd });
+        const [symbol, side] = [market.symbol, orders[nth]!.get(Tag.Side)!];
+        pending.add({ clientId, terms, timeInForce: orders[nth]!.get(Tag.TimeInForce), symbol, side, onEnd });
       }
       isPending = true;
       await this.#send(message, all, (nth) => taken.add(nth));

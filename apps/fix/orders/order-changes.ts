@@ -1,4 +1,4 @@
-import { LockstepError, type Market, type Markets } from "@lockstep/trading/client";
+import { type CommandListener, LockstepError, type Market, type Markets } from "@lockstep/trading/client";
 import { writeTime } from "../codec/fix-time.ts";
 import type { FixMessage } from "../codec/message.ts";
 import { isPrivate, Tag } from "../dictionary/fields.ts";
@@ -15,92 +15,146 @@ import {
   readChanges,
   UNSUPPORTED,
 } from "./order-terms.ts";
-import type { PendingChange } from "./pending-requests.ts";
-import { refusalOf, unlessUnanswered } from "./refusals.ts";
+import type { PendingChange, PendingRequest } from "./pending-requests.ts";
+import { type Refusal, refusalOf } from "./refusals.ts";
 import { type ReportedOrder, termOf } from "./reported-order.ts";
 import type { AccountSession } from "./account-session.ts";
 
-/** Carries out an OrderCancelRequest or OrderCancelReplaceRequest. The report of its event answers it. */
-export async function changeOrder(
-  account: AccountSession,
-  request: Request,
-  markets: Markets,
-): Promise<void> {
-  const { accountId, identities, ids, pending, reports } = account;
-  const { message } = request;
-  const [clientId, originalId] = [message.get(Tag.ClOrdID)!, message.get(Tag.OrigClOrdID)!];
-  if (message.is(Tag.PossDupFlag) && ids.orderIdOf(clientId) !== undefined) return request.answer();
-  let order: OrderReference | undefined;
-  let isPending = false;
-  let market: Market | undefined;
+/** Carries out an OrderCancelRequest or OrderCancelReplaceRequest. The report of its event answers it. Hot path. */
+export function changeOrder(account: AccountSession, request: Request, markets: Markets): void {
+  const { ids } = account;
+  const change = new OrderChange(account, request);
+  if (request.message.is(Tag.PossDupFlag) && ids.orderIdOf(change.clientId) !== undefined)
+    return request.answer();
   try {
-    order = referenceOf(account, message, originalId);
+    change.read(markets);
+  } catch (error) {
+    return change.refuse(refusalOf(error, change.market));
+  }
+  change.send();
+}
+
+/** Cancellation or replacement between its arrival and its report. */
+class OrderChange implements PendingRequest, PendingChange, CommandListener {
+  readonly clientId: string;
+  readonly originalId: string;
+  readonly change: PendingChange = this;
+  /** Set by `read`, as far as it has come. */
+  order: OrderReference = NO_ORDER;
+  market: Market | undefined = undefined;
+  symbol = "";
+  side = "";
+  changes: Changes | undefined = undefined;
+  readonly #account: AccountSession;
+  readonly #request: Request;
+  /** Undefined until the exchange has answered. */
+  #isDone: boolean | undefined = undefined;
+  #onAnswered: ((isDone: boolean) => void) | undefined = undefined;
+
+  constructor(account: AccountSession, request: Request) {
+    this.clientId = request.message.get(Tag.ClOrdID)!;
+    this.originalId = request.message.get(Tag.OrigClOrdID)!;
+    this.#account = account;
+    this.#request = request;
+  }
+
+  /** Finds the order, and reads its new terms. @throws OrderRefusal, UnitError */
+  read(markets: Markets): void {
+    const { accountId, identities, ids, pending, reports } = this.#account;
+    const { message } = this.#request;
+    const { clientId, originalId } = this;
+    const order = (this.order = referenceOf(this.#account, message, originalId));
     if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is a request ${clientId} already`);
     checkAccount(message, accountId);
     const open = reports.open(order.orderId);
-    market = (open ?? reports.known(order.orderId))?.market ?? marketOf(markets, message);
-    const earlier = pending.get(originalId);
-    const meant = open && { symbol: open.market.symbol, side: termOf(open, Tag.Side)! };
-    const { symbol, side } = meant ??
-      earlier?.identity ?? { symbol: market.symbol, side: message.get(Tag.Side)! };
-    if (symbol !== message.get(Tag.Symbol) || side !== message.get(Tag.Side)) {
-      checkIdentity(message, symbol, side);
-    }
-    let changes: Changes | undefined;
-    if (message.type === MsgType.OrderCancelReplaceRequest) {
-      identities.checkAge(message);
-      changes = readChanges(message, market);
-      if (open !== undefined) {
-        checkUnchanged(message, open);
-        changes = forOpenOrder(changes, open, pending.changesOf(order));
-      }
-    }
-    const sending = send(account, message, order, changes);
-    const isDone = sending.then(
-      () => (change.isDone = true),
-      () => (change.isDone = false),
-    );
-    const change: PendingChange = { clientId, originalId, changes, order, isDone };
-    ids.noteSent(clientId);
-    pending.add({ clientId, identity: { symbol, side }, change, onEnd: () => request.answer() });
-    isPending = true;
-    await sending;
-    pending.noteDone(clientId);
-  } catch (error) {
-    const refusal = refusalOf(error, market);
-    if (isPending) pending.remove(clientId);
-    const isClosed = error instanceof LockstepError && error.code === "ORDER_CLOSED";
-    const closed = isClosed ? await reports.present(order!).catch(unlessUnanswered) : undefined;
-    request.answer(() => {
-      const known = closed ?? reports.known(order?.orderId ?? ids.orderIdOf(originalId));
-      refuseChange(account, message, refusal, isClosed, known);
+    const market = (this.market =
+      (open ?? reports.known(order.orderId))?.market ?? marketOf(markets, message));
+    const earlier = open === undefined ? pending.get(originalId) : undefined;
+    this.symbol = earlier?.symbol ?? market.symbol;
+    this.side = open === undefined ? (earlier?.side ?? message.get(Tag.Side)!) : termOf(open, Tag.Side)!;
+    checkIdentity(message, this.symbol, this.side);
+    if (message.type !== MsgType.OrderCancelReplaceRequest) return;
+    identities.checkAge(message);
+    this.changes = readChanges(message, market);
+    if (open === undefined) return;
+    checkUnchanged(message, open);
+    this.changes = forOpenOrder(this.changes, open, pending.changesOf(order));
+  }
+
+  send(): void {
+    const { ids, pending } = this.#account;
+    ids.noteSent(this.clientId);
+    pending.add(this);
+    this.#dispatch(this.order, this);
+  }
+
+  /** @param closed state of an order for which the request came too late */
+  refuse(refusal: Refusal, isTooLate = false, closed?: ReportedOrder): void {
+    const { ids, reports } = this.#account;
+    this.#request.answer(() => {
+      const known = closed ?? reports.known(this.order.orderId ?? ids.orderIdOf(this.originalId));
+      refuseChange(this.#account, this.#request.message, refusal, isTooLate, known);
     });
+  }
+
+  isDone(): Promise<boolean> | boolean {
+    return this.#isDone ?? new Promise((resolve) => (this.#onAnswered = resolve));
+  }
+
+  onApplied(): void {
+    this.#noteAnswer(true);
+    this.#account.pending.noteDone(this.clientId);
+    this.#request.noteReplied();
+  }
+
+  onFailed(error: LockstepError): void {
+    const handling =
+      error.code === "IDEMPOTENCY_CONFLICT"
+        ? this.#sendByOtherId().then(
+            () => this.onApplied(),
+            (again: unknown) => this.#fail(again),
+          )
+        : this.#fail(error);
+    handling.catch(this.#account.onFailed);
+  }
+
+  onEnd(): void {
+    this.#request.answer();
+  }
+
+  #dispatch({ orderId, clientOrderId }: OrderReference, listener: CommandListener): void {
+    const { client, accountId, identities } = this.#account;
+    const named = orderId === undefined ? { accountId, clientOrderId } : { accountId, orderId };
+    const key = identities.of(this.#request.message);
+    if (this.changes === undefined) client.dispatch("exchange.cancel-order", named, key, listener);
+    else client.dispatch("exchange.amend-order", { ...named, ...this.changes }, key, listener);
+  }
+
+  /** Repeats a command in the form in which the gateway before has sent it. */
+  async #sendByOtherId(): Promise<void> {
+    const { client, accountId } = this.#account;
+    const { clientOrderId, orderId } = await client.query("exchange.order", { accountId, ...this.order });
+    const other =
+      this.order.orderId === undefined || clientOrderId === undefined ? { orderId } : { clientOrderId };
+    await new Promise<void>((onApplied, onFailed) => this.#dispatch(other, { onApplied, onFailed }));
+  }
+
+  async #fail(error: unknown): Promise<void> {
+    const { pending, reports } = this.#account;
+    this.#noteAnswer(false);
+    const refusal = refusalOf(error, this.market);
+    pending.remove(this.clientId);
+    const isTooLate = error instanceof LockstepError && error.code === "ORDER_CLOSED";
+    this.refuse(refusal, isTooLate, isTooLate ? await reports.presentIfKnown(this.order) : undefined);
+  }
+
+  #noteAnswer(isDone: boolean): void {
+    this.#isDone = isDone;
+    this.#onAnswered?.(isDone);
   }
 }
 
-async function send(
-  account: AccountSession,
-  message: FixMessage,
-  order: OrderReference,
-  changes: Changes | undefined,
-): Promise<void> {
-  const { client, accountId, identities } = account;
-  const key = identities.of(message);
-  const command = (named: OrderReference): Promise<unknown> =>
-    changes === undefined
-      ? client.command("exchange.cancel-order", { accountId, ...named }, key)
-      : client.command("exchange.amend-order", { accountId, ...named, ...changes }, key);
-  try {
-    await command(order);
-  } catch (error) {
-    if (!(error instanceof LockstepError) || error.code !== "IDEMPOTENCY_CONFLICT") throw error;
-    // The gateway before named the order by its other id.
-    const { clientOrderId, orderId } = await client.query("exchange.order", { accountId, ...order });
-    await command(
-      order.orderId === undefined || clientOrderId === undefined ? { orderId } : { clientOrderId },
-    );
-  }
-}
+const NO_ORDER: OrderReference = {};
 
 /** Terms of a trigger, which a client repeats in a replacement even after the order was triggered. */
 const TRIGGER_TERMS = [

@@ -1,4 +1,4 @@
-import { LockstepError, type Market, type Markets } from "@lockstep/trading/client";
+import type { CommandListener, LockstepError, Market, Markets } from "@lockstep/trading/client";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
@@ -13,10 +13,12 @@ import {
   OrderRefusal,
   readId,
   readTerms,
+  type Terms,
   UNKNOWN_ORDER,
   UNSUPPORTED,
 } from "./order-terms.ts";
-import { refusalOf, UNKNOWN_SYMBOL, unlessUnanswered } from "./refusals.ts";
+import type { PendingRequest } from "./pending-requests.ts";
+import { isHistoryBehind, refusalOf, UNKNOWN_SYMBOL, unlessUnanswered } from "./refusals.ts";
 import { ALGO_PREFIX } from "./reported-order.ts";
 import type { AccountSession } from "./account-session.ts";
 
@@ -24,45 +26,100 @@ import type { AccountSession } from "./account-session.ts";
 const FOR_SECURITY = "1";
 const FOR_ALL = "7";
 
-/** Carries out a NewOrderSingle. The report of the order's first event answers it. */
-export async function placeOrder(account: AccountSession, request: Request, markets: Markets): Promise<void> {
-  const { client, accountId, ids, pending, reports, identities } = account;
+/** Carries out a NewOrderSingle. The report of the order's first event answers it. Hot path. */
+export function placeOrder(
+  account: AccountSession,
+  request: Request,
+  markets: Markets,
+): Promise<void> | void {
+  const { client, accountId, ids, pending, identities } = account;
   const { message } = request;
   const clientId = message.get(Tag.ClOrdID)!;
-  const isRepeated = message.is(Tag.PossDupFlag);
-  let isPending = false;
   let market: Market | undefined;
   try {
     if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is an order ${clientId} already`);
-    if (identities.isStale(message)) {
-      const placed = await reports.present(referenceOf(account, message, clientId)).catch(unlessUnanswered);
-      if (placed !== undefined) return request.answer(); // Its events are reported.
-    }
-    identities.checkAge(message);
+    if (identities.isStale(message)) return answerStale(account, request, clientId);
     checkAccount(message, accountId);
     market = marketOf(markets, message);
-    const terms = readTerms(message, market);
-    ids.noteSent(clientId, terms.clientOrderId);
-    const onEnd = (isReported: boolean): void => {
-      if (isReported || isRepeated) request.answer();
-      else tellState(account, request).catch(() => request.answer());
-    };
-    const { earliestUs } = identities;
-    const onLate = isRepeated
-      ? undefined
-      : () => void refuseIfOlder(account, request, earliestUs).catch(account.onFailed);
-    const identity = { symbol: market.symbol, side: message.get(Tag.Side)! };
-    pending.add({ clientId, terms, timeInForce: message.get(Tag.TimeInForce), identity, onEnd, onLate });
-    isPending = true;
-    await client.command("exchange.place-order", Object.assign(terms, { accountId }), identities.of(message));
-    pending.noteDone(clientId);
+    const order = new NewOrder(account, request, clientId, market);
+    const fields = order.terms as Terms & { accountId: number };
+    fields.accountId = accountId;
+    ids.noteSent(clientId, fields.clientOrderId);
+    pending.add(order);
+    client.dispatch("exchange.place-order", fields, identities.of(message), order);
   } catch (error) {
-    const refusal = refusalOf(error, market);
-    if (isPending) pending.remove(clientId);
-    if (refusal.orderId !== undefined) {
-      await reports.present({ orderId: refusal.orderId }).catch(unlessUnanswered);
-    }
-    refuse(account, request, refusal);
+    refuse(account, request, refusalOf(error, market));
+  }
+}
+
+/** NewOrderSingle between its sending and its first report. */
+class NewOrder implements PendingRequest, CommandListener {
+  readonly clientId: string;
+  readonly terms: Terms;
+  readonly timeInForce: string | undefined;
+  readonly side: string;
+  readonly #account: AccountSession;
+  readonly #request: Request;
+  readonly #market: Market;
+  /** Time in the log before which the order was not placed; undefined for a repeated request, which may have been. */
+  readonly #earliestUs: number | undefined;
+
+  /** @throws OrderRefusal, UnitError */
+  constructor(account: AccountSession, request: Request, clientId: string, market: Market) {
+    const { message } = request;
+    this.clientId = clientId;
+    this.terms = readTerms(message, market);
+    this.timeInForce = message.get(Tag.TimeInForce);
+    this.side = message.get(Tag.Side)!;
+    this.#account = account;
+    this.#request = request;
+    this.#market = market;
+    this.#earliestUs = message.is(Tag.PossDupFlag) ? undefined : account.identities.earliestUs;
+  }
+
+  get symbol(): string {
+    return this.#market.symbol;
+  }
+
+  onApplied(): void {
+    this.#account.pending.noteDone(this.clientId);
+    this.#request.noteReplied();
+  }
+
+  onFailed(error: LockstepError): void {
+    this.#refuse(error).catch(this.#account.onFailed);
+  }
+
+  onLate(): void {
+    if (this.#earliestUs === undefined) return;
+    refuseIfOlder(this.#account, this.#request, this.#earliestUs).catch(this.#account.onFailed);
+  }
+
+  onEnd(isReported: boolean): void {
+    const request = this.#request;
+    if (isReported || this.#earliestUs === undefined) request.answer();
+    else tellState(this.#account, request).catch(() => request.answer());
+  }
+
+  async #refuse(error: LockstepError): Promise<void> {
+    const { pending, reports } = this.#account;
+    const refusal = refusalOf(error, this.#market);
+    pending.remove(this.clientId);
+    if (refusal.orderId !== undefined) await reports.presentIfKnown({ orderId: refusal.orderId });
+    refuse(this.#account, this.#request, refusal);
+  }
+}
+
+/** Answers a repeated order that the cluster may have placed and forgotten since. */
+async function answerStale(account: AccountSession, request: Request, clientId: string): Promise<void> {
+  const { identities, reports } = account;
+  const { message } = request;
+  try {
+    const placed = await reports.present(referenceOf(account, message, clientId)).catch(unlessUnanswered);
+    if (placed === undefined) identities.checkAge(message);
+    request.answer(); // Its events are reported.
+  } catch (error) {
+    refuse(account, request, refusalOf(error));
   }
 }
 
@@ -81,7 +138,7 @@ async function refuseIfOlder(account: AccountSession, request: Request, earliest
   }
   if (request.message.is(Tag.PossResend)) return tellState(account, request);
   const { orderId } = state;
-  await reports.present({ orderId }).catch(unlessUnanswered);
+  await reports.presentIfKnown({ orderId });
   refuse(account, request, { reason: DUPLICATE, text: `there is an order ${clientId} already`, orderId });
 }
 
@@ -105,8 +162,7 @@ export async function tellState(account: AccountSession, request: Request): Prom
       ),
     );
   } catch (error) {
-    const isEarly = error instanceof LockstepError && error.code === "HISTORY_BEHIND";
-    if (!isEarly || message.type !== MsgType.OrderStatusRequest) {
+    if (!isHistoryBehind(error) || message.type !== MsgType.OrderStatusRequest) {
       return refuse(account, request, refusalOf(error), ExecType.OrderStatus);
     }
     // Not a report, which would call the order rejected.

@@ -1,5 +1,4 @@
 import { type exchange, type LockstepClient, type Market, writeAmount } from "@lockstep/trading/client";
-import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
 import { ChurnMap } from "@lockstep/gateway/client/requests/churn-map";
 import { type Field, type FixMessage, writeFields } from "../codec/message.ts";
@@ -9,6 +8,7 @@ import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { Outbox } from "../session/outbox.ts";
 import type { AccountEvents, OrdersImage, Reporter } from "./account-events.ts";
 import type { ClientIds } from "./client-ids.ts";
+import { ClosedOrders } from "./closed-orders.ts";
 import {
   acceptedOrder,
   bustedTrade,
@@ -23,11 +23,12 @@ import type { OrderLists } from "./order-lists.ts";
 import type { OrderReference } from "./order-terms.ts";
 import type { PendingChange, PendingRequests } from "./pending-requests.ts";
 import { acceptanceNote, changeNote } from "./rebuilt-reports.ts";
-import { unlessUnanswered } from "./refusals.ts";
+import { isHistoryBehind, unlessUnanswered } from "./refusals.ts";
 import {
   ALGO_PREFIX,
   BUSTED_LOTS,
   delistedFields,
+  numberOf,
   orderInReport,
   type ReportedOrder,
   reportedOrder,
@@ -61,7 +62,6 @@ export interface ParentOrders {
 type Acceptance = OrderEvent & { readonly event: "order-accepted" };
 type Reporting = ReturnType<Reporter>;
 
-const CLOSED_KNOWN_MIN = 2_000;
 /** Value of SelfTradePrevention. */
 const DECREMENT = "4";
 
@@ -70,7 +70,7 @@ export class OrderReports {
   readonly #options: OrderReportsOptions;
   /** Open orders by id. */
   readonly #orders = new ChurnMap<string, ReportedOrder>();
-  readonly #closed = new RecentValues<ReportedOrder>(CLOSED_KNOWN_MIN);
+  readonly #closed = new ClosedOrders();
   /** Closed orders with busted trades, which the exchange's states still count. The log keeps these like open ones. */
   readonly #busted = new Map<string, ReportedOrder>();
   #parents!: ParentOrders;
@@ -143,9 +143,16 @@ export class OrderReports {
     const present =
       market && this.#withKnown(reportedOrder(state, market, clientId ?? ids.textOf(state.clientOrderId)));
     if (present !== undefined && known === undefined && isClosed(present)) {
-      this.#closed.set(present.orderId, present);
+      this.#closed.add(present);
     }
     return present;
+  }
+
+  /** Like `present`, for an answer that is right without the state. @throws LockstepError if the cluster gave no answer */
+  presentIfKnown(order: OrderReference): Promise<ReportedOrder | undefined> {
+    return this.present(order).catch((error: unknown) =>
+      isHistoryBehind(error) ? undefined : unlessUnanswered(error),
+    );
   }
 
   /** Answers a question. The next gateway does not continue from this state, which may be ahead of the events. */
@@ -188,7 +195,8 @@ export class OrderReports {
     const { orderId, bustedLots = 0 } = order;
     if (!isClosed(order)) return this.#orders.set(orderId, order);
     this.#orders.delete(orderId);
-    (bustedLots > 0 ? this.#busted : this.#closed).set(orderId, order);
+    if (bustedLots > 0) this.#busted.set(orderId, order);
+    else this.#closed.add(order);
   }
 
   /** Adds to a state of the exchange what only this session knows. */
@@ -197,7 +205,8 @@ export class OrderReports {
     if (known === undefined) return state;
     const { clientId = state.clientId, listId, bustedLots = 0 } = known;
     const terms = [...new Map([...known.terms, ...state.terms.filter(([tag]) => tag !== Tag.TimeInForce)])];
-    const order = { ...state, clientId, listId, bustedLots, terms };
+    const priceTicks = state.priceTicks || known.priceTicks;
+    const order = { ...state, clientId, listId, bustedLots, priceTicks, terms };
     if (bustedLots === 0) return order;
     const bustedAmount = Math.round((state.quoteAmount * bustedLots) / state.executedLots);
     return withFills(order, -bustedLots, -bustedAmount, state.remainingLots);
@@ -352,7 +361,7 @@ export class OrderReports {
 
   /** Describes an event of a closed order, or of one beyond those that the log keeps, with the order's present state. */
   async #reportOfUnknown(event: OrderEvent, market: Market): Promise<EventReport | undefined> {
-    const present = await this.present({ orderId: event.body.orderId }).catch(unlessUnanswered);
+    const present = await this.presentIfKnown({ orderId: event.body.orderId });
     if (event.event !== "order-filled" && event.event !== "fill-busted") {
       const report = present && reportOf(event, present);
       return report && { ...report, order: present };
@@ -388,9 +397,7 @@ export class OrderReports {
 
 /** The log has one range of numbers for all orders, and algo orders take its far end. */
 const keyOf = (orderId: string): string =>
-  orderId.startsWith(ALGO_PREFIX)
-    ? String(Number.MAX_SAFE_INTEGER - Number(orderId.slice(ALGO_PREFIX.length)))
-    : orderId;
+  orderId[0] === ALGO_PREFIX ? String(Number.MAX_SAFE_INTEGER + numberOf(orderId)) : orderId;
 
 /** True if an order may have conditions, which follow the event of its change. */
 const mayWait = ({ status, terms }: ReportedOrder): boolean =>

@@ -21,7 +21,8 @@ export function keyOf(session: string, message: FixMessage): string {
 
 /** @throws OrderRefusal for another account than the session's */
 export function checkAccount(fields: Fields, accountId: number): void {
-  if ((fields.get(Tag.Account) ?? String(accountId)) === String(accountId)) return;
+  const given = fields.get(Tag.Account);
+  if (given === undefined || given === String(accountId)) return;
   throw new OrderRefusal(
     UNSUPPORTED,
     `this session is for Account ${accountId}; SenderSubID selects another`,
@@ -30,7 +31,8 @@ export function checkAccount(fields: Fields, accountId: number): void {
 
 /** @throws OrderRefusal if a request to cancel or replace an order describes another one */
 export function checkIdentity(message: Fields, symbol: string, side: string): void {
-  if (plain(message.get(Tag.Symbol)!) !== plain(symbol)) {
+  const given = message.get(Tag.Symbol)!;
+  if (given !== symbol && plain(given) !== plain(symbol)) {
     throw new OrderRefusal(UNSUPPORTED, `the order has another Symbol, ${symbol}`);
   }
   if (message.get(Tag.Side) !== side) {

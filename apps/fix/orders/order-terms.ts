@@ -3,6 +3,7 @@ import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
 import { orderNumberOf } from "@lockstep/trading/adapters/order-numbers";
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import type { Field, Fields } from "../codec/message.ts";
+import { wholeIn } from "../codec/wire.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { OrdType } from "../dictionary/values.ts";
 
@@ -24,6 +25,7 @@ export const UNSUPPORTED = 11;
 const WRONG_QUANTITY = 13;
 
 const ID_LENGTH_MAX = 36;
+const GOOD_TILL_CANCEL = "1";
 const GOOD_TILL_DATE = "6";
 /** Values of ExecInst that an order must not trade without: all or none, suspend, and pegs. The others are hints. */
 const REFUSED_INSTRUCTIONS = /[GSLMOPRTWd]/;
@@ -45,6 +47,7 @@ const SELF_TRADE_PREVENTION = [
 const SIDES: Readonly<Record<string, exchange.Side>> = { 1: "buy", 2: "sell" };
 /** Sides of the book by TriggerPriceType; the last trade has none. */
 const TRIGGER_SIDES: Readonly<Record<string, exchange.Side>> = { 1: "sell", 3: "buy" };
+const LAST_TRADE = "2";
 const VALIDITY: Readonly<Record<string, exchange.Validity>> = { 0: "day", 2: "opening", 7: "closing" };
 const TIMES_IN_FORCE: Readonly<Record<string, exchange.TimeInForce>> = {
   1: "goodTillCancelled",
@@ -78,13 +81,17 @@ export function readTerms(message: Fields, market: Market): Terms {
   const amount = message.get(Tag.CashOrderQty);
   if (amount !== undefined) terms.quoteAmount = readAmount(market.quote, decimalOf(amount));
   put(terms, "visibleLots", readLots(message, Tag.MaxFloor, market));
-  put(terms, "triggerSide", TRIGGER_SIDES[message.get(Tag.TriggerPriceType) ?? ""]);
-  const instructions = message.get(Tag.ExecInst) ?? "";
+  put(terms, "triggerSide", TRIGGER_SIDES[message.get(Tag.TriggerPriceType) ?? LAST_TRADE]);
+  const instructions = message.get(Tag.ExecInst);
+  if (instructions !== undefined) readInstructions(instructions, terms);
+  if (prevention !== undefined) terms.selfTradePrevention = SELF_TRADE_PREVENTION[wholeIn(prevention)]!;
+  return terms;
+}
+
+function readInstructions(instructions: string, terms: Writable<Terms>): void {
   const refused = REFUSED_INSTRUCTIONS.exec(instructions)?.[0];
   if (refused !== undefined) throw new OrderRefusal(UNSUPPORTED, `ExecInst ${refused} is not supported`);
   if (instructions.includes("6")) terms.postOnly = true;
-  if (prevention !== undefined) terms.selfTradePrevention = SELF_TRADE_PREVENTION[Number(prevention)]!;
-  return terms;
 }
 
 /** Reads TimeInForce. A market order never rests, so only one that waits for a trigger or an auction has a lifetime. */
@@ -152,7 +159,7 @@ export function readSide(message: Fields): exchange.Side {
 /** True if an order has a price. Order systems fill those that its OrdType lacks with 0. */
 function hasPrice(message: Fields, tag: number): boolean {
   const text = message.get(tag);
-  if (text === undefined || Number(text) !== 0) return text !== undefined;
+  if (text === undefined || text[0]! > "0" || Number(text) !== 0) return text !== undefined;
   const type = message.get(Tag.OrdType);
   return type === OrdType.StopLimit || type === (tag === Tag.Price ? OrdType.Limit : OrdType.Stop);
 }
@@ -211,11 +218,9 @@ export function termFields(terms: KnownTerms, market: Market, givenTimeInForce?:
   const { side, priceTicks, triggerPriceTicks, trailingTicks, visibleLots, expiresAtUs } = terms;
   const { postOnly, selfTradePrevention, trailsFromPriceTicks, triggerSide } = terms;
   const fields: Field[] = [
-    sideField(side === "sell" ? "2" : "1"),
-    typeField(typeOf(terms)),
-    timeInForceField(
-      givenTimeInForce ?? TIME_IN_FORCE_VALUES.get(terms.validFor ?? terms.timeInForce) ?? "1",
-    ),
+    [Tag.Side, side === "sell" ? "2" : "1"],
+    [Tag.OrdType, typeOf(terms)],
+    [Tag.TimeInForce, givenTimeInForce ?? timeInForceOf(terms)],
   ];
   if (priceTicks) fields.push([Tag.Price, market.price(priceTicks)]);
   if (triggerPriceTicks) fields.push([Tag.StopPx, market.price(triggerPriceTicks)]);
@@ -227,21 +232,37 @@ export function termFields(terms: KnownTerms, market: Market, givenTimeInForce?:
   else if (postOnly) fields.push([Tag.ExecInst, "6"]);
   if (visibleLots) fields.push([Tag.MaxFloor, market.quantity(visibleLots)]);
   if (selfTradePrevention) {
-    fields.push(preventionField(String(SELF_TRADE_PREVENTION.indexOf(selfTradePrevention))));
+    fields.push([Tag.SelfTradePrevention, String(SELF_TRADE_PREVENTION.indexOf(selfTradePrevention))]);
   }
-  return fields.slice(); // Without the room for further fields: a session keeps the terms of thousands of orders.
+  return fields;
 }
 
-/** Returns a function that makes one field for each value of an enumeration, which all orders share. */
-function sharedFields(tag: number): (value: string) => Field {
-  const fields = new Map<string, Field>();
-  return (value) => fields.get(value) ?? fields.set(value, [tag, value]).get(value)!;
+/** Terms of ordinary orders, by a number that has the values of all. */
+const sharedTerms: (readonly Field[] | undefined)[] = [];
+
+/** Writes all terms except Price. Orders share them unless they have further numbers: a session keeps thousands. Hot path. */
+export function termsBesidePrice(
+  terms: KnownTerms,
+  market: Market,
+  givenTimeInForce?: string,
+): readonly Field[] {
+  const { trigger, visibleLots, expiresAtUs, side, type, postOnly, selfTradePrevention } = terms;
+  if (trigger !== undefined || visibleLots || expiresAtUs) {
+    return termFields({ ...terms, priceTicks: 0 }, market, givenTimeInForce);
+  }
+  const prevention =
+    selfTradePrevention === undefined ? 0 : 1 + SELF_TRADE_PREVENTION.indexOf(selfTradePrevention);
+  const flags = (side === "sell" ? 1 : 0) + (type === "market" ? 2 : 0) + (postOnly ? 4 : 0);
+  const key = 64 * wholeIn(givenTimeInForce ?? timeInForceOf(terms)) + 8 * prevention + flags;
+  return (sharedTerms[key] ??= termFields({ ...terms, priceTicks: 0 }, market, givenTimeInForce));
 }
 
-const sideField = sharedFields(Tag.Side);
-const typeField = sharedFields(Tag.OrdType);
-const timeInForceField = sharedFields(Tag.TimeInForce);
-const preventionField = sharedFields(Tag.SelfTradePrevention);
+function timeInForceOf({ type, trigger, timeInForce, validFor, expiresAtUs }: KnownTerms): string {
+  // The exchange tells how the market order will trade, and FIX how long it waits for its trigger.
+  const waits = trigger !== undefined && type === "market" && timeInForce === "immediateOrCancel";
+  if (waits && validFor === undefined) return expiresAtUs ? GOOD_TILL_DATE : GOOD_TILL_CANCEL;
+  return TIME_IN_FORCE_VALUES.get(validFor ?? timeInForce) ?? GOOD_TILL_CANCEL;
+}
 
 const TIME_IN_FORCE_VALUES: ReadonlyMap<string | undefined, string> = new Map(
   Object.entries({ ...VALIDITY, ...TIMES_IN_FORCE }).map(([value, name]) => [name, value]),

@@ -10,33 +10,36 @@ export interface PendingRequest {
   /** TimeInForce of a new order, as the client has sent it. */
   readonly timeInForce?: string | undefined;
   /** Symbol and Side of the order. */
-  readonly identity?: { readonly symbol: string; readonly side: string } | undefined;
+  readonly symbol: string;
+  readonly side: string;
   readonly change?: PendingChange | undefined;
   /** Called once if the exchange has replied, and its event is late. */
-  readonly onLate?: (() => void) | undefined;
+  onLate?(): void;
   /** @param isReported false if the exchange has carried out the request, and no event has followed */
-  readonly onEnd: (isReported: boolean) => void;
+  onEnd(isReported: boolean): void;
 }
 
 export interface PendingChange extends ChangeRequest {
   readonly order: OrderReference;
-  /** False if the exchange has refused the request; a promise until it has answered. */
-  isDone: Promise<boolean> | boolean;
+  /** Tells whether the exchange has carried out the request; by a promise until it has answered. */
+  isDone(): Promise<boolean> | boolean;
 }
 
 type Cause = Promise<PendingChange | undefined> | PendingChange | undefined;
 
 interface Entry {
   readonly request: PendingRequest;
-  readonly sentAtMs: number;
-  /** Time of the exchange's reply. */
+  /** Number of the account's replies before the request was sent, and with its own; 0 until that arrives. */
+  readonly repliesBefore: number;
+  replyNumber: number;
+  /** Time at which a sweep has first seen the reply. */
   doneAtMs: number | undefined;
   isLate: boolean;
 }
 
 /** Time without any event after which a request that the exchange has carried out will get none. */
 const SILENCE_MS_MAX = 30_000;
-const LATE_MS = 250;
+const NO_CHANGES: readonly PendingChange[] = [];
 
 /**
  * Requests of an account between their sending and their reports. They count as unanswered, so that the client sends them
@@ -46,15 +49,25 @@ export class PendingRequests {
   readonly #all = new ChurnMap<string, Entry>();
   /** Cancellations and replacements in their order, by the id with which they name the order. */
   readonly #changes = new ChurnMap<string, PendingChange[]>();
-  /** Time before which all replies had their events reported: events arrive in the order of the log. */
-  #reportedUntilMs = 0;
+  /** Number of those that name it by the client's id. */
+  #earlyCount = 0;
+  #replyCount = 0;
+  /** Number of the replies whose events were reported: events arrive in the order of the log. */
+  #reportedCount = 0;
 
   /** Adds a request before the reply arrives: its event may come first. */
   add(request: PendingRequest): void {
     const { change, clientId } = request;
     this.remove(clientId)?.onEnd(true);
-    this.#all.set(clientId, { request, sentAtMs: performance.now(), doneAtMs: undefined, isLate: false });
+    this.#all.set(clientId, {
+      request,
+      repliesBefore: this.#replyCount,
+      replyNumber: 0,
+      doneAtMs: undefined,
+      isLate: false,
+    });
     if (change === undefined) return;
+    if (change.order.orderId === undefined) this.#earlyCount++;
     const key = keyOf(change.order);
     this.#changes.set(key, this.#changes.get(key)?.concat(change) ?? [change]);
   }
@@ -65,32 +78,27 @@ export class PendingRequests {
 
   /** Lists the requests under way that name an order in this way. */
   changesOf(order: OrderReference): readonly PendingChange[] {
-    return this.#changes.get(keyOf(order)) ?? [];
+    return this.#changes.get(keyOf(order)) ?? NO_CHANGES;
   }
 
   /** Notes that the exchange has carried out a request. */
   noteDone(clientId: string): void {
     const entry = this.#all.get(clientId);
-    if (entry !== undefined) entry.doneAtMs = performance.now();
+    if (entry !== undefined) entry.replyNumber = ++this.#replyCount;
   }
 
   /** Ends a request whose report was sent. */
   end(clientId: string): void {
-    this.#reportedUntilMs = this.#all.get(clientId)?.sentAtMs ?? this.#reportedUntilMs;
-    this.remove(clientId)?.onEnd(true);
+    const entry = this.#all.get(clientId);
+    if (entry === undefined) return;
+    this.#reportedCount = entry.repliesBefore;
+    this.#forget(entry.request).onEnd(true);
   }
 
   /** Removes a request without an answer. */
   remove(clientId: string): PendingRequest | undefined {
     const request = this.get(clientId);
-    if (request === undefined) return undefined;
-    this.#all.delete(clientId);
-    if (request.change === undefined) return request;
-    const key = keyOf(request.change.order);
-    const others = this.#changes.get(key)!.filter((change) => change !== request.change);
-    if (others.length === 0) this.#changes.delete(key);
-    else this.#changes.set(key, others);
-    return request;
+    return request && this.#forget(request);
   }
 
   /** Finds the request from which an event follows: the first one of its kind that the exchange has not refused. */
@@ -100,29 +108,50 @@ export class PendingRequests {
     if (!isReplacement && body.reason !== "requested" && body.reason !== "operator") return undefined;
     const { clientOrderId, orderId } = body;
     // A request names the order by the client's id only before its first report.
-    const early = clientOrderId === undefined ? undefined : this.#changes.get(keyOf({ clientOrderId }));
-    const late = this.#changes.get(orderId) ?? [];
+    const isNamed = this.#earlyCount > 0 && clientOrderId !== undefined;
+    const early = isNamed ? this.#changes.get(keyOf({ clientOrderId })) : undefined;
+    const late = this.#changes.get(orderId) ?? NO_CHANGES;
     return firstDone(early === undefined ? late : [...early, ...late], isReplacement);
   }
 
   /** Ends the requests whose events are overdue. @param lastEventMs time at which the account's last event arrived */
   sweep(nowMs: number, lastEventMs: number): void {
     for (const [clientId, entry] of this.#all) {
-      const { doneAtMs, isLate, request } = entry;
-      if (doneAtMs === undefined) continue;
-      entry.isLate = nowMs - doneAtMs > LATE_MS;
-      if (entry.isLate && !isLate) request.onLate?.();
+      const { request, replyNumber, doneAtMs = nowMs } = entry;
+      if (replyNumber === 0) continue;
+      if (entry.doneAtMs !== undefined && !entry.isLate) {
+        entry.isLate = true;
+        request.onLate?.();
+      }
+      entry.doneAtMs = doneAtMs;
       const isOverdue =
-        doneAtMs < this.#reportedUntilMs || nowMs - Math.max(doneAtMs, lastEventMs) > SILENCE_MS_MAX;
+        replyNumber <= this.#reportedCount || nowMs - Math.max(doneAtMs, lastEventMs) > SILENCE_MS_MAX;
       if (isOverdue) this.remove(clientId)?.onEnd(false);
     }
+  }
+
+  #forget(request: PendingRequest): PendingRequest {
+    const { change, clientId } = request;
+    this.#all.delete(clientId);
+    if (change === undefined) return request;
+    if (change.order.orderId === undefined) this.#earlyCount--;
+    const key = keyOf(change.order);
+    const changes = this.#changes.get(key)!;
+    if (changes.length === 1) this.#changes.delete(key);
+    else
+      this.#changes.set(
+        key,
+        changes.filter((other) => other !== change),
+      );
+    return request;
   }
 }
 
 function firstDone(changes: readonly PendingChange[], isReplacement: boolean): Cause {
   for (const change of changes) {
-    const { isDone } = change;
-    if (isDone === false || (change.changes !== undefined) !== isReplacement) continue;
+    if ((change.changes !== undefined) !== isReplacement) continue;
+    const isDone = change.isDone();
+    if (isDone === false) continue;
     if (isDone === true) return change;
     return isDone.then((is) =>
       is ? change : firstDone(changes.slice(changes.indexOf(change) + 1), isReplacement),

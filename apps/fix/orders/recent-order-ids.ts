@@ -1,4 +1,4 @@
-import { ALGO_PREFIX } from "./reported-order.ts";
+import { ALGO_PREFIX, numberOf } from "./reported-order.ts";
 
 const CELLS_MIN = 64;
 /** Values beside OrderIDs, which are from 1 on, or below 0 for algo orders. */
@@ -37,7 +37,7 @@ export class RecentOrderIds {
 
   /** @param orderId undefined before the first report */
   set(clientId: string, orderId: string | undefined): void {
-    this.#set(hashOf(clientId), orderId === undefined ? UNREPORTED : valueOf(orderId));
+    this.#set(hashOf(clientId), orderId === undefined ? UNREPORTED : numberOf(orderId));
   }
 
   delete(clientId: string): void {
@@ -57,7 +57,7 @@ export class RecentOrderIds {
     if (this.#newer.count >= this.#countMin) {
       [this.#older, this.#newer] = [this.#newer, this.#older];
       this.#newer.clear();
-      for (const [clientId, orderId] of this.#lasting()) this.#newer.set(hashOf(clientId), valueOf(orderId));
+      for (const [clientId, orderId] of this.#lasting()) this.#newer.set(hashOf(clientId), numberOf(orderId));
     }
     this.#newer.set(hash, value);
   }
@@ -101,9 +101,6 @@ class Table {
     return at;
   }
 }
-
-const valueOf = (orderId: string): number =>
-  orderId.startsWith(ALGO_PREFIX) ? -Number(orderId.slice(ALGO_PREFIX.length)) : Number(orderId);
 
 /** Differs between processes, so that no client can choose ids that crowd one part of a table. */
 const [HIGH_SEED = 0, LOW_SEED = 0] = crypto.getRandomValues(new Int32Array(2));

@@ -73,3 +73,7 @@ export function unlessUnanswered(error: unknown): undefined {
   refusalOf(error);
   return undefined;
 }
+
+/** True if a node cannot tell of a closed order yet, as after its start. */
+export const isHistoryBehind = (error: unknown): boolean =>
+  error instanceof LockstepError && error.code === "HISTORY_BEHIND";

@@ -1,15 +1,21 @@
-import { type exchange, type Market, readAmount, writeAmount } from "@lockstep/trading/client";
+import { type exchange, type Market, readAmount } from "@lockstep/trading/client";
 import { isClosed, type LivingOrder, type OrderStatusName } from "@lockstep/domain/exchange/order-life";
 import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
+import { writeDecimal } from "@lockstep/gateway/client/units/decimals";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import type { MessageWriter } from "../codec/message-writer.ts";
+import { wholeIn } from "../codec/wire.ts";
 import { isPrivate, Tag } from "../dictionary/fields.ts";
 import { ExecType, OrdStatus } from "../dictionary/values.ts";
-import { type KnownTerms, termFields } from "./order-terms.ts";
+import { type KnownTerms, readTicks, termsBesidePrice } from "./order-terms.ts";
 
 /** Beginning of an algo order's OrderID: the exchange counts these orders apart from others. */
 export const ALGO_PREFIX = "W";
+
+/** Converts an OrderID into a number, which is below 0 for an algo order. @returns NaN for any other text */
+export const numberOf = (orderId: string): number =>
+  orderId[0] === ALGO_PREFIX ? -wholeIn(orderId, ALGO_PREFIX.length) : wholeIn(orderId);
 
 /** An order as its last report describes it. Its quantities leave out busted trades, which the exchange's include. */
 export interface ReportedOrder extends LivingOrder {
@@ -22,7 +28,9 @@ export interface ReportedOrder extends LivingOrder {
   readonly quantityLots: number;
   /** Sum of its trades, in minor units of the quote asset. */
   readonly quoteAmount: number;
-  /** Terms in the form of reports. */
+  /** Limit; 0 for none. */
+  readonly priceTicks: number;
+  /** Other terms, in the form of reports. */
   readonly terms: readonly Field[];
   /** Quantity of its busted trades. */
   readonly bustedLots?: number | undefined;
@@ -37,8 +45,8 @@ export function reportedOrder(
   givenTimeInForce?: string,
 ): ReportedOrder {
   const { orderId, quantityLots, status = "open", executedLots = 0, quoteAmount = 0 } = known;
-  const { remainingLots = quantityLots } = known;
-  const terms = termFields(known, market, givenTimeInForce);
+  const { remainingLots = quantityLots, priceTicks = 0 } = known;
+  const terms = termsBesidePrice(known, market, givenTimeInForce);
   return {
     orderId,
     market,
@@ -49,6 +57,7 @@ export function reportedOrder(
     executedLots,
     remainingLots,
     quoteAmount,
+    priceTicks,
     terms,
     bustedLots: 0,
   };
@@ -74,7 +83,7 @@ export function withFills(
   if (executedLots >= quantityLots) status = "filled";
   else if (isClosed(order)) status = order.status === "filled" ? "cancelled" : order.status;
   // Not a spread, which takes several times as long. Hot path.
-  const { orderId, market, clientId, listId, terms, bustedLots } = order;
+  const { orderId, market, clientId, listId, priceTicks, terms, bustedLots } = order;
   return {
     orderId,
     market,
@@ -85,6 +94,7 @@ export function withFills(
     executedLots,
     remainingLots,
     quoteAmount,
+    priceTicks,
     terms,
     bustedLots,
   };
@@ -101,6 +111,7 @@ export function withStatus(order: ReportedOrder, status: OrderStatusName): Repor
     executedLots,
     remainingLots,
     quoteAmount,
+    priceTicks,
     terms,
     bustedLots,
   } = order;
@@ -114,6 +125,7 @@ export function withStatus(order: ReportedOrder, status: OrderStatusName): Repor
     executedLots,
     remainingLots,
     quoteAmount,
+    priceTicks,
     terms,
     bustedLots,
   };
@@ -121,8 +133,10 @@ export function withStatus(order: ReportedOrder, status: OrderStatusName): Repor
 
 /** Returns the value of OrdStatus. */
 export function ordStatusOf({ status, executedLots, orderId }: ReportedOrder): string {
-  if (status === "expired" && orderId.startsWith(ALGO_PREFIX)) return OrdStatus.DoneForDay;
-  return executedLots > 0 && STATUS[status] === OrdStatus.New ? OrdStatus.PartiallyFilled : STATUS[status];
+  if (status === "open" || status === "waiting") {
+    return executedLots > 0 ? OrdStatus.PartiallyFilled : OrdStatus.New;
+  }
+  return status === "expired" && orderId.startsWith(ALGO_PREFIX) ? OrdStatus.DoneForDay : STATUS[status];
 }
 
 /** Writes the fields that describe an order in every report. Hot path. */
@@ -132,16 +146,18 @@ export function writeOrder(
   clientId: string | undefined,
   hasPrivateTags: boolean,
 ): void {
-  const { market, listId } = order;
+  const { market, listId, priceTicks } = order;
+  const { quantityGrid } = market;
   writer
     .field(Tag.OrderID, order.orderId)
     .field(Tag.OrdStatus, ordStatusOf(order))
     .field(Tag.Symbol, market.symbol)
-    .field(Tag.OrderQty, market.quantity(order.quantityLots))
-    .field(Tag.LeavesQty, market.quantity(isClosed(order) ? 0 : order.remainingLots))
-    .field(Tag.CumQty, market.quantity(order.executedLots))
+    .multiple(Tag.OrderQty, quantityGrid, order.quantityLots)
+    .multiple(Tag.LeavesQty, quantityGrid, isClosed(order) ? 0 : order.remainingLots)
+    .multiple(Tag.CumQty, quantityGrid, order.executedLots)
     .field(Tag.AvgPx, averagePrice(order))
-    .field(Tag.GrossTradeAmt, writeAmount(market.quote, order.quoteAmount));
+    .decimal(Tag.GrossTradeAmt, order.quoteAmount, market.quote.decimals);
+  if (priceTicks !== 0) writer.multiple(Tag.Price, market.priceGrid, priceTicks);
   if (clientId !== undefined) writer.field(Tag.ClOrdID, clientId);
   if (listId !== undefined) writer.field(Tag.ListID, listId);
   for (const term of order.terms) if (hasPrivateTags || !isPrivate(term[0])) writer.field(term[0], term[1]);
@@ -180,6 +196,7 @@ export function orderInReport(message: FixMessage, market: Market): ReportedOrde
     executedLots,
     remainingLots: lots(Tag.LeavesQty),
     quoteAmount: Number(amount) === 0 ? 0 : readAmount(market.quote, amount),
+    priceTicks: readTicks(message, Tag.Price, market) ?? 0,
     terms: message.fields.filter(([tag]) => TERMS.has(tag)),
     bustedLots: Number(message.get(BUSTED_LOTS) ?? 0),
   };
@@ -197,7 +214,6 @@ const TERMS: ReadonlySet<number> = new Set([
   Tag.LastPartPx,
   Tag.Side,
   Tag.OrdType,
-  Tag.Price,
   Tag.StopPx,
   Tag.PegOffsetValue,
   Tag.TimeInForce,
@@ -212,16 +228,29 @@ const TERMS: ReadonlySet<number> = new Set([
 
 /** Places of an average price, behind the zeros with which a small price begins. */
 const AVERAGE_PLACES = 8;
+/** Price from which these places have more digits than a number holds. */
+const ROUNDED_EXACTLY_END = 10_000_000;
 
 export function averagePrice({ market, executedLots, quoteAmount }: ReportedOrder): string {
   if (executedLots === 0) return "0";
-  const amount = Number(writeAmount(market.quote, quoteAmount));
-  const average = amount / Number(market.quantity(executedLots));
+  const { quantityGrid, quote } = market;
+  const quantity = quantityGrid.unitsOf(executedLots) / powerOfTen(quantityGrid.places);
+  const average =
+    quoteAmount / powerOfTen(quote.decimals) / (quantity || Number(market.quantity(executedLots)));
   if (average === 0) return "0";
-  if (Number.isSafeInteger(average)) return String(average);
-  const zeros = Math.max(0, -Math.ceil(Math.log10(average)));
-  return withoutTrailingZeros(average.toFixed(Math.min(AVERAGE_PLACES + zeros, 20)));
+  if (average <= 0.1 || average >= ROUNDED_EXACTLY_END) {
+    const zeros = Math.max(0, -Math.ceil(Math.log10(average)));
+    return withoutTrailingZeros(average.toFixed(Math.min(AVERAGE_PLACES + zeros, 20)));
+  }
+  // `toFixed` takes as long as the rest of a report. Hot path.
+  let units = Math.round(average * powerOfTen(AVERAGE_PLACES));
+  let places = AVERAGE_PLACES;
+  for (; places > 0 && Number.isInteger(units / 10); places--) units /= 10;
+  return writeDecimal(units, places);
 }
+
+const POWERS_OF_TEN = Array.from({ length: 23 }, (_, places) => Number(`1e${places}`));
+const powerOfTen = (places: number): number => POWERS_OF_TEN[places] ?? 10 ** places;
 
 /** Describes the end of an order whose market's ticks and lots the exchange no longer has, from its last report. */
 export function delistedFields(last: FixMessage, nowMs: number): Field[] {

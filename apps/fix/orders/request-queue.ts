@@ -1,3 +1,4 @@
+import type { FixMessage } from "../codec/message.ts";
 import type { Handler } from "../session/answers.ts";
 
 /** Keeps the order of requests behind one that sends several commands, each after the reply to the one before. */
@@ -8,16 +9,16 @@ export class RequestQueue {
   /**
    * Returns a handler that waits for its turn.
    *
-   * @param isBlocking true if later requests wait for this one. If it fails, the session ends, and the client sends them again
+   * @param isBlocking true for a request for which later ones wait. If it fails, the session ends, and the client sends them again
    */
-  ordered(handler: Handler, isBlocking: boolean): Handler {
+  ordered(handler: Handler, isBlocking: (message: FixMessage) => boolean): Handler {
     const inTurn: Handler = (request, markets) => {
       const waiting = this.#waiting;
       if (waiting !== undefined) {
         return new Promise((resolve) => waiting.push(() => resolve(inTurn(request, markets))));
       }
       const handling = handler(request, markets);
-      if (!isBlocking) return handling;
+      if (handling === undefined || !isBlocking(request.message)) return handling;
       this.#waiting = [];
       return handling.then(() => this.#release());
     };

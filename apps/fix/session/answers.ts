@@ -1,8 +1,12 @@
 import type { Markets } from "@lockstep/trading/client";
 import type { FixMessage } from "../codec/message.ts";
 
-/** Carries out a request of a client. It sends the request's command before it awaits anything, to keep their order. */
-export type Handler = (request: Request, markets: Markets) => Promise<void>;
+/**
+ * Carries out a request of a client. It sends the request's command before it awaits anything, to keep their order.
+ *
+ * @returns a promise that resolves when the cluster has replied; without one, the handler calls `noteReplied` or `answer`
+ */
+export type Handler = (request: Request, markets: Markets) => Promise<void> | void;
 
 /** Request of a client, until the client need not send it again. */
 export interface Request {
@@ -13,6 +17,8 @@ export interface Request {
    * @param send sends the answer at that moment; undefined if the report of an event was the answer
    */
   answer(send?: () => void): void;
+  /** Notes that the request no longer takes room in the cluster, although it may wait for its report. */
+  noteReplied(): void;
   /** Resolves when all earlier requests have ended. */
   turn(): Promise<void>;
 }
@@ -23,24 +29,37 @@ class Unanswered implements Request {
   /** Set when the request has its answer. */
   send: (() => void) | undefined = undefined;
   onTurn: (() => void) | undefined = undefined;
-  readonly #onChange: (request: Unanswered) => void;
+  #isReplied = false;
+  readonly #listener: Listener;
 
-  constructor(message: FixMessage, onChange: (request: Unanswered) => void) {
+  constructor(message: FixMessage, listener: Listener) {
     this.message = message;
-    this.#onChange = onChange;
+    this.#listener = listener;
   }
 
   answer(send: () => void = nothing): void {
     this.send ??= send;
-    this.#onChange(this);
+    this.noteReplied();
+    this.#listener.onChange(this);
+  }
+
+  noteReplied(): void {
+    if (this.#isReplied) return;
+    this.#isReplied = true;
+    this.#listener.onReplied();
   }
 
   turn(): Promise<void> {
     return new Promise((resolve) => {
       this.onTurn = resolve;
-      this.#onChange(this);
+      this.#listener.onChange(this);
     });
   }
+}
+
+interface Listener {
+  onChange(request: Unanswered): void;
+  onReplied(): void;
 }
 
 /**
@@ -50,16 +69,29 @@ class Unanswered implements Request {
 export class Answers {
   /** Number of requests that have not ended. */
   count = 0;
+  /** Number of those that wait for the cluster. */
+  runningCount = 0;
   readonly #onEnd: (send: () => void) => void;
+  readonly #onFewer: () => void;
   #first: Unanswered | undefined;
   #last: Unanswered | undefined;
-  readonly #onChange = (request: Unanswered): void => {
-    if (request === this.#first) this.#sendDue();
+  readonly #listener: Listener = {
+    onChange: (request) => {
+      if (request === this.#first) this.#sendDue();
+    },
+    onReplied: () => {
+      this.runningCount--;
+      this.#onFewer();
+    },
   };
 
-  /** @param onEnd called when a request has ended, with the function that sends its answer */
-  constructor(onEnd: (send: () => void) => void) {
+  /**
+   * @param onEnd called when a request has ended, with the function that sends its answer, if it has one
+   * @param onFewer called when one of the counts has fallen
+   */
+  constructor(onEnd: (send: () => void) => void, onFewer: () => void = nothing) {
     this.#onEnd = onEnd;
+    this.#onFewer = onFewer;
   }
 
   /** Number of the first request that has not ended; undefined if all have. */
@@ -68,11 +100,12 @@ export class Answers {
   }
 
   add(message: FixMessage): Request {
-    const own = new Unanswered(message, this.#onChange);
+    const own = new Unanswered(message, this.#listener);
     if (this.#first === undefined) this.#first = own;
     else this.#last!.next = own;
     this.#last = own;
     this.count++;
+    this.runningCount++;
     return own;
   }
 
@@ -82,7 +115,8 @@ export class Answers {
       this.#first.next = undefined; // An ended request in the old generation would keep all later ones alive.
       this.#first = next;
       this.count--;
-      this.#onEnd(send);
+      if (send !== nothing) this.#onEnd(send);
+      this.#onFewer();
     }
     this.#first?.onTurn?.();
   }

@@ -65,10 +65,11 @@ export class Connection {
 
   #receive(bytes: Buffer): void {
     const isRefused = this.#options.socket.writableEnded; // An engine answers the Logout of a refusal.
+    const nowMs = Date.now();
     for (const text of this.#reader.push(bytes)) {
       const message = FixMessage.parse(text);
       if (this.#session !== undefined && isReset(message)) void this.#beginAnew(message, this.#session);
-      else if (this.#session !== undefined) this.#session.receive(message);
+      else if (this.#session !== undefined) this.#session.receive(message, nowMs);
       else if (this.#client === undefined) void this.#logOn(message);
       else if (!isRefused) this.#drop("the client did not wait for the answer to its Logon");
     }

@@ -1,19 +1,19 @@
 import { writeTime } from "../codec/fix-time.ts";
 import { type Field, FixMessage, writeFields, writeMessage } from "../codec/message.ts";
-import { MessageWriter } from "../codec/message-writer.ts";
+import { Fragment, MessageWriter } from "../codec/message-writer.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
 import type { KeptReport } from "./session-log.ts";
 
 /** Fields behind the header: written ones, or an object that writes them when the message has its SendingTime. */
-export type Body = string | { writeTo(writer: MessageWriter, sendingTime: string): void };
+export type Body = string | { writeTo(writer: MessageWriter, sendingMs: number): void };
 
 /** Message that has its place in the session. */
 export interface NumberedMessage {
   readonly type: string;
   readonly number: number;
-  /** Value of SendingTime. */
-  readonly time: string;
+  /** SendingTime, in milliseconds since 1970. */
+  readonly timeMs: number;
   readonly body: Body;
 }
 
@@ -21,19 +21,19 @@ const single = new MessageWriter();
 
 /** Writes the headers of a session's messages, also of those that it sends again. */
 export class Envelope {
-  readonly #names: string;
+  readonly #names: Fragment;
 
   /** @param names CompIDs and other fields of the header that all messages have */
   constructor(names: readonly Field[]) {
-    this.#names = single.clear().fields(names).text();
+    this.#names = new Fragment(writeFields(names));
   }
 
   /** Adds a message to those of a writer. */
-  write(writer: MessageWriter, { type, number, time, body }: NumberedMessage): void {
-    writer.begin().field(Tag.MsgType, type).written(this.#names);
-    writer.integer(Tag.MsgSeqNum, number).field(Tag.SendingTime, time);
+  write(writer: MessageWriter, { type, number, timeMs, body }: NumberedMessage): void {
+    writer.begin().field(Tag.MsgType, type).fragment(this.#names);
+    writer.integer(Tag.MsgSeqNum, number).time(Tag.SendingTime, timeMs);
     if (typeof body === "string") writer.written(body);
-    else body.writeTo(writer, time);
+    else body.writeTo(writer, timeMs);
     writer.end();
   }
 
@@ -46,22 +46,22 @@ export class Envelope {
   *resend(kept: readonly KeptReport[], from: number, end: number, nowMs: () => number): Iterable<string> {
     let next = from;
     for (const { number, text } of kept) {
-      const time = writeTime(nowMs());
-      yield this.#gapFill(next, number, time) + repeated(text, time);
+      const timeMs = nowMs();
+      yield this.#gapFill(next, number, timeMs) + repeated(text, writeTime(timeMs));
       next = number + 1;
     }
-    yield this.#gapFill(next, end, writeTime(nowMs()));
+    yield this.#gapFill(next, end, nowMs());
   }
 
-  #gapFill(from: number, until: number, time: string): string {
+  #gapFill(from: number, until: number, timeMs: number): string {
     if (from >= until) return "";
     const fields: Field[] = [
       [Tag.PossDupFlag, "Y"],
-      [Tag.OrigSendingTime, time],
+      [Tag.OrigSendingTime, writeTime(timeMs)],
       [Tag.GapFillFlag, "Y"],
       [Tag.NewSeqNo, String(until)],
     ];
-    return this.textOf({ type: MsgType.SequenceReset, number: from, time, body: writeFields(fields) });
+    return this.textOf({ type: MsgType.SequenceReset, number: from, timeMs, body: writeFields(fields) });
   }
 }
 

@@ -1,3 +1,4 @@
+import { wholeIn } from "../codec/wire.ts";
 import type { KeptReport } from "./session-log.ts";
 
 /** Names the event from which a report can be built again. */
@@ -40,7 +41,7 @@ export class ReferenceWriter {
   /** @returns the number of bytes added */
   add({ accountId, place, note }: EventReference, number: number, sentMs: number, sinceMs: number): number {
     const dot = place.indexOf(".");
-    const position = Number(place.slice(0, dot));
+    const position = wholeIn(place, 0, dot);
     if (this.#text.length > ENTRY_BYTES_MAX) this.#endEntry();
     const before = this.#text.length;
     if (before === 0) this.#firstNumber = number;

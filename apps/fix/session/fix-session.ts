@@ -69,19 +69,13 @@ export class FixSession {
   readonly #markets: MarketDirectory;
   readonly #accounts: readonly AccountOrders[];
   readonly #marketRequests: MarketRequests;
-  readonly #handlers: Readonly<Record<string, Handler>>;
+  readonly #handlers: ReadonlyMap<string, Handler>;
   readonly #answers: Answers;
   readonly #day: SessionDay;
   readonly #fail = (error: Error): void => this.end(error.message);
-  readonly #onHandled = (): void => {
-    this.#runningCount--;
-    this.#pace();
-  };
   #timer: NodeJS.Timeout | undefined;
   /** Set while reports wait for the client's repeated requests. */
   #held: NodeJS.Timeout | undefined;
-  /** Number of requests that wait for the cluster. */
-  #runningCount = 0;
   #isPaused = false;
   #isOver = false;
   #watch: CancelOnDisconnect | undefined;
@@ -113,10 +107,10 @@ export class FixSession {
     });
     this.#outbox = outbox;
     for (const { orderId, text } of earlier.unstored) outbox.journal.adopt(orderId, text, earlier.sinceMs);
-    this.#answers = new Answers((send) => {
-      outbox.together(send);
-      this.#pace();
-    });
+    this.#answers = new Answers(
+      (send) => outbox.together(send),
+      () => this.#pace(),
+    );
     this.#day = dayOf(log.beganMs, options.resetTimeMs);
     const identities = new RequestIdentities(encodeURI(name), log, this.#day.beganMs);
     const shared = { client, markets: directory, outbox, identities, nowMs, onFailed, hasPrivateTags };
@@ -138,7 +132,9 @@ export class FixSession {
       nowMs,
       onFailed,
     });
-    this.#handlers = { ...this.#accounts[0]!.handlers, ...this.#marketRequests.handlers };
+    this.#handlers = new Map(
+      Object.entries({ ...this.#accounts[0]!.handlers, ...this.#marketRequests.handlers }),
+    );
   }
 
   /** Reads the session from the log, and subscribes to its accounts. @throws Error that names an obstacle */
@@ -214,10 +210,11 @@ export class FixSession {
     if (steps.length === 0) this.#startReports();
   }
 
-  receive(message: FixMessage): void {
+  /** @param nowMs time of its arrival by this machine's clock */
+  receive(message: FixMessage, nowMs: number = Date.now()): void {
     if (this.#isOver) return;
     if (message.type === MsgType.Logout) this.#options.log.isLoggedOut = true;
-    this.#perform(this.#rules.receive(message, Date.now()));
+    this.#perform(this.#rules.receive(message, nowMs));
     if (this.#held !== undefined && this.#rules.expected >= this.#options.logon.sequence) {
       this.#startReports();
     }
@@ -280,7 +277,7 @@ export class FixSession {
     const { isGroup } = this.#options;
     const request = this.#answers.add(message);
     if (this.#answers.count === REPEATED_MAX) this.#startReports();
-    const handler = this.#handlers[message.type];
+    const handler = this.#handlers.get(message.type);
     if (message.type === MsgType.BusinessMessageReject) return request.answer(); // Two sides that refuse each other's refusals never stop.
     if (handler === undefined || isGroup) {
       const refusal =
@@ -297,19 +294,22 @@ export class FixSession {
             );
       return request.answer(() => this.#outbox.send(MsgType.BusinessMessageReject, refusal, {}));
     }
-    const markets = this.#markets.all();
-    const handling =
-      markets instanceof Markets
-        ? handler(request, markets)
-        : markets.then((known) => handler(request, known));
-    this.#runningCount++;
     this.#pace();
-    handling.then(this.#onHandled, this.#fail);
+    const markets = this.#markets.all();
+    try {
+      const handling =
+        markets instanceof Markets
+          ? handler(request, markets)
+          : markets.then((known) => handler(request, known));
+      handling?.then(() => request.noteReplied(), this.#fail);
+    } catch (error) {
+      this.#fail(error as Error);
+    }
   }
 
   /** Stops reading while too many requests are under way, until half of them are left. */
   #pace(): void {
-    const count = this.#held === undefined ? this.#answers.count : this.#runningCount;
+    const count = this.#held === undefined ? this.#answers.count : this.#answers.runningCount;
     const isPaused = count >= (this.#isPaused ? UNANSWERED_MAX / 2 : UNANSWERED_MAX);
     if (isPaused === this.#isPaused) return;
     this.#isPaused = isPaused;

@@ -1,4 +1,3 @@
-import { writeTime } from "../codec/fix-time.ts";
 import { type Field, writeFields } from "../codec/message.ts";
 import { MessageWriter } from "../codec/message-writer.ts";
 import { Tag } from "../dictionary/fields.ts";
@@ -87,12 +86,14 @@ export class Outbox {
   }
 
   sendBody(type: string, body: Body, report?: Report): void {
-    this.#add({ type, body, report });
+    this.#add(type, body, report);
   }
 
   /** Notes that an account's events up to a place need no further report. */
   notePlace(accountId: number, place: string): void {
-    this.#add({ accountId, place });
+    if (this.#state !== "open") return;
+    this.#waiting.addPlace(accountId, place, this.#options.firstUnanswered());
+    this.#onAdded();
   }
 
   /** Records the messages and places that a function adds in one command: the next gateway has all, or none. */
@@ -104,11 +105,11 @@ export class Outbox {
   logOut(text: string, onSent: () => void): void {
     const body = writeFields([[Tag.Text, text]]);
     if (this.#state === "closed") return onSent();
-    if (this.#state === "open") return this.#add({ type: MsgType.Logout, body, onSent });
+    if (this.#state === "open") return this.#add(MsgType.Logout, body, undefined, onSent);
     const { envelope, log, write } = this.#options;
     if (this.#nextSenderSeqNum < this.#reserved) {
       const number = this.#nextSenderSeqNum++;
-      write(envelope.textOf({ type: MsgType.Logout, number, time: writeTime(log.nowMs()), body }));
+      write(envelope.textOf({ type: MsgType.Logout, number, timeMs: log.nowMs(), body }));
     }
     onSent();
   }
@@ -161,9 +162,13 @@ export class Outbox {
     return true;
   }
 
-  #add(waiting: Omit<Waiting, "nextTargetSeqNum" | "isJoined">): void {
+  #add(type: string, body: Body, report: Report | undefined, onSent?: () => void): void {
     if (this.#state !== "open") return;
-    this.#waiting.add(waiting, this.#options.firstUnanswered());
+    this.#waiting.add(type, body, report, onSent, this.#options.firstUnanswered());
+    this.#onAdded();
+  }
+
+  #onAdded(): void {
     this.#wake();
     if (this.#waiting.count !== WAITING_MAX) return;
     this.#options.onFailed(new Error("too many messages wait for the answer to a TestRequest: log on again"));
@@ -179,7 +184,8 @@ export class Outbox {
   async #sendAll(): Promise<void> {
     try {
       while (this.#isWanted && this.#state === "open") {
-        await new Promise(setImmediate); // Further messages of this turn go with the first one.
+        // Further messages of the same task go with the first one, while their orders are still in the CPU's cache.
+        await new Promise(process.nextTick);
         this.#isWanted = false;
         if (this.#resends.length > 0) await this.#answerResends();
         if (this.#state === "open") await this.#sendSome();
@@ -213,15 +219,14 @@ export class Outbox {
     const { envelope, log, write } = this.#options;
     const { journal } = this;
     const [nowMs, bytesBefore] = [log.nowMs(), journal.writtenBytes];
-    const time = writeTime(nowMs);
     let reportCount = 0;
     const weight = (): number => this.#weigh(reportCount, journal.writtenBytes - bytesBefore);
     const number = ({ type, body = "", report }: Pick<Waiting, "type" | "body" | "report">): void => {
       if (type === undefined) return;
-      const message = { type, number: this.#nextSenderSeqNum++, time, body };
+      const message = { type, number: this.#nextSenderSeqNum++, timeMs: nowMs, body };
       envelope.write(writer, message);
       if (report === undefined) return;
-      journal.add(message, nowMs, report);
+      journal.add(message, report);
       reportCount++;
     };
     writer.clear();
@@ -269,7 +274,7 @@ export class Outbox {
     const { size } = this.#places;
     for (const { accountId, place } of batch) {
       if (place === undefined) continue;
-      this.#places.set(accountId!, place);
+      this.#places.set(accountId, place);
       this.#isUnsaved = true;
     }
     const isAll = this.#waiting.count === 0;

@@ -76,8 +76,8 @@ export class ReportJournal {
   }
 
   /** Adds a message that is about to be sent. */
-  add(message: NumberedMessage, nowMs: number, report: Report): void {
-    const { number } = message;
+  add(message: NumberedMessage, report: Report): void {
+    const { number, timeMs: nowMs } = message;
     const { orderId = "0", isOpen = false, isFirst = false, reference, memo = "" } = report;
     const young = this.#young.get(orderId);
     if (reference === undefined || !this.#takesReferences || (young === undefined && !isFirst)) {

@@ -1,4 +1,3 @@
-import { writeTime } from "../codec/fix-time.ts";
 import { MsgType } from "../dictionary/values.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { AccountEvents } from "../orders/account-events.ts";
@@ -87,7 +86,7 @@ export class ReportStore {
   }
 
   #wrap({ reference: { number, sentMs }, orderId, isOpen, body }: RebuiltReport): KeptReport {
-    const message = { type: MsgType.ExecutionReport, number, time: writeTime(sentMs), body };
+    const message = { type: MsgType.ExecutionReport, number, timeMs: sentMs, body };
     return { number, orderId, isOpen, text: this.#options.envelope.textOf(message) };
   }
 }

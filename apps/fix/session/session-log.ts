@@ -1,4 +1,5 @@
 import { type access, type LockstepClient, LockstepError } from "@lockstep/trading/client";
+import { wholeIn } from "../codec/wire.ts";
 
 /** Entry that the log keeps: a sent message, the state of an order, or references to events. */
 export interface KeptReport {
@@ -113,21 +114,27 @@ export class SessionLog {
 
   /** @throws LockstepError FIX_SESSION_TAKEN when another gateway has opened the session */
   async record(progress: Progress, reports: readonly KeptReport[] = []): Promise<void> {
-    const { timeUs, keptBytes = 0 } = await this.#client.command("access.record-fix-reports", {
+    const places = [];
+    for (const [accountId, place] of progress.places) {
+      const dot = place.indexOf(".");
+      places.push({ accountId, position: wholeIn(place, 0, dot), step: wholeIn(place, dot + 1) });
+    }
+    const record = {
       accountId: this.#names.accountId,
       name: this.#names.name,
       epoch: this.#epoch,
       nextIncoming: progress.nextTargetSeqNum,
       nextOutgoing: progress.nextSenderSeqNum,
-      ...(this.isLoggedOut && this.#client.hasSessions && { isLoggedOut: true }),
-      places: Array.from(progress.places, ([accountId, place]) => {
-        const [position, step] = place.split(".");
-        return { accountId, position: Number(position), step: Number(step) };
-      }),
+      places,
       reports: reports.map(({ number, orderId, isOpen, text }) => {
         return { number, orderId, isOpen, bytes: Buffer.from(text, "latin1").toString("base64") };
       }),
-    });
+    };
+    const isLoggedOut = this.isLoggedOut && this.#client.hasSessions;
+    const { timeUs, keptBytes = 0 } = await this.#client.command(
+      "access.record-fix-reports",
+      isLoggedOut ? { ...record, isLoggedOut } : record,
+    );
     this.keptBytes = keptBytes;
     this.recordedTargetSeqNum = progress.nextTargetSeqNum;
     this.#setClock(timeUs);

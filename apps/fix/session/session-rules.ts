@@ -32,6 +32,8 @@ const EARLY_BYTES_MAX = 2 ** 20;
 export const CLOCK_DIFFERENCE_MS_MAX = 120_000;
 /** Factor of the heartbeat interval after which silence is suspicious, for the way of a message. */
 const PATIENCE = 1.2;
+/** First number of more than ten digits. */
+const SEQUENCE_END = 1e10;
 /** Characters of a wrong message type that a Reject repeats. */
 const TYPE_LENGTH_MAX = 10;
 
@@ -113,10 +115,8 @@ export class SessionRules {
     if (isUnsupported(message.type)) return [{ do: "deliver", message }];
     const fault = faultIn(message);
     if (fault !== undefined) return [this.#reject(message, fault)];
-    const wrong =
-      message.is(Tag.PossDupFlag) && message.type !== MsgType.SequenceReset
-        ? this.#checkRepeated(message)
-        : [];
+    if (!message.is(Tag.PossDupFlag) || message.type === MsgType.SequenceReset) return this.#handle(message);
+    const wrong = this.#checkRepeated(message);
     return wrong.length > 0 ? wrong : this.#handle(message);
   }
 
@@ -222,14 +222,13 @@ export class SessionRules {
   /** Finds a fault that ends the session. */
   #faultOfSession(message: FixMessage, nowMs: number): FieldFault | undefined {
     const { client, gateway } = this.#terms;
-    const isOther = (tag: number, expected: string): boolean => (message.get(tag) || expected) !== expected;
-    if (!/^\d{1,10}$/.test(message.get(Tag.MsgSeqNum) ?? "")) {
+    if (!(message.sequence < SEQUENCE_END)) {
       return { reason: Fault.RequiredMissing, text: "MsgSeqNum is missing", tag: Tag.MsgSeqNum };
     }
-    if (isOther(Tag.SenderCompID, client)) {
+    if ((message.get(Tag.SenderCompID) || client) !== client) {
       return { reason: Fault.CompId, text: `SenderCompID is not ${client}`, tag: Tag.SenderCompID };
     }
-    if (isOther(Tag.TargetCompID, gateway)) {
+    if ((message.get(Tag.TargetCompID) || gateway) !== gateway) {
       return { reason: Fault.CompId, text: `TargetCompID is not ${gateway}`, tag: Tag.TargetCompID };
     }
     return clockFaultOf(message, nowMs);

@@ -22,8 +22,8 @@ export interface Waiting {
   readonly report?: Report | undefined;
   /** Set for the last message of a connection. */
   readonly onSent?: (() => void) | undefined;
-  accountId?: number | undefined;
-  place?: string | undefined;
+  accountId: number;
+  place: string | undefined;
   /** Number of the client's first message that is not answered with this one. */
   readonly nextTargetSeqNum: number;
   /** True if the log must get it in one command with the one before. */
@@ -45,18 +45,27 @@ export class WaitingMessages {
     return this.#all.length;
   }
 
-  add(waiting: Omit<Waiting, "nextTargetSeqNum" | "isJoined">, nextTargetSeqNum: number): void {
-    const { type, body, report, onSent, accountId, place } = waiting;
+  add(
+    type: string | undefined,
+    body: Body | undefined,
+    report: Report | undefined,
+    onSent: (() => void) | undefined,
+    nextTargetSeqNum: number,
+  ): void {
     const isJoined = this.#joinedCount !== undefined && this.#joinedCount++ % JOINED_MAX > 0;
-    const last = isJoined && type === undefined ? this.#all.at(-1)! : undefined;
-    // Most places follow the report of their event.
-    if (last?.report !== undefined && last.place === undefined && last.nextTargetSeqNum === nextTargetSeqNum) {
-      last.accountId = accountId;
-      last.place = place;
-      return;
-    }
-    this.#all.push({ type, body, report, onSent, accountId, place, nextTargetSeqNum, isJoined });
+    this.#all.push({ type, body, report, onSent, accountId: 0, place: undefined, nextTargetSeqNum, isJoined });
     if (type !== undefined && report === undefined) this.#plainCount++;
+  }
+
+  addPlace(accountId: number, place: string, nextTargetSeqNum: number): void {
+    // Most places follow the report of their event, and need no entry of their own.
+    const last = this.#joinedCount ? this.#all.at(-1)! : undefined;
+    if (last?.report === undefined || last.place !== undefined || last.nextTargetSeqNum !== nextTargetSeqNum) {
+      this.add(undefined, undefined, undefined, undefined, nextTargetSeqNum);
+    }
+    const waiting = this.#all.at(-1)!;
+    waiting.accountId = accountId;
+    waiting.place = place;
   }
 
   /** Keeps all that a function adds together. */

@@ -7,7 +7,12 @@ afterEach(() => void vi.useRealTimers());
 function begun(): { pending: PendingRequests; ends: string[]; send: (clientId: string) => void } {
   const [pending, ends] = [new PendingRequests(), [] as string[]];
   const send = (clientId: string): void => {
-    pending.add({ clientId, onEnd: (isReported) => ends.push(`${clientId} ${isReported}`) });
+    pending.add({
+      clientId,
+      symbol: "BTC-USD",
+      side: "1",
+      onEnd: (isReported) => ends.push(`${clientId} ${isReported}`),
+    });
     pending.noteDone(clientId);
     vi.advanceTimersByTime(1);
   };
@@ -25,6 +30,7 @@ test("a request without an event ends when a later one has its report", () => {
 test("a request waits as long as events wait, and ends after 30 seconds without any", () => {
   const { pending, ends, send } = begun();
   send("silent");
+  pending.sweep(performance.now(), 0);
   pending.sweep(performance.now() + 3_600_000, Infinity);
   pending.sweep(performance.now() + 29_000, 0);
   expect(ends).toEqual([]);

@@ -6,11 +6,8 @@ export class RecentValues<Value> {
   readonly #countMin: number;
   #newer = new Map<string, Value>();
   #older = new Map<string, Value>();
-  readonly #lasting: () => Iterable<readonly [string, Value]>;
 
-  /** @param lasting lists the entries that stay however old they are; far fewer than `countMin` */
-  constructor(countMin: number, lasting: () => Iterable<readonly [string, Value]> = () => []) {
-    this.#lasting = lasting;
+  constructor(countMin: number) {
     this.#countMin = countMin;
   }
 
@@ -31,7 +28,7 @@ export class RecentValues<Value> {
   set(key: string, value: Value): void {
     if (this.#newer.size >= this.#countMin) {
       this.#older = this.#newer;
-      this.#newer = new Map(this.#lasting());
+      this.#newer = new Map();
     }
     this.#newer.set(key, value);
   }

@@ -23,8 +23,8 @@ export class Market {
   readonly terms: MarketTerms;
   readonly base: Asset;
   readonly quote: Asset;
-  readonly #price: Grid;
-  readonly #quantity: Grid;
+  readonly priceGrid: Grid;
+  readonly quantityGrid: Grid;
 
   constructor(terms: MarketTerms, base: Asset, quote: Asset) {
     this.terms = terms;
@@ -33,8 +33,8 @@ export class Market {
     const lot = BigInt(terms.lotSize);
     const tick = BigInt(terms.tickSize) * 10n ** BigInt(base.decimals);
     const more = morePlaces(tick, lot);
-    this.#price = new Grid("price", tick * 10n ** BigInt(more), lot, quote.decimals + more, quote.code);
-    this.#quantity = quantityGrid(lot, base);
+    this.priceGrid = new Grid("price", tick * 10n ** BigInt(more), lot, quote.decimals + more, quote.code);
+    this.quantityGrid = quantityGrid(lot, base);
   }
 
   get marketId(): number {
@@ -47,22 +47,22 @@ export class Market {
 
   /** @throws UnitError with the nearest prices */
   ticks(price: string | number): number {
-    return this.#price.read(price);
+    return this.priceGrid.read(price);
   }
 
   /** Writes a price, such as `64500.00`. */
   price(ticks: number): string {
-    return this.#price.write(ticks);
+    return this.priceGrid.write(ticks);
   }
 
   /** @throws UnitError with the nearest quantities */
   lots(quantity: string | number): number {
-    return this.#quantity.read(quantity);
+    return this.quantityGrid.read(quantity);
   }
 
   /** Writes a quantity, such as `0.25`. */
   quantity(lots: number): string {
-    return this.#quantity.write(lots);
+    return this.quantityGrid.write(lots);
   }
 }
 

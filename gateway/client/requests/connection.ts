@@ -24,8 +24,8 @@ export interface Link extends Pick<
   Connection,
   "url" | "logId" | "hasSessions" | "send" | "sendText" | "encode" | "sendEncoded" | "close"
 > {
-  /** Takes a numbered command as it is, without JSON. */
-  sendCommand?(id: number, command: PlainCommand, sequence: CommandSequence): void;
+  /** Takes a numbered command as it is, without JSON. @param needsReply false if the reply may be empty */
+  sendCommand?(id: number, command: PlainCommand, sequence: CommandSequence, needsReply: boolean): void;
 }
 
 export interface PlainCommand {

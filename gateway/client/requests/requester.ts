@@ -1,4 +1,5 @@
 import type { Api, CommandPath, FieldsOf, QueryPath } from "../api.ts";
+import type { LockstepError } from "../lockstep-error.ts";
 
 export interface CommandOptions {
   /**
@@ -19,6 +20,13 @@ export interface CommandSequence {
   readonly number: number;
   /** Lower number up to which the program will send no command again. */
   readonly acknowledged: number;
+}
+
+/** Takes the outcome of a command that was sent with `dispatch`. Its methods must not throw. */
+export interface CommandListener {
+  onApplied(): void;
+  /** Called with the rejection, or with OUTCOME_UNKNOWN if no answer came in time. */
+  onFailed(error: LockstepError): void;
 }
 
 export interface QueryOptions {

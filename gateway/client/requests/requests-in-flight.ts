@@ -4,7 +4,7 @@ import { isTransient, LockstepError } from "../lockstep-error.ts";
 import { ChurnMap } from "./churn-map.ts";
 import type { Link, PlainCommand, ServerMessage } from "./connection.ts";
 import { newIdempotencyKey } from "./credentials.ts";
-import type { CommandOptions } from "./requester.ts";
+import type { CommandListener, CommandOptions } from "./requester.ts";
 
 interface Request {
   readonly id: number;
@@ -13,7 +13,8 @@ interface Request {
   /** Undefined unless it is a command. */
   identity: CommandOptions | undefined;
   minPosition: number;
-  readonly resolve: (reply: object) => void;
+  /** Resolves the caller's promise, or is its listener. */
+  readonly caller: ((reply: object) => void) | CommandListener;
   readonly deadlineMs: number;
   sends: number;
   /** Time of the first sending by the wall clock, which goes on while this machine sleeps. */
@@ -80,17 +81,23 @@ export class RequestsInFlight {
   }
 
   command<Reply extends object>(path: string, fields: object, options?: CommandOptions): Promise<Reply> {
-    return new Promise<object>((resolve) => {
-      const { idempotencyKey, sequence } = options ?? OWN_SESSION;
-      const identity =
-        (idempotencyKey ?? sequence) === undefined ? OWN_SESSION : { idempotencyKey, sequence };
-      const id = this.nextId();
-      const connection = this.#connection;
-      const plain = { command: path, body: fields };
-      const encoded =
-        identity === OWN_SESSION && this.#isNumbered ? connection?.encode(id, path, fields) : undefined;
-      this.#begin(id, encoded ?? (connection?.sendCommand ? plain : membersOf(plain)), identity, 0, resolve);
-    }) as Promise<Reply>;
+    return new Promise<object>((resolve) => this.dispatch(path, fields, options, resolve)) as Promise<Reply>;
+  }
+
+  dispatch(
+    path: string,
+    fields: object,
+    options: CommandOptions | undefined,
+    caller: Request["caller"],
+  ): void {
+    const { idempotencyKey, sequence } = options ?? OWN_SESSION;
+    const identity = (idempotencyKey ?? sequence) === undefined ? OWN_SESSION : { idempotencyKey, sequence };
+    const id = this.nextId();
+    const connection = this.#connection;
+    const plain = { command: path, body: fields };
+    const encoded =
+      identity === OWN_SESSION && this.#isNumbered ? connection?.encode(id, path, fields) : undefined;
+    this.#begin(id, encoded ?? (connection?.sendCommand ? plain : membersOf(plain)), identity, 0, caller);
   }
 
   /**
@@ -136,7 +143,9 @@ export class RequestsInFlight {
   }
 
   reply(id: unknown, position: number, reply: object): void {
-    this.#answered(id, position, true)?.resolve(reply);
+    const caller = this.#answered(id, position, true)?.caller;
+    if (typeof caller === "function") caller(reply);
+    else caller?.onApplied();
   }
 
   answer({ id, type, position, reply, rejection }: ServerMessage): void {
@@ -173,7 +182,7 @@ export class RequestsInFlight {
     content: Request["content"],
     identity: Request["identity"],
     minPosition: number,
-    resolve: Request["resolve"],
+    caller: Request["caller"],
   ): void {
     const deadlineMs = Math.ceil(performance.now() + this.#timeoutMs); // A fraction would be one more object.
     const request = {
@@ -181,7 +190,7 @@ export class RequestsInFlight {
       content,
       identity,
       minPosition,
-      resolve,
+      caller,
       deadlineMs,
       sends: 0,
       firstSentMs: 0,
@@ -233,7 +242,7 @@ export class RequestsInFlight {
     }
     const numbered = sequence ?? { session: this.#session, number: id, acknowledged: this.#acknowledged };
     if (typeof content !== "string" && idempotencyKey === undefined && connection.sendCommand) {
-      connection.sendCommand(id, content, numbered);
+      connection.sendCommand(id, content, numbered, typeof request.caller === "function");
       return true;
     }
     const members = typeof content === "string" ? content : membersOf(content);
@@ -294,10 +303,12 @@ export class RequestsInFlight {
 
   /** An error has the stack of the socket. A copy that is made within the chain of the caller's promise has the caller's. */
   #reject(request: Request, error: LockstepError): void {
+    const { caller } = this.#settle(request);
+    if (typeof caller !== "function") return queueMicrotask(() => caller.onFailed(error));
     const rejected = Promise.resolve()
       .then()
       .then(() => Promise.reject(error.again()));
-    this.#settle(request).resolve(rejected);
+    caller(rejected);
   }
 
   #noteUnsent(request: Request): void {

@@ -14,10 +14,11 @@ export class UnitError extends RangeError {
 
 /** Multiples of `step / divisor`, in units of the last place. */
 export class Grid {
+  /** Digits behind the point. */
+  readonly places: number;
   readonly #what: string;
   readonly #step: bigint;
   readonly #divisor: bigint;
-  readonly #places: number;
   /** Asset code that may stand beside the number. */
   readonly #code: string;
   /** The step as a number if it is whole, for books that are drawn many times a second. */
@@ -27,19 +28,25 @@ export class Grid {
     this.#what = what;
     this.#step = step;
     this.#divisor = divisor;
-    this.#places = places;
+    this.places = places;
     this.#code = code;
     this.#wholeStep = step % divisor === 0n ? Number(step / divisor) : NaN;
   }
 
-  write(count: number): string {
+  /** Converts a count into units of the last place. @returns NaN if only `write` is exact */
+  unitsOf(count: number): number {
     const units = count * this.#wholeStep;
-    if (Number.isSafeInteger(units)) return writeDecimal(units, this.#places);
-    return writeDecimal((BigInt(count) * this.#step) / this.#divisor, this.#places);
+    return Number.isSafeInteger(units) ? units : NaN;
+  }
+
+  write(count: number): string {
+    const units = this.unitsOf(count);
+    if (!Number.isNaN(units)) return writeDecimal(units, this.places);
+    return writeDecimal((BigInt(count) * this.#step) / this.#divisor, this.places);
   }
 
   read(text: string | number): number {
-    const units = readUnits(text, this.#places) / this.#wholeStep;
+    const units = readUnits(text, this.places) / this.#wholeStep;
     return Number.isSafeInteger(units) ? units : this.#readExactly(text);
   }
 
@@ -47,7 +54,7 @@ export class Grid {
   #readExactly(text: string | number): number {
     const decimal = typeof text === "number" ? readDecimal(text) : this.#readText(text);
     if (decimal === undefined) throw new UnitError(this.#what, text, EXPECTED);
-    const value = decimal.digits * 10n ** BigInt(this.#places) * this.#divisor;
+    const value = decimal.digits * 10n ** BigInt(this.places) * this.#divisor;
     const step = this.#step * 10n ** BigInt(decimal.places);
     const below = Number(value / step);
     if (value % step === 0n && Number.isSafeInteger(below)) return below;
@@ -69,7 +76,7 @@ export class Grid {
       const reason = text.trim() === "" ? "" : `: ${(error as RangeError).message}`;
       throw new UnitError(this.#what, text, `${EXPECTED}${reason}`);
     }
-    if (this.#places < 3 && /^[1-9]\d{0,2}\.\d{3}$/.test(plain)) {
+    if (this.places < 3 && /^[1-9]\d{0,2}\.\d{3}$/.test(plain)) {
       const either = `${plain.replace(".", "")} or ${Number(plain)}`;
       throw new UnitError(this.#what, text, `${either}: ${plain} can be either`);
     }
