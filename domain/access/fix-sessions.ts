@@ -94,6 +94,8 @@ class FixSession {
   /** The last entries, oldest first. */
   readonly recent: Set<Report> = new Set<Report>();
   newest: Report | undefined = undefined;
+  /** Memory of the last joined entry, with room for as many bytes again: most records then allocate none. */
+  room: Uint8Array = new Uint8Array(0);
   recentBytes = 0;
   /** Last message of each open order: the next gateway continues from the state that it reports. */
   readonly ofOrders: Map<number, Report> = new Map<number, Report>();
@@ -110,10 +112,11 @@ class FixSession {
 
 /**
  * Numbers and messages of FIX sessions, for any gateway that continues one. Sessions are in the order in which they were
- * last opened. When there is no room, the principal that holds the most loses its first one. Cold path.
+ * last opened. When there is no room, the principal that holds the most loses its first one.
  */
 export class FixSessions {
   private readonly sessions = new Map<string, FixSession>();
+  private readonly recorded = new encoders.FixReportsRecorded();
   private bytes = 0;
   /** Time at which a session was last forgotten, since there are series. */
   private lostUs = 0;
@@ -153,28 +156,37 @@ export class FixSessions {
   }
 
   onRecordFixReports(command: Decoder<"RecordFixReports">, context: Context): void {
-    const { accountId, name, reports, isLoggedOut = false, ...progress } = command.toObject();
-    const session = this.find({ accountId, name }, context);
+    const session = this.find({ accountId: command.accountId, name: command.name }, context);
     if (session === undefined) return;
     const { epoch } = session.progress;
-    if (progress.epoch !== epoch) return context.reject(RejectionCode.FixSessionTaken, epoch);
-    session.progress = { ...progress, places: [...progress.places] };
-    if (context.version >= FIX_SERIES) Object.assign(session, { activeUs: context.now, isLoggedOut });
-    for (const report of reports) {
-      if (session.series === 0) this.add(session, report);
-      else {
-        // A copy, so that a snapshot has the states of orders in their own order.
-        this.keepForOrder(session, { ...report, number: 0 });
-        if (report.number !== 0) this.append(session, this.joined(session, report));
-      }
+    if (command.epoch !== epoch) return context.reject(RejectionCode.FixSessionTaken, epoch);
+    const places = [];
+    for (const entry = command.places; entry.next();) {
+      places.push({ accountId: entry.accountId, position: entry.position, step: entry.step });
+    }
+    session.progress = {
+      epoch,
+      nextIncoming: command.nextIncoming,
+      nextOutgoing: command.nextOutgoing,
+      places,
+    };
+    if (context.version >= FIX_SERIES) {
+      session.activeUs = context.now;
+      session.isLoggedOut = command.hasIsLoggedOut && command.isLoggedOut;
+    }
+    for (const entry = command.reports; entry.next();) {
+      const { orderId, isOpen, bytesLength } = entry;
+      const given = new Uint8Array(entry.view.buffer, entry.view.byteOffset + entry.bytesOffset, bytesLength);
+      this.record(session, { number: entry.number, orderId, isOpen, bytes: given });
       while (context.version < SHARES && this.bytes > BYTES_MAX && this.sessions.size > 1) this.forgetFirst();
     }
     while (context.version >= SHARES && this.hasTooManyBytes()) {
       if (!this.shortenLongest()) this.forgetOfLargestHolder(({ bytes }) => bytes, context);
     }
-    new encoders.FixReportsRecorded()
-      .reply(context)
-      .set({ epoch, timeUs: context.now, keptBytes: session.recentBytes });
+    const reply = this.recorded.reply(context);
+    reply.epoch = epoch;
+    reply.timeUs = context.now;
+    reply.keptBytes = session.recentBytes;
   }
 
   onFixReports({ accountId, name, skipCount }: Decoder<"FixReports">, context: Context): void {
@@ -231,6 +243,17 @@ export class FixSessions {
     return session;
   }
 
+  /** Adds an entry of a record. @param given its bytes are still those of the command */
+  private record(session: FixSession, given: Report): void {
+    const { number, orderId, isOpen } = given;
+    const joined = session.series === 0 || number === 0 ? undefined : this.joined(session, given);
+    const report = joined ?? { number, orderId, isOpen, bytes: given.bytes.slice() };
+    if (session.series === 0) return this.add(session, report);
+    // A copy, so that a snapshot has the states of orders in their own order.
+    this.keepForOrder(session, { number: 0, orderId, isOpen, bytes: report.bytes });
+    if (number !== 0) this.append(session, report);
+  }
+
   /** Adds a message of a session without a series. */
   private add(session: FixSession, report: Report): void {
     this.append(session, report);
@@ -270,17 +293,23 @@ export class FixSessions {
     this.release(session, oldest);
   }
 
-  /** Takes the newest entry out, and returns it with more references, so that a quiet session has few entries. */
-  private joined(session: FixSession, report: Report): Report {
+  /**
+   * Takes the newest entry out, and returns it with more references, so that a quiet session has few entries.
+   *
+   * @returns undefined if the report cannot join it
+   */
+  private joined(session: FixSession, report: Report): Report | undefined {
     const { newest, recent } = session;
-    if (newest === undefined || !recent.has(newest) || newest.number === 0) return report;
+    if (newest === undefined || !recent.has(newest) || newest.number === 0) return undefined;
     const length = newest.bytes.length + report.bytes.length;
-    if (!isReferences(newest) || !isReferences(report) || length > REPORT_BYTES_MAX) return report;
-    const bytes = new Uint8Array(length);
-    bytes.set(newest.bytes);
-    bytes.set(report.bytes, newest.bytes.length);
+    if (!isReferences(newest) || !isReferences(report) || length > REPORT_BYTES_MAX) return undefined;
+    if (session.room.buffer !== newest.bytes.buffer || session.room.length < length) {
+      session.room = new Uint8Array(Math.min(2 * length, REPORT_BYTES_MAX));
+      session.room.set(newest.bytes);
+    }
+    session.room.set(report.bytes, newest.bytes.length);
     this.drop(session, newest);
-    return { ...newest, bytes };
+    return { number: newest.number, orderId: 0, isOpen: false, bytes: session.room.subarray(0, length) };
   }
 
   private shorten(session: FixSession, bytesMax: number): void {

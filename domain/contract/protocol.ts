@@ -1,3 +1,4 @@
+import { jsonEncoder } from "./codec/json-encoder.ts";
 import { messageJson } from "./codec/message-json.ts";
 import { messageText } from "./codec/message-text.ts";
 import type { ValuesEncoder } from "./codec/values-encoder.ts";
@@ -5,6 +6,7 @@ import type { Output } from "./context.ts";
 import type { Contract, MessageDefinition, RejectionDefinition } from "./contract.ts";
 import { rejectedMessage } from "./contract.ts";
 import { messagesOf } from "./define-contract.ts";
+import { MessageBuffer } from "./message-buffer.ts";
 import { upperSnake } from "./schema/names.ts";
 import type { JsonForm, JsonObject } from "./json/json.ts";
 import { jsonForm } from "./json/json.ts";
@@ -158,6 +160,7 @@ function messageProtocol(
   let text: ReturnType<typeof messageText> | undefined;
   let compiled: ReturnType<typeof messageJson> | undefined;
   let encodeJson: MessageProtocol["fromJson"] | undefined;
+  let encodeCompiled: ReturnType<typeof jsonEncoder> | undefined;
   let encodeUsual: MessageProtocol["fromUsualJson"] | undefined;
   return {
     ...codec,
@@ -178,7 +181,12 @@ function messageProtocol(
       return text(view, offset);
     },
     fromJson(json, output) {
-      encodeJson ??= jsonEncoder(codec, form());
+      // Generated code may be older than the contract.
+      if (output instanceof MessageBuffer && codec.madeFrom !== undefined) {
+        encodeCompiled ??= jsonEncoder(contract, codec.name, definition.fields);
+        if (encodeCompiled(json, output)) return;
+      }
+      encodeJson ??= checkingEncoder(codec, form());
       encodeJson(json, output);
     },
     fromUsualJson(json, output) {
@@ -188,7 +196,8 @@ function messageProtocol(
   };
 }
 
-function jsonEncoder(codec: MessageCodec, form: JsonForm): MessageProtocol["fromJson"] {
+/** Makes the encoder that takes any JSON, and names faults. */
+function checkingEncoder(codec: MessageCodec, form: JsonForm): MessageProtocol["fromJson"] {
   const encode = codec.valuesEncoder?.();
   if (encode === undefined) return (json, output) => codec.encode(form.fromJson(json), output);
   return (json, output) => encode(form.valuesOf(json), output);

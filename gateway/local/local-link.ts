@@ -40,8 +40,8 @@ export class LocalLink implements Link {
   readonly #socket: LocalSocket;
   readonly #login: WebSocketPrincipal;
   readonly #session: JsonSession;
-  /** Client sessions by name, with the number that each has last acknowledged. */
-  readonly #sequences = new Map<string, { readonly sequences: CommandSequences; acknowledged: number }>();
+  /** Client sessions by name. */
+  readonly #sequences = new Map<string, CommandSequences>();
   /** Requests that wait for the end of the turn, so that the answer to a ping follows all that is under way. */
   readonly #waiting: (() => void)[] = [];
   #isLoggedIn = false;
@@ -161,17 +161,13 @@ export class LocalLink implements Link {
   }
 
   #placeOf({ session: name, number, acknowledged }: CommandSequence): Sequence {
-    let session = this.#sequences.get(name);
-    if (session === undefined) {
-      session = { sequences: new CommandSequences(this.#options.services.cluster.port), acknowledged: NaN };
-      this.#sequences.set(name, session);
+    let sequences = this.#sequences.get(name);
+    if (sequences === undefined) {
+      sequences = new CommandSequences(this.#options.services.cluster.port);
+      this.#sequences.set(name, sequences);
     }
-    if (session.acknowledged !== acknowledged) {
-      session.acknowledged = NaN;
-      session.sequences.enter(name, acknowledged);
-      session.acknowledged = acknowledged;
-    }
-    return session.sequences.of(number);
+    sequences.continue(name, acknowledged);
+    return sequences.of(number);
   }
 
   #answer(id: number, outcome: Outcome, bytes: Uint8Array, position: number, needsReply: boolean): void {

@@ -39,6 +39,13 @@ export class CommandSequences {
     this.#obstacle = undefined;
   }
 
+  /** Does what `enter` does, with fewer checks for the present session. @throws Problem */
+  continue(name: string, acknowledged: number): void {
+    const isSame = this.#obstacle === undefined && name === this.#name;
+    if (isSame && Number.isSafeInteger(acknowledged) && acknowledged >= 0) this.#acknowledged = acknowledged;
+    else this.enter(name, acknowledged);
+  }
+
   /** Returns the key or the place in the session of a binary command, if it has one. @throws Problem */
   identityOf(item: RequestItem): CommandIdentity | undefined {
     if (item.hasIdempotencyKey) return Buffer.from(item.idempotencyKey).toString("hex");

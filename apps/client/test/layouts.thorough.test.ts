@@ -1,4 +1,6 @@
+import { jsonEncoder } from "@lockstep/domain/contract/codec/json-encoder";
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
+import { jsonForm } from "@lockstep/domain/contract/json/json";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { application } from "@lockstep/exchange/application";
 import { Catalog } from "@lockstep/gateway/catalog";
@@ -85,6 +87,56 @@ test("every reply that the client decodes is the one that a node sends as JSON",
     }
   }
   expect([...decoded]).toEqual(expect.arrayContaining(["OrderPlaced", "CancelConfirmed"]));
+});
+
+test("compiled code encodes every request as the codec does, and leaves faults to that", () => {
+  const random = new Random(1);
+  const buffer = new MessageBuffer();
+  const outcomeOf = (encode: () => unknown): unknown => {
+    try {
+      return encode() === false ? undefined : [...buffer.message()];
+    } catch (error) {
+      if (error instanceof ContractError) return undefined;
+      throw error;
+    }
+  };
+  const changed = (json: unknown): unknown => {
+    if (Array.isArray(json)) return json.map(changed);
+    if (typeof json !== "object" || json === null) return json;
+    const members = Object.entries(json).map(([name, value]) => {
+      const kind = random.below(40);
+      return [
+        kind === 0 ? "unknown" : name,
+        kind === 1 ? random.pick([...ODD, "é"]) : kind < 8 ? undefined : changed(value),
+      ];
+    });
+    return Object.fromEntries(members.filter(([, value]) => value !== undefined));
+  };
+  let compiledCount = 0;
+  for (const { contract, messages } of allProtocolsOf(application)) {
+    const requests = new AnyRequest<undefined>({
+      ...contract,
+      commands: { ...contract.commands, ...contract.queries } as never,
+    });
+    for (const message of messages.filter(({ kind }) => kind === "command" || kind === "query")) {
+      const form = jsonForm(contract, message.name, message.definition.fields);
+      const compiled = jsonEncoder(contract, message.name, message.definition.fields);
+      for (let nth = 0; nth < 60; nth++) {
+        if (
+          outcomeOf(() => message.encode(requests.of(undefined, message.name, random), buffer)) === undefined
+        )
+          continue;
+        const whole = message.toJson(buffer.view, 0);
+        const json = nth % 4 === 0 ? whole : changed(whole);
+        const text = `${message.name} ${JSON.stringify(json)}`;
+        const bytes = outcomeOf(() => compiled(json, buffer));
+        if (bytes === undefined && text.includes("null")) continue;
+        if (bytes !== undefined) compiledCount++;
+        expect(bytes, text).toEqual(outcomeOf(() => message.encode(form.fromJson(json), buffer)));
+      }
+    }
+  }
+  expect(compiledCount).toBeGreaterThan(3_000);
 });
 
 test("compiled code gives every reply and event the same JSON form as the codec does", () => {

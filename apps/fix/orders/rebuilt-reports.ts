@@ -21,9 +21,18 @@ export function acceptanceNote(clientOrderId: string | undefined, clientId = "",
 export function changeNote(before: ReportedOrder, { request }: EventReport): string | undefined {
   if (request === undefined) return "";
   const { clientId, originalId, changes } = request;
-  if (changes?.expiresAtUs !== undefined || /[\t\n]/.test(clientId + originalId)) return undefined;
-  return originalId === before.clientId ? clientId : `${clientId}\t${originalId}`;
+  if (changes?.expiresAtUs !== undefined || !fitsNote(clientId)) return undefined;
+  if (originalId === before.clientId) return clientId;
+  return fitsNote(originalId) ? `${clientId}\t${originalId}` : undefined;
 }
+
+/** True for a text without control characters, among which are the separators of notes. */
+function fitsNote(text: string): boolean {
+  for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) < SPACE) return false;
+  return true;
+}
+
+const SPACE = 32;
 
 /**
  * Builds reports of one account again, by the functions that built them first.

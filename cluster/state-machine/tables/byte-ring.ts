@@ -4,6 +4,8 @@ import { assert } from "../../assert.ts";
 const INITIAL_BYTES = 4_096;
 /** Memory that is not given back, so that a ring with a record at a time does not allocate for each. */
 const KEPT_BYTES = 1_024;
+/** Length up to which a loop copies faster than `subarray` and `set`. */
+const LOOPED_BYTES_MAX = 96;
 const EMPTY = new Uint8Array(0);
 
 /** Content of a ring, oldest bytes first. A record may continue in the next piece. */
@@ -32,7 +34,10 @@ export class ByteRing {
     const capacity = this.bytes.length;
     const tail = (this.head + this.used) & (capacity - 1);
     const untilSeam = capacity - tail;
-    if (length <= untilSeam) {
+    if (length <= Math.min(untilSeam, LOOPED_BYTES_MAX)) {
+      const { bytes } = this;
+      for (let at = 0; at < length; at++) bytes[tail + at] = source[from + at];
+    } else if (length <= untilSeam) {
       this.bytes.set(length === source.length ? source : source.subarray(from, to), tail);
     } else {
       this.bytes.set(source.subarray(from, from + untilSeam), tail);

@@ -265,8 +265,8 @@ function decimalForm(path: string, kind: "id" | "u64", optional: boolean): Field
   const [min, max] = integerRange(kind, optional).map(BigInt);
   const expected = `an integer from ${min} to ${max} as a string`;
   return {
-    toJson: (value) => String(value),
-    toText: (value) => `"${String(value)}"`,
+    toJson: (value) => digitsOf(value as number | bigint),
+    toText: (value) => `"${digitsOf(value as number | bigint)}"`,
     fromJson(json) {
       if (typeof json !== "string") {
         // Users write ids as numbers, too. A number that JSON has rounded is no safe integer.
@@ -281,6 +281,15 @@ function decimalForm(path: string, kind: "id" | "u64", optional: boolean): Field
       return kind === "id" ? Number(json) : BigInt(json);
     },
   };
+}
+
+const THOUSANDTHS = Array.from({ length: 1_000 }, (_, rest) => String(rest).padStart(3, "0"));
+
+/** Writes an id. V8 takes twice as long for one beyond 32 bits, such as an order's, as for its two parts. */
+function digitsOf(value: number | bigint): string {
+  if (typeof value !== "number" || value < 2 ** 31 || value >= 1_000 * 2 ** 31) return String(value);
+  const thousands = (value / 1_000) | 0;
+  return `${thousands}${THOUSANDTHS[value - 1_000 * thousands]}`;
 }
 
 function enumForm(path: string, values: Readonly<Record<string, number>>): FieldForm {

@@ -24,22 +24,32 @@ export function base64Encode(bytes: Uint8Array): string {
  * bytes.
  */
 export function base64Decode(text: string): Uint8Array | undefined {
-  if (text.length % 4 !== 0) return undefined;
-  const padding = text.endsWith("==") ? 2 : text.endsWith("=") ? 1 : 0;
-  const bytes = new Uint8Array((text.length / 4) * 3 - padding);
-  const lettersEnd = text.length - padding;
+  const length = base64Length(text);
+  if (Number.isNaN(length)) return undefined;
+  const bytes = new Uint8Array(length);
+  return writeBase64(new DataView(bytes.buffer), 0, text) ? bytes : undefined;
+}
+
+/** Counts the bytes that padded Base64 stands for. @returns NaN for a text whose length it cannot have */
+export function base64Length(text: string): number {
+  if (text.length % 4 !== 0) return NaN;
+  return (text.length / 4) * 3 - (text.endsWith("==") ? 2 : text.endsWith("=") ? 1 : 0);
+}
+
+/** Writes the `base64Length` bytes of a text. @returns false if `base64Decode` refuses it */
+export function writeBase64(view: DataView, offset: number, text: string): boolean {
+  const end = offset + base64Length(text);
   let word = 0;
   let bits = 0;
-  let at = 0;
-  for (let i = 0; i < lettersEnd; i++) {
+  for (let i = 0, at = offset; at < end; i++) {
     const code = text.charCodeAt(i);
     const sextet = code < sextets.length ? sextets[code] : NO_LETTER;
-    if (sextet === NO_LETTER) return undefined;
+    if (sextet === NO_LETTER) return false;
     word = ((word << 6) | sextet) & 0xffff;
     bits += 6;
     if (bits < 8) continue;
     bits -= 8;
-    bytes[at++] = word >> bits;
+    view.setUint8(at++, word >> bits);
   }
-  return (word & ((1 << bits) - 1)) === 0 ? bytes : undefined; // The bits before the padding are zero.
+  return (word & ((1 << bits) - 1)) === 0; // The bits before the padding are zero.
 }
