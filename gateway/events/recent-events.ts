@@ -18,7 +18,7 @@ export interface EventsMessage {
 /** Most messages kept. Readers that are served at the same time have read up to as many cursors. */
 const MESSAGES_MAX = 4;
 /** Number of events from which it is worth checking what the readers need. */
-const TRIM_MIN = 64;
+const TRIM_MIN = 4;
 
 /**
  * Newest events of one key of a channel; of those that replace each other (a price level, a seat) only the last.

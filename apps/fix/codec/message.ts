@@ -1,83 +1,79 @@
 import { Tag } from "../dictionary/fields.ts";
 import { knownFields } from "../dictionary/shapes.ts";
 import { MessageWriter } from "./message-writer.ts";
-import { byteSum, EQUALS, type Field, SEPARATOR, wholeIn, ZERO } from "./wire.ts";
+import { byteSum, EQUALS, type Field, MINUS, SEPARATOR, wholeIn, ZERO } from "./wire.ts";
 
 export { BEGIN_STRING, type Field, SEPARATOR } from "./wire.ts";
 
-/** Fields in two lists. A request stays in memory until it is answered, and pairs would take three times the room. */
-interface Columns {
+/** Tags that many valid messages have, in their order. */
+export interface Layout {
   readonly tags: readonly number[];
-  readonly values: readonly string[];
+  /** First index of each tag; -1 for the others. */
+  readonly places: Int8Array;
 }
 
-/** Room for the fields that `parse` finds: lists that grow would take several times their size. */
-const parsed = { tags: [] as number[], values: [] as string[] };
-
 /** A message as its fields in order. Each character stands for one byte. */
-export class FixMessage implements Columns {
+export class FixMessage {
   readonly tags: readonly number[];
   readonly values: readonly string[];
   /** MsgType. */
   readonly type: string;
   /** MsgSeqNum; NaN unless that is a number. */
   readonly sequence: number;
+  readonly #places: Int8Array | undefined;
   #fields: readonly Field[] | undefined;
 
-  constructor(fields: readonly Field[] | Columns) {
-    this.tags = "tags" in fields ? fields.tags : fields.map((field) => field[0]);
-    this.values = "tags" in fields ? fields.values : fields.map((field) => field[1]);
+  constructor(fields: readonly Field[]);
+  /** @param values that the dictionary allows in this layout */
+  constructor(layout: Layout, values: readonly string[]);
+  constructor(given: readonly Field[] | Layout, values?: readonly string[]) {
+    const layout = values === undefined ? undefined : (given as Layout);
+    const fields = values === undefined ? (given as readonly Field[]) : undefined;
+    this.tags = layout?.tags ?? fields!.map((field) => field[0]);
+    this.values = values ?? fields!.map((field) => field[1]);
+    this.#places = layout?.places;
+    this.#fields = fields;
     this.type = this.get(Tag.MsgType) ?? "";
     this.sequence = wholeIn(this.get(Tag.MsgSeqNum) ?? "");
   }
 
   /** Reads a message from `8=` to its last separator. A field without a number as its tag gets NO_TAG. */
   static parse(text: string): FixMessage {
-    const { tags, values } = parsed;
-    let count = 0;
+    const fields: Field[] = [];
+    let isBehindLength = false;
     for (let at = 0; at < text.length;) {
-      let tag = 0;
+      const next = text.indexOf(SEPARATOR, at);
+      let end = next < 0 ? text.length : next;
       let equals = at;
-      let digit = text.charCodeAt(at) - ZERO;
-      for (
-        ;
-        digit >= 0 && digit <= 9 && equals - at < TAG_DIGITS_MAX;
-        digit = text.charCodeAt(++equals) - ZERO
-      ) {
-        tag = tag * 10 + digit;
-      }
-      let end = text.indexOf(SEPARATOR, equals);
-      if (end < 0) end = text.length;
-      if (digit !== EQUALS - ZERO || text.charCodeAt(at) === ZERO || equals === at) {
-        const found = text.slice(at, end).indexOf("=");
-        equals = at + found;
-        tag = found < 0 ? NO_TAG : unusualTagIn(text.slice(at, equals));
-      } else if (
-        tag < DATA_TAGS.length &&
-        DATA_TAGS[tag] === 1 &&
-        knownFields[tags[count - 1] ?? 0]?.type === "LENGTH"
-      ) {
-        // Data may contain the separator, so the field before it counts its characters.
-        const dataEnd = equals + 1 + Number(values[count - 1]);
+      while (equals < end && text.charCodeAt(equals) !== EQUALS) equals++;
+      const tag = equals < end ? tagIn(text, at, equals) : NO_TAG;
+      const type = knownFields[tag]?.type;
+      // Data may contain the separator, so the field before it counts its characters.
+      if (isBehindLength && type === "DATA") {
+        const dataEnd = equals + 1 + Number(fields.at(-1)![1]);
         if (dataEnd > equals && text[dataEnd] === SEPARATOR) end = dataEnd;
       }
-      tags[count] = tag;
-      values[count++] = text.slice(equals + 1, end);
+      fields.push([tag, text.slice(equals < end ? equals + 1 : at, end)]);
+      isBehindLength = type === "LENGTH";
       at = end + 1;
     }
-    return new FixMessage({ tags: tags.slice(0, count), values: values.slice(0, count) });
+    return new FixMessage(fields);
   }
 
   get fields(): readonly Field[] {
     return (this.#fields ??= this.tags.map((tag, at) => [tag, this.values[at]!]));
   }
 
+  /** True if the message is known to agree with the dictionary. */
+  get isValid(): boolean {
+    return this.#places !== undefined;
+  }
+
   /** Returns the first value of a field; undefined if the message does not have the field. */
   get(tag: number): string | undefined {
-    const { tags } = this;
-    if (indexed !== tags) index(tags);
-    const at = tag >= 0 && tag < places.length ? places[tag]! : tags.indexOf(tag);
-    return at >= 0 && at < tags.length && tags[at] === tag ? this.values[at] : undefined;
+    const places = this.#places;
+    const at = places === undefined ? this.tags.indexOf(tag) : (places[tag] ?? -1);
+    return at < 0 ? undefined : this.values[at];
   }
 
   /** True if a Boolean field says yes; it is no by default. */
@@ -86,30 +82,20 @@ export class FixMessage implements Columns {
   }
 }
 
-/**
- * First index of each tag in the message that was read last; other tags have old ones. An order is asked for fifty tags, most
- * of which it lacks, and a map for each message would cost as much as the searches.
- */
-const places = new Int32Array(knownFields.length);
-let indexed: readonly number[] | undefined;
-
-function index(tags: readonly number[]): void {
-  indexed = tags;
-  for (let at = tags.length - 1; at >= 0; at--) {
-    const tag = tags[at]!;
-    if (tag >= 0 && tag < places.length) places[tag] = at;
-  }
-}
-
 /** Fields of a message, or of an entry of a group. */
 export type Fields = Pick<FixMessage, "get">;
 
 export const NO_TAG: number = -1_000_000_000; // Beyond nine digits, and still a small integer for V8.
 const TAG_DIGITS_MAX = 9;
-const DATA_TAGS = Uint8Array.from(knownFields, (known) => (known?.type === "DATA" ? 1 : 0));
 
-/** Reads 0, or a number below it, which a Reject can name. @returns NO_TAG for any other text */
-const unusualTagIn = (text: string): number => (/^(0|-[1-9]\d{0,8})$/.test(text) ? Number(text) : NO_TAG);
+/** Reads a whole number without a zero before it. @returns NO_TAG for any other text */
+function tagIn(text: string, from: number, end: number): number {
+  const begin = text.charCodeAt(from) === MINUS ? from + 1 : from;
+  const tag = wholeIn(text, begin, end);
+  if (Number.isNaN(tag) || end - begin > TAG_DIGITS_MAX) return NO_TAG;
+  if (text.charCodeAt(begin) === ZERO && end - from > 1) return NO_TAG;
+  return begin === from ? tag : -tag;
+}
 
 const writer = new MessageWriter();
 

@@ -1,7 +1,8 @@
 import { type FixMessage, NO_TAG } from "../codec/message.ts";
+import { readTime } from "../codec/fix-time.ts";
 import { Tag } from "./fields.ts";
-import { hasFormat } from "./formats.ts";
-import { knownFields, Part, type Shape, shapes, standardMessages } from "./shapes.ts";
+import { FORMATS, LENGTH_MAX, TIMESTAMP } from "./formats.ts";
+import { headerTags, knownFields, type Shape, shapes, standardMessages, trailerTags } from "./shapes.ts";
 
 export { isGroup, isRequired, nameOf } from "./shapes.ts";
 
@@ -29,8 +30,7 @@ export const Fault = {
   GroupCount: 16,
 } as const;
 
-/** Characters of a value that the gateway uses. Answers repeat values, and the log keeps no answer of more than 2 KiB. */
-const LENGTH_MAX = 100;
+/** Values that may have more than LENGTH_MAX characters. */
 const LONGER: ReadonlyMap<number, number> = new Map([
   [Tag.SenderSubID, 400],
   [Tag.TargetSubID, 400],
@@ -44,44 +44,44 @@ export function isUnsupported(type: string): boolean {
   return !shapes.has(type) && standardMessages.has(type);
 }
 
-/** Number of the last checked message that had a tag, by tag: a set for each message would cost more than its checks. */
-const seenIn = new Float64Array(knownFields.length);
-let checkedCount = 0;
+type Part = "header" | "body" | "trailer";
+/** Parts of a message by the tags that belong in them. */
+const parts = knownFields.map((_, tag): Part =>
+  headerTags.has(tag) ? "header" : trailerTags.has(tag) ? "trailer" : "body",
+);
 
 /** Compares a message with the dictionary of FIX 4.4 and the gateway's additions. @returns the first fault, if any */
 export function faultIn(message: FixMessage): FieldFault | undefined {
+  if (message.isValid) return undefined;
   const shape = shapes.get(message.type);
   if (shape === undefined) return fault(Fault.UnknownType, "this message type is unknown", Tag.MsgType);
   const { tags, values } = message;
-  const number = ++checkedCount;
-  let part: number = Part.Header;
+  const seen = new Set<number>();
+  let part: Part = "header";
   for (let at = 0; at < tags.length; at++) {
     const tag = tags[at]!;
-    const known = knownFields[tag];
-    const next = known === undefined ? Part.None : shape.parts[tag]!;
-    if (known !== undefined && next === Part.None) {
+    if (knownFields[tag] !== undefined && !shape.tags.has(tag)) {
       return fault(Fault.NotInMessage, `${shape.name} has no ${labelOf(tag)} here`, tag);
     }
     const own = faultOf(tag, values[at]!);
     if (own !== undefined) return own;
-    if (seenIn[tag] === number) return fault(Fault.Twice, `${labelOf(tag)} appears twice`, tag);
-    seenIn[tag] = number;
-    if (next < part) {
-      const name = next === Part.Header ? "header" : "body";
-      return fault(Fault.OutOfOrder, `${labelOf(tag)} belongs in the ${name}`, tag);
+    if (seen.has(tag)) return fault(Fault.Twice, `${labelOf(tag)} appears twice`, tag);
+    seen.add(tag);
+    const next = parts[tag]!;
+    if ((next === "header" && part !== "header") || (part === "trailer" && next !== "trailer")) {
+      return fault(Fault.OutOfOrder, `${labelOf(tag)} belongs in the ${next}`, tag);
     }
     part = next;
-    const group = known!.type === "NUMINGROUP" ? shape.groups.get(tag) : undefined;
+    const group = shape.groups.get(tag);
     if (group === undefined) continue;
     const end = readGroup(message, at, group, []);
     if (typeof end === "object") return end;
     at = end - 1;
   }
-  for (const tag of shape.required) {
-    if (seenIn[tag] !== number)
-      return fault(Fault.RequiredMissing, `${shape.name} needs ${labelOf(tag)}`, tag);
-  }
-  return undefined;
+  const missing = shape.required.find((tag) => !seen.has(tag));
+  return missing === undefined
+    ? undefined
+    : fault(Fault.RequiredMissing, `${shape.name} needs ${labelOf(missing)}`, missing);
 }
 
 /** Reads the entries of a group in a valid message, each as its values by tag, without those of nested groups. */
@@ -139,7 +139,7 @@ function faultOf(tag: number, value: string): FieldFault | undefined {
   if (isUsed && value.length > LENGTH_MAX && value.length > (LONGER.get(tag) ?? 0)) {
     return fault(Fault.WrongValue, `${name} takes at most ${LONGER.get(tag) ?? LENGTH_MAX} characters`, tag);
   }
-  if (!hasFormat(known.format, value)) {
+  if (formats.get(type)?.test(value) === false || (type === TIMESTAMP && readTime(value) === undefined)) {
     return fault(Fault.WrongFormat, `${name} has no value of type ${type}`, tag);
   }
   if (values === undefined) return undefined;
@@ -151,3 +151,5 @@ const fault = (reason: number, text: string, tag?: number): FieldFault =>
   tag === undefined ? { reason, text } : { reason, text, tag };
 
 const labelOf = (tag: number): string => `${knownFields[tag]?.name} (${tag})`;
+
+const formats = new Map(Array.from(FORMATS, ([type, pattern]) => [type, new RegExp(`^(?:${pattern})$`)]));

@@ -1,5 +1,4 @@
 import { type FieldDefinition, type FieldName, fields, Tag } from "./fields.ts";
-import { type Format, formatOf } from "./formats.ts";
 import { type Group, header, type Member, messages, trailer } from "./messages.ts";
 import { STANDARD_FIELDS, STANDARD_HEADER, STANDARD_MESSAGES } from "./standard.ts";
 
@@ -7,7 +6,6 @@ import { STANDARD_FIELDS, STANDARD_HEADER, STANDARD_MESSAGES } from "./standard.
 export interface KnownField {
   readonly name: string;
   readonly type: string;
-  readonly format: Format;
   /** Undefined if the type alone decides. */
   readonly values: ReadonlySet<string> | undefined;
   /** True if the gateway reads or writes it; others are checked and ignored. */
@@ -22,15 +20,6 @@ export interface Shape {
   /** Shapes of entries, by the tag that counts them. */
   readonly groups: Map<number, Shape>;
 }
-
-export interface MessageShape extends Shape {
-  readonly name: string;
-  /** Values of `Part`, by tag. */
-  readonly parts: Uint8Array;
-}
-
-/** Parts of a message, in their order. */
-export const Part = { None: 0, Header: 1, Body: 2, Trailer: 3 } as const;
 
 export const nameOf = (member: string): FieldName => member.replace("!", "") as FieldName;
 export const isRequired = (member: string): boolean => member.endsWith("!");
@@ -50,21 +39,12 @@ export const headerTags: ReadonlySet<number> = shapeOf(STANDARD_HEADER.split(" "
 export const trailerTags: ReadonlySet<number> = shapeOf([], trailer).tags;
 
 /** Supported messages by type: all that the standard allows, and the gateway's additions. */
-export const shapes: ReadonlyMap<string, MessageShape> = new Map(
+export const shapes: ReadonlyMap<string, Shape & { readonly name: string }> = new Map(
   Object.entries(messages).map(([name, { type, members }]) => {
     const standard = [...STANDARD_HEADER.split(" "), ...standardMessages.get(type)!];
-    const shape = shapeOf(standard, [...header, ...members, ...trailer]);
-    return [type, { name, ...shape, parts: partsOf(shape) }];
+    return [type, { name, ...shapeOf(standard, [...header, ...members, ...trailer]) }];
   }),
 );
-
-function partsOf({ tags }: Shape): Uint8Array {
-  const parts = new Uint8Array(knownFields.length);
-  for (const tag of tags) {
-    parts[tag] = headerTags.has(tag) ? Part.Header : trailerTags.has(tag) ? Part.Trailer : Part.Body;
-  }
-  return parts;
-}
 
 function readFields(): KnownField[] {
   const all: KnownField[] = [];
@@ -73,20 +53,13 @@ function readFields(): KnownField[] {
     all[Number(tag)] = {
       name: name!,
       type: type!,
-      format: formatOf(type!),
       values: isListed ? new Set(values) : undefined,
       isUsed: false,
     };
   }
   for (const [name, { tag, type, values = {} }] of Object.entries<FieldDefinition>(fields)) {
     const listed = [...(all[tag]?.values ?? []), ...Object.keys(values)];
-    all[tag] = {
-      name,
-      type,
-      format: formatOf(type),
-      values: listed.length > 0 ? new Set(listed) : undefined,
-      isUsed: true,
-    };
+    all[tag] = { name, type, values: listed.length > 0 ? new Set(listed) : undefined, isUsed: true };
   }
   return Array.from(all); // Without holes: V8 would keep so sparse an array in a hash table.
 }

@@ -88,7 +88,6 @@ export function reportOf(
   request?: ChangeRequest,
   conditions?: exchange.OrderWaits,
 ): EventReport | undefined {
-  const evolved = (): ReportedOrder => evolve(before, event as LifeEvent)!;
   switch (event.event) {
     case "order-filled": {
       const { body } = event;
@@ -116,9 +115,9 @@ export function reportOf(
         fields: request ? NO_FIELDS : [[Tag.Text, event.body.reason]],
       };
     case "order-expired":
-      return { order: evolved(), type: ExecType.Expired, fields: [] };
+      return { order: evolved(before, event), type: ExecType.Expired, fields: [] };
     case "order-amended": {
-      const after = evolved();
+      const after = evolved(before, event);
       const expiresAtUs = request?.changes?.expiresAtUs;
       const changes = { ...conditions, ...(expiresAtUs && { expiresAtUs }) };
       const order = {
@@ -131,15 +130,22 @@ export function reportOf(
       return amendment(order, request);
     }
     case "order-waits": {
-      const order = { ...before, status: evolved().status, terms: changedTerms(before, event.body) };
+      const order = {
+        ...before,
+        status: evolved(before, event).status,
+        terms: changedTerms(before, event.body),
+      };
       return { order, type: ExecType.Restated, fields: restated("waiting") };
     }
     case "order-triggered":
-      return { order: evolved(), type: ExecType.Restated, fields: restated("triggered") };
+      return { order: evolved(before, event), type: ExecType.Restated, fields: restated("triggered") };
     default:
       return undefined;
   }
 }
+
+const evolved = (before: ReportedOrder, event: OrderEvent): ReportedOrder =>
+  evolve(before, event as LifeEvent)!;
 
 /** ExecType Replaced answers a request of this session, and needs its OrigClOrdID. */
 function amendment(order: ReportedOrder, request: ChangeRequest | undefined): EventReport {

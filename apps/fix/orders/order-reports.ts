@@ -1,6 +1,5 @@
 import { type exchange, type LockstepClient, type Market, writeAmount } from "@lockstep/trading/client";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
-import { ChurnMap } from "@lockstep/gateway/client/requests/churn-map";
 import { type Field, type FixMessage, writeFields } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { ExecType, MsgType } from "../dictionary/values.ts";
@@ -20,8 +19,9 @@ import {
 } from "./event-report.ts";
 import type { KeptOrderReport } from "./kept-markets.ts";
 import type { OrderLists } from "./order-lists.ts";
+import { OrderMap } from "./order-map.ts";
 import type { OrderReference } from "./order-terms.ts";
-import type { PendingChange, PendingRequests } from "./pending-requests.ts";
+import type { Cause, PendingChange, PendingRequests } from "./pending-requests.ts";
 import { acceptanceNote, changeNote } from "./rebuilt-reports.ts";
 import { isHistoryBehind, unlessUnanswered } from "./refusals.ts";
 import {
@@ -69,7 +69,7 @@ const DECREMENT = "4";
 export class OrderReports {
   readonly #options: OrderReportsOptions;
   /** Open orders by id. */
-  readonly #orders = new ChurnMap<string, ReportedOrder>();
+  readonly #orders = new OrderMap<ReportedOrder>();
   readonly #closed = new ClosedOrders();
   /** Closed orders with busted trades, which the exchange's states still count. The log keeps these like open ones. */
   readonly #busted = new Map<string, ReportedOrder>();
@@ -125,7 +125,7 @@ export class OrderReports {
   }
 
   openOrders(): ReportedOrder[] {
-    return [...this.#orders.values()];
+    return this.#orders.values();
   }
 
   /** Resolves when the events that the node has by now are reported. */
@@ -238,21 +238,22 @@ export class OrderReports {
 
   /** Reports an event. Most need nothing that has to be waited for, and then make no promise. Hot path. */
   #report(event: OrderEvent): Reporting {
-    const { accountId, markets, outbox } = this.#options;
+    const { markets } = this.#options;
     if (event.event === "self-trade-prevented") return this.#reportPrevention(event.body, event.place);
     const rejection = this.#rejection;
     this.#rejection = event.event === "order-rejected" ? event.body.code : undefined;
     const { orderId, marketId } = event.body;
     const before = event.event === "fill-busted" ? this.known(orderId) : this.#orders.get(orderId);
     const market = before?.market ?? markets.knownById(marketId);
-    if (market !== undefined) return this.#reportIn(market, event, before, rejection);
-    return markets
-      .byId(marketId)
-      .then((found) =>
-        found === undefined
-          ? outbox.notePlace(accountId, event.place)
-          : this.#reportIn(found, event, before, rejection),
-      );
+    if (market === undefined) return this.#reportInOtherMarket(event, before, rejection);
+    return this.#reportIn(market, event, before, rejection);
+  }
+
+  async #reportInOtherMarket(event: OrderEvent, before?: ReportedOrder, rejection?: string): Promise<void> {
+    const { accountId, markets, outbox } = this.#options;
+    const market = await markets.byId(event.body.marketId);
+    if (market === undefined) outbox.notePlace(accountId, event.place);
+    else await this.#reportIn(market, event, before, rejection);
   }
 
   #reportIn(market: Market, event: OrderEvent, before?: ReportedOrder, rejection?: string): Reporting {
@@ -265,18 +266,26 @@ export class OrderReports {
         ? this.#reportAcceptance(event, market, before, clientId)
         : this.#reportAcceptanceLater(event, market, before);
     }
-    if (before === undefined) {
-      return this.#reportOfUnknown(event, market).then((report) => this.#conclude(event, before, report));
-    }
+    if (before === undefined) return this.#reportUnknown(event, market);
     if (event.event === "fill-busted") return this.#conclude(event, before, bustedTrade(before, event.body));
     const cause = pending.causeOf(event);
     const awaitsConditions = event.event === "order-amended" && !events.hasNext && mayWait(before);
     if (!(cause instanceof Promise) && !awaitsConditions) {
       return this.#reportChange(event, before, cause, rejection);
     }
-    return Promise.all([cause, awaitsConditions && events.restOfCommand()]).then(([request]) =>
-      this.#reportChange(event, before, request, rejection),
-    );
+    return this.#reportChangeLater(event, before, cause, awaitsConditions, rejection);
+  }
+
+  /** Waits for the exchange's answer to the request from which an event may follow, and for new conditions. */
+  async #reportChangeLater(
+    event: OrderEvent,
+    before: ReportedOrder,
+    cause: Cause,
+    awaitsConditions: boolean,
+    rejection?: string,
+  ): Promise<void> {
+    const [request] = await Promise.all([cause, awaitsConditions && this.#options.events.restOfCommand()]);
+    this.#reportChange(event, before, request, rejection);
   }
 
   /** True if the conditions of a new order may follow in an event that has not arrived yet. */
@@ -357,6 +366,10 @@ export class OrderReports {
     });
     const answered = report?.type === ExecType.New ? report.order.clientId : report?.request?.clientId;
     if (answered !== undefined) pending.end(answered);
+  }
+
+  async #reportUnknown(event: OrderEvent, market: Market): Promise<void> {
+    this.#conclude(event, undefined, await this.#reportOfUnknown(event, market));
   }
 
   /** Describes an event of a closed order, or of one beyond those that the log keeps, with the order's present state. */

@@ -25,7 +25,7 @@ export interface PendingChange extends ChangeRequest {
   isDone(): Promise<boolean> | boolean;
 }
 
-type Cause = Promise<PendingChange | undefined> | PendingChange | undefined;
+export type Cause = Promise<PendingChange | undefined> | PendingChange | undefined;
 
 interface Entry {
   readonly request: PendingRequest;

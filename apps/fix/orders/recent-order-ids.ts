@@ -16,6 +16,9 @@ export class RecentOrderIds {
   readonly #lasting: () => Iterable<readonly [clientId: string, orderId: string]>;
   #newer = new Table();
   #older = new Table();
+  /** A request asks for each of its ids several times. */
+  #lastId = "";
+  #lastHash = hashOf("");
 
   /** @param lasting lists the entries that stay however old they are; far fewer than `countMin` */
   constructor(countMin: number, lasting: () => Iterable<readonly [clientId: string, orderId: string]>) {
@@ -37,15 +40,23 @@ export class RecentOrderIds {
 
   /** @param orderId undefined before the first report */
   set(clientId: string, orderId: string | undefined): void {
-    this.#set(hashOf(clientId), orderId === undefined ? UNREPORTED : numberOf(orderId));
+    this.#set(this.#hashOf(clientId), orderId === undefined ? UNREPORTED : numberOf(orderId));
   }
 
   delete(clientId: string): void {
-    this.#set(hashOf(clientId), FORGOTTEN);
+    this.#set(this.#hashOf(clientId), FORGOTTEN);
+  }
+
+  #hashOf(clientId: string): number {
+    if (clientId !== this.#lastId) {
+      this.#lastId = clientId;
+      this.#lastHash = hashOf(clientId);
+    }
+    return this.#lastHash;
   }
 
   #valueOf(clientId: string): number {
-    const hash = hashOf(clientId);
+    const hash = this.#hashOf(clientId);
     const newer = this.#newer.get(hash);
     if (newer !== undefined) return newer;
     const older = this.#older.get(hash) ?? FORGOTTEN;

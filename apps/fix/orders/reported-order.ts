@@ -14,8 +14,10 @@ import { type KnownTerms, readTicks, termsBesidePrice } from "./order-terms.ts";
 export const ALGO_PREFIX = "W";
 
 /** Converts an OrderID into a number, which is below 0 for an algo order. @returns NaN for any other text */
-export const numberOf = (orderId: string): number =>
-  orderId[0] === ALGO_PREFIX ? -wholeIn(orderId, ALGO_PREFIX.length) : wholeIn(orderId);
+export function numberOf(orderId: string): number {
+  if (orderId[0] === ALGO_PREFIX) return -wholeIn(orderId, ALGO_PREFIX.length);
+  return orderId.length > 1 && orderId[0] === "0" ? NaN : wholeIn(orderId);
+}
 
 /** An order as its last report describes it. Its quantities leave out busted trades, which the exchange's include. */
 export interface ReportedOrder extends LivingOrder {

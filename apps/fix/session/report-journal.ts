@@ -1,5 +1,5 @@
 import { FIX_RECENT_BYTES_MIN } from "@lockstep/domain/access/fix-sessions";
-import { ChurnMap } from "@lockstep/gateway/client/requests/churn-map";
+import { OrderMap } from "../orders/order-map.ts";
 import type { Envelope, NumberedMessage } from "./envelope.ts";
 import { ReferenceWriter } from "./event-references.ts";
 import type { KeptReport } from "./session-log.ts";
@@ -7,6 +7,7 @@ import type { Report } from "./waiting-messages.ts";
 
 /** Open order of which the log has only references to events. */
 interface YoungOrder {
+  readonly orderId: string;
   /** Its last report. */
   last: NumberedMessage | string;
   /** Time of its first report, and the bytes that were written before it. */
@@ -19,6 +20,9 @@ const YOUNG_BYTES_MIN = 0.4 * FIX_RECENT_BYTES_MIN;
 /** Share of a longer history that young orders may span. A full table shortens it gradually, by eighths. */
 const YOUNG_SHARE = 0.25;
 const YOUNG_MS_MAX = 600_000;
+const NEARLY = 0.9;
+/** Interval in which the young orders are looked through. */
+const CHECK_MS = 1_000;
 /** Size at which a record is full. A command has 64 KiB and 256 entries, and up to 16 joined messages may follow. */
 const RECORD_BYTES_MAX = 36_000;
 const RECORD_TEXTS_MAX = 200;
@@ -34,11 +38,14 @@ export class ReportJournal {
   readonly #envelope: Envelope;
   readonly #takesReferences: boolean;
   readonly #references = new ReferenceWriter();
-  /** By OrderID, the oldest first. */
-  readonly #young = new ChurnMap<string, YoungOrder>();
+  readonly #young = new OrderMap<YoungOrder>();
+  /** Time, and number of written bytes, before which no young order began. */
+  #sinceMs = -Infinity;
+  #sinceBytes = -Infinity;
+  /** Time at which these were exact. */
+  #checkedMs = -Infinity;
   #texts: KeptReport[] = [];
   #recordBytes = 0;
-  #sinceMs = 0;
   /** Bytes of all messages so far. */
   writtenBytes = 0;
 
@@ -54,7 +61,7 @@ export class ReportJournal {
 
   /** Takes an order that an earlier gateway has left without its state, which is stored with the next records. */
   adopt(orderId: string, text: string, beganMs: number): void {
-    this.#young.set(orderId, { last: text, beganMs, beganBytes: -Infinity });
+    this.#young.set(orderId, { orderId, last: text, beganMs, beganBytes: -Infinity });
   }
 
   /**
@@ -64,11 +71,18 @@ export class ReportJournal {
    * @param isClosing true to store all, so that the next connection needs few events
    */
   begin(nowMs: number, keptBytes: number, isClosing: boolean): void {
-    this.#sinceMs = nowMs;
     const youngBytesMax = Math.max(YOUNG_BYTES_MIN, YOUNG_SHARE * keptBytes);
-    for (const [orderId, { last, beganMs, beganBytes }] of this.#young) {
-      const isOld = this.writtenBytes - beganBytes > youngBytesMax || nowMs - beganMs > YOUNG_MS_MAX;
-      if (this.isFull || !(isOld || isClosing)) return void (this.#sinceMs = Math.min(nowMs, beganMs));
+    const mayBeOld = this.writtenBytes - this.#sinceBytes > youngBytesMax;
+    if (!mayBeOld && !isClosing && nowMs - this.#checkedMs < CHECK_MS) return;
+    [this.#checkedMs, this.#sinceMs, this.#sinceBytes] = [nowMs, nowMs, this.writtenBytes];
+    // Some that are nearly of age go too, so that the next record need not look again.
+    const bytesMax = mayBeOld ? NEARLY * youngBytesMax : youngBytesMax;
+    for (const { orderId, last, beganMs, beganBytes } of this.#young.values()) {
+      const isOld = this.writtenBytes - beganBytes > bytesMax || nowMs - beganMs > YOUNG_MS_MAX;
+      if (this.isFull || !(isOld || isClosing)) {
+        [this.#sinceMs, this.#sinceBytes] = [Math.min(nowMs, beganMs), beganBytes];
+        return;
+      }
       this.#young.delete(orderId);
       const text = typeof last === "string" ? last : this.#envelope.textOf(last);
       this.#addText({ number: 0, orderId, isOpen: true, text });
@@ -88,7 +102,7 @@ export class ReportJournal {
     }
     if (!isOpen) this.#young.delete(orderId);
     else if (young !== undefined) young.last = message;
-    else this.#young.set(orderId, { last: message, beganMs: nowMs, beganBytes: this.writtenBytes });
+    else this.#young.set(orderId, { orderId, last: message, beganMs: nowMs, beganBytes: this.writtenBytes });
     const bytes = this.#references.add(reference, number, nowMs, this.#sinceMs);
     this.#recordBytes += bytes;
     this.writtenBytes += bytes;

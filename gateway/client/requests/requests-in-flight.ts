@@ -1,9 +1,9 @@
 import type { EncodedCommand } from "../binary/binary-commands.ts";
 import { retryDelayMs } from "../client-options.ts";
 import { isTransient, LockstepError } from "../lockstep-error.ts";
-import { ChurnMap } from "./churn-map.ts";
 import type { Link, PlainCommand, ServerMessage } from "./connection.ts";
 import { newIdempotencyKey } from "./credentials.ts";
+import { IdWindow } from "./id-window.ts";
 import type { CommandListener, CommandOptions } from "./requester.ts";
 
 interface Request {
@@ -46,7 +46,7 @@ export class RequestsInFlight {
   readonly #timeoutMs: number;
   readonly #session = newIdempotencyKey();
   /** Requests in the order of their ids, which is that of their deadlines. */
-  readonly #requests = new ChurnMap<unknown, Request>();
+  readonly #requests = new IdWindow<Request>();
   /** Requests that wait for a connection or for room in its window. */
   #unsent = new Set<Request>();
   /** Requests that wait for another try. */
@@ -197,7 +197,7 @@ export class RequestsInFlight {
       isSent: false,
     };
     if (this.#end !== undefined) return this.#reject(request, this.#end);
-    this.#requests.set(id, request);
+    this.#requests.add(id, request);
     this.#deadline ??= setTimeout(() => this.#expire(), this.#timeoutMs);
     const mustWait = identity !== undefined && this.#unsent.size > 0;
     if (mustWait || !this.#send(request)) this.#unsent.add(request);
@@ -267,7 +267,9 @@ export class RequestsInFlight {
     if (this.#failed.push(request) > 1) return;
     setTimeout(
       () => {
-        const failed = this.#failed.splice(0).filter(({ id, isSent }) => this.#requests.has(id) && !isSent);
+        const failed = this.#failed
+          .splice(0)
+          .filter(({ id, isSent }) => this.#requests.get(id) !== undefined && !isSent);
         this.#unsent = new Set([...failed, ...this.#unsent]);
         this.sendWaiting();
       },
