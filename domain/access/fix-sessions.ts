@@ -228,8 +228,8 @@ export class FixSessions {
     for (const { timeUs } of storedLoss.read(reader, version)) this.lostUs = timeUs;
   }
 
-  private find(names: Omit<Names, "principalId">, context: Context): FixSession | undefined {
-    const session = this.sessions.get(keyOf({ ...names, principalId: context.principalId }));
+  private find({ accountId, name }: Omit<Names, "principalId">, context: Context): FixSession | undefined {
+    const session = this.sessions.get(keyOf({ principalId: context.principalId, accountId, name }));
     if (session === undefined) context.reject(RejectionCode.UnknownFixSession);
     return session;
   }

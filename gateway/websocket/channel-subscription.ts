@@ -48,6 +48,8 @@ export class ChannelSubscription implements ChannelListener {
   readonly key: string;
   readonly isPrompt: boolean;
   readonly #options: ChannelSubscriptionOptions;
+  readonly #socket: SessionSocket;
+  readonly #intervalMs: number;
   /** Channel and key, as members of a message. */
   readonly #address: string;
   /**
@@ -78,6 +80,8 @@ export class ChannelSubscription implements ChannelListener {
     this.key = options.key;
     this.isPrompt = options.intervalMs === 0;
     this.#options = options;
+    this.#socket = options.socket;
+    this.#intervalMs = options.intervalMs;
     this.#address = `"channel":"${options.channel.path}","key":${JSON.stringify(options.key)}`;
     this.#phaseMs = phaseOf(options.key);
     this.#told = options.hub.cursorOf(options.channel);
@@ -122,9 +126,8 @@ export class ChannelSubscription implements ChannelListener {
 
   /** Sends new events when the client can take them. Called several times a second. */
   flush(nowMs: number): void {
-    const { socket, intervalMs } = this.#options;
-    const interval = this.isPrompt ? nowMs : Math.floor((nowMs + this.#phaseMs) / intervalMs);
-    if (interval === this.#lastInterval || socket.isSlow) return;
+    const interval = this.isPrompt ? nowMs : Math.floor((nowMs + this.#phaseMs) / this.#intervalMs);
+    if (interval === this.#lastInterval || this.#socket.isSlow) return;
     this.#lastInterval = interval;
     if (this.#state === "live" || this.#state === "catchingUp") this.#tell();
   }
@@ -132,7 +135,7 @@ export class ChannelSubscription implements ChannelListener {
   /** Sends all due events, unless the client reads too slowly: then later. */
   #tell(): void {
     const events = this.#missed ?? this.#events;
-    if (this.#options.socket.isSlow) return;
+    if (this.#socket.isSlow) return;
     if (events.isGone(this.#told)) {
       if (this.#missed === undefined) this.#resync("the connection read too slowly");
       else this.#resume(this.#told); // The missed events can be read once more.
@@ -142,7 +145,7 @@ export class ChannelSubscription implements ChannelListener {
   }
 
   #tellOf(events: RecentEvents): void {
-    const { socket } = this.#options;
+    const socket = this.#socket;
     if (this.channel.sequence !== undefined) this.#sequence ??= events.sequenceBefore(this.#told);
     if (this.isPrompt) {
       const each = events.after(this.#told);
@@ -160,7 +163,7 @@ export class ChannelSubscription implements ChannelListener {
   }
 
   #sendEach(events: readonly DecodedEvent[]): void {
-    const { socket } = this.#options;
+    const socket = this.#socket;
     const { isPrivate, path } = this.channel;
     if (isPrivate && socket.sendEvents !== undefined) return socket.sendEvents(path, this.key, events);
     // Bytes are shared with other readers; a private channel has few, and texts go into one frame.
@@ -229,7 +232,7 @@ export class ChannelSubscription implements ChannelListener {
   #goLive(body: Readonly<Record<string, unknown>>, position: number): void {
     const sequence = this.channel.sequence === undefined ? undefined : body[this.channel.sequence];
     this.#sequence = sequence === undefined ? undefined : Number(sequence);
-    this.#options.socket.sendText(
+    this.#socket.sendText(
       `{"type":"image",${this.#address},"position":${position},` +
         (this.#sequence === undefined ? "" : `"sequence":${this.#sequence},`) +
         `"image":${JSON.stringify(body)}}`,

@@ -44,11 +44,25 @@ export class AccountOrders {
   readonly #events: AccountEvents;
   readonly #algos: AlgoOrders;
 
-  constructor({ events, markets, place, hasPrivateTags, ...shared }: AccountOrdersOptions) {
-    const { client, accountId, outbox, nowMs, onFailed } = shared;
-    const ids = new ClientIds(client, accountId, place, () => this.#account.reports.openOrders());
-    const parts = { ...shared, ids, lists: new OrderLists(outbox, nowMs), pending: new PendingRequests() };
-    const account = { ...parts, reports: new OrderReports({ ...parts, events, markets, hasPrivateTags }) };
+  constructor(options: AccountOrdersOptions) {
+    const { client, accountId, events, markets, outbox, identities, hasPrivateTags, nowMs, onFailed } =
+      options;
+    const ids = new ClientIds(client, accountId, options.place, () => reports.openOrders());
+    const [lists, pending] = [new OrderLists(outbox, nowMs), new PendingRequests()];
+    // No spreads: V8 gives each such copy a shape of its own, and with many sessions every access would be a search.
+    const reports: OrderReports = new OrderReports({
+      client,
+      accountId,
+      markets,
+      events,
+      ids,
+      lists,
+      pending,
+      outbox,
+      hasPrivateTags,
+      nowMs,
+    });
+    const account = { client, accountId, ids, lists, pending, reports, outbox, identities, nowMs, onFailed };
     const algos = new AlgoOrders(account, onFailed);
     this.#account = account;
     this.#events = events;

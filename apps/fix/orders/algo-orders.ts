@@ -72,7 +72,11 @@ export class AlgoOrders implements ParentOrders {
 
   /** True if a request names a parent order. @param tag of the field with the order's ClOrdID */
   isMeant(message: FixMessage, tag: number): boolean {
-    return this.#placing.has(message.get(tag)!) || this.#orderIdOf(message, tag).startsWith(ALGO_PREFIX);
+    const clientId = message.get(tag)!;
+    if (this.#placing.size > 0 && this.#placing.has(clientId)) return true;
+    return (
+      this.#account.ids.isOfAlgoOrder(clientId) ?? message.get(Tag.OrderID)?.startsWith(ALGO_PREFIX) === true
+    );
   }
 
   get areOpen(): boolean {

@@ -74,6 +74,12 @@ export class ClientIds {
     return this.#orderIds.get(text);
   }
 
+  /** @returns undefined where `orderIdOf` does */
+  isOfAlgoOrder(text: string): boolean | undefined {
+    const number = this.#orderIds.numberOf(text);
+    return number === undefined ? undefined : number < 0;
+  }
+
   /** Returns the client's text for a number; undefined if the text is not known here. */
   textOf(number: string | undefined): string | undefined {
     return standsForText(number) ? this.#texts.get(number) : number;

@@ -84,7 +84,8 @@ export class OrderMap<Value extends object> {
   }
 }
 
-const emptyCells = <Value>(count: number): (number | Value | undefined)[] => Array.from({ length: CELL * count });
+const emptyCells = <Value>(count: number): (number | Value | undefined)[] =>
+  Array.from({ length: CELL * count });
 const highOf = (number: number): number => Math.floor(number / HALF) | 0;
 const lowOf = (number: number): number => number & (HALF - 1);
 

@@ -179,7 +179,10 @@ export class OrderReports {
     const { order, request, type } = report;
     const { orderId, bustedLots = 0 } = order;
     const clientId = request?.clientId ?? order.clientId;
-    if (clientId !== undefined) ids.noteReported(clientId, orderId);
+    // The id of an open order is known, and lasts.
+    const isNoted =
+      isFollowed && request === undefined && (type === ExecType.Trade || type === ExecType.Canceled);
+    if (clientId !== undefined && !isNoted) ids.noteReported(clientId, orderId);
     if (isFollowed || bustedLots > 0) this.#remember(order);
     outbox.sendBody(MsgType.ExecutionReport, new ReportBody(report, accountId, id, hasPrivateTags), {
       orderId: keyOf(orderId),

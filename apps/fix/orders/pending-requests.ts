@@ -1,4 +1,4 @@
-import { ChurnMap } from "@lockstep/gateway/client/requests/churn-map";
+import { ChurnMap } from "./churn-map.ts";
 import type { ChangeRequest, OrderEvent } from "./event-report.ts";
 import type { OrderReference, Terms } from "./order-terms.ts";
 

@@ -1,3 +1,4 @@
+import { idText } from "@lockstep/domain/contract/values/id-text";
 import { ALGO_PREFIX, numberOf } from "./reported-order.ts";
 
 const CELLS_MIN = 64;
@@ -33,9 +34,15 @@ export class RecentOrderIds {
 
   /** @returns undefined also if the ClOrdID has no order yet */
   get(clientId: string): string | undefined {
+    const number = this.numberOf(clientId);
+    if (number === undefined) return undefined;
+    return number > 0 ? idText(number) : `${ALGO_PREFIX}${-number}`;
+  }
+
+  /** Returns the OrderID as a number. */
+  numberOf(clientId: string): number | undefined {
     const value = this.#valueOf(clientId);
-    if (value === FORGOTTEN || value === UNREPORTED) return undefined;
-    return value > 0 ? String(value) : `${ALGO_PREFIX}${-value}`;
+    return value === FORGOTTEN || value === UNREPORTED ? undefined : value;
   }
 
   /** @param orderId undefined before the first report */

@@ -66,7 +66,8 @@ export class Connection {
   }
 
   #receive(bytes: Buffer): void {
-    const isRefused = this.#options.socket.writableEnded; // An engine answers the Logout of a refusal.
+    // An engine answers the Logout of a refusal.
+    const isRefused = this.#session === undefined && this.#options.socket.writableEnded;
     const nowMs = Date.now();
     for (const text of this.#reader.push(bytes)) {
       const message = this.#session === undefined ? FixMessage.parse(text) : this.#layouts.parse(text);

@@ -21,16 +21,20 @@ const single = new MessageWriter();
 
 /** Writes the headers of a session's messages, also of those that it sends again. */
 export class Envelope {
-  readonly #names: Fragment;
+  readonly #names: string;
+  /** Header before MsgSeqNum of the most frequent message. */
+  readonly #reportHead: Fragment;
 
   /** @param names CompIDs and other fields of the header that all messages have */
   constructor(names: readonly Field[]) {
-    this.#names = new Fragment(writeFields(names));
+    this.#names = writeFields(names);
+    this.#reportHead = new Fragment(writeFields([[Tag.MsgType, MsgType.ExecutionReport], ...names]));
   }
 
   /** Adds a message to those of a writer. */
   write(writer: MessageWriter, { type, number, timeMs, body }: NumberedMessage): void {
-    writer.begin().field(Tag.MsgType, type).fragment(this.#names);
+    if (type === MsgType.ExecutionReport) writer.begin().fragment(this.#reportHead);
+    else writer.begin().field(Tag.MsgType, type).written(this.#names);
     writer.integer(Tag.MsgSeqNum, number).time(Tag.SendingTime, timeMs);
     if (typeof body === "string") writer.written(body);
     else body.writeTo(writer, timeMs);

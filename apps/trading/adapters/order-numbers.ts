@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 
 /**
  * The exchange knows orders by numbers. From this number on, each stands for a text; below it, for the number itself.
@@ -12,8 +12,8 @@ const NUMBER = /^[1-9][0-9]{0,14}$/;
  */
 export function orderNumberOf(text: string): string {
   if (NUMBER.test(text)) return text;
-  const digest = createHash("sha256").update(text).digest();
-  return String(TEXTS_FROM + (digest[6]! & 15) * 2 ** 48 + digest.readUIntBE(0, 6));
+  const digest = hash("sha256", text);
+  return String(TEXTS_FROM + Number.parseInt(digest[13]! + digest.slice(0, 12), 16));
 }
 
 /** True if the number stands for a text, which an event of the channel `exchange.order-names` reports. */

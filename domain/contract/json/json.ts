@@ -1,4 +1,5 @@
 import { base64Decode, base64Encode } from "../values/base64.ts";
+import { idText } from "../values/id-text.ts";
 import type { Contract, FieldDefinition, FixedText, SetDefinition } from "../contract.ts";
 import { ContractError, type ContractErrorCode } from "../errors/contract-error.ts";
 import { camel } from "../schema/names.ts";
@@ -265,8 +266,8 @@ function decimalForm(path: string, kind: "id" | "u64", optional: boolean): Field
   const [min, max] = integerRange(kind, optional).map(BigInt);
   const expected = `an integer from ${min} to ${max} as a string`;
   return {
-    toJson: (value) => digitsOf(value as number | bigint),
-    toText: (value) => `"${digitsOf(value as number | bigint)}"`,
+    toJson: (value) => idText(value as number | bigint),
+    toText: (value) => `"${idText(value as number | bigint)}"`,
     fromJson(json) {
       if (typeof json !== "string") {
         // Users write ids as numbers, too. A number that JSON has rounded is no safe integer.
@@ -281,15 +282,6 @@ function decimalForm(path: string, kind: "id" | "u64", optional: boolean): Field
       return kind === "id" ? Number(json) : BigInt(json);
     },
   };
-}
-
-const THOUSANDTHS = Array.from({ length: 1_000 }, (_, rest) => String(rest).padStart(3, "0"));
-
-/** Writes an id. V8 takes twice as long for one beyond 32 bits, such as an order's, as for its two parts. */
-function digitsOf(value: number | bigint): string {
-  if (typeof value !== "number" || value < 2 ** 31 || value >= 1_000 * 2 ** 31) return String(value);
-  const thousands = (value / 1_000) | 0;
-  return `${thousands}${THOUSANDTHS[value - 1_000 * thousands]}`;
 }
 
 function enumForm(path: string, values: Readonly<Record<string, number>>): FieldForm {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ChurnMap } from "../client/requests/churn-map.ts";
+import { ChurnMap } from "../orders/churn-map.ts";
 
 test("a churn map keeps its entries and their order while thousands come and go", () => {
   const [churn, plain] = [new ChurnMap<number, string>(), new Map<number, string>()];
