@@ -428,7 +428,20 @@
   <field number="54" name="Side" type="CHAR">
    <value enum="1" description="BUY"/>
    <value enum="2" description="SELL"/>
+   <value enum="3" description="BUY_MINUS"/>
+   <value enum="4" description="SELL_PLUS"/>
+   <value enum="5" description="SELL_SHORT"/>
+   <value enum="6" description="SELL_SHORT_EXEMPT"/>
    <value enum="7" description="UNDISCLOSED"/>
+   <value enum="8" description="CROSS"/>
+   <value enum="9" description="CROSS_SHORT"/>
+   <value enum="A" description="CROSS_SHORT_EXEMPT"/>
+   <value enum="B" description="AS_DEFINED"/>
+   <value enum="C" description="OPPOSITE"/>
+   <value enum="D" description="SUBSCRIBE"/>
+   <value enum="E" description="REDEEM"/>
+   <value enum="F" description="LEND"/>
+   <value enum="G" description="BORROW"/>
   </field>
   <field number="55" name="Symbol" type="STRING"/>
   <field number="56" name="TargetCompID" type="STRING"/>

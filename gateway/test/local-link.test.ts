@@ -35,6 +35,28 @@ test("a command reaches the cluster at once with its number, and a fault in it i
   });
 });
 
+test.each(["a local link", "a WebSocket"])(
+  "a listener learns the outcome of a command over %s, after it is sent",
+  async (way) => {
+    const urls = await node.gateway.listen({ host: "127.0.0.1", port: 0 });
+    const client = open(way === "a WebSocket" ? { urls, openLink: undefined } : {});
+    await client.ping();
+    const outcomeOf = (fields: object): Promise<string> =>
+      new Promise((resolve) => {
+        let isSent = false;
+        client.dispatch("kiosk.stock", fields as typeof STOCK, undefined, {
+          onApplied: () => resolve(`applied ${isSent}`),
+          onFailed: ({ code }) => resolve(`${code} ${isSent}`),
+        });
+        isSent = true;
+      });
+    expect(await outcomeOf(STOCK)).toBe("applied true");
+    expect(await outcomeOf({ ...STOCK, quantity: -1 })).toBe("OUT_OF_RANGE true");
+    client.close();
+    expect(await outcomeOf(STOCK)).toBe("CLOSED true");
+  },
+);
+
 test("a command does not overtake the requests before it", async () => {
   const client = open();
   await client.ping();

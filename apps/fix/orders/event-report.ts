@@ -5,7 +5,14 @@ import type { MessageWriter } from "../codec/message-writer.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { ExecType } from "../dictionary/values.ts";
 import { type Changes, type KnownTerms, termFields } from "./order-terms.ts";
-import { type ReportedOrder, reportedOrder, withFills, withStatus, writeOrder } from "./reported-order.ts";
+import {
+  replacedDown,
+  type ReportedOrder,
+  reportedOrder,
+  withFills,
+  withStatus,
+  writeOrder,
+} from "./reported-order.ts";
 
 export type OrderEvent = ChannelEvent<exchange.Api["channels"]["exchange.orders"]["events"]>;
 
@@ -103,10 +110,10 @@ export function reportOf(
     }
     case "order-cancelled":
       if (event.body.reason === "amended") {
-        // FIX calls an order filled that was replaced by no more than its CumQty.
-        const status = before.executedLots > 0 ? "filled" : "cancelled";
-        const clientId = request?.clientId ?? before.clientId;
-        return amendment({ ...before, status, clientId, quantityLots: before.executedLots }, request);
+        return amendment(
+          { ...replacedDown(before), clientId: request?.clientId ?? before.clientId },
+          request,
+        );
       }
       return {
         order: withStatus(before, "cancelled"),

@@ -36,8 +36,9 @@ export class OrderMap<Value extends object> {
   delete(orderId: string): void {
     const cells = this.#cells;
     const mask = cells.length - 1;
-    let free = this.#placeOf(numberOf(orderId));
-    if (cells[free + 3] === undefined) return;
+    const number = numberOf(orderId);
+    let free = this.#placeOf(number);
+    if (cells[free + 3] === undefined || Number.isNaN(number)) return;
     this.#size--;
     // Later entries of the run move up, unless that takes them before their home.
     for (let at = (free + CELL) & mask; cells[at + 3] !== undefined; at = (at + CELL) & mask) {

@@ -31,6 +31,7 @@ import {
   numberOf,
   orderInReport,
   type ReportedOrder,
+  replacedDown,
   reportedOrder,
   termOf,
   withFills,
@@ -140,8 +141,8 @@ export class OrderReports {
     const known = this.known(state.orderId);
     if (known !== undefined && isClosed(known)) return known;
     const market = await markets.byId(state.marketId);
-    const present =
-      market && this.#withKnown(reportedOrder(state, market, clientId ?? ids.textOf(state.clientOrderId)));
+    const found = market && reportedOrder(state, market, clientId ?? ids.textOf(state.clientOrderId));
+    const present = found && this.#withKnown(state.reason === "amended" ? replacedDown(found) : found);
     if (present !== undefined && known === undefined && isClosed(present)) {
       this.#closed.add(present);
     }

@@ -1,7 +1,7 @@
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import type { Field, Fields, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
-import { ExecType, MsgType, OrdStatus } from "../dictionary/values.ts";
+import { ExecType, MsgType, OrdStatus, OrdType } from "../dictionary/values.ts";
 import type { Request } from "../session/answers.ts";
 import { DUPLICATE, OrderRefusal, UNKNOWN_ORDER, UNSUPPORTED } from "./order-terms.ts";
 import type { Refusal } from "./refusals.ts";
@@ -139,7 +139,9 @@ export function refusalFields(
 ): Field[] {
   const repeated = REPEATED.flatMap((tag) => {
     const value = order.get(tag);
-    return value === undefined ? [] : [[tag, value] as const];
+    // A client that validates with the gateway's dictionary knows no other OrdType.
+    const isForeign = tag === Tag.OrdType && !Object.values<string | undefined>(OrdType).includes(value);
+    return value === undefined || isForeign ? [] : [[tag, value] as const];
   });
   return [
     [Tag.OrderID, order.get(Tag.OrderID) ?? "NONE"],

@@ -15,8 +15,10 @@ export const ALGO_PREFIX = "W";
 
 /** Converts an OrderID into a number, which is below 0 for an algo order. @returns NaN for any other text */
 export function numberOf(orderId: string): number {
-  if (orderId[0] === ALGO_PREFIX) return -wholeIn(orderId, ALGO_PREFIX.length);
-  return orderId.length > 1 && orderId[0] === "0" ? NaN : wholeIn(orderId);
+  const from = orderId[0] === ALGO_PREFIX ? 1 : 0;
+  const number = wholeIn(orderId, from);
+  if (number > Number.MAX_SAFE_INTEGER || (orderId[from] === "0" && orderId.length > 1)) return NaN;
+  return from === 0 ? number : -number;
 }
 
 /** An order as its last report describes it. Its quantities leave out busted trades, which the exchange's include. */
@@ -131,6 +133,12 @@ export function withStatus(order: ReportedOrder, status: OrderStatusName): Repor
     terms,
     bustedLots,
   };
+}
+
+/** Returns an order that was replaced by no more than its CumQty. The exchange has cancelled it, and FIX calls it filled. */
+export function replacedDown(order: ReportedOrder): ReportedOrder {
+  const { executedLots } = order;
+  return { ...order, status: executedLots > 0 ? "filled" : "cancelled", quantityLots: executedLots };
 }
 
 /** Returns the value of OrdStatus. */

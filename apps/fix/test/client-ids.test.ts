@@ -1,3 +1,4 @@
+import { orderNumberOf } from "@lockstep/trading/adapters/order-numbers";
 import type { LockstepClient } from "@lockstep/trading/client";
 import { expect, test } from "vitest";
 import { ClientIds } from "../orders/client-ids.ts";
@@ -10,4 +11,8 @@ test("an open order keeps its ClOrdID however many requests follow, and a closed
   ids.noteReported("closed", "2");
   for (let nth = 0; nth < 110_000; nth++) ids.noteSent(String(nth));
   expect([ids.orderIdOf("resting"), ids.orderIdOf("closed")]).toEqual(["1", undefined]);
+});
+
+test("a text stands for the number that earlier releases have stored for it", () => {
+  expect(["order-1", "007", "7"].map(orderNumberOf)).toEqual(["7049724458784466", "8271210655331195", "7"]);
 });

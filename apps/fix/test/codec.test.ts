@@ -1,3 +1,4 @@
+import { writeDecimal } from "@lockstep/gateway/client/units/decimals";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readTime, writeTime } from "../codec/fix-time.ts";
@@ -124,11 +125,51 @@ test("any bytes are read without an exception", () => {
 test("times are of a day that exists", () => {
   expect(writeTime(readTime("20261221-09:30:00.125")!)).toBe("20261221-09:30:00.125");
   expect(readTime("20261221-09:30:00")).toBe(Date.UTC(2026, 11, 21, 9, 30));
-  const wrong = ["20260231-00:00:00", "20261221-25:00:00", "2026-12-21", ""];
+  const wrong = [
+    "20260231-00:00:00",
+    "20261221-25:00:00",
+    "20261221-09:30:00.",
+    "20261221-09:30:00.12",
+    "20261221-09:30:00.1234567890",
+    "20261221-09:30:00.123x",
+    "2026122a-09:30:00",
+    "2026-12-21",
+    "",
+  ];
   expect(wrong.map(readTime)).toEqual(wrong.map(() => undefined));
 });
 
-test("the writer's messages are those of `writeMessage`, whatever their tags, lengths and number", () => {
+test("a time is written and read as a Date does it, with any fraction", () => {
+  const writer = new MessageWriter();
+  fc.assert(
+    fc.property(
+      fc.integer({ min: 0, max: 2 ** 42 }),
+      fc.nat(1_500),
+      fc.nat(6),
+      (firstMs, laterMs, digits) => {
+        for (const ms of [firstMs, firstMs + laterMs + 0.5]) {
+          const text = new Date(ms).toISOString().replaceAll(/[-Z]/g, "").replace("T", "-");
+          expect(writer.clear().time(52, ms).text()).toBe(`52=${text}\x01`);
+          expect(readTime(text + "9".repeat(digits))).toBe(Math.floor(ms));
+        }
+      },
+    ),
+    { seed: 1 },
+  );
+});
+
+test("the writer's decimals are those of the client library", () => {
+  const writer = new MessageWriter();
+  const units = fc.oneof(fc.integer({ min: -200, max: 200 }), fc.integer(), fc.maxSafeInteger());
+  fc.assert(
+    fc.property(units, fc.nat(30), (count, places) => {
+      expect(writer.clear().decimal(44, count, places).text()).toBe(`44=${writeDecimal(count, places)}\x01`);
+    }),
+    { seed: 1, numRuns: 1_000 },
+  );
+});
+
+test("the writer's messages have their lengths and checksums, whatever their tags, lengths and number", () => {
   const tag = fc.oneof(fc.integer({ min: 1, max: 120 }), fc.integer({ min: 990, max: 20_000 }));
   const character = fc.integer({ min: 2, max: 255 }).map((code) => String.fromCharCode(code));
   const value = fc.oneof(
@@ -145,18 +186,23 @@ test("the writer's messages are those of `writeMessage`, whatever their tags, le
         writer.begin();
         for (const [number, each] of fields) {
           if (typeof each === "number") writer.integer(number, each);
-          else writer.fields([[number, each]]);
+          else writer.field(number, each);
         }
         writer.end();
       }
-      const texts = all.map((fields) => writeMessage(fields.map(([number, each]) => [number, String(each)])));
+      const texts = all.map((fields) => {
+        const body = fields.map(([number, each]) => `${number}=${each}\x01`).join("");
+        const counted = `8=FIX.4.4\x019=${body.length}\x01${body}`;
+        const sum = bytesOf(counted).reduce((before, byte) => before + byte, 0);
+        return `${counted}10=${String(sum % 256).padStart(3, "0")}\x01`;
+      });
       expect(writer.text()).toBe(texts.join(""));
     }),
     { seed: 1 },
   );
 });
 
-test("each message returns its own first value of a tag, whichever message was read before", () => {
+test("a message returns the first value of a tag", () => {
   const one = FixMessage.parse("35=D\x0111=first\x0111=second\x0144=7\x0199999=far\x01");
   const other = FixMessage.parse("35=F\x0141=original\x01");
   const tags = [Tag.ClOrdID, Tag.OrigClOrdID, Tag.Price, 99_999];

@@ -51,12 +51,8 @@ class Broker {
     );
   }
 
-  ask(name: string): void {
-    this.client.send("H", [
-      [Tag.ClOrdID, this.id(name)],
-      [Tag.Symbol, "BTC-USD"],
-      [Tag.Side, "1"],
-    ]);
+  ask(name: string, more: readonly Field[] = []): void {
+    this.client.send("H", [...more, [Tag.ClOrdID, this.id(name)], [Tag.Symbol, "BTC-USD"], [Tag.Side, "1"]]);
   }
 
   /** Lets another account sell. */
@@ -230,7 +226,11 @@ describe("a replace request", () => {
     await broker.expect(row);
     if (row.includes("reject")) return;
     broker.ask("Y");
-    await broker.expect(row.replace(" 5 ", " I "));
+    const orderId = (await broker.expect(row.replace(" 5 ", " I "))).get(Tag.OrderID)!;
+    if (!row.endsWith(" 0")) return;
+    const other = await new Broker().logOn();
+    other.ask("Y", [[Tag.OrderID, orderId]]);
+    await other.expect(row.replace(" 5 ", " I "));
   });
 
   test("follows another one at once, and later fills name the last", async () => {

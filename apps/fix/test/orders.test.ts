@@ -113,6 +113,7 @@ test.each([
       Number.isNaN(Number(value)) ? value : Number(value),
     );
   }
+  expect(report.get(Tag.TimeInForce)).toBe(Tag.ExpireTime in terms ? "6" : "1");
   client.cut();
 });
 

@@ -136,6 +136,20 @@ test("a session with a series keeps more than 500 messages, joins references, an
   expect(numbers()).toEqual([0, 0, 0]);
 });
 
+test("references of many records come back whole and in order, in entries of up to 2 KiB", () => {
+  const service = begun();
+  service.as(ALICE).activate(FIX_SERIES);
+  open(service);
+  const lines = Array.from({ length: 300 }, (_, nth) => `J${String(nth).repeat(1 + (nth % 9))}\n`);
+  for (const [nth, line] of lines.entries())
+    record(service, [{ ...report(nth + 1), bytes: Buffer.from(line) }]);
+  const { reply } = service.as(ALICE).ask("FixReports", { accountId: 2, name: NAME, skipCount: 0 });
+  const entries = (reply as unknown as Message<"FixReportList">).reports.map(({ bytes }) =>
+    Buffer.from(bytes).toString(),
+  );
+  expect([entries.length, entries.join("")]).toEqual([3, lines.join("")]);
+});
+
 test("a series of numbers begins with a new session or a reset, and lasts across gateways", () => {
   const service = begun();
   const seriesOf = (principalId: number, isReset = false): unknown =>
