@@ -8,6 +8,8 @@ import { knownFields } from "./shapes.ts";
 /** Layouts that one connection may teach, and that all connections share. */
 const OWN_MAX = 16;
 const SHARED_MAX = 1_000;
+/** Messages of a connection that are examined for a new layout: a client cannot keep the gateway at it. */
+const LESSONS_MAX = 1_000;
 const FIELDS_MAX = 100;
 const HEAD = `8=${BEGIN_STRING}${SEPARATOR}`;
 
@@ -20,7 +22,6 @@ const shared = new Map<string, CompiledLayout>();
  */
 export class Layouts {
   readonly #own: CompiledLayout[] = [];
-  /** Messages that were examined for a new layout: a client cannot keep the gateway compiling. */
   #lessonCount = 0;
 
   /** @param text whole message. Hot path. */
@@ -32,7 +33,7 @@ export class Layouts {
       }
     }
     const message = FixMessage.parse(text);
-    if (this.#own.length < OWN_MAX && this.#lessonCount++ < SHARED_MAX) this.#learn(message);
+    if (this.#own.length < OWN_MAX && this.#lessonCount++ < LESSONS_MAX) this.#learn(message);
     return message;
   }
 

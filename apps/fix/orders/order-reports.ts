@@ -378,7 +378,7 @@ export class OrderReports {
 
   /** Describes an event of a closed order, or of one beyond those that the log keeps, with the order's present state. */
   async #reportOfUnknown(event: OrderEvent, market: Market): Promise<EventReport | undefined> {
-    const present = await this.presentIfKnown({ orderId: event.body.orderId });
+    const present = await this.present({ orderId: event.body.orderId }).catch(unlessUnanswered);
     if (event.event !== "order-filled" && event.event !== "fill-busted") {
       const report = present && reportOf(event, present);
       return report && { ...report, order: present };
