@@ -38,7 +38,10 @@ export interface FixComparison {
   readonly sessions: number;
   readonly fix: Measurement;
   readonly pacedFix: Measurement;
+  /** Before FIX and after it: a shared machine changes its speed within minutes. */
   readonly webSocket: Measurement;
+  readonly webSocketAfter: Measurement;
+  /** To the mean of the two. */
   readonly ratioToWebSocket: number;
 }
 
@@ -64,9 +67,11 @@ export async function measureFix(options: FixOptions, bench: Bench): Promise<Fig
   for (const sessions of options.sessions) {
     const webSocket = await measure("webSocket", sessions, options, bench);
     const fix = await measure("fix", sessions, { ...options, seconds }, bench);
+    const webSocketAfter = await measure("webSocket", sessions, options, bench);
     const pacedFix = await measure("pacedFix", sessions, options, bench);
-    const ratioToWebSocket = fix.commandsPerSecond / webSocket.commandsPerSecond;
-    comparisons.push({ sessions, fix, pacedFix, webSocket, ratioToWebSocket });
+    const baseline = (webSocket.commandsPerSecond + webSocketAfter.commandsPerSecond) / 2;
+    const ratioToWebSocket = fix.commandsPerSecond / baseline;
+    comparisons.push({ sessions, fix, pacedFix, webSocket, webSocketAfter, ratioToWebSocket });
   }
   return { comparisons };
 }
@@ -143,14 +148,15 @@ export function fixText({ machine, options, comparisons }: FixReport): string {
         "main thread µs",
         "in the core",
       ],
-      comparisons.flatMap(({ sessions, fix, pacedFix, webSocket }) => [
+      comparisons.flatMap(({ sessions, fix, pacedFix, webSocket, webSocketAfter }) => [
         row(`${sessions} FIX`, fix),
         row(`${sessions} FIX at ${options.rate}/s`, pacedFix),
-        row(`${sessions} WebSocket`, webSocket),
+        row(`${sessions} WebSocket, before`, webSocket),
+        row(`${sessions} WebSocket, after`, webSocketAfter),
       ]),
     ),
-    ...comparisons.flatMap(({ fix, pacedFix, webSocket }) =>
-      [fix, pacedFix, webSocket].flatMap((each) => refusedLines(each.refused)),
+    ...comparisons.flatMap(({ fix, pacedFix, webSocket, webSocketAfter }) =>
+      [fix, pacedFix, webSocket, webSocketAfter].flatMap((each) => refusedLines(each.refused)),
     ),
     "",
     ...comparisons.map(

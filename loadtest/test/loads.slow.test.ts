@@ -105,8 +105,8 @@ test("the WebSocket load in both formats, beside an echo server", async () => {
 test("the FIX load, beside as many WebSockets with the same orders", async () => {
   const options = { ...short, markets: 5, sessions: [3], window: 60, rate: 200 };
   const report = await reportOf(measureFix, options, quiet);
-  for (const { fix, pacedFix, webSocket } of report.comparisons) {
-    for (const measured of [fix, pacedFix, webSocket]) {
+  for (const { fix, pacedFix, webSocket, webSocketAfter } of report.comparisons) {
+    for (const measured of [fix, pacedFix, webSocket, webSocketAfter]) {
       expect(measured.refused).toEqual({});
       expect(measured.commands).toBeGreaterThan(0);
     }
