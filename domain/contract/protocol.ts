@@ -182,7 +182,7 @@ function messageProtocol(
     },
     fromJson(json, output) {
       // Generated code may be older than the contract.
-      if (output instanceof MessageBuffer && codec.madeFrom !== undefined) {
+      if (output instanceof MessageBuffer && codec.madeFrom === contract) {
         encodeCompiled ??= jsonEncoder(contract, codec.name, definition.fields);
         if (encodeCompiled(json, output)) return;
       }

@@ -174,8 +174,9 @@ export class LocalLink implements Link {
     try {
       if (outcome !== Outcome.Replied) throw outcomeProblem(outcome, bytes, "command", true);
       const { catalog } = this.#options.services;
-      if (!needsReply && catalog.isReply(bytes))
+      if (!needsReply && catalog.isReply(bytes)) {
         return this.#socket.send({ type: "reply", id, position, reply: undefined });
+      }
       const answer = catalog.answer(bytes);
       this.#socket.send(
         answer.kind === "reply"

@@ -124,8 +124,9 @@ test("compiled code encodes every request as the codec does, and leaves faults t
       for (let nth = 0; nth < 60; nth++) {
         if (
           outcomeOf(() => message.encode(requests.of(undefined, message.name, random), buffer)) === undefined
-        )
+        ) {
           continue;
+        }
         const whole = message.toJson(buffer.view, 0);
         const json = nth % 4 === 0 ? whole : changed(whole);
         const text = `${message.name} ${JSON.stringify(json)}`;

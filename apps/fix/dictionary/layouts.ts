@@ -40,16 +40,22 @@ export class Layouts {
   #learn(message: FixMessage): void {
     const { tags, values } = message;
     const hasData = tags.some((tag) => knownFields[tag]?.type === "DATA");
-    if (hasData || tags.length > FIELDS_MAX || tags[0] !== Tag.BeginString || faultIn(message) !== undefined)
+    if (
+      hasData ||
+      tags.length > FIELDS_MAX ||
+      tags[0] !== Tag.BeginString ||
+      faultIn(message) !== undefined
+    ) {
       return;
+    }
     const fields = tags.map((tag, at) => `${tag}=(${patternOf(tag, values[at]!)})${SEPARATOR}`);
     const source = `${fields.slice(1).join("")}$`;
     if (shared.size === SHARED_MAX) shared.clear();
     const layout = shared.get(source) ?? new CompiledLayout(tags, source);
     shared.set(source, layout);
-    // Orders come before the heartbeats that were first.
-    if (!this.#own.includes(layout))
-      this.#own.splice(this.#own.filter((each) => each.isRequest).length, 0, layout);
+    if (this.#own.includes(layout)) return;
+    // Orders are tried before heartbeats, and the first of them first.
+    this.#own.splice(this.#own.filter((each) => each.isRequest).length, 0, layout);
   }
 }
 

@@ -24,8 +24,9 @@ import type { AccountSession } from "./account-session.ts";
 export function changeOrder(account: AccountSession, request: Request, markets: Markets): void {
   const { ids } = account;
   const change = new OrderChange(account, request);
-  if (request.message.is(Tag.PossDupFlag) && ids.orderIdOf(change.clientId) !== undefined)
+  if (request.message.is(Tag.PossDupFlag) && ids.orderIdOf(change.clientId) !== undefined) {
     return request.answer();
+  }
   try {
     change.read(markets);
   } catch (error) {

@@ -68,8 +68,9 @@ export class OrderMap<Value extends object> {
     const cells = this.#cells;
     const mask = cells.length - 1;
     let at = homeOf(low, high, mask);
-    while (cells[at + 3] !== undefined && (cells[at] !== low || cells[at + 1] !== high))
+    while (cells[at + 3] !== undefined && (cells[at] !== low || cells[at + 1] !== high)) {
       at = (at + CELL) & mask;
+    }
     return at;
   }
 

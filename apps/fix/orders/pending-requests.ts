@@ -138,11 +138,12 @@ export class PendingRequests {
     const key = keyOf(change.order);
     const changes = this.#changes.get(key)!;
     if (changes.length === 1) this.#changes.delete(key);
-    else
+    else {
       this.#changes.set(
         key,
         changes.filter((other) => other !== change),
       );
+    }
     return request;
   }
 }

@@ -15,8 +15,13 @@ const FORGOTTEN = 0.5;
 export class RecentOrderIds {
   readonly #countMin: number;
   readonly #lasting: () => Iterable<readonly [clientId: string, orderId: string]>;
-  #newer = new Table();
-  #older = new Table();
+  /**
+   * Hash table with linear probing, at most half full. A cell is a hash, which is never 0, and a value. The hash is negative
+   * if it was not used since the last turnover, so that one search finds entries of both generations.
+   */
+  #cells = new Float64Array(2 * CELLS_MIN);
+  #count = 0;
+  #newerCount = 0;
   /** A request asks for each of its ids several times. */
   #lastId = "";
   #lastHash = hashOf("");
@@ -64,60 +69,58 @@ export class RecentOrderIds {
 
   #valueOf(clientId: string): number {
     const hash = this.#hashOf(clientId);
-    const newer = this.#newer.get(hash);
-    if (newer !== undefined) return newer;
-    const older = this.#older.get(hash) ?? FORGOTTEN;
-    if (older !== FORGOTTEN) this.#set(hash, older);
-    return older;
+    const cells = this.#cells;
+    const at = placeIn(cells, hash);
+    if (cells[at] === 0) return FORGOTTEN;
+    const value = cells[at + 1]!;
+    if (cells[at]! < 0 && value !== FORGOTTEN) this.#set(hash, value);
+    return value;
   }
 
   #set(hash: number, value: number): void {
-    if (this.#newer.count >= this.#countMin) {
-      [this.#older, this.#newer] = [this.#newer, this.#older];
-      this.#newer.clear();
-      for (const [clientId, orderId] of this.#lasting()) this.#newer.set(hashOf(clientId), numberOf(orderId));
+    if (this.#newerCount >= this.#countMin) this.#turnOver();
+    this.#put(hash, value);
+  }
+
+  #put(hash: number, value: number): void {
+    const cells = this.#cells;
+    const at = placeIn(cells, hash);
+    if (cells[at] === 0) this.#count++;
+    if (cells[at] !== hash) this.#newerCount++;
+    cells[at] = hash;
+    cells[at + 1] = value;
+    if (4 * this.#count > cells.length) this.#refill(2 * cells.length, (key) => key);
+  }
+
+  /** Drops the older generation, and makes the newer one the older. */
+  #turnOver(): void {
+    this.#refill(this.#cells.length, (key) => (key > 0 ? -key : 0));
+    this.#newerCount = 0;
+    for (const [clientId, orderId] of this.#lasting()) this.#put(hashOf(clientId), numberOf(orderId));
+  }
+
+  /** @param keyOf gives a cell's hash its new sign; 0 drops it */
+  #refill(length: number, keyOf: (key: number) => number): void {
+    const before = this.#cells;
+    const cells = (this.#cells = new Float64Array(length));
+    this.#count = 0;
+    for (let from = 0; from < before.length; from += 2) {
+      const key = keyOf(before[from]!);
+      if (key === 0) continue;
+      const at = placeIn(cells, Math.abs(key));
+      cells[at] = key;
+      cells[at + 1] = before[from + 1]!;
+      this.#count++;
     }
-    this.#newer.set(hash, value);
   }
 }
 
-/** Hash table with linear probing, at most half full. A cell is a hash, which is never 0, and a value. */
-class Table {
-  count = 0;
-  #cells = new Float64Array(2 * CELLS_MIN);
-
-  get(hash: number): number | undefined {
-    const at = this.#find(hash);
-    return this.#cells[at] === 0 ? undefined : this.#cells[at + 1];
-  }
-
-  set(hash: number, value: number): void {
-    const cells = this.#cells;
-    const at = this.#find(hash);
-    if (cells[at] === 0) this.count++;
-    cells[at] = hash;
-    cells[at + 1] = value;
-    if (4 * this.count <= cells.length) return;
-    this.#cells = new Float64Array(2 * cells.length);
-    this.count = 0;
-    for (let from = 0; from < cells.length; from += 2) {
-      if (cells[from] !== 0) this.set(cells[from]!, cells[from + 1]!);
-    }
-  }
-
-  clear(): void {
-    this.#cells.fill(0);
-    this.count = 0;
-  }
-
-  /** @returns the index of the hash, or of the empty cell for it */
-  #find(hash: number): number {
-    const cells = this.#cells;
-    const mask = cells.length - 2;
-    let at = hash & mask;
-    while (cells[at] !== 0 && cells[at] !== hash) at = (at + 2) & mask;
-    return at;
-  }
+/** @returns the index of the hash, or of the empty cell for it */
+function placeIn(cells: Float64Array, hash: number): number {
+  const mask = cells.length - 2;
+  let at = hash & mask;
+  while (cells[at] !== 0 && Math.abs(cells[at]!) !== hash) at = (at + 2) & mask;
+  return at;
 }
 
 /** Differs between processes, so that no client can choose ids that crowd one part of a table. */

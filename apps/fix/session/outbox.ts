@@ -185,7 +185,7 @@ export class Outbox {
     try {
       while (this.#isWanted && this.#state === "open") {
         // Further messages of the same task go with the first one, while their orders are still in the CPU's cache.
-        await new Promise(process.nextTick);
+        await new Promise((resolve) => process.nextTick(resolve));
         this.#isWanted = false;
         if (this.#resends.length > 0) await this.#answerResends();
         if (this.#state === "open") await this.#sendSome();

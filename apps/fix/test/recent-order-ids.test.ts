@@ -38,3 +38,17 @@ test("similar ClOrdIDs are never taken for each other", () => {
   }
   expect([confusedCount, ids.get("20261227-77-A")]).toEqual([0, "77"]);
 });
+
+test("an id is forgotten after two generations, unless it was read since or its order is open", () => {
+  const ids = new RecentOrderIds(10, () => [["open", "1"]]);
+  for (const id of ["open", "unused", "read"]) ids.set(id, "1");
+  for (let nth = 0; nth < 100; nth++) {
+    ids.set(`other-${nth}`, "2");
+    if (nth % 5 === 0) ids.has("read");
+  }
+  expect(["open", "unused", "read", "other-70", "other-99"].filter((id) => ids.has(id))).toEqual([
+    "open",
+    "read",
+    "other-99",
+  ]);
+});

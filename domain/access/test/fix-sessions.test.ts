@@ -141,8 +141,9 @@ test("references of many records come back whole and in order, in entries of up 
   service.as(ALICE).activate(FIX_SERIES);
   open(service);
   const lines = Array.from({ length: 300 }, (_, nth) => `J${String(nth).repeat(1 + (nth % 9))}\n`);
-  for (const [nth, line] of lines.entries())
+  for (const [nth, line] of lines.entries()) {
     record(service, [{ ...report(nth + 1), bytes: Buffer.from(line) }]);
+  }
   const { reply } = service.as(ALICE).ask("FixReports", { accountId: 2, name: NAME, skipCount: 0 });
   const entries = (reply as unknown as Message<"FixReportList">).reports.map(({ bytes }) =>
     Buffer.from(bytes).toString(),

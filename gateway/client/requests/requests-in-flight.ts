@@ -197,7 +197,7 @@ export class RequestsInFlight {
       isSent: false,
     };
     if (this.#end !== undefined) return this.#reject(request, this.#end);
-    this.#requests.add(id, request);
+    this.#requests.add(request);
     this.#deadline ??= setTimeout(() => this.#expire(), this.#timeoutMs);
     const mustWait = identity !== undefined && this.#unsent.size > 0;
     if (mustWait || !this.#send(request)) this.#unsent.add(request);
@@ -267,9 +267,7 @@ export class RequestsInFlight {
     if (this.#failed.push(request) > 1) return;
     setTimeout(
       () => {
-        const failed = this.#failed
-          .splice(0)
-          .filter(({ id, isSent }) => this.#requests.get(id) !== undefined && !isSent);
+        const failed = this.#failed.splice(0).filter(({ id, isSent }) => this.#requests.get(id) && !isSent);
         this.#unsent = new Set([...failed, ...this.#unsent]);
         this.sendWaiting();
       },
@@ -321,7 +319,7 @@ export class RequestsInFlight {
   #settle(request: Request): Request {
     if (!request.isSent) this.#unsent.delete(request);
     this.#noteUnsent(request);
-    this.#requests.delete(request.id);
+    this.#requests.delete(request);
     while (this.#acknowledged < this.#lastId && !this.#requests.get(this.#acknowledged + 1)?.identity) {
       this.#acknowledged++;
     }
