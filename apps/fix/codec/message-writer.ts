@@ -200,4 +200,8 @@ function digitCount(value: number): number {
   return count;
 }
 
-const plainText = (text: string): string => text.slice(0, TEXT_LENGTH_MAX).replaceAll(/[^\x20-\x7e]/g, "?");
+const plainText = (text: string): string =>
+  text
+    .slice(0, TEXT_LENGTH_MAX)
+    .replaceAll(/[“”]/g, '"')
+    .replaceAll(/[^\x20-\x7e]/g, "?");

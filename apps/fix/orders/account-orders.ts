@@ -43,6 +43,7 @@ export class AccountOrders {
   readonly #account: AccountSession;
   readonly #events: AccountEvents;
   readonly #algos: AlgoOrders;
+  readonly #queue = new RequestQueue();
 
   constructor(options: AccountOrdersOptions) {
     const { client, accountId, events, markets, outbox, identities, hasPrivateTags, nowMs, onFailed } =
@@ -81,9 +82,11 @@ export class AccountOrders {
       [MsgType.Quote]: (request, known) => placeQuote(account, request, known),
       ...new ListEntry(account).handlers,
     };
-    const queue = new RequestQueue();
     this.handlers = Object.fromEntries(
-      Object.entries(handlers).map(([type, handler]) => [type, queue.ordered(handler, hasSeveralCommands)]),
+      Object.entries(handlers).map(([type, handler]) => [
+        type,
+        this.#queue.ordered(handler, hasSeveralCommands),
+      ]),
     );
   }
 
@@ -92,10 +95,12 @@ export class AccountOrders {
     this.#account.reports.restore(kept, market);
   }
 
-  /** Begins to report. */
+  /** Begins to report, once the repeated requests are known: the events may follow from those that wait behind a list. */
   start(): void {
-    this.#account.reports.start(this.#algos);
-    this.#algos.start();
+    this.#queue.afterWaiting(() => {
+      this.#account.reports.start(this.#algos);
+      this.#algos.start();
+    });
   }
 
   /** Ends requests whose events are overdue. Call it at least once a second. */

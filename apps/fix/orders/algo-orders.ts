@@ -61,7 +61,13 @@ export class AlgoOrders implements ParentOrders {
   /** Follows the orders that another gateway has reported as open. */
   start(): void {
     for (const { orderId } of this.#account.reports.openOrders()) {
-      if (orderId.startsWith(ALGO_PREFIX)) this.#open.set(orderId, { stateAtMs: 0, childCount: Infinity });
+      if (!orderId.startsWith(ALGO_PREFIX)) continue;
+      // A repeated request may have named the order already.
+      this.#open.set(orderId, {
+        cancel: this.#open.get(orderId)?.cancel,
+        stateAtMs: 0,
+        childCount: Infinity,
+      });
     }
     this.#follow();
   }

@@ -17,7 +17,7 @@ import {
 } from "./order-terms.ts";
 import type { PendingChange, PendingRequest } from "./pending-requests.ts";
 import { type Refusal, refusalOf } from "./refusals.ts";
-import { type ReportedOrder, termOf } from "./reported-order.ts";
+import { type ReportedOrder, reportedOrder, termOf } from "./reported-order.ts";
 import type { AccountSession } from "./account-session.ts";
 
 /** Carries out an OrderCancelRequest or OrderCancelReplaceRequest. The report of its event answers it. Hot path. */
@@ -46,6 +46,7 @@ class OrderChange implements PendingRequest, PendingChange, CommandListener {
   symbol = "";
   side = "";
   changes: Changes | undefined = undefined;
+  placement: PendingRequest | undefined = undefined;
   readonly #account: AccountSession;
   readonly #request: Request;
   /** Undefined until the exchange has answered. */
@@ -71,13 +72,16 @@ class OrderChange implements PendingRequest, PendingChange, CommandListener {
     const market = (this.market =
       (open ?? reports.known(order.orderId))?.market ?? marketOf(markets, message));
     const earlier = open === undefined ? pending.get(originalId) : undefined;
+    this.placement = earlier?.terms === undefined ? earlier?.placement : earlier;
     this.symbol = earlier?.symbol ?? market.symbol;
     this.side = open === undefined ? (earlier?.side ?? message.get(Tag.Side)!) : termOf(open, Tag.Side)!;
     checkIdentity(message, this.symbol, this.side);
     if (message.type !== MsgType.OrderCancelReplaceRequest) return;
     identities.checkAge(message);
     this.changes = readChanges(message, market);
-    if (open === undefined) return;
+    if (open === undefined) {
+      return this.placement && checkUnchanged(message, expectedOrder(this.placement, market));
+    }
     checkUnchanged(message, open);
     this.changes = forOpenOrder(this.changes, open, pending.changesOf(order));
   }
@@ -156,6 +160,12 @@ class OrderChange implements PendingRequest, PendingChange, CommandListener {
 }
 
 const NO_ORDER: OrderReference = {};
+
+/** Describes a new order as its first report will. */
+function expectedOrder({ terms, clientId, timeInForce }: PendingRequest, market: Market): ReportedOrder {
+  const status = terms!.trigger === undefined ? "open" : "waiting";
+  return reportedOrder({ ...terms!, orderId: "NONE", status }, market, clientId, undefined, timeInForce);
+}
 
 /** Terms of a trigger, which a client repeats in a replacement even after the order was triggered. */
 const TRIGGER_TERMS = [

@@ -13,6 +13,8 @@ export interface PendingRequest {
   readonly symbol: string;
   readonly side: string;
   readonly change?: PendingChange | undefined;
+  /** Request that placed the order of a change, if that had no report yet. */
+  readonly placement?: PendingRequest | undefined;
   /** Called once if the exchange has replied, and its event is late. */
   onLate?(): void;
   /** @param isReported false if the exchange has carried out the request, and no event has followed */

@@ -8,7 +8,7 @@ import type { MessageWriter } from "../codec/message-writer.ts";
 import { wholeIn } from "../codec/wire.ts";
 import { isPrivate, Tag } from "../dictionary/fields.ts";
 import { ExecType, OrdStatus } from "../dictionary/values.ts";
-import { type KnownTerms, readTicks, termsBesidePrice } from "./order-terms.ts";
+import { type KnownTerms, termsBesidePrice } from "./order-terms.ts";
 
 /** Beginning of an algo order's OrderID: the exchange counts these orders apart from others. */
 export const ALGO_PREFIX = "W";
@@ -206,10 +206,16 @@ export function orderInReport(message: FixMessage, market: Market): ReportedOrde
     executedLots,
     remainingLots: lots(Tag.LeavesQty),
     quoteAmount: Number(amount) === 0 ? 0 : readAmount(market.quote, amount),
-    priceTicks: readTicks(message, Tag.Price, market) ?? 0,
+    priceTicks: nearestTicks(message.get(Tag.Price) ?? "0", market),
     terms: message.fields.filter(([tag]) => TERMS.has(tag)),
     bustedLots: Number(message.get(BUSTED_LOTS) ?? 0),
   };
+}
+
+/** Reads a reported price, which is rounded if no decimal is the market's tick. */
+function nearestTicks(price: string, market: Market): number {
+  const manyTicks = 2 ** 40;
+  return Math.round((Number(price) * manyTicks) / Number(market.price(manyTicks)));
 }
 
 /** Tag of a report's memo, which the client does not get. */

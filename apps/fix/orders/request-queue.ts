@@ -25,6 +25,12 @@ export class RequestQueue {
     return inTurn;
   }
 
+  /** Calls a function when all requests so far have been handed to their handlers. */
+  afterWaiting(run: () => void): void {
+    if (this.#waiting === undefined) run();
+    else this.#waiting.push(() => this.afterWaiting(run));
+  }
+
   #release(): void {
     const waiting = this.#waiting!;
     this.#waiting = undefined;

@@ -233,6 +233,20 @@ describe("a replace request", () => {
     await other.expect(row.replace(" 5 ", " I "));
   });
 
+  test.each([
+    ["TimeInForce", { [Tag.TimeInForce]: "3" }],
+    ["OrdType", { [Tag.OrdType]: "1", [Tag.Price]: "" }],
+    ["ExecInst", { [Tag.ExecInst]: "6" }],
+    ["MaxFloor", { [Tag.MaxFloor]: "0.01" }],
+  ])("cannot change %s, even before the order's first report", async (name, terms) => {
+    const broker = await new Broker().logOn();
+    broker.place("X", 10);
+    broker.replace("Y", "X", 9);
+    broker.replace("Z", "Y", 8, terms);
+    const refusal = await broker.expect("X 0 0 10 0 10", "Y 5 0 9 0 9", "Z reject 0 99");
+    expect(refusal.get(Tag.Text)).toContain(`${name} of the order is`);
+  });
+
   test("follows another one at once, and later fills name the last", async () => {
     const broker = await withOrder(1);
     broker.replace("Y", "X", 8);
