@@ -92,7 +92,7 @@ describe.each(MOMENTS)("when a gateway dies %s", (moment) => {
     expect(await copies(engine, expected.length)).toEqual(byAccount(expected));
   });
 
-  test("requests behind an OCO get their own answers, although they were carried out before", async () => {
+  test("requests behind OCOs get their own answers, although they were carried out before", async () => {
     const id = (name: string): string => `${name}-behind/${MOMENTS.indexOf(moment)}`;
     const engine = new FixEngine(`BEHIND ${moment}`, alice);
     await engine.logOn(exchange.acceptor.port);
@@ -100,23 +100,25 @@ describe.each(MOMENTS)("when a gateway dies %s", (moment) => {
     await engine.has(1);
     const goOn = stopGateway(moment);
     const stop = { [Tag.OrdType]: "3", [Tag.Price]: "", [Tag.StopPx]: "500" };
-    const legs = [order(id("limit")), order(id("stop"), stop)];
-    engine.send("E", [
-      [Tag.ListID, id("list")],
-      [Tag.BidType, "3"],
-      [Tag.ContingencyType, "1"],
-      [Tag.TotNoOrders, "2"],
-      [Tag.NoOrders, "2"],
-      ...legs.flatMap((leg, nth) => leg.toSpliced(1, 0, [Tag.ListSeqNo, String(nth + 1)])),
-    ]);
+    for (const name of ["a", "b", "c", "d"]) {
+      const legs = [order(id(`limit-${name}`)), order(id(`stop-${name}`), stop)];
+      engine.send("E", [
+        [Tag.ListID, id(name)],
+        [Tag.BidType, "3"],
+        [Tag.ContingencyType, "1"],
+        [Tag.TotNoOrders, "2"],
+        [Tag.NoOrders, "2"],
+        ...legs.flatMap((leg, nth) => leg.toSpliced(1, 0, [Tag.ListSeqNo, String(nth + 1)])),
+      ]);
+    }
     engine.send("G", replacement(id("dearer"), id("old"), "101"));
     engine.send("F", change(id("enough"), id("dearer")));
     await until(
-      () => vi.mocked(exchange.cluster).submit.mock.calls.length >= 5,
-      "four commands and a record",
+      () => vi.mocked(exchange.cluster).submit.mock.calls.length >= 11,
+      "ten commands and a record",
     );
     await goOn(engine);
-    const answers = (await engine.has(6)).slice(-2).map((each) => shown(each, "ExecType", "ClOrdID"));
+    const answers = (await engine.has(15)).slice(-2).map((each) => shown(each, "ExecType", "ClOrdID"));
     expect(answers).toEqual([`5 ${id("dearer")}`, `4 ${id("enough")}`]);
   });
 
