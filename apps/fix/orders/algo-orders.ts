@@ -61,13 +61,7 @@ export class AlgoOrders implements ParentOrders {
   /** Follows the orders that another gateway has reported as open. */
   start(): void {
     for (const { orderId } of this.#account.reports.openOrders()) {
-      if (!orderId.startsWith(ALGO_PREFIX)) continue;
-      // A repeated request may have named the order already.
-      this.#open.set(orderId, {
-        cancel: this.#open.get(orderId)?.cancel,
-        stateAtMs: 0,
-        childCount: Infinity,
-      });
+      if (orderId.startsWith(ALGO_PREFIX)) this.#progressOf(orderId)!.childCount = Infinity;
     }
     this.#follow();
   }
@@ -138,7 +132,7 @@ export class AlgoOrders implements ParentOrders {
     if (message.is(Tag.PossDupFlag) && ids.orderIdOf(clientId) !== undefined) return request.answer();
     if (this.#placing.has(originalId)) await Promise.allSettled([this.#placing.get(originalId)]);
     const orderId = this.#orderIdOf(message, Tag.OrigClOrdID);
-    const [order, progress] = [reports.known(orderId), this.#open.get(orderId)];
+    const [order, progress] = [reports.known(orderId), this.#progressOf(orderId)];
     try {
       if (order === undefined) throw new OrderRefusal(UNKNOWN_ORDER, "this session has no such algo order");
       if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is a request ${clientId} already`);
@@ -257,6 +251,16 @@ export class AlgoOrders implements ParentOrders {
     if (progress === undefined) return;
     if (progress.state?.isOver !== true) Object.assign(progress, { state, stateAtMs: performance.now() });
     this.#settle(this.#account.reports.open(orderId)!, progress);
+  }
+
+  /** Also finds an order that another gateway has reported: a repeated request names it before the reports begin. */
+  #progressOf(orderId: string): Progress | undefined {
+    const isRestored =
+      orderId.startsWith(ALGO_PREFIX) &&
+      !this.#open.has(orderId) &&
+      this.#account.reports.open(orderId) !== undefined;
+    if (isRestored) this.#open.set(orderId, { stateAtMs: 0, childCount: Infinity });
+    return this.#open.get(orderId);
   }
 
   #orderIdOf(message: FixMessage, tag: number): string {

@@ -92,34 +92,17 @@ describe.each(MOMENTS)("when a gateway dies %s", (moment) => {
     expect(await copies(engine, expected.length)).toEqual(byAccount(expected));
   });
 
-  test("requests behind OCOs get their own answers, although they were carried out before", async () => {
-    const id = (name: string): string => `${name}-behind/${MOMENTS.indexOf(moment)}`;
-    const engine = new FixEngine(`BEHIND ${moment}`, alice);
+  test("the cancel of a TWAP gets its own answer", async () => {
+    const id = (name: string): string => `${name}-twap/${MOMENTS.indexOf(moment)}`;
+    const engine = new FixEngine(`TWAP ${moment}`, alice);
     await engine.logOn(exchange.acceptor.port);
-    engine.send("D", order(id("old")));
-    await engine.has(1);
+    const twap = { [Tag.TargetStrategy]: "1000", [Tag.PartCount]: "2", [Tag.DurationSeconds]: "1000" };
+    engine.send("D", order(id("parent"), twap));
+    await engine.has(3);
     const goOn = stopGateway(moment);
-    const stop = { [Tag.OrdType]: "3", [Tag.Price]: "", [Tag.StopPx]: "500" };
-    for (const name of ["a", "b", "c", "d"]) {
-      const legs = [order(id(`limit-${name}`)), order(id(`stop-${name}`), stop)];
-      engine.send("E", [
-        [Tag.ListID, id(name)],
-        [Tag.BidType, "3"],
-        [Tag.ContingencyType, "1"],
-        [Tag.TotNoOrders, "2"],
-        [Tag.NoOrders, "2"],
-        ...legs.flatMap((leg, nth) => leg.toSpliced(1, 0, [Tag.ListSeqNo, String(nth + 1)])),
-      ]);
-    }
-    engine.send("G", replacement(id("dearer"), id("old"), "101"));
-    engine.send("F", change(id("enough"), id("dearer")));
-    await until(
-      () => vi.mocked(exchange.cluster).submit.mock.calls.length >= 11,
-      "ten commands and a record",
-    );
+    engine.send("F", change(id("end"), id("parent")));
     await goOn(engine);
-    const answers = (await engine.has(15)).slice(-2).map((each) => shown(each, "ExecType", "ClOrdID"));
-    expect(answers).toEqual([`5 ${id("dearer")}`, `4 ${id("enough")}`]);
+    expect(shown((await engine.has(4))[3]!, "ExecType", "ClOrdID")).toBe(`4 ${id("end")}`);
   });
 
   test("each request under way gets one answer, with its own ids", async () => {
