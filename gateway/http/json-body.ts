@@ -3,6 +3,7 @@ import { gunzipSync } from "node:zlib";
 import { parseJson } from "@lockstep/domain/contract/json/parse-json";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Problem } from "../problem.ts";
+import { decodeText } from "./decode-text.ts";
 
 /** Lets the server take JSON bodies, and keeps the received bytes for the signature. */
 export function acceptJson(app: FastifyInstance): void {
@@ -31,7 +32,7 @@ export function readJson(
 ): unknown {
   let text: string;
   try {
-    text = decoder.decode(bytes);
+    text = decodeText(decoder, bytes);
   } catch {
     throw malformed(what, `${looksOf(bytes)}, not ${decoder.encoding.toUpperCase()}`);
   }

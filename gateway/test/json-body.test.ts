@@ -1,3 +1,5 @@
+import { TextDecoder } from "node:util";
+import { readJson } from "../http/json-body.ts";
 import { deflateSync, gzipSync } from "node:zlib";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { DEVELOPMENT_KEY, signed, startTestGateway, STOCK, type TestGateway } from "./test-gateway.ts";
@@ -61,4 +63,8 @@ test("a signature covers the body as it was sent: packed", async () => {
   const payload = gzipSync(text);
   const headers = { ...signed("POST", "/v1/kiosk/stock", payload as unknown as string), ...packed };
   expect(await stock(payload, headers)).toMatchObject({ status: 200 });
+});
+
+test("a body in Windows-1252 keeps its euro sign", () => {
+  expect(readJson(Buffer.from('"5 \x80"', "latin1"), "body", new TextDecoder("windows-1252"))).toBe("5 €");
 });

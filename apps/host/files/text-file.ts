@@ -2,6 +2,7 @@ import { readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { TextDecoder } from "node:util";
 import { gunzipSync } from "node:zlib";
+import { decodeText } from "@lockstep/gateway/http/decode-text";
 import type admZip from "adm-zip";
 
 /** The file is not text, or has an undeclared encoding. The message names the cause and the remedy. */
@@ -49,9 +50,9 @@ export function textIn(path: string, packed: Buffer, options: TextFileOptions = 
     throw new TextFileError(`${path} declares the unknown encoding ${charset}; save it as UTF-8`);
   }
   try {
-    return decoder.decode(bytes);
+    return decodeText(decoder, bytes);
   } catch {
-    if (charset === "utf-8" && otherwise !== undefined) return new TextDecoder(otherwise).decode(bytes);
+    if (charset === "utf-8" && otherwise !== undefined) return decodeText(new TextDecoder(otherwise), bytes);
     throw new TextFileError(`${path} is not ${charset.toUpperCase()} text; save it as UTF-8`);
   }
 }

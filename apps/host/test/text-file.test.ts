@@ -49,6 +49,15 @@ test("an encoding that the text declares is used", () => {
   expect(() => readTextFile(latin1("klingon"), { declared })).toThrow("unknown encoding klingon");
 });
 
+test.each([{ otherwise: "windows-1252" }, { declared: () => "cp1252" }, { declared: () => "ISO-8859-1" }])(
+  "Windows-1252 keeps the euro sign and its neighbours (%o)",
+  (options) => {
+    expect(readTextFile(file(Buffer.from("5 \x80 \x96 l\x92\x9cuvre", "latin1")), options)).toBe(
+      "5 € – l’œuvre",
+    );
+  },
+);
+
 test("a directory is refused by its name", () => {
   expect(() => readTextFile(tmpdir())).toThrow(`${tmpdir()} is a directory`);
 });
