@@ -50,6 +50,8 @@ export type AttemptEnd =
       readonly status: "error" | "failed" | "unknown";
       readonly reason: string;
       readonly stack?: string | undefined;
+      /** Shortest wait before the next attempt. */
+      readonly delayMsMin?: number;
     }
   | {
       readonly status: "postponed";
@@ -265,7 +267,8 @@ export class EffectRunner {
       );
       report(Verdict.Unknown, reason);
     } else {
-      const delayMs = this.backoffMs(policy, attempt);
+      const askedMs = Math.min(Math.ceil(end.delayMsMin ?? 0), DELAY_MS_MAX);
+      const delayMs = Math.max(this.backoffMs(policy, attempt), askedMs);
       logger.warn({ ...facts, delayMs }, "an effect attempt failed and will be retried");
       report(Verdict.Error, reason, delayMs);
     }

@@ -12,6 +12,17 @@ import type { NodeOptions } from "../options/options.ts";
 
 export { EffectFailed, EffectPostponed, EffectUnknown };
 
+/** Thrown by an effect's function that was asked to wait, as by `Retry-After`. The attempt counts, and the backoff applies too. */
+export class EffectThrottled extends Error {
+  override readonly name = "EffectThrottled";
+  readonly delayMs: number;
+
+  constructor(reason: string, { delayMs }: { readonly delayMs: number }) {
+    super(reason);
+    this.delayMs = delayMs > 0 ? delayMs : 0;
+  }
+}
+
 /** Everything that an effect's function gets besides its fields. The members can be destructured. */
 export interface EffectCall extends Omit<Attempt, "fields"> {
   /** Aborts at the timeout, and when the node no longer leads. Pass it to `fetch`. */
@@ -27,7 +38,7 @@ export interface EffectCall extends Omit<Attempt, "fields"> {
 
 /** Function of an effect, with its policy. */
 export interface EffectFunction<Fields = never, Result = unknown> extends EffectPolicy {
-  /** @throws EffectFailed, EffectUnknown or EffectPostponed; any other exception leads to a retry */
+  /** @throws EffectFailed, EffectUnknown, EffectPostponed or EffectThrottled; any other exception leads to a retry */
   run(fields: Fields, call: EffectCall): Promise<Result>;
   /** Replaces the generated idempotency key, in calls and in lists, if the other side knows the work by another. It must not throw. */
   idempotencyKeyOf?(fields: Fields): string;
@@ -75,6 +86,7 @@ export function endOf(error: unknown): AttemptEnd {
   if (error instanceof EffectPostponed) {
     return { status: "postponed", reason, delayMs: error.delayMs, holdsAll: error.holdsAll };
   }
+  if (error instanceof EffectThrottled) return { status: "error", reason, delayMsMin: error.delayMs };
   return { status: "error", reason, stack: error instanceof Error ? error.stack : undefined };
 }
 

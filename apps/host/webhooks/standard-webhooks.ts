@@ -1,7 +1,12 @@
 import { createHmac } from "node:crypto";
+import { EffectThrottled, EffectUnknown } from "../effects/effect-functions.ts";
+
+/** Longest wait that a receiver may ask for, so that a mistake in its header cannot end the deliveries unnoticed. */
+const RETRY_AFTER_MS_MAX = 86_400_000;
 
 /** One request by the convention of https://www.standardwebhooks.com. */
 export interface WebhookRequest {
+  readonly webhookId: string;
   readonly url: string;
   readonly secret: Uint8Array;
   /** Result of `messageIdOf`. */
@@ -32,8 +37,19 @@ export function messageIdOf(webhookId: number, body: string): string {
   return `msg_${webhookId}_${Date.parse(timestamp)}_${place.replace(".", "_")}`; // Full stops separate the signed parts.
 }
 
-/** @throws Error unless the receiver answers with a status from 200 to 299 */
-export async function postWebhook({ url, secret, id, body, signal }: WebhookRequest): Promise<void> {
+/**
+ * Posts an event, which is delivered if the receiver answers with a status from 200 to 299.
+ *
+ * @throws EffectUnknown after 410 Gone. That disables the webhook: its later events wait until an operator retries this one
+ */
+export async function postWebhook({
+  webhookId,
+  url,
+  secret,
+  id,
+  body,
+  signal,
+}: WebhookRequest): Promise<void> {
   const timestamp = String(Math.floor(Date.now() / 1_000));
   const signature = createHmac("sha256", secret).update(`${id}.${timestamp}.${body}`).digest("base64");
   const headers = {
@@ -44,5 +60,27 @@ export async function postWebhook({ url, secret, id, body, signal }: WebhookRequ
   };
   const response = await fetch(url, { method: "POST", headers, body, signal, redirect: "manual" });
   await response.body?.cancel();
-  if (!response.ok) throw new Error(`the receiver answered with status ${response.status}`);
+  if (response.ok) return;
+  const answer = `the receiver of webhook ${webhookId} answered with status ${response.status}`;
+  if (response.status === 410) {
+    throw new EffectUnknown(`${answer}, so the webhook is disabled; retry this effect to enable it`);
+  }
+  const delayMs = retryAfterMs(response.headers, Date.now());
+  if (delayMs === 0) throw new Error(answer);
+  throw new EffectThrottled(`${answer}, and asked to wait ${Math.ceil(delayMs / 1_000)} s`, { delayMs });
+}
+
+/** Reads `Retry-After` as seconds or as an HTTP date (RFC 9110, 10.2.3). @returns 0 if it is absent, past or malformed */
+export function retryAfterMs(headers: Headers, nowMs: number): number {
+  const value = headers.get("retry-after") ?? "";
+  // A date is by the receiver's clock.
+  const sentMs = httpDateMs(headers.get("date") ?? "") || nowMs;
+  const delayMs = /^\d+(\.\d+)?$/.test(value) ? Number(value) * 1_000 : httpDateMs(value) - sentMs;
+  return delayMs > 0 ? Math.min(delayMs, RETRY_AFTER_MS_MAX) : 0;
+}
+
+/** All three forms begin with the weekday and are in GMT, which that of `asctime` does not say. @returns NaN for other text */
+function httpDateMs(text: string): number {
+  if (!/^[A-Z][a-z]{2}.* \d\d:\d\d:\d\d /.test(text)) return Number.NaN;
+  return Date.parse(/ \d{4}$/.test(text) ? `${text} GMT` : text);
 }

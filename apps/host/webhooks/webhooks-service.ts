@@ -124,7 +124,7 @@ export const webhooksService: Feature = defineExtension(access, {
         if (webhook === undefined) return;
         const secret = secretOf(webhook, secretFor);
         const body = revealJson?.(fields.body) ?? fields.body; // The queue has tokens.
-        await postWebhook({ url: webhook.url, secret, id: idempotencyKey, body, signal });
+        await postWebhook({ ...filter, url: webhook.url, secret, id: idempotencyKey, body, signal });
       },
       handle({ fields, status }, { state }) {
         const webhook = state.webhooks.get(fields.webhookId);

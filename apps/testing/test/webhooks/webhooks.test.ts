@@ -1,7 +1,7 @@
 import { Role } from "@lockstep/domain/contract/context";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { expect, test } from "vitest";
-import { messageIdOf } from "@lockstep/host/webhooks/standard-webhooks";
+import { messageIdOf, retryAfterMs } from "@lockstep/host/webhooks/standard-webhooks";
 import { targetOf } from "@lockstep/host/webhooks/webhooks-plugin";
 import { webhooksService } from "@lockstep/host/webhooks/webhooks-service";
 import { application } from "../../ticker/application.ts";
@@ -39,4 +39,19 @@ test("a restored cluster gives an old event the same id, and its own event at th
   expect(idOf({ logId: "77" })).toBe(idOf({}));
   expect(idOf({ logId: "77", timestamp: "2026-03-02T11:00:00.000Z" })).not.toBe(idOf({}));
   expect(idOf({})).toMatch(/^\w+$/);
+});
+
+test.each([
+  [{ "retry-after": "120" }, 120_000],
+  [{ "retry-after": "Mon, 02 Mar 2026 09:35:00 GMT" }, 300_000],
+  [{ "retry-after": "Monday, 02-Mar-26 09:35:00 GMT" }, 300_000],
+  [{ "retry-after": "Mon Mar  2 09:35:00 2026" }, 300_000],
+  [{ "retry-after": "Mon, 02 Mar 2026 09:01:00 GMT", date: "Mon, 02 Mar 2026 09:00:00 GMT" }, 60_000],
+  [{ "retry-after": "Mon, 02 Mar 2026 09:01:00 GMT" }, 0],
+  [{ "retry-after": "9".repeat(400) }, 86_400_000],
+  [{ "retry-after": "-5" }, 0],
+  [{ "retry-after": "soon, in 2099" }, 0],
+  [{}, 0],
+])("the headers %j ask for a wait of %i ms", (headers, delayMs) => {
+  expect(retryAfterMs(new Headers(headers), Date.parse("2026-03-02T09:30:00Z"))).toBe(delayMs);
 });
