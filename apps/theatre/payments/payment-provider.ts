@@ -31,7 +31,8 @@ export type FailedRefund = Omit<Refund, "reference">;
 
 /**
  * A payment service, as the ticket office uses it. The listener gets outcomes as from webhooks: at any time, and possibly
- * twice. Its promise is fulfilled when the log has the outcome.
+ * twice. Its promise is fulfilled when the log has the outcome. It is rejected, and the cause logged, if the office
+ * refuses the report or the runner ends first.
  */
 export interface PaymentProvider {
   onOutcome(listener: (outcome: ChargeOutcome) => Promise<void>): void;
@@ -42,6 +43,8 @@ export interface PaymentProvider {
   onFailedRefund?(listener: (refund: FailedRefund) => Promise<boolean>): void;
   /** Charges a payment. Repeating the call for the same payment makes no second charge. */
   charge(charge: Charge): Promise<void>;
+  /** Replaces the calls of `charge` for all due payments, if the service can check many with one request. */
+  chargeAll?(charges: readonly Charge[], onError: (error: unknown) => void): Promise<void>;
   /**
    * Pays a refund. Repeating the call for the same refund pays once.
    *

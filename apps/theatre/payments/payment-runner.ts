@@ -1,10 +1,13 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { bridge, BRIDGE_MS, type BridgeOptions } from "../bridge.ts";
-import type { Office } from "../site/office.ts";
-import type { ChargeOutcome, FailedRefund, PaymentProvider, Refund } from "./payment-provider.ts";
+import { type Office, unlessUnknown } from "../site/office.ts";
+import { inParallel } from "./in-parallel.ts";
+import type { Charge, ChargeOutcome, FailedRefund, PaymentProvider, Refund } from "./payment-provider.ts";
 
 /** Time after which a refund that failed is tried again. */
 const REFUND_AGAIN_MS = 60_000;
+/** Longest wait before a report is sent again. */
+const REPORT_AGAIN_MS_MAX = 10_000;
 /** Begins the ids of refunds whose payments the office has forgotten. */
 const FORGOTTEN = "unknown";
 
@@ -47,13 +50,17 @@ export function connectPayments(
   hasEffects: boolean,
 ): void {
   const failedRefunds = new Map<string, number>();
-  provider.onOutcome((outcome) => report(office, provider, outcome, options));
+  provider.onOutcome((outcome) => {
+    const reported = report(office, provider, outcome, options);
+    reported.catch(options.onError); // A provider need not wait for it.
+    return reported;
+  });
   provider.onFailedRefund?.((refund) => reopen(office, refund));
 
   /** Reports nothing if the provider throws: the office would pay a refund that may be under way. */
   async function payBack(refund: Refund): Promise<void> {
     const { refundId } = refund;
-    if ((failedRefunds.get(refundId) ?? 0) > performance.now()) return;
+    if (failedRefunds.has(refundId)) return;
     failedRefunds.set(refundId, performance.now() + REFUND_AGAIN_MS);
     const isPaid = await provider.refund(refund);
     if (isPaid) failedRefunds.delete(refundId);
@@ -63,58 +70,83 @@ export function connectPayments(
   void bridge(options, async () => {
     const { payments, refunds, usesEffects } = await office.query("ticketing.due-payments", {});
     if (usesEffects && hasEffects) return false;
-    await callEach(payments, (payment) => provider.charge(payment), options);
-    await callEach(refunds, payBack, options);
+    for (const [refundId, againMs] of failedRefunds) {
+      if (againMs <= performance.now()) failedRefunds.delete(refundId);
+    }
+    await Promise.all([chargeAll(provider, payments, options), inParallel(refunds, payBack, options)]);
     return true;
   });
 }
 
-/** Passes tasks to a payment service one by one. The failure of one does not hold up the others. */
-export async function callEach<Task>(
-  tasks: readonly Task[],
-  call: (task: Task) => Promise<void>,
-  { signal, onError }: Pick<BridgeOptions, "signal" | "onError">,
+/** Passes the due payments to a payment service. */
+export async function chargeAll(
+  provider: PaymentProvider,
+  charges: readonly Charge[],
+  options: Pick<BridgeOptions, "signal" | "onError">,
 ): Promise<void> {
-  for (const task of tasks) {
-    if (!signal.aborted) await call(task).catch((error: unknown) => signal.aborted || onError(error));
-  }
+  if (charges.length === 0) return;
+  await (provider.chargeAll?.(charges, options.onError) ??
+    inParallel(charges, (charge) => provider.charge(charge), options));
 }
 
 /** Makes a refund due again. @returns false if the office has forgotten its payment */
 async function reopen(office: Office, refund: FailedRefund): Promise<boolean> {
   if (refund.refundId.startsWith(FORGOTTEN)) return false;
-  try {
-    await office.command("ticketing.reopen-refund", refund);
-    return true;
-  } catch (error) {
-    if ((error as { readonly code?: string }).code === "UNKNOWN_PAYMENT") return false;
-    throw error;
-  }
+  return (await unlessUnknown(office.command("ticketing.reopen-refund", refund))) !== undefined;
 }
 
-/** Reports an outcome until the log has it: otherwise money would be taken and not recorded. */
+/** Reports an outcome, and refunds a charge whose payment the office does not know. */
 async function report(
   office: Office,
   provider: PaymentProvider,
   outcome: ChargeOutcome,
-  { signal, warn = console.warn }: PaymentsOptions,
+  options: PaymentsOptions,
 ): Promise<void> {
   const { paymentId, reference, amount } = outcome;
+  const { warn = console.warn } = options;
   const charge = `charge ${reference} of payment ${paymentId}`;
-  while (!signal.aborted) {
+  const send = () => unlessUnknown(office.command("ticketing.report-payment", outcome));
+  const settled = await untilAnswered(send, `the report of ${charge}`, options);
+  if (settled?.refundCause !== undefined) {
+    warn(`${charge} is refunded, because ${REFUND_CAUSES[settled.refundCause]}`);
+  }
+  if (settled !== undefined || amount === undefined) return;
+  const isPaid = await provider.refund({
+    refundId: `${FORGOTTEN} ${reference}`,
+    paymentId,
+    reference,
+    amount,
+  });
+  const result = isPaid ? "is refunded" : "needs a refund by hand";
+  warn(`${charge} ${result}, because ${NOT_KNOWN}. Tell the guest, who gets no email`);
+}
+
+/**
+ * Repeats a report through an outage: otherwise money would be taken and not recorded.
+ *
+ * @throws if the office refuses it, which no repetition would change, or the runner ends
+ */
+async function untilAnswered<Reply>(
+  send: () => Promise<Reply>,
+  what: string,
+  { signal, onError }: BridgeOptions,
+): Promise<Reply> {
+  for (let waitMs = BRIDGE_MS; ; waitMs = Math.min(2 * waitMs, REPORT_AGAIN_MS_MAX)) {
     try {
-      const { refundCause } = await office.command("ticketing.report-payment", outcome);
-      if (refundCause !== undefined) warn(`${charge} is refunded, because ${REFUND_CAUSES[refundCause]}`);
-      return;
-    } catch (error) {
-      if ((error as { readonly code?: string }).code === "UNKNOWN_PAYMENT") {
-        if (amount === undefined) return;
-        const refundId = `${FORGOTTEN} ${reference}`;
-        const isPaid = await provider.refund({ refundId, paymentId, reference, amount });
-        const result = isPaid ? "is refunded" : "needs a refund by hand";
-        return warn(`${charge} ${result}, because ${NOT_KNOWN}. Tell the guest, who gets no email`);
-      }
-      await delay(BRIDGE_MS, undefined, { signal }).catch(() => undefined);
+      return await send();
+    } catch (cause) {
+      if (isRefusal(cause)) throw new Error(`${what} is refused`, { cause });
+      if (waitMs === BRIDGE_MS) onError(new Error(`${what} has failed, and is repeated`, { cause }));
+      await delay(waitMs, undefined, { signal }).catch(() => {
+        throw new Error(`${what} is not confirmed, and the runner has ended`, { cause });
+      });
     }
   }
+}
+
+/** Errors of the gateway, of the services and of the client library all have an HTTP status. */
+function isRefusal(error: unknown): boolean {
+  const { statusCode, problem } = error as { statusCode?: number; problem?: { status?: number } };
+  const status = statusCode ?? problem?.status ?? 0;
+  return status >= 400 && status < 500 && status !== 408 && status !== 429;
 }

@@ -8,7 +8,7 @@ import { inNode } from "../bridge.ts";
 import { parsePaymentService } from "./payment-service.ts";
 import { officeFor } from "../site/office.ts";
 import type { HostedPayments } from "./payment-provider.ts";
-import { callEach, connectPayments } from "./payment-runner.ts";
+import { chargeAll, connectPayments } from "./payment-runner.ts";
 
 declare module "fastify" {
   interface FastifyInstance {
@@ -53,7 +53,7 @@ export const payments: GatewayPlugin = sharedPlugin(async (app) => {
         timeoutMs: 600_000,
         async run(_fields, { signal }) {
           const due = await office.query("ticketing.due-payments", {}, { consistency: "local" });
-          await callEach(due.payments, (payment) => provider.charge(payment), { ...options, signal });
+          await chargeAll(provider, due.payments, { ...options, signal });
           return { isWatched: true };
         },
       },

@@ -23,6 +23,16 @@ export function officeFor(cluster: GatewayCluster, caller: Caller): Office {
 /** Options of a query that this node answers from its own state. */
 export const LOCAL = { consistency: "local" } as const;
 
+/** Resolves to undefined if the office does not know the subject of a request, or no longer does. Other errors pass. */
+export function unlessUnknown<Reply>(asked: Promise<Reply>): Promise<Reply | undefined> {
+  return asked.catch((error: unknown) => {
+    if (/^UNKNOWN_(PAYMENT|HOLD|SHOW)$/.test((error as { readonly code?: string }).code ?? "")) {
+      return undefined;
+    }
+    throw error;
+  });
+}
+
 /**
  * Resolves to undefined during an upgrade: while the active version of the office lacks the query, or the leader's
  * build does not know it.

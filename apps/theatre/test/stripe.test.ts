@@ -42,12 +42,18 @@ afterAll(async () => {
 });
 
 /** Holds a seat and asks for its payment. */
-async function order(): Promise<{
+async function order(buyerId = accountId): Promise<{
   readonly holdId: string;
   readonly paymentId: string;
   readonly amount: number;
 }> {
-  const wish = { showId: 1, accountId, seatCount: 1, attributesAllowed: [], together: "row" } as const;
+  const wish = {
+    showId: 1,
+    accountId: buyerId,
+    seatCount: 1,
+    attributesAllowed: [],
+    together: "row",
+  } as const;
   const { holdId } = await client.command("ticketing.hold-best-available", wish);
   return client.command("ticketing.request-payment", { holdId });
 }
@@ -148,7 +154,7 @@ test("money that arrives for released seats goes back once", async () => {
 });
 
 /** Continues the work of the node's own provider, as the next leader does. */
-function takeOver(): StripeProvider {
+function takeOver(lookMs = 200): StripeProvider {
   const { port, hostname } = new URL(stripe.url);
   const [session] = stripe.sessions.values();
   return new StripeProvider({
@@ -158,7 +164,7 @@ function takeOver(): StripeProvider {
     office: client,
     returnUrlOf: (paymentId) => `https://tickets.theatre.example/payments/${paymentId}`,
     log: { warn: () => undefined, error: () => undefined },
-    lookMs: 10,
+    lookMs,
   });
 }
 
@@ -181,6 +187,28 @@ test("the page closes when the seats are free again", async () => {
   await vi.waitFor(async () => expect(await statusOf(paymentId)).toBe("failed"), PATIENCE);
   stop();
   expect(stripe.sessionOf(paymentId).status).toBe("expired");
+});
+
+test("one round finds a lost payment among many open checkouts with a few requests", async () => {
+  const orders = [];
+  for (let nth = 0; nth < 8; nth++) {
+    const buyer = await client.command("accounts.open-account", { ownerPrincipalId: 1_000 + nth });
+    orders.push(await order(buyer.accountId));
+  }
+  for (const { paymentId } of orders) await pageOf(paymentId);
+  const { paymentId } = orders[3]!;
+  stripe.pay(paymentId);
+  const next = takeOver(60_000);
+  next.onOutcome(async (outcome) => void (await client.command("ticketing.report-payment", outcome)));
+  const [before, onError] = [stripe.requestCount, vi.fn<(error: unknown) => void>()];
+  await next.chargeAll(
+    orders.map((each) => ({ ...each, assetId: 1, cardToken: "" })),
+    onError,
+  );
+  expect(stripe.requestCount - before).toBeLessThan(orders.length);
+  expect(await statusOf(paymentId)).toBe("bought");
+  expect(onError).not.toHaveBeenCalled();
+  for (const each of orders.toSpliced(3, 1)) await next.close(each.paymentId);
 });
 
 test("a refund is paid once, also when the next leader repeats it after days", async () => {

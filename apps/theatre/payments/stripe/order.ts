@@ -1,4 +1,4 @@
-import type { Office } from "../../site/office.ts";
+import { type Office, unlessUnknown } from "../../site/office.ts";
 
 /** Facts about a payment that a guest reads on the page of the payment service. */
 export interface Order {
@@ -39,7 +39,7 @@ export async function readOrder(office: Office, paymentId: string): Promise<Orde
   }
   const showIds = [...new Set(holds.map(({ showId }) => showId))];
   const names = showIds.map(async (showId) => {
-    const show = await office.query("ticketing.show", { showId }).catch(() => undefined);
+    const show = await unlessUnknown(office.query("ticketing.show", { showId }));
     return show?.name ?? "";
   });
   const { mail } = await office.query("ticketing.contact", { accountId });
@@ -55,10 +55,15 @@ export async function readOrder(office: Office, paymentId: string): Promise<Orde
 }
 
 /** True if all seats of an order are free again or sold. Orders without seats, such as for a resold ticket, wait. */
-export async function isOver(office: Office, { holdIds }: Order): Promise<boolean> {
-  const states = holdIds.map(async (holdId) => {
-    const hold = await office.query("ticketing.hold", { holdId }).catch(() => undefined);
-    return hold?.status === "pending";
-  });
-  return holdIds.length > 0 && !(await Promise.all(states)).includes(true);
+export async function isOver(office: Office, { holdIds }: Pick<Order, "holdIds">): Promise<boolean> {
+  const held = holdIds.filter((holdId) => Number(holdId) > 0);
+  const holds = held.map((holdId) => unlessUnknown(office.query("ticketing.hold", { holdId })));
+  return held.length > 0 && (await Promise.all(holds)).every((hold) => hold?.status !== "pending");
+}
+
+/** True if nobody should pay on a page of this payment any more. */
+export async function isClosed(office: Office, paymentId: string): Promise<boolean> {
+  const payment = await unlessUnknown(office.query("ticketing.payment", { paymentId }));
+  if (payment?.status !== "requested" && payment?.status !== "authorised") return true;
+  return isOver(office, { holdIds: payment.holds.map(({ holdId }) => holdId) });
 }

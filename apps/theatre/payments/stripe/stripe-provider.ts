@@ -5,7 +5,8 @@ import type { FastifyBaseLogger } from "fastify";
 import { Stripe } from "stripe";
 import type { Office } from "../../site/office.ts";
 import type { Charge, ChargeOutcome, FailedRefund, HostedPayments, Refund } from "../payment-provider.ts";
-import { isOver, type Order, readOrder } from "./order.ts";
+import { CheckoutWatch } from "./checkout-watch.ts";
+import { isOver, readOrder } from "./order.ts";
 import { hasFailed, idOf, recordReversal } from "./stripe-reversals.ts";
 
 type Session = Stripe.Checkout.Session;
@@ -23,16 +24,11 @@ interface StripeOptions {
   readonly log: Pick<FastifyBaseLogger, "warn" | "error">;
   /** True while the cluster is a paused restore. */
   readonly isPaused?: () => boolean;
-  /** Time between two looks at an open payment. Usually the webhook reports its outcome before. */
+  /** Time between two looks at the open payments. Usually the webhook reports their outcomes before. */
   readonly lookMs?: number;
 }
 
-interface Checkout {
-  readonly order: Order;
-  readonly session: Session;
-}
-
-const LOOK_MS = 10_000;
+const LOOK_MS = 4_000;
 const CHECKOUTS_MAX = 10_000;
 /** Time between two looks at a refund that waits for the guest, such as for a bank account. */
 const ACTION_MS = 600_000;
@@ -54,9 +50,8 @@ const SLOW_METHODS =
 export class StripeProvider implements HostedPayments {
   readonly #options: StripeOptions;
   /** Pages of payments that this node has opened, the oldest first. */
-  readonly #checkouts = new Map<string, Promise<Checkout>>();
-  /** Times of the next looks at open payments. */
-  readonly #looks = new Map<string, number>();
+  readonly #checkouts = new Map<string, Promise<Session>>();
+  readonly #watch: CheckoutWatch;
   /** Idempotency keys of refunds that this node has seen refused because of a dispute. */
   readonly #refusedKeys = new Map<string, true>();
   #listener: (outcome: ChargeOutcome) => Promise<void> = () => Promise.resolve();
@@ -64,6 +59,15 @@ export class StripeProvider implements HostedPayments {
 
   constructor(options: StripeOptions) {
     this.#options = options;
+    this.#watch = new CheckoutWatch({
+      office: options.office,
+      lookMs: options.lookMs ?? LOOK_MS,
+      sessions: () => this.#stripe.checkout.sessions,
+      paymentOf: (session) => this.#paymentOf(session),
+      open: (paymentId) => this.#open(paymentId),
+      expire: (session) => this.#expire(session),
+      tell: (session) => this.#tell(session),
+    });
   }
 
   onOutcome(listener: (outcome: ChargeOutcome) => Promise<void>): void {
@@ -76,7 +80,7 @@ export class StripeProvider implements HostedPayments {
 
   async pageOf(paymentId: string): Promise<string | undefined> {
     try {
-      return (await this.#open(paymentId))?.session.url ?? undefined;
+      return (await this.#open(paymentId))?.url ?? undefined;
     } catch (error) {
       // With a wrong key no page will come, so the guest goes back to the cart.
       const { statusCode } = error as Stripe.errors.StripeError;
@@ -86,25 +90,17 @@ export class StripeProvider implements HostedPayments {
   }
 
   async close(paymentId: string): Promise<void> {
-    const checkout = await this.#open(paymentId);
-    if (checkout !== undefined) await this.#tell(await this.#expire(checkout.session));
+    const session = await this.#open(paymentId);
+    if (session !== undefined) await this.#tell(await this.#expire(session));
   }
 
-  /** Looks from time to time whether the guest has paid, and closes the page when the seats are free again. */
-  async charge({ paymentId }: Charge): Promise<void> {
-    const { office, lookMs = LOOK_MS } = this.#options;
-    const nowMs = performance.now();
-    const lookAt = this.#looks.get(paymentId);
-    if (lookAt !== undefined && lookAt > nowMs) return;
-    remember(this.#looks, paymentId, nowMs + lookMs);
-    if (lookAt === undefined) return;
-    const checkout = await this.#open(paymentId);
-    if (checkout === undefined) return;
-    const session = await this.#stripe.checkout.sessions.retrieve(checkout.session.id);
-    const isLate = session.status === "open" && (await isOver(office, checkout.order));
-    const current = isLate ? await this.#expire(session) : session;
-    const isDebit = current.status === "complete" && current.payment_status === "unpaid";
-    if (!isDebit) await this.#tell(current); // The money of a debit arrives days later, and needs no report until then.
+  charge({ paymentId }: Charge): Promise<void> {
+    return this.#watch.lookAt(paymentId);
+  }
+
+  chargeAll(charges: readonly Charge[], onError: (error: unknown) => void): Promise<void> {
+    const dueIds = charges.map(({ paymentId }) => paymentId);
+    return this.#watch.look(dueIds, onError);
   }
 
   /** The idempotency key follows from the refund and not from its effect, so that all versions use the same. */
@@ -192,7 +188,7 @@ export class StripeProvider implements HostedPayments {
   }
 
   /** Opens the page of a payment, or finds it again. @returns undefined if Stripe refuses the payment, which then fails */
-  async #open(paymentId: string): Promise<Checkout | undefined> {
+  async #open(paymentId: string): Promise<Session | undefined> {
     const known = this.#checkouts.get(paymentId) ?? this.#create(paymentId);
     remember(this.#checkouts, paymentId, known);
     try {
@@ -215,13 +211,13 @@ export class StripeProvider implements HostedPayments {
     return undefined;
   }
 
-  async #create(paymentId: string): Promise<Checkout> {
+  async #create(paymentId: string): Promise<Session> {
     const { office, cluster, returnUrlOf } = this.#options;
     const order = await readOrder(office, paymentId);
     // After a restore or a long outage, Stripe may have forgotten the key of a page on which the guest has paid.
     const paid =
       order.isRestored || (await isOver(office, order)) ? await this.#findPaid(paymentId) : undefined;
-    if (paid !== undefined) return { order, session: paid };
+    if (paid !== undefined) return paid;
     const { amount, currency, title, mail } = order;
     const metadata = { lockstep: cluster, payment: paymentId };
     const returnUrl = returnUrlOf(paymentId);
@@ -242,7 +238,7 @@ export class StripeProvider implements HostedPayments {
       .update(JSON.stringify([terms, order.holdIds]))
       .digest("hex");
     const idempotencyKey = `${cluster} payment ${paymentId} ${digest.slice(0, 16)}`;
-    return { order, session: await this.#stripe.checkout.sessions.create(terms, { idempotencyKey }) };
+    return this.#stripe.checkout.sessions.create(terms, { idempotencyKey });
   }
 
   /** Stripe cannot select pages by metadata, so this reads them from the newest back to those of earlier payments. */
@@ -260,7 +256,11 @@ export class StripeProvider implements HostedPayments {
   /** Ends a page on which the guest has not paid. A page with a payment stays as it is. */
   async #expire({ id }: Session): Promise<Session> {
     const { sessions } = this.#stripe.checkout;
-    return sessions.expire(id).catch(() => sessions.retrieve(id));
+    return sessions.expire(id).catch(async (error: unknown) => {
+      const session = await sessions.retrieve(id);
+      if (session.status === "open") throw error;
+      return session;
+    });
   }
 
   async #tell(session: Session): Promise<void> {
