@@ -1,11 +1,12 @@
 import { bytesAt, viewOf } from "@lockstep/domain/contract/codec/layout";
+import { parsedObject } from "@lockstep/domain/contract/values/custom-values";
 import { keyNumberOf } from "@lockstep/domain/contract/values/personal";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { RECORD_HEADER_BYTES, recordLength } from "../state-machine/tables/outputs.ts";
 import type { KeyringKeeper } from "./keyring-keeper.ts";
 import type { PersonalMessages } from "./personal-messages.ts";
 import { encrypted, identifying, type Owner, revealed } from "./personal-texts.ts";
-import { decryptText, encryptText, revealInJson } from "./tokens.ts";
+import { decryptText, encryptText } from "./tokens.ts";
 import { MESSAGE_HEADER_BYTES } from "../log/batches/batch.ts";
 
 /** Key of number 0, which no person has: its tokens match nothing. */
@@ -81,12 +82,15 @@ export class PersonalData {
   /** Gives a well-formed query the tokens that a command with the same texts would have. It assigns no key. */
   encryptQuery(message: Uint8Array): Uint8Array {
     const schemaId = viewOf(message).getUint16(4, true);
+    const encrypt = (text: string, owner: Owner): string => {
+      const number = this.numberOf(owner);
+      if (number === undefined) return encryptText(text, 0, NO_KEY);
+      return encryptText(text, number, this.keeper.keys!.keyring.key(number)!);
+    };
+    // A reply may repeat the query's text, so a typed token must not pass.
+    const onToken = (text: string): string => encryptText(text, 0, NO_KEY);
     return this.messages.rewrite(message, (found) =>
-      encrypted(found, schemaId, this.versionOf, (text, owner) => {
-        const number = this.numberOf(owner);
-        if (number === undefined) return encryptText(text, 0, NO_KEY);
-        return encryptText(text, number, this.keeper.keys!.keyring.key(number)!);
-      }),
+      encrypted(found, schemaId, this.versionOf, { encrypt, onToken }),
     );
   }
 
@@ -99,8 +103,15 @@ export class PersonalData {
     return number === undefined || keys.keyring.key(number) === undefined ? undefined : number;
   }
 
-  /** Decrypts all tokens in a JSON text that only operators get, such as a past state. */
-  readonly revealJson = (json: string): string => revealInJson(json, this.reveal);
+  /** Decrypts the personal fields of an event in the form of a webhook: `{ type: "service.channel.event", data }`. */
+  readonly revealEvent = (json: string): string => {
+    const event = parsedObject(json) ?? {};
+    const { type, data } = event;
+    if (typeof type !== "string" || typeof data !== "object" || data === null) return json;
+    const path = type.split(".");
+    const plain = this.messages.revealJson(path[0], path.at(-1)!, data, this.reveal);
+    return plain === data ? json : JSON.stringify({ ...event, data: plain });
+  };
 
   isErased(keyNumber: number): boolean {
     return this.machine().keys.isDestroyed(keyNumber);

@@ -1,11 +1,20 @@
 import { isWritten } from "@lockstep/domain/contract/codec/growth";
 import { messageShape, type Shape } from "@lockstep/domain/contract/codec/shape";
-import type { Contract, Fields, VariableField } from "@lockstep/domain/contract/contract";
+import type {
+  Contract,
+  CustomField,
+  CustomFieldsField,
+  Fields,
+  VariableField,
+} from "@lockstep/domain/contract/contract";
 import { replyNames } from "@lockstep/domain/contract/define-contract";
+import { declaring } from "@lockstep/domain/contract/extensions/extended-contract";
+import { kebab } from "@lockstep/domain/contract/schema/names";
 import { contractSchema, effectSchema } from "@lockstep/domain/contract/schema/contract-schema";
 import { hasPersonalFields } from "@lockstep/domain/contract/schema/personal-rules";
 import { readU53 } from "@lockstep/domain/contract/values/integers";
 import { MESSAGE_HEADER_BYTES } from "../log/batches/batch.ts";
+import { type Reveal, revealedJson } from "./personal-texts.ts";
 
 /** Text of a personal field in a message. */
 export interface PersonalText {
@@ -32,6 +41,8 @@ export class PersonalMessages {
   /** Bit `schemaId % 32` is set for each contract with personal fields. */
   readonly schemas: number = 0;
   private readonly marked = new Map<number, { readonly fields: Fields; readonly shape: () => Shape }>();
+  /** Fields of the services' marked messages, by a name such as `ticketing.order-changed`. */
+  private readonly byName = new Map<string, Fields>();
   /** Requests whose reply has personal fields. */
   private readonly revealing = new Set<number>();
   private readonly services = new Map<number, number>();
@@ -42,8 +53,11 @@ export class PersonalMessages {
       const service = contracts.find(({ name }) => name === contract.partOf);
       if (service !== undefined) this.services.set(schemaId, service.schemaId);
       const all = { ...commands, ...queries, ...replies, ...events, ...effects };
-      for (const [name, { id, fields }] of Object.entries(all)) {
-        if (!hasPersonalFields(fields)) continue;
+      for (const [name, { id, fields: own }] of Object.entries(all)) {
+        if (!hasPersonalFields(own)) continue;
+        // Extensions declare their custom fields in the service's contract, and its history has the same values.
+        const fields = service === undefined ? own : declaring(own, declaredIn(service));
+        if (service === undefined) this.byName.set(`${contract.name}.${kebab(name)}`, fields);
         let shape: Shape | undefined;
         this.marked.set(schemaId * TEMPLATES + id, {
           fields,
@@ -72,6 +86,12 @@ export class PersonalMessages {
   /** True if the reply to this request may have personal fields. */
   isRevealing(view: DataView, offset: number): boolean {
     return this.revealing.has(idOf(view, offset));
+  }
+
+  /** Decrypts the personal fields in the JSON form of a service's message. @param name in either spelling */
+  revealJson(service: string, name: string, json: object, reveal: Reveal): object {
+    const fields = this.byName.get(`${service}.${kebab(name)}`);
+    return fields === undefined ? json : revealedJson(fields, json, reveal);
   }
 
   /** Lists the personal texts of a well-formed message that are not empty. */
@@ -146,6 +166,16 @@ export class PersonalMessages {
     };
     return { texts, end: walk(marked.shape(), marked.fields, MESSAGE_HEADER_BYTES, view.getUint16(0, true)) };
   }
+}
+
+/** Returns the custom fields that extensions add to a service. */
+function declaredIn({ commands }: Contract): readonly CustomField[] {
+  const within = (fields: Fields): CustomFieldsField[] =>
+    Object.values(fields).flatMap((field) => {
+      if (field.kind === "group") return within(field.fields);
+      return "format" in field ? [field as CustomFieldsField] : [];
+    });
+  return Object.values(commands).flatMap(({ fields }) => within(fields))[0]?.declared ?? [];
 }
 
 function idOf(view: DataView, offset: number): number {

@@ -1,4 +1,4 @@
-import type { CustomFieldsField } from "@lockstep/domain/contract/contract";
+import type { CustomField, CustomFieldsField, Fields } from "@lockstep/domain/contract/contract";
 import { parsedObject } from "@lockstep/domain/contract/values/custom-values";
 import { comparable, TOKEN_PATTERN, TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
 import { isUtf8Text } from "@lockstep/domain/contract/values/text";
@@ -8,16 +8,32 @@ import type { PersonalText } from "./personal-messages.ts";
 /** Person whose key encrypts a text: known by an identifying text, or by `ownerName`. */
 export type Owner = { readonly text: string } | { readonly name: string };
 
-/** Encrypts a personal field, or the personal members of custom fields, if the active version has the mark. */
+/** Decrypts a token. @returns "" if its key is destroyed; any other text unchanged */
+export type Reveal = (value: string) => string;
+
+export interface Encryption {
+  readonly encrypt: (text: string, owner: Owner) => string;
+  /** Refuses or replaces a text with a token, if its mark is not active yet: it would stay as typed, and be decrypted. */
+  readonly onToken: (text: string) => string;
+}
+
+/**
+ * Encrypts a personal field, or the personal members of custom fields, if the active version has the mark. A token that a client
+ * has typed is encrypted like any other text, so it comes back as typed.
+ */
 export function encrypted(
   { field, text, sibling }: PersonalText,
   schemaId: number,
   versionOf: (schemaId: number) => number,
-  encrypt: (text: string, owner: Owner) => string,
+  { encrypt, onToken }: Encryption,
 ): string {
   const { since, of, byFirstLine } = field.personal!;
+  const plain = (value: string): string => (new RegExp(TOKEN_PATTERN).test(value) ? onToken(value) : value);
   // Blank text stays as it is, so that a service can reject it.
-  if (versionOf(schemaId) < since || text.trim() === "") return text;
+  if (text.trim() === "") return text;
+  if (versionOf(schemaId) < since) {
+    return "format" in field ? withPersonalMembers(field, text, plain) : plain(text);
+  }
   const ownerOf = (value: string): Owner => {
     const name = of.find((each) => sibling(each) !== undefined);
     const id = name === undefined ? value : sibling(name)!;
@@ -29,23 +45,40 @@ export function encrypted(
     return text.slice(0, -text.trimStart().length) + encrypt(first, ownerOf(first)) + rest;
   }
   if (!("format" in field)) return encrypt(text, ownerOf(text));
-  const { declared = [] } = field as CustomFieldsField;
-  return withMembers(text, (name, value) => {
-    const { personal, max = 0 } = declared.find((each) => each.name === name) ?? {};
-    if (personal === undefined || versionOf(personal.schemaId!) < personal.since) return value;
+  return withPersonalMembers(field, text, (value, { personal, max }) => {
+    if (versionOf(personal!.schemaId!) < personal!.since) return plain(value);
     // The service cannot measure a token. It rejects `false` as it would reject the long text.
     return isUtf8Text(value, max) && encrypt(value, ownerOf(value));
   });
 }
 
-/** Decrypts a personal field, or the members of custom fields. Erased members are left out. */
-export function revealed({ field, text }: PersonalText, reveal: (value: string) => string): string {
+/**
+ * Decrypts a personal field, or the personal members of custom fields. Erased members are left out.
+ *
+ * All decryption for a reader goes through here. Any other text is as a client typed it, and may be somebody else's token.
+ */
+export function revealed({ field, text }: Pick<PersonalText, "field" | "text">, reveal: Reveal): string {
   if (field.personal!.byFirstLine === true) {
     const plain = text.replaceAll(new RegExp(TOKEN_PATTERN, "g"), reveal);
     return plain.trim() === "" ? "" : plain;
   }
   if (!("format" in field)) return reveal(text);
-  return text.includes(TOKEN_PREFIX) ? withMembers(text, (_name, value) => reveal(value) || undefined) : text;
+  if (!text.includes(TOKEN_PREFIX)) return text;
+  return withPersonalMembers(field, text, (value) => reveal(value) || undefined);
+}
+
+/** Decrypts the personal fields in the JSON form of a message. */
+export function revealedJson(fields: Fields, json: object, reveal: Reveal): object {
+  const members = Object.entries(json).map(([name, value]: [string, unknown]) => {
+    const field = fields[name] as Fields[string] | undefined;
+    if (field?.kind === "group") {
+      return [name, (value as object[]).map((entry) => revealedJson(field.fields, entry, reveal))];
+    }
+    if (field?.kind !== "utf8" || field.personal === undefined) return [name, value];
+    if (typeof value === "string") return [name, revealed({ field, text: value }, reveal)];
+    return [name, JSON.parse(revealed({ field, text: JSON.stringify(value) }, reveal) || "{}")];
+  });
+  return Object.fromEntries(members) as object;
 }
 
 /** Returns the form in which a text identifies a person. */
@@ -53,13 +86,19 @@ export function identifying(text: string): string {
   return comparable(text.normalize("NFC"));
 }
 
-/** Replaces the texts in a JSON object that are not empty. */
-function withMembers(json: string, replace: (name: string, value: string) => unknown): string {
+/** Replaces the texts of custom fields that an extension marks as personal, unless they are empty. */
+function withPersonalMembers(
+  field: PersonalText["field"],
+  json: string,
+  replace: (value: string, member: CustomField) => unknown,
+): string {
+  const { declared = [] } = field as CustomFieldsField;
   const members = Object.entries(parsedObject(json) ?? {});
-  const replaced = members.map(([name, value]) => [
-    name,
-    typeof value === "string" && value !== "" ? replace(name, value) : value,
-  ]);
+  const replaced = members.map(([name, value]) => {
+    const member = declared.find((each) => each.name === name);
+    const isPersonal = member?.personal !== undefined && typeof value === "string" && value !== "";
+    return [name, isPersonal ? replace(value, member) : value];
+  });
   if (replaced.every(([, value], at) => value === members[at][1])) return json;
   const text = JSON.stringify(Object.fromEntries(replaced));
   return text === "{}" ? "" : text;

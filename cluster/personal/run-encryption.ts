@@ -93,7 +93,7 @@ export class RunEncryption {
       const bytes = Buffer.byteLength(text);
       if (bytes > field.bytesMax) throw invalid(`${path} has ${bytes} bytes, more than ${field.bytesMax}`);
       this.awaitTable();
-      const stored = encrypted(found, schemaId, this.data.versionOf, (value, owner) => {
+      const encrypt = (value: string, owner: Owner): string => {
         const keyring = this.data.keeper.forWriting();
         if (keyring === undefined) throw this.withoutKeyring();
         const number = this.data.numberOf(owner) ?? this.assign(owner, keyring);
@@ -102,7 +102,11 @@ export class RunEncryption {
         }
         keys.push(keyring.key(number)!);
         return encryptText(value, number, keys.at(-1)!);
-      });
+      };
+      const onToken = (): never => {
+        throw invalid(`${path} must not contain a token of personal data`);
+      };
+      const stored = encrypted(found, schemaId, this.data.versionOf, { encrypt, onToken });
       if (Buffer.byteLength(stored) <= storedBytesMax(field)) return stored;
       throw invalid(`${path} has too many personal members`);
     });

@@ -1,5 +1,5 @@
 import { createCipheriv, createHmac, hash } from "node:crypto";
-import { TOKEN_PATTERN, TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
+import { TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
 
 const IV_BYTES = 12;
 /** Texts are padded to whole blocks, so that a token does not give away the length of a name. */
@@ -27,14 +27,6 @@ export function decryptText(token: string, key: Uint8Array): string | undefined 
   const iv = bytes.subarray(0, IV_BYTES);
   const padded = crypt(keys, iv, bytes.subarray(IV_BYTES));
   return ivOf(keys, padded).equals(iv) ? padded.toString("utf8", 0, padded.lastIndexOf(END_MARK)) : undefined;
-}
-
-/** Replaces the tokens within the strings of a JSON text. */
-export function revealInJson(json: string, reveal: (token: string) => string): string {
-  if (!json.includes(TOKEN_PREFIX)) return json;
-  return json.replaceAll(new RegExp(TOKEN_PATTERN, "g"), (token) =>
-    JSON.stringify(reveal(token)).slice(1, -1),
-  );
 }
 
 function ivOf(keys: Buffer, padded: Buffer): Buffer {

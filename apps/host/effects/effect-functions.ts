@@ -32,7 +32,7 @@ export interface EffectCall extends Omit<Attempt, "fields"> {
   readonly secretFor: (purpose: string) => Uint8Array;
   /** Asks the present state as an operator, with fields and reply in JSON: `query("ticketing.ticket", { ticketId })`. */
   readonly query: <Reply = Record<string, unknown>>(path: string, fields?: object) => Promise<Reply>;
-  /** Decrypts the personal fields in the JSON of a stored event. Absent in worker threads, and without personal fields. */
+  /** Decrypts the personal fields in a webhook's body. Absent in worker threads, and without personal fields. */
   readonly revealJson?: ((json: string) => string) | undefined;
 }
 

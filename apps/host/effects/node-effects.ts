@@ -123,7 +123,7 @@ export class NodeEffects {
       options,
       secretFor,
       query: this.query,
-      revealJson: personalData?.revealJson,
+      revealJson: personalData?.revealEvent,
     });
   }
 

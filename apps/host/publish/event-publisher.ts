@@ -1,15 +1,30 @@
 import type { EventStretch, EventTaker } from "@lockstep/cluster/history/event-taker";
 import { LAST_STEP } from "@lockstep/cluster/history/history";
 import { isAfter, takeStretch } from "@lockstep/cluster/history/stretch-events";
+import type { PersonalMessages } from "@lockstep/cluster/personal/personal-messages";
+import type { Reveal } from "@lockstep/cluster/personal/personal-texts";
 import { RECORD_HEADER_BYTES } from "@lockstep/cluster/state-machine/tables/outputs";
 import type { Catalog } from "@lockstep/gateway/catalog";
 import type { EventCursor, EventTime } from "@lockstep/domain/contract/projection";
+import { TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
 
 /** An event in the form for other programs. */
 export interface StreamMessage extends EventTime {
   /** `exchange.trades.2`: service, channel and the value of its key. */
   readonly subject: string;
   readonly json: string;
+}
+
+/** Decrypts the personal fields of an event. This is the last step, so that an erasure reaches the events that wait. */
+export function revealedMessage(
+  message: StreamMessage,
+  personal: PersonalMessages,
+  reveal: Reveal,
+): StreamMessage {
+  if (!message.json.includes(TOKEN_PREFIX)) return message;
+  const json = JSON.parse(message.json) as { channel: string; event: string; body: object };
+  const body = personal.revealJson(json.channel.split(".")[0], json.event, json.body, reveal);
+  return { ...message, json: JSON.stringify({ ...json, body }) };
 }
 
 /** End of a stream. Only one writer can append the message with the next number. */

@@ -8,11 +8,11 @@ import type { EventCursor } from "@lockstep/domain/contract/projection";
 import type { Application } from "../application.ts";
 import { EventIntake } from "../history/event-intake.ts";
 import type { FromTaker, TakerThreadData, ToTaker } from "../history/thread-messages.ts";
-import { EventPublisher } from "./event-publisher.ts";
+import { EventPublisher, revealedMessage } from "./event-publisher.ts";
 import { JetStream } from "./jet-stream.ts";
 import { parseStreamAddress } from "./stream-address.ts";
 import { StoredKeys } from "@lockstep/cluster/personal/stored-keys";
-import { revealInJson } from "@lockstep/cluster/personal/tokens";
+import { PersonalMessages } from "@lockstep/cluster/personal/personal-messages";
 
 /** Main module of the thread that publishes a node's events to other programs. */
 export interface PublishThreadData extends TakerThreadData {
@@ -33,12 +33,13 @@ let notedMs = 0;
 
 const stream = await JetStream.open(parseStreamAddress(data.address), data.clusterId);
 const keys = new StoredKeys(data.directory);
+const personal = new PersonalMessages(application.protocols.map(({ contract }) => contract));
 const publisher = new EventPublisher({
   stream: {
     end: () => stream.end(),
     append(messages, afterSequence) {
       keys.refresh();
-      const plain = messages.map((each) => ({ ...each, json: revealInJson(each.json, keys.reveal) }));
+      const plain = messages.map((each) => revealedMessage(each, personal, keys.reveal));
       return stream.append(plain, afterSequence);
     },
   },

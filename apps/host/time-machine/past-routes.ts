@@ -9,6 +9,7 @@ import { shellWord, toolCommandOf } from "../options/command-lines.ts";
 import type { NodeOptions } from "../options/options.ts";
 import type { PastAnswer } from "./past-messages.ts";
 import { reached } from "./reached.ts";
+import { revealedActions, revealedMoment } from "./revealed-past.ts";
 import { TimeMachine } from "./time-machine.ts";
 
 /**
@@ -27,9 +28,6 @@ export function pastRoutes(application: Application, { data, node }: NodeOptions
     const { catalog } = app.cluster;
     const route = { schema: {}, config: { access: FOR_OPERATORS } };
     const { personalData } = app;
-    /** Decrypts with the present keys: the past does not show erased people. */
-    const plain = (value: object): unknown =>
-      personalData === undefined ? value : JSON.parse(personalData.revealJson(JSON.stringify(value)));
     app.addHook("onClose", () => machine.stop());
 
     app.get("/v1/past", route, async () => {
@@ -38,12 +36,14 @@ export function pastRoutes(application: Application, { data, node }: NodeOptions
     app.get<{ Querystring: { before?: string } }>("/v1/past/actions", route, async (request) => {
       const { before } = request.query;
       const from = before === undefined ? undefined : positionOf(before);
-      return plain(expect(await machine.ask({ kind: "actions", before: from }), "actions").found);
+      const { found } = expect(await machine.ask({ kind: "actions", before: from }), "actions");
+      return personalData === undefined ? found : revealedActions(found, personalData);
     });
     app.get<{ Params: { position: string } }>("/v1/past/:position", route, async (request) => {
       const position = positionOf(request.params.position);
       await reached(app.cluster.port, position);
-      return plain(expect(await machine.ask({ kind: "moment", position }), "moment").moment);
+      const { moment } = expect(await machine.ask({ kind: "moment", position }), "moment");
+      return personalData === undefined ? moment : revealedMoment(moment, personalData);
     });
     app.get<{ Params: { position: string; service: string; query: string } }>(
       "/v1/past/:position/:service/:query",
