@@ -86,31 +86,19 @@ export const binanceSockets: FastifyPluginAsync<{ readonly exchange: Exchange }>
   addStreamRoute("/stream", inQuery, true);
   addStreamRoute("/stream/ws/*", inPath);
 
-  const apiSessions = new Set<ApiSession>();
-  authenticator.onKeyChange((keyId) => {
-    for (const session of apiSessions) {
-      session.revalidate(keyId).catch((err: unknown) => {
-        logger.warn({ err }, "a WebSocket's key could not be checked again");
-      });
-    }
-  });
   addRoute("/ws-api/v3", (socket, { ip, raw, query }) => {
     const send = (message: object): void => socket.sendText(JSON.stringify(message));
-    const onEnd = (): unknown => apiSessions.delete(session);
     const returnRateLimits = !/^false$/i.test(
       String((query as { returnRateLimits?: unknown }).returnRateLimits),
     );
-    const session = new ApiSession({
+    return new ApiSession({
       exchange,
       authenticator,
       send,
       logger,
-      onEnd,
       client: { ip, raw },
       returnRateLimits,
     });
-    apiSessions.add(session);
-    return session;
   });
 };
 

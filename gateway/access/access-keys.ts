@@ -49,10 +49,11 @@ export function accessKeySource(cluster: GatewayCluster): KeySource {
     onChange(listener) {
       hub.tap(channel, {
         onEvent(event, view, offset) {
-          const { keyId, sessionId = "" } = event.toJson(view, offset);
+          const { keyId, sessionId = "", principalId } = event.toJson(view, offset);
           const changed = keyId ?? sessionId;
           // A principal's change may concern any of its keys, and sessions can end together.
-          listener(changed === "" ? undefined : String(changed));
+          if (changed === "") listener(undefined, Number(principalId));
+          else listener(String(changed));
         },
         onGap: () => listener(),
       });

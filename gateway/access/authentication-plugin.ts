@@ -61,6 +61,7 @@ export const authenticationPlugin: FastifyPluginAsync<AuthenticationOptions> = s
       production: options.production,
       windowMs: limits.signatureWindowMs,
       guard: options.guard,
+      logger: app.log,
       // The time of the cluster's majority: with this machine's clock alone, a wrong one would refuse every signed
       // write.
       now: () => options.now() - (app.cluster.port.status().clockOffsetMs ?? 0),

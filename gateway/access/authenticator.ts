@@ -2,8 +2,9 @@ import { createHmac } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
 import type { FastifyRequest } from "fastify";
 import { isProxied, namesOtherServer } from "../http/proxied-request.ts";
-import type { ApiKey, KeyCache } from "./key-cache.ts";
+import type { ApiKey, KeyCache, KeyChangeListener } from "./key-cache.ts";
 import type { LimitedCaller } from "./key-limits.ts";
+import { type KeyWatch, KeyWatches } from "./key-watches.ts";
 import { Problem } from "../problem.ts";
 import type { PortGuard } from "./port-guard.ts";
 import { isSignedBy, signatureId } from "./public-keys.ts";
@@ -70,6 +71,7 @@ export interface AuthenticatorOptions {
   readonly guard: PortGuard;
   /** Returns milliseconds since 1970. */
   readonly now: () => number;
+  readonly logger?: { warn(details: object, message: string): void };
 }
 
 /** Checks keys, timestamps and signatures. It throws a `Problem` with status 401 or 503. */
@@ -77,6 +79,7 @@ export class Authenticator {
   readonly #options: AuthenticatorOptions;
   readonly #developmentPrincipals: readonly (readonly [key: string, principal: Principal])[];
   readonly #wellKnown: Principal | undefined;
+  readonly #watches: KeyWatches;
 
   constructor(options: AuthenticatorOptions) {
     if (options.production && options.developmentKeys.length > 0) {
@@ -89,6 +92,7 @@ export class Authenticator {
       ({ key, principalId, roles }) => [key, { keyId: DEVELOPMENT_KEY_ID, principalId, roles }] as const,
     );
     this.#wellKnown = this.#findDevelopment(WELL_KNOWN_KEY);
+    this.#watches = new KeyWatches(this, options.logger);
   }
 
   /**
@@ -155,21 +159,28 @@ export class Authenticator {
   }
 
   /** Calls the listener after a key, or every key, was dropped because it may have changed. */
-  onKeyChange(listener: (keyId?: string) => void): void {
+  onKeyChange(listener: KeyChangeListener): void {
     this.#options.keys.onChange(listener);
   }
 
-  /** Returns true if the principal's key still has the same principal, roles and limits, as far as known. */
+  /**
+   * Returns true if the principal's key still has the same principal, roles and limits.
+   *
+   * @throws Problem when the key cannot be looked up
+   */
   async isCurrent(principal: Principal): Promise<boolean> {
     if (this.#developmentPrincipals.some(([, development]) => development === principal)) return true;
-    try {
-      const key = await this.#options.keys.get(principal.keyId);
-      const { principalId, roles, limits } = key?.principal ?? {};
-      const hasSameRights = roles === principal.roles && limits?.text === principal.limits?.text;
-      return principalId === principal.principalId && hasSameRights;
-    } catch {
-      return true; // The key cannot be looked up now: that does not make it invalid.
-    }
+    const key = await this.#options.keys.get(principal.keyId);
+    const { principalId, roles, limits } = key?.principal ?? {};
+    // A key that may not operate hides that role in its own roles, but not in those of its limits.
+    const hasSameLimits =
+      limits?.text === principal.limits?.text && limits?.roles === principal.limits?.roles;
+    return principalId === principal.principalId && roles === principal.roles && hasSameLimits;
+  }
+
+  /** Watches the key of a principal that outlives its request. @param onLost called when the key is gone or changed */
+  watch(principal: Principal, onLost: () => void): KeyWatch {
+    return this.#watches.add(principal, onLost);
   }
 
   #check(given: Proof, windowMs: number, signed: Signed, isWrite: boolean): Principal | Promise<Principal> {

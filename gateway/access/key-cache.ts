@@ -19,9 +19,11 @@ export interface StoredKey {
 export interface KeySource {
   /** @returns `undefined` when there is no such key, or it or its principal is disabled */
   find(keyId: string): Promise<StoredKey | undefined>;
-  /** Calls the listener with each key that may have changed, or without one when any may have. */
-  onChange(listener: (keyId?: string) => void): void;
+  onChange(listener: KeyChangeListener): void;
 }
+
+/** Gets a key that may have changed. Without one, any key of the principal may have; without that, any key at all. */
+export type KeyChangeListener = (keyId?: string, principalId?: number) => void;
 
 /** Key in memory, ready for checking signatures. */
 export interface ApiKey {
@@ -50,23 +52,23 @@ export class KeyCache {
   /** Unknown keys, apart from the known ones, so that a flood of wrong keys does not push those out. */
   readonly #unknownUntilMs = new Map<string, number>();
   readonly #lookups = new Map<string, Promise<ApiKey | undefined>>();
-  readonly #changeListeners: ((keyId?: string) => void)[] = [];
+  readonly #changeListeners: KeyChangeListener[] = [];
   /** Number of changes so far, so that an answer from before a change is not used. */
   #generation = 0;
 
   constructor(options: KeyCacheOptions) {
     this.#options = options;
-    options.source.onChange((keyId) => {
+    options.source.onChange((keyId, principalId) => {
       this.#generation++;
       if (keyId === undefined) this.#known.clear();
       else this.#known.delete(keyId);
       this.#unknownUntilMs.clear();
-      for (const listener of this.#changeListeners) listener(keyId);
+      for (const listener of this.#changeListeners) listener(keyId, principalId);
     });
   }
 
   /** Calls the listener after a key, or every key, was dropped because it may have changed. */
-  onChange(listener: (keyId?: string) => void): void {
+  onChange(listener: KeyChangeListener): void {
     this.#changeListeners.push(listener);
   }
 

@@ -7,7 +7,7 @@ import { fieldReader } from "../http/field-reader.ts";
 import type { KeyLimits, KeyRight } from "./key-limits.ts";
 
 /** Field by which requests, replies and the entries of their lists name an account. */
-const ACCOUNT_FIELD = "accountId";
+export const ACCOUNT_FIELD = "accountId";
 
 interface Rule {
   readonly right: KeyRight;

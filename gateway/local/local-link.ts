@@ -119,11 +119,6 @@ export class LocalLink implements Link {
     this.#session.heartbeat(appliedPosition, clusterTimeUs, leaderId);
   }
 
-  /** Closes the link if its key has changed. @param keyId undefined if any may have */
-  revalidate(keyId: string | undefined): Promise<void> {
-    return this.#login.revalidate(keyId);
-  }
-
   #later(send: () => void): void {
     if (this.#waiting.push(send) === 1) setImmediate(() => this.#takeWaiting());
   }

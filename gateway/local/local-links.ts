@@ -45,13 +45,6 @@ export const localLinks: FastifyPluginAsync<WebSocketOptions> = sharedPlugin(
     };
 
     app.decorate("openLocalLink", open);
-    authenticator.onKeyChange((keyId) => {
-      for (const link of links) {
-        link.revalidate(keyId).catch((error: unknown) => {
-          logger.warn({ err: error }, "a local link's key could not be checked again");
-        });
-      }
-    });
     app.addHook("onClose", async () => {
       isClosed = true;
       for (const link of links) link.close("the node stops");

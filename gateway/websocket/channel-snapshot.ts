@@ -1,6 +1,7 @@
 import { Role } from "@lockstep/domain/contract/context";
 import type { AnswerHandler } from "../requests/pending-answers.ts";
 import type { Principal } from "../access/authenticator.ts";
+import { ACCOUNT_FIELD } from "../access/request-rights.ts";
 import type { Catalog, ChannelEntry, RequestEntry } from "../catalog.ts";
 import { Outcome } from "../cluster-port.ts";
 import { Problem } from "../problem.ts";
@@ -39,9 +40,8 @@ export function channelOf(
     const shown = JSON.stringify(key.slice(0, 60));
     throw new Problem("INVALID_PARAMETER", `No event of ${path} can have the ${channel.key} ${shown}.`);
   }
-  if (channel.isPrivate && channel.image === undefined && !mayListen(key, principal)) {
-    throw new Problem("FORBIDDEN", `Channel ${path} ${key} is for its owner and for operators.`);
-  }
+  const reason = reasonAgainst(channel, key, principal);
+  if (reason !== undefined) throw new Problem("FORBIDDEN", reason);
   return channel;
 }
 
@@ -100,9 +100,19 @@ function snapshotOfKey(catalog: Catalog, { schemaId, key }: ChannelEntry): Reque
   )?.image;
 }
 
-function mayListen(key: string, principal: Principal): boolean {
-  const { limits } = principal;
-  // Such a channel belongs to a principal, and has events of all its accounts.
-  if (limits !== undefined && (!limits.may("read") || limits.accounts.size > 0)) return false;
-  return key === String(principal.principalId) || (principal.roles & Role.Operator) !== 0;
+/** Applies the rules that the query for the snapshot cannot. They take no option of the request, so none can lift them. */
+function reasonAgainst(channel: ChannelEntry, key: string, principal: Principal): string | undefined {
+  const { limits, principalId, roles } = principal;
+  const lack = limits?.lackOf("read");
+  if (lack !== undefined || !channel.isPrivate) return lack;
+  // The gateway takes other accounts out of a snapshot's lists, but not out of events.
+  const lackOfAccount = isOfOneAccount(channel) ? undefined : limits?.lackOfAccount(undefined);
+  if (lackOfAccount !== undefined || channel.image !== undefined) return lackOfAccount;
+  const mayListen = key === String(principalId) || (roles & Role.Operator) !== 0;
+  return mayListen ? undefined : `Channel ${channel.path} ${key} is for its owner and for operators.`;
+}
+
+function isOfOneAccount({ key, image }: ChannelEntry): boolean {
+  if (image === undefined) return false;
+  return key === ACCOUNT_FIELD || image.replies.every(({ definition }) => ACCOUNT_FIELD in definition.fields);
 }

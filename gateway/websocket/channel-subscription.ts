@@ -30,6 +30,8 @@ export interface ChannelSubscriptionOptions {
   readonly intervalMs: number;
   readonly hub: EventHub;
   readonly socket: SessionSocket;
+  /** No event is sent while the subscriber's key may have lost rights. */
+  readonly login?: { readonly isInDoubt: boolean };
   readonly fetchSnapshot: FetchSnapshot;
   /** Called when the subscription ended by itself: the client has no permission, or there is no snapshot. */
   readonly onFailed: (subscription: ChannelSubscription | JointSubscription, problem: ProblemBody) => void;
@@ -68,6 +70,8 @@ export class ChannelSubscription implements ChannelListener {
   /** Events that the client missed before it subscribed, until all of them were sent. */
   #missed: RecentEvents | undefined;
   #catchUp: Subscription | undefined;
+  /** True if the catch-up ended while events had to wait: another one continues from the last event that was sent. */
+  #mustResume = false;
   /** Number of the last requested snapshot: earlier ones are ignored. */
   #snapshotNumber = 0;
   /** Interval of the last sending, counted from a beginning that all subscribers of a key have in common. */
@@ -105,7 +109,8 @@ export class ChannelSubscription implements ChannelListener {
     const isOtherLog = logId !== undefined && logId !== this.#logId;
     const from = isOtherLog ? undefined : this.#options.from;
     if (isOtherLog && this.#options.from !== undefined) this.#sendResync(OTHER_LOG, true);
-    if (channel.key === undefined && (channel.image === undefined || from !== undefined)) this.#resume(from);
+    // The query for the snapshot authorises the subscriber, so no option may skip it.
+    if (channel.key === undefined && channel.image === undefined) this.#resume(from);
     else this.#requestSnapshot(channel.image === undefined ? (from ?? this.#told) : from);
   }
 
@@ -135,8 +140,9 @@ export class ChannelSubscription implements ChannelListener {
   /** Sends all due events, unless the client reads too slowly: then later. */
   #tell(): void {
     const events = this.#missed ?? this.#events;
-    if (this.#socket.isSlow) return;
-    if (events.isGone(this.#told)) {
+    if (this.#socket.isSlow || this.#options.login?.isInDoubt === true) return;
+    if (this.#mustResume || events.isGone(this.#told)) {
+      this.#mustResume = false;
       if (this.#missed === undefined) this.#resync("the connection read too slowly");
       else this.#resume(this.#told); // The missed events can be read once more.
       return;
@@ -247,6 +253,10 @@ export class ChannelSubscription implements ChannelListener {
    * of the key.
    */
   #catchUpWithOthers(missed: RecentEvents): void {
+    if (this.#options.login?.isInDoubt === true) {
+      this.#mustResume = true;
+      return;
+    }
     if (missed.isGone(this.#told)) return; // The catch-up continues from there when the connection has read the sent events.
     while (missed.hasAfter(this.#told)) this.#tellOf(missed);
     this.#missed = undefined;

@@ -66,9 +66,9 @@ export class JointSubscription {
   }
 
   #tell(): void {
-    const { socket } = this.#options;
+    const { socket, login } = this.#options;
     for (const part of this.#parts) {
-      if (!this.#isLive || socket.isSlow) return;
+      if (!this.#isLive || socket.isSlow || login?.isInDoubt === true) return;
       if (part.events.isGone(part.cursor)) return this.#resync("the connection read too slowly");
       for (const event of part.events.after(part.cursor)) {
         socket.sendText(event.messageAt(this.#address));

@@ -382,6 +382,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       logId,
       intervalMs,
       socket: this.socket,
+      login: this.login,
       onFailed: (failed: Subscriber, problem: ProblemBody) => {
         failed.close();
         this.#subscriptions.delete(name);

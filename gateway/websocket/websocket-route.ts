@@ -27,7 +27,6 @@ export const webSocketRoute: FastifyPluginAsync<WebSocketOptions> = async (
   const services = { forms, authenticator, catalog, cluster, limits, requests, monotonicNow, logger };
   const clients = new WebSocketClients(services, port, metrics);
   metrics.countClientsWith(() => clients.count);
-  authenticator.onKeyChange((keyId) => clients.revalidate(keyId));
   await app.register(websocket, {
     options: {
       // Twice the limit is still received, so that the refusal can have a name; longer frames end the connection.
@@ -72,7 +71,6 @@ export interface WebSocketOptions {
 interface Client {
   readonly session: WebSocketSession;
   readonly socket: ClientSocket;
-  readonly principal: WebSocketPrincipal;
   heartbeatDueMs: number;
 }
 
@@ -122,7 +120,6 @@ export class WebSocketClients {
           ? new BinarySession(this.services, socket, principal, this.#clients.turnEnd)
           : new JsonSession(this.services, socket, principal, this.#clients.turnEnd),
         socket,
-        principal,
         heartbeatDueMs: monotonicNow() + limits.heartbeatIntervalMs,
       };
     });
@@ -133,15 +130,6 @@ export class WebSocketClients {
       this.#metrics.webSocketCloses.inc({ code: String(code) });
       session.onClose();
     });
-  }
-
-  /** Checks the clients' keys again, because a key, or any key, may have changed. */
-  revalidate(keyId: string | undefined): void {
-    for (const { principal } of this.#clients) {
-      principal.revalidate(keyId).catch((error: unknown) => {
-        this.services.logger.warn({ err: error }, "a WebSocket's key could not be checked again");
-      });
-    }
   }
 
   /** Notifies all clients, waits for the answers under way, and closes. */

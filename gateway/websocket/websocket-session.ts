@@ -1,4 +1,5 @@
 import type { Authenticator, Principal } from "../access/authenticator.ts";
+import type { KeyWatch } from "../access/key-watches.ts";
 import type { FastifyRequest } from "fastify";
 import type { Catalog } from "../catalog.ts";
 import type { FieldForms } from "../http/field-forms.ts";
@@ -86,6 +87,7 @@ export class WebSocketPrincipal {
   readonly #socket: SessionSocket;
   readonly #timeout: NodeJS.Timeout | undefined;
   #principal: Principal | undefined;
+  #watch: KeyWatch | undefined;
 
   /** @param admit throws a Problem if the principal that logs in may not have another WebSocket */
   constructor(
@@ -99,8 +101,10 @@ export class WebSocketPrincipal {
     this.#request = { ip, raw };
     this.#admit = admit;
     this.#socket = socket;
-    this.#principal = principal;
-    if (principal !== undefined) return;
+    if (principal !== undefined) {
+      this.#become(principal);
+      return;
+    }
     this.#timeout = setTimeout(
       () => socket.close(CloseCode.Unauthenticated, "UNAUTHENTICATED"),
       services.limits.loginTimeoutMs,
@@ -129,25 +133,34 @@ export class WebSocketPrincipal {
     // Accepted once, like a write: a copy would open a session that lasts.
     const principal = await this.#authenticator.check({ keyId: key, timestamp, signature }, parts, true);
     this.#authenticator.checkClient(principal, this.#request);
-    if (this.#principal !== undefined && this.#principal.keyId !== principal.keyId) {
+    const { keyId, principalId } = this.#principal ?? principal;
+    if (keyId !== principal.keyId || principalId !== principal.principalId) {
       throw new Problem("FORBIDDEN", "This connection belongs to another key; open a new one for this key.");
     }
     this.#admit(principal.principalId);
-    this.#principal = principal;
+    // A second login changes nothing: subscriptions keep the rights of the first one, so its watch must go on.
+    if (this.#principal === undefined) this.#become(principal);
     clearTimeout(this.#timeout);
     return principal;
   }
 
-  /** Checks the key again after a change: a client whose key is gone, or has other roles now, has to connect again. */
-  async revalidate(changedKeyId: string | undefined): Promise<void> {
-    const principal = this.#principal;
-    if (principal === undefined || (changedKeyId !== undefined && changedKeyId !== principal.keyId)) return;
-    const isSame = await this.#authenticator.isCurrent(principal);
-    if (!isSame) this.#socket.close(CloseCode.Unauthenticated, "KEY_CHANGED");
+  /** True while the key may have lost rights. */
+  get isInDoubt(): boolean {
+    return this.#watch?.isInDoubt === true;
   }
 
   close(): void {
     clearTimeout(this.#timeout);
+    this.#watch?.close();
+  }
+
+  /** A client whose key is gone, or has other rights now, has to connect again. */
+  #become(principal: Principal): void {
+    this.#principal = principal;
+    if (this.#socket.isClosed) return;
+    this.#watch = this.#authenticator.watch(principal, () =>
+      this.#socket.close(CloseCode.Unauthenticated, "KEY_CHANGED"),
+    );
   }
 }
 

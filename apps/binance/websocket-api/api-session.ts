@@ -4,6 +4,7 @@ import {
   DEVELOPMENT_KEY_ID,
   type Principal,
 } from "@lockstep/gateway/access/authenticator";
+import type { KeyWatch } from "@lockstep/gateway/access/key-watches";
 import type { FastifyRequest } from "fastify";
 import { BinanceError } from "../requests/binance-error.ts";
 import { BinanceRequest, type Endpoint } from "../requests/binance-request.ts";
@@ -20,7 +21,6 @@ export interface ApiSessionOptions {
   readonly authenticator: Authenticator;
   readonly send: (message: object) => void;
   readonly logger: { warn(details: object, message: string): void };
-  readonly onEnd: () => void;
   /** Client of the WebSocket, from which a key may not be accepted. */
   readonly client: Pick<FastifyRequest, "ip" | "raw">;
   /** Default of the request's parameter: answers include the used part of the limits. */
@@ -28,7 +28,6 @@ export interface ApiSessionOptions {
 }
 
 interface OpenUserStream {
-  readonly principal: Principal;
   /** True if the stream ends with `session.logout`. */
   readonly isOfSession: boolean;
   readonly stream: UserStream;
@@ -40,6 +39,7 @@ export class ApiSession {
   readonly #userStreams = new Map<number, OpenUserStream>();
   /** Set after `session.logon`: requests then need no signature. */
   #principal: Principal | undefined;
+  #watch: KeyWatch | undefined;
   #authorizedSince: number | null = null;
   readonly #connectedSince: number;
   #lastSubscriptionId = -1;
@@ -64,18 +64,7 @@ export class ApiSession {
     this.#isClosed = true;
     for (const { stream } of this.#userStreams.values()) stream.close();
     this.#userStreams.clear();
-    this.#options.onEnd();
-  }
-
-  /** Checks open streams after a change of one key, or of any key if undefined. */
-  async revalidate(keyId: string | undefined): Promise<void> {
-    const { authenticator } = this.#options;
-    const isGone = async (principal: Principal): Promise<boolean> =>
-      (keyId === undefined || principal.keyId === keyId) && !(await authenticator.isCurrent(principal));
-    if (this.#principal !== undefined && (await isGone(this.#principal))) this.#logOut();
-    for (const [subscriptionId, { principal }] of this.#userStreams) {
-      if (await isGone(principal)) this.#terminate(subscriptionId);
-    }
+    this.#watch?.close();
   }
 
   async #answer(text: string): Promise<void> {
@@ -122,8 +111,7 @@ export class ApiSession {
     const method = typeof versionedMethod === "string" ? versionedMethod.replace(/^v3\//, "") : "";
     switch (method) {
       case "session.logon":
-        this.#principal = await this.#check(parameters, true);
-        this.#authorizedSince = Math.floor(this.#options.exchange.nowMs());
+        this.#logOn(await this.#check(parameters, true));
         return this.#status();
       case "session.status":
         return this.#status();
@@ -157,6 +145,7 @@ export class ApiSession {
 
   /** Returns the principal of the request's key, or of the session. */
   async #principalOf(parameters: SignedParameters, isWrite: boolean): Promise<Principal> {
+    if (this.#watch?.isInDoubt === true) await this.#watch.settled();
     if (this.#principal !== undefined && !parameters.hasKey) return this.#principal;
     return this.#check(parameters, isWrite);
   }
@@ -178,7 +167,17 @@ export class ApiSession {
     };
   }
 
+  #logOn(principal: Principal): void {
+    if (this.#isClosed) return;
+    const { authenticator, exchange } = this.#options;
+    this.#watch?.close();
+    this.#watch = authenticator.watch(principal, () => this.#logOut());
+    this.#principal = principal;
+    this.#authorizedSince = Math.floor(exchange.nowMs());
+  }
+
   #logOut(): void {
+    this.#watch?.close();
     this.#principal = undefined;
     this.#authorizedSince = null;
     for (const [subscriptionId, { isOfSession }] of this.#userStreams) {
@@ -187,7 +186,7 @@ export class ApiSession {
   }
 
   async #subscribe(principal: Principal, isOfSession: boolean): Promise<object> {
-    const { exchange, send } = this.#options;
+    const { exchange, authenticator, send } = this.#options;
     const accountId = await exchange.accountOf(principal);
     const { cluster } = exchange;
     const orders = cluster.catalog.channel("exchange.orders")!;
@@ -197,12 +196,13 @@ export class ApiSession {
     const subscriptionId = ++this.#lastSubscriptionId;
     const stream = new UserStream({
       exchange,
+      authenticator,
       principal,
       accountId,
       send: (event) => send({ subscriptionId, event }),
       onEnd: () => this.#terminate(subscriptionId),
     });
-    this.#userStreams.set(subscriptionId, { principal, isOfSession, stream });
+    this.#userStreams.set(subscriptionId, { isOfSession, stream });
     try {
       await stream.ready;
     } catch (error) {

@@ -1,5 +1,6 @@
 import { type accounts, writeAmount } from "@lockstep/trading/client";
-import type { Principal } from "@lockstep/gateway/access/authenticator";
+import type { Authenticator, Principal } from "@lockstep/gateway/access/authenticator";
+import type { KeyWatch } from "@lockstep/gateway/access/key-watches";
 import type { Exchange } from "../exchange.ts";
 import { withPending } from "../orders/order-queries.ts";
 import { ChannelFeed, type EventOf } from "../streams/channel-feed.ts";
@@ -7,6 +8,7 @@ import { OrderReports } from "./order-reports.ts";
 
 export interface UserStreamOptions {
   readonly exchange: Exchange;
+  readonly authenticator: Authenticator;
   readonly principal: Principal;
   readonly accountId: number;
   readonly send: (event: object) => void;
@@ -22,6 +24,7 @@ export class UserStream {
   readonly #orderFeed: ChannelFeed<"exchange.orders">;
   readonly #balanceFeed: ChannelFeed<"accounts.balances">;
   readonly #reports: OrderReports;
+  readonly #watch: KeyWatch;
   /** Events are sent in order. */
   #turn: Promise<void>;
   #balances = new Map<number, Balance>();
@@ -38,6 +41,7 @@ export class UserStream {
       if (!this.#isClosed) options.send(event);
     });
     const onGap = (): void => this.#end();
+    this.#watch = options.authenticator.watch(options.principal, onGap);
     let imagePosition = 0;
     this.#orderFeed = new ChannelFeed(
       cluster,
@@ -68,6 +72,7 @@ export class UserStream {
 
   close(): void {
     this.#isClosed = true;
+    this.#watch.close();
     this.#orderFeed.close();
     this.#balanceFeed.close();
   }
@@ -86,7 +91,10 @@ export class UserStream {
   }
 
   #enqueue(step: () => Promise<void>): void {
-    this.#turn = this.#turn.then(step).catch(() => this.#end());
+    this.#turn = this.#turn
+      .then(() => this.#watch.settled())
+      .then(step)
+      .catch(() => this.#end());
   }
 
   async #tellOrder(event: EventOf<"exchange.orders">, imagePosition: number): Promise<void> {
@@ -126,6 +134,7 @@ export class UserStream {
   async #tellChanged(balances: Map<number, Balance>): Promise<void> {
     const { exchange, send } = this.#options;
     const { assets } = await exchange.markets();
+    await this.#watch.settled();
     const before = this.#balances;
     this.#balances = balances;
     const B = assets.flatMap((asset) => {

@@ -4,81 +4,17 @@ import { kebab } from "@lockstep/domain/contract/schema/names";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { application } from "../application.ts";
-import { type Credential, EveryRoute, isOfBinance, type Route, type Sent } from "./every-route.ts";
-
-const ROLES = ["trader", "marketMaker", "operator", "viewer", "clerk", "usher", "organiser"] as const;
-const RIGHTS = ["read", "trade", "moveMoney", "operate"] as const;
-type Right = (typeof RIGHTS)[number];
-
-/** Holder of a credential. One without a role has no valid credential. */
-interface Holder {
-  readonly name: string;
-  readonly credential: Credential;
-  readonly role?: (typeof ROLES)[number];
-  readonly isSession?: boolean;
-  /** The only right of its key, or another kind of limit. */
-  readonly limit?: Right | "account" | "address" | "expiry";
-}
+import { everyHolder, has, type Holder, needs, type Right, type Rule } from "./credential-holders.ts";
+import { EveryRoute, isOfBinance, type Route, type Sent } from "./every-route.ts";
 
 let node: EveryRoute;
 let holders: Holder[];
 beforeAll(async () => {
   node = await EveryRoute.start();
-  holders = [...(await strangers()), ...(await Promise.all(ROLES.map(holdersWith))).flat()];
+  holders = await everyHolder(node);
 }, 300_000);
 afterAll(() => node.stop());
 
-async function strangers(): Promise<Holder[]> {
-  const principalId = await node.principal("operator");
-  const valid = await node.key(principalId);
-  const revoked = await node.key(principalId);
-  await node.operate("access.revoke-api-key", { keyId: revoked.key });
-  const ended = await node.session(principalId);
-  await node.operate("access.end-browser-sessions", { principalId });
-  const credentials: Record<string, Credential> = {
-    "no credential": {},
-    "the development key": { headers: { "x-lockstep-key": "dev", "x-mbx-apikey": "dev" } },
-    "the development key as a password": { headers: { authorization: `Basic ${btoa(":dev")}` } },
-    "a key without a signature": { headers: { "x-lockstep-key": valid.key } },
-    "a wrong secret": { key: { ...valid, secret: "guessed" } },
-    "a revoked key": { key: revoked },
-    "a key for another address": { key: await node.key(principalId, { addresses: "192.0.2.7" }) },
-    "an ended session": { headers: { cookie: ended } },
-  };
-  return Object.entries(credentials).map(([name, credential]) => ({ name, credential }));
-}
-
-async function holdersWith(role: (typeof ROLES)[number]): Promise<Holder[]> {
-  const principalId = await node.principal(role);
-  const limits = {
-    ...Object.fromEntries(RIGHTS.map((right) => [right, { rights: [right] }])),
-    account: { accounts: "999999" },
-    address: { addresses: "10.0.0.0/8" },
-    expiry: { expiresAtUs: (Date.now() + 86_400_000) * 1_000 },
-  };
-  const limited = Object.entries(limits).map(async ([limit, fields]) => ({
-    name: `${role}'s key, limited by ${limit}`,
-    credential: { key: await node.key(principalId, fields) },
-    role,
-    limit: limit as Right,
-  }));
-  const cookie = await node.session(principalId);
-  return [
-    { name: `${role}'s key`, credential: { key: await node.key(principalId) }, role },
-    { name: `${role}'s session`, credential: { headers: { cookie } }, role, isSession: true },
-    ...(await Promise.all(limited)),
-  ];
-}
-
-/** Returns true if a holder must be admitted, false if it must be refused, undefined if the data decides. */
-type Rule = (holder: Holder) => boolean | undefined;
-
-const has = ({ role, limit }: Holder, right: Right): boolean =>
-  role !== undefined && (limit === right || !RIGHTS.includes(limit as Right));
-const needs =
-  (roles: readonly string[], right: Right): Rule =>
-  (holder) =>
-    has(holder, right) && roles.includes(holder.role!) && holder.limit !== "account";
 const everyone: Rule = () => true;
 const noOne: Rule = () => false;
 const anyCredential: Rule = ({ role }) => role !== undefined;

@@ -127,7 +127,7 @@ function servicesOf({ parts, unexpected }: FuzzGateway): WebSocketServices {
   return {
     ...parts,
     cluster: parts,
-    authenticator: { check: refuse, isCurrent: refuse } as unknown as WebSocketServices["authenticator"],
+    authenticator: { check: refuse, watch: () => undefined } as unknown as WebSocketServices["authenticator"],
     limits: defaultLimits,
     monotonicNow: () => 1,
     logger: { warn: (facts: { err?: unknown }) => unexpected.push(facts.err) },
