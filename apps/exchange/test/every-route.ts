@@ -11,7 +11,7 @@ import { openSecretBox } from "@lockstep/host/files/key-file";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import type { FastifyInstance, FastifyReply, LightMyRequestResponse } from "fastify";
 import { type ApiKey, signedBy, startPublicNode } from "../../host/test/public-node.ts";
-import { STRIPE_KEY, TestStripeServer } from "../../theatre/test/stripe-server.ts";
+import { STRIPE_KEY, TestStripeServer } from "../../theatre/testing/providers/stripe-server.ts";
 import { application } from "../application.ts";
 
 export interface Route {

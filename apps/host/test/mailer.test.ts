@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { addressProblem } from "../email/mailer.ts";
 import { openMailer } from "../email/open-mailer.ts";
 import { Outbox } from "../email/outbox.ts";
-import { type ReceivedEmail, TestMailServer } from "./mail-server.ts";
+import { type ReceivedEmail, TestMailServer } from "@lockstep/test-kit/providers/mail-server";
 
 let server: TestMailServer;
 beforeEach(async () => {

@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from "vitest";
 import { SmtpMailer } from "../email/smtp-mailer.ts";
 import { parseMailServer } from "../options/mail-server.ts";
-import { TestMailServer } from "./mail-server.ts";
+import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
 
 const server = await TestMailServer.start();
 const mailer = new SmtpMailer(parseMailServer(`smtp://127.0.0.1:${server.port}`), {

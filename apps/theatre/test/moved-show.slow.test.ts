@@ -3,7 +3,7 @@ import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, test } from "vitest";
-import { TestMailServer } from "../../host/test/mail-server.ts";
+import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
 import { LockstepClient } from "../client/index.ts";
 
 const GUEST_COUNT = 2_000;

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { expect, onTestFinished, test } from "vitest";
-import { TestMailServer } from "../../host/test/mail-server.ts";
+import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
 import { startPublicNode } from "../../host/test/public-node.ts";
 import { application } from "../application.ts";
 import { LockstepClient } from "../client/index.ts";

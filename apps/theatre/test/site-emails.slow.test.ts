@@ -5,7 +5,7 @@ import { request } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, expect, test } from "vitest";
-import { TestMailServer } from "../../host/test/mail-server.ts";
+import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
 
 afterAll(stopProcesses);
 

@@ -11,7 +11,7 @@ import { LockstepClient } from "../client/index.ts";
 import { application } from "../application.ts";
 import type {} from "../payments/payment-options.ts"; // NodeOptions.payments
 import { SiteVisitor } from "./site-visitor.ts";
-import { STRIPE_KEY, TestStripeServer } from "./stripe-server.ts";
+import { STRIPE_KEY, TestStripeServer } from "../testing/providers/stripe-server.ts";
 
 const SECRET = "whsec_test";
 

@@ -10,7 +10,7 @@ import { runPayments } from "../payments/payment-runner.ts";
 import { StripeProvider } from "../payments/stripe/stripe-provider.ts";
 import { type ApiKey, signedBy, startPublicNode } from "../../host/test/public-node.ts";
 import { SiteVisitor } from "./site-visitor.ts";
-import { STRIPE_KEY, TestStripeServer } from "./stripe-server.ts";
+import { STRIPE_KEY, TestStripeServer } from "../testing/providers/stripe-server.ts";
 import { application } from "../application.ts";
 
 const accountId = 1;

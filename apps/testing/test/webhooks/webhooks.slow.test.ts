@@ -1,10 +1,8 @@
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { ClusterProcesses } from "../../processes/cluster-processes.ts";
 import { nodeProgram } from "../../processes/node-program.ts";
 import { stopProcesses } from "../../processes/program.ts";
+import { TestWebhookReceiver } from "../../providers/webhook-receiver.ts";
 import { until } from "../../until.ts";
-import { Webhook } from "standardwebhooks";
 import { afterEach, expect, onTestFinished, test } from "vitest";
 import { application } from "../../ticker/application.ts";
 
@@ -27,25 +25,12 @@ async function send(cluster: ClusterProcesses, path: string, body: object): Prom
   return (await cluster.command(await cluster.leader(), path, body)).body;
 }
 
-/** Adds a webhook whose receiver verifies signatures with the convention's own library, and ignores repeated ids. */
+/** Adds a webhook with a receiver of its own. */
 async function receive(cluster: ClusterProcesses, key?: string) {
-  const receiver = { status: 200, refused: 0, messages: new Map<string, Message>() };
-  const server = createServer((request, response) => {
-    void request.toArray().then((chunks) => {
-      const headers = request.headers as Record<string, string>;
-      const message = new Webhook(added["secret"] as string).verify(Buffer.concat(chunks), headers);
-      if (receiver.status === 200) receiver.messages.set(headers["webhook-id"], message as Message);
-      else receiver.refused++;
-      response.writeHead(receiver.status, { location: "/elsewhere" }).end();
-    });
-  });
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  onTestFinished(() => {
-    server.closeAllConnections();
-    server.close();
-  });
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/hook`;
-  const added = await send(cluster, "webhooks", { url, channel: "ticker.notes", key });
+  const receiver = await TestWebhookReceiver.start<Message>();
+  onTestFinished(() => receiver.close());
+  const added = await send(cluster, "webhooks", { url: receiver.url, channel: "ticker.notes", key });
+  receiver.secret = added["secret"] as string;
   const messages = async (count: number): Promise<Message[]> => {
     await until(() => receiver.messages.size >= count, `${count} messages`, 90);
     return [...receiver.messages.values()];
@@ -91,7 +76,7 @@ test("a receiver that was down gets every event in order, after a killed leader 
   await cluster.kill(await cluster.leader());
   await send(cluster, "ticker/note", { desk: 1, times: 100, text: "" });
   expect(numbersOf(await up.messages(1_300))).toEqual(range(1, 1_300));
-  expect(down.receiver.refused).toBeGreaterThan(0);
+  expect(down.receiver.calls.length).toBeGreaterThan(0);
 
   // Only 1,000 events are queued: the others must come from the log.
   await cluster.ask(await cluster.leader(), { ask: "snapshot" });
@@ -102,4 +87,25 @@ test("a receiver that was down gets every event in order, after a killed leader 
   expect(numbersOf(await down.messages(1_300))).toEqual(range(1, 1_300));
   expect(up.receiver.messages.size).toBe(1_300);
   await cluster.equalDigests();
+});
+
+test("410 disables a webhook until an operator retries, Retry-After delays one, and neither holds up another", async () => {
+  const cluster = await startCluster(1);
+  const [gone, busy, up] = [await receive(cluster), await receive(cluster), await receive(cluster)];
+  gone.receiver.status = 410;
+  Object.assign(busy.receiver, { status: 429, retryAfterS: 3 });
+  await send(cluster, "ticker/note", { desk: 1, times: 2, text: "" });
+  await up.messages(2);
+  await until(() => busy.receiver.calls.length >= 2, "a second attempt", 90);
+  const [first, second] = busy.receiver.calls;
+  expect(second!.atMs - first!.atMs).toBeGreaterThanOrEqual(2_900);
+  expect(gone.receiver.calls).toHaveLength(1);
+
+  const [leader, filter] = [await cluster.leader(), { isUnknown: true } as const];
+  expect(await cluster.ask(leader, { ask: "effects", filter })).toMatchObject({
+    effects: { effects: [{ reason: expect.stringMatching(/webhook 1 .* 410, .* disabled/) as unknown }] },
+  });
+  gone.receiver.status = 200;
+  await cluster.ask(leader, { ask: "retryEffects", filter });
+  expect(numbersOf(await gone.messages(2))).toEqual([1, 2]);
 });

@@ -5,7 +5,7 @@ import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/progr
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type ApiKey, demoData } from "../../../host/test/public-node.ts";
-import { STRIPE_KEY, TestStripeServer } from "../stripe-server.ts";
+import { STRIPE_KEY, TestStripeServer } from "../../testing/providers/stripe-server.ts";
 import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
 import { application } from "../../application.ts";
 

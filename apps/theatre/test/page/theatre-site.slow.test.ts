@@ -12,7 +12,7 @@ import { Language } from "../../site/language.ts";
 import { de } from "../../site/languages/de.ts";
 import { en } from "../../site/languages/en.ts";
 import { fr } from "../../site/languages/fr.ts";
-import { TestMailServer } from "../../../host/test/mail-server.ts";
+import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const SHOW = "A Midsummer Night's Dream";

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { SMTPServer } from "smtp-server";
+import type { Random } from "../drawing/random.ts";
 
 export interface ReceivedEmail {
   readonly from: string;
@@ -9,7 +10,10 @@ export interface ReceivedEmail {
   readonly text: string;
 }
 
-/** Mail server for tests. It refuses the mailbox `gone`, and takes the password `p@ss:word`. */
+/**
+ * Mail server for tests. It takes the password `p@ss:word`, and repeats the address in its replies as Postfix does. Mailboxes that
+ * begin with `gone` do not exist, those with `full` are deferred each time, and those with `slow` get no reply.
+ */
 export class TestMailServer {
   readonly received: ReceivedEmail[] = [];
   /** Number of emails that clients have tried to send. */
@@ -18,23 +22,24 @@ export class TestMailServer {
   isBusy = false;
   /** Text with which the server refuses every recipient with the code 550; undefined for none. */
   refusal: string | undefined;
+  /** While set, it defers some emails, and accepts some without saying so (RFC 5321, 6.1). */
+  faults: Random | undefined;
   readonly #server: SMTPServer;
 
   private constructor() {
     this.#server = new SMTPServer({
+      name: "mail.example",
       authOptional: true,
       disabledCommands: ["STARTTLS"],
+      disableReverseLookup: true,
       allowInsecureAuth: true,
+      socketTimeout: 600_000,
+      closeTimeout: 1_000,
       onAuth: ({ username, password }, _session, done) =>
         done(password === "p@ss:word" ? null : new Error("wrong password"), { user: username }),
       onRcptTo: ({ address }, _session, done) => {
         this.attemptCount++;
-        if (this.isBusy) done(Object.assign(new Error("too busy"), { responseCode: 451 }));
-        else if (this.refusal !== undefined) {
-          done(Object.assign(new Error(this.refusal), { responseCode: 550 }));
-        } else if (address.startsWith("gone@")) {
-          done(Object.assign(new Error("no such mailbox"), { responseCode: 550 }));
-        } else done();
+        if (!address.startsWith("slow")) done(this.#refusalOf(address));
       },
       onData: (stream, { envelope }, done) => {
         const chunks: Buffer[] = [];
@@ -46,7 +51,7 @@ export class TestMailServer {
             to: rcptTo.map(({ address }) => address),
             text: Buffer.concat(chunks).toString(),
           });
-          done();
+          done(this.faults?.chance(0.05) === true ? reply(421, "4.4.2 Connection lost") : undefined);
         });
       },
     });
@@ -67,4 +72,15 @@ export class TestMailServer {
   stop(): Promise<void> {
     return new Promise((resolve) => this.#server.close(() => resolve()));
   }
+
+  #refusalOf(address: string): Error | undefined {
+    const rejected = `<${address}>: Recipient address rejected`;
+    if (this.isBusy) return reply(451, "too busy");
+    if (this.refusal !== undefined) return reply(550, this.refusal);
+    if (address.startsWith("gone")) return reply(550, `5.1.1 ${rejected}: no such mailbox`);
+    if (address.startsWith("full")) return reply(452, `4.2.2 ${rejected}: over quota`);
+    return this.faults?.chance(0.1) === true ? reply(450, `4.2.0 ${rejected}: greylisted`) : undefined;
+  }
 }
+
+const reply = (responseCode: number, text: string): Error => Object.assign(new Error(text), { responseCode });
