@@ -6,7 +6,7 @@ import type { FastifyInstance } from "fastify";
 import { EventThread } from "../history/event-thread.ts";
 import type {} from "../node-plugin.ts"; // app.eventSource
 import type { Batch } from "./channel-reader.ts";
-import type { FromReader, ReaderThreadData, ToReader } from "./reader-thread.ts";
+import type { FromReader, ReaderThreadData, ToReader } from "./webhook-reader.ts";
 import { WAITING_MAX, type Webhook } from "./webhooks-service.ts";
 
 const NODE = { principalId: 0, roles: Role.Operator | Role.Gateway };
