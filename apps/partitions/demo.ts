@@ -47,7 +47,8 @@ export async function keepPurses(partitions: readonly ClusterPort[]): Promise<vo
     await Promise.all(clients.map((client) => fillPurses(client)));
   };
   await fill();
-  setInterval(() => void fill().catch(() => undefined), PURSES_MS).unref();
+  const onError = (error: Error): void => console.error(`the demo's traders get no money: ${error.message}`);
+  setInterval(() => void fill().catch(onError), PURSES_MS).unref();
 }
 
 async function fillPurses(client: AccountsClient): Promise<void> {

@@ -6,6 +6,8 @@ import { GATEWAY } from "./partition-client.ts";
 
 const TIMEOUT_MS = 5_000;
 const LOOK_AGAIN_MS = 100;
+/** A partition needs some time to elect its leader, so only every so many failures are logged. */
+const QUIET_LOOKS = 100;
 /** Interval of copies to partitions that were down when an account was opened. */
 const COPY_EVERY_MS = 5_000;
 
@@ -34,17 +36,29 @@ export class Register {
     const partitionCount = all.length;
     await Promise.all(
       all.map(async (client, at) => {
-        for (;;) {
+        for (let count = 1; ; count++) {
           const answer = await client
             .foundPartition({ partition: at + 1, partitionCount })
-            .catch(() => undefined);
+            .catch((error: Error) => {
+              if (count % QUIET_LOOKS === 0) {
+                console.error(`still waiting for partition ${at + 1}: ${error.message}`);
+              }
+            });
           if (answer !== undefined) return accepted(answer);
           await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS));
         }
       }),
     );
     await this.copy();
-    this.#timer = setInterval(() => void this.copy().catch(() => undefined), COPY_EVERY_MS).unref();
+    let isFailing = false;
+    const onError = (error: Error): void => {
+      if (!isFailing) {
+        console.error(`new assets and accounts do not reach all partitions yet: ${error.message}`);
+      }
+      isFailing = true;
+    };
+    const copy = (): void => void this.copy().then(() => (isFailing = false), onError);
+    this.#timer = setInterval(copy, COPY_EVERY_MS).unref();
   }
 
   async copy(): Promise<void> {

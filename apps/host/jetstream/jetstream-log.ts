@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { Batch } from "@lockstep/cluster/log/batches/batch";
+import type { Logger } from "@lockstep/cluster/node/ports";
 import type { LogBounds, SharedLog, StoredLease, WriterLease } from "@lockstep/cluster/shared-log/shared-log";
 import { type ConsumerMessages, DeliverPolicy } from "@nats-io/jetstream";
 import { closeNats } from "../nats-connection.ts";
@@ -19,6 +20,7 @@ const AHEAD_MESSAGES = 64;
 /** Heartbeat of a consumer. After two missing ones its server counts as dead, and the consumer is created again. */
 const PULL_MS = 4_000;
 const TRY_AGAIN_MS = 200;
+const LOG_AGAIN_MS = 60_000;
 
 /** A log in a JetStream stream: each message is a sealed batch, and the lease is a key of a bucket. */
 export class JetStreamLog implements SharedLog {
@@ -29,7 +31,10 @@ export class JetStreamLog implements SharedLog {
   private readonly writerId = randomUUID();
   private lastId = 0;
 
-  constructor(private readonly log: LogConnection) {}
+  constructor(
+    private readonly log: LogConnection,
+    private readonly logger?: Logger,
+  ) {}
 
   async bounds(): Promise<LogBounds> {
     const { manager, stream } = this.log;
@@ -169,14 +174,19 @@ export class JetStreamLog implements SharedLog {
     let isEnded = false;
     let messages: Pick<ConsumerMessages, "stop"> | undefined;
     const run = async (): Promise<void> => {
+      let loggedMs = -Infinity;
       while (!isEnded && !this.log.connection.isClosed()) {
         try {
           await read((begun) => {
             messages = begun;
             if (isEnded) begun.stop();
           });
-        } catch {
-          // The servers are electing a leader, or the connection is lost; both recover by themselves.
+        } catch (error) {
+          // An election or a lost connection recovers by itself, but a deleted stream or a revoked right does not.
+          if (!isEnded && performance.now() - loggedMs >= LOG_AGAIN_MS) {
+            loggedMs = performance.now();
+            this.logger?.warn({ error: String(error) }, "the log's servers cannot be read; retrying");
+          }
         }
         await delay(TRY_AGAIN_MS, undefined, { ref: false });
       }

@@ -85,7 +85,7 @@ interface OpenLog {
 /** Opens the log and its snapshots, for nodes and tools. Call `close` on the log. */
 export async function openLog(address: LogAddress, logger?: Logger): Promise<OpenLog> {
   const connection = await openLogConnection(address, logger);
-  const log = new JetStreamLog(connection);
+  const log = new JetStreamLog(connection, logger);
   try {
     return { log, copies: await SnapshotCopies.open(connection), connection };
   } catch (error) {
