@@ -7,7 +7,12 @@ import { StateDiffersError } from "@lockstep/cluster/consistency/node-answers";
 import { checkAddressSpace, HISTORY_MAP_BYTES } from "@lockstep/cluster/log/disk/address-space";
 import { parseDiskReserve } from "@lockstep/cluster/log/disk/disk-space";
 import { readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
-import { type ClusterMember, type RunningNode, startNode } from "@lockstep/cluster/node/start-node";
+import {
+  type ClusterMember,
+  type RunningNode,
+  startNode,
+  type StartNodeOptions,
+} from "@lockstep/cluster/node/start-node";
 import type { PeerTlsFiles } from "@lockstep/cluster/transport/peers/peer-certificates";
 import { Role } from "@lockstep/domain/contract/context";
 import { accessKeySource } from "@lockstep/gateway/access/access-keys";
@@ -77,6 +82,11 @@ export interface ApplicationNode {
   stop(): Promise<void>;
 }
 
+/** Parts of a node that the simulator supplies: they need threads, or take long. */
+export interface NodeParts extends Pick<StartNodeOptions, "openLog" | "openSnapshots" | "build"> {
+  readonly logOutput?: { write(line: string): void };
+}
+
 /**
  * Starts a node of the application's cluster and its gateway in this process.
  *
@@ -86,6 +96,7 @@ export interface ApplicationNode {
 export async function startApplicationNode(
   defined: Application,
   given: NodeOptions,
+  { logOutput, build, ...storage }: NodeParts = {},
 ): Promise<ApplicationNode> {
   const application = await withImpliedFeatures(defined);
   const options = { ...given, production: given.production || given.publicUrl !== undefined };
@@ -106,7 +117,7 @@ export async function startApplicationNode(
   const directory = join(options.data, `node-${options.node}`);
   mkdirSync(directory, { recursive: true });
   const logFile = options.logFile === undefined ? undefined : openLogFile(options.logFile);
-  const logger = createLogger(options.logLevel, logFile);
+  const logger = createLogger(options.logLevel, logOutput ?? logFile);
   const { log: address } = options;
   if (address === undefined) checkNoOtherLog(directory);
   const log =
@@ -126,6 +137,7 @@ export async function startApplicationNode(
   /** The services that have named those that they call are the first that the node runs: making them takes a while. */
   const made = [services];
   const starting = startNode({
+    ...storage,
     nodeId: options.node,
     clusterId: options.cluster,
     dataDirectory: directory,
@@ -147,7 +159,7 @@ export async function startApplicationNode(
     links: linkTargets(application, options.link ?? [], services),
     activate: options.activate,
     settings,
-    build: { ...buildOf(application), code: codeFingerprintOf(application) },
+    build: build ?? { ...buildOf(application), code: codeFingerprintOf(application) },
     logger: {
       info: (facts, message) => logger.info(facts, message),
       warn: (facts, message) => logger.warn(facts, message),

@@ -29,7 +29,7 @@ interface OpenedState {
   readonly answers: NodeAnswers;
   readonly running: Omit<RunningCode, "isLeaving">;
   /** `undefined` if the node takes no snapshots. */
-  readonly snapshots: (NodeSnapshots & { readonly store: FileSnapshots }) | undefined;
+  readonly snapshots: NodeSnapshots | undefined;
 }
 
 /**
@@ -66,7 +66,8 @@ export async function openState(
   const events = new EventRing(options.eventRingBytes ?? limits.eventRingBytes);
   const completions = new SnapshotCompletions();
   const store =
-    options.servicesModule === undefined
+    options.openSnapshots?.(() => makeMachine(new Skips()), completions) ??
+    (options.servicesModule === undefined
       ? undefined
       : new FileSnapshots({
           directory: options.dataDirectory,
@@ -77,7 +78,7 @@ export async function openState(
           versions,
           listener: completions,
           notice,
-        });
+        }));
   const isOther = isOtherBuild(options);
   const answers = new NodeAnswers({
     directory: options.dataDirectory,
@@ -99,7 +100,7 @@ export async function openState(
   const recoverNow = (): Promise<StateMachine> => recoverInSlices(recovery, options.onRecovery, logger);
   const machine = await recoverNow().catch(async (error: unknown) => {
     const { members = [] } = options;
-    if (!(error instanceof NoSnapshotError) || store === undefined) throw error;
+    if (!(error instanceof NoSnapshotError) || !(store instanceof FileSnapshots)) throw error;
     const [foreign] = error.foreign;
     if (foreign !== undefined) {
       logger.warn({}, `${error.reason}; rebuilding it from the archive and the log`);

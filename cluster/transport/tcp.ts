@@ -168,6 +168,7 @@ function readInto(onBytes: (bytes: Uint8Array) => void): OnReadOpts {
  */
 function withReadBuffer(accepted: Socket, onBytes: (bytes: Uint8Array) => void): Socket {
   const { _handle: handle, _server: server } = accepted as Socket & { _handle?: object; _server?: Server };
+  if (handle === undefined) return accepted.on("data", onBytes); // A simulated socket is only a stream.
   const socket = new Socket({ handle, onread: readInto(onBytes) } as SocketConstructorOpts);
   // The server counts its open connections by the sockets that name it.
   Object.assign(socket, { _server: server });

@@ -36,7 +36,9 @@ export class GatewayMetrics {
   constructor({ port, pendingAnswers, hub }: GatewayCluster) {
     const registers = [this.registry];
     collectDefaultMetrics({ register: this.registry }); // Memory, garbage collection, event-loop stalls.
-    for (const name of GAUGES_CALLED_TOTAL) untype(this.registry.getSingleMetric(name)!);
+    for (const metric of GAUGES_CALLED_TOTAL.flatMap((name) => this.registry.getSingleMetric(name) ?? [])) {
+      untype(metric);
+    }
     this.requests = new RequestHistogram(registers);
     this.authenticationFailures = new Counter({
       name: "lockstep_gateway_authentication_failures_total",

@@ -160,7 +160,7 @@ export class WorkerPool {
 const stopping = (): Error => new Error("the node is stopping");
 
 /** Threads run compiled code. A caller names the source, whether or not it runs compiled itself. */
-function compiledUrl(module: string | URL): string {
+export function compiledUrl(module: string | URL): string {
   const url = String(module);
   if (!url.endsWith(".ts")) return url;
   const path = fileURLToPath(url);
