@@ -1,8 +1,11 @@
 import { availableParallelism } from "node:os";
 import { Command, InvalidArgumentError, Option } from "commander";
+import type { SystemOptions } from "../system/simulate-system.ts";
 import { WORKLOADS } from "./workloads/workloads.ts";
 
-export interface SimulateOptions {
+export interface SimulateOptions extends SystemOptions {
+  /** Simulates the whole system, in place of the engine. */
+  readonly system?: boolean;
   /** Runs only this seed. */
   readonly seed?: number;
   /** Number of seeds, starting with `from`. */
@@ -55,6 +58,11 @@ export function parseOptions(argv: readonly string[]): SimulateOptions {
     .option("--script <file>", "run the faults of such a file")
     .option("--regressions", "run every script that once found a defect", false)
     .option("--mutants", "run all deliberate bugs; the simulation must find each of them", false)
+    .option("--system", "simulate the whole system: clients, gateways, effects and providers")
+    .option("--scenario <name>", "scenario of the whole system; default: all in turn")
+    .option("--minutes <minutes>", "with --system: run seeds for this long", positive)
+    .option("--keep-going", "with --system: go on after a seed that fails")
+    .option("--verbose", "with --system: print every event")
     .option("--check <file>", "judge a recorded history, and simulate nothing (docs/internals/testing.md)")
     .parse(argv, { from: "user" })
     .opts<SimulateOptions>();

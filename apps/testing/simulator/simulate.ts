@@ -1,6 +1,6 @@
-import type { Invariant } from "./history/violation.ts";
 import { HistoryFileError } from "../checkers/history-file.ts";
 import { TextFileError } from "@lockstep/host/files/text-file";
+import { simulateSystem } from "../system/simulate-system.ts";
 import { checkHistoryFile, describeReport } from "./check-file.ts";
 import { minimise } from "./minimise.ts";
 import { runMutants } from "./mutants.ts";
@@ -9,20 +9,10 @@ import { readScript, regressionPaths, ScriptFileError, writeScript } from "./scr
 import { runSeeds } from "./seed-pool.ts";
 import { requestOf, runSeed, scriptOf, type SeedOutcome, type SeedRequest } from "./seed-run.ts";
 import { Totals } from "./totals.ts";
+import { Verdict, verdictOf } from "./verdict.ts";
 import { WORKLOADS } from "./workloads/workloads.ts";
 
-/** Result of the command as an exit code. */
-export const Verdict = {
-  Clean: 0,
-  Assertion: 127,
-  Liveness: 128,
-  Correctness: 129,
-  NotDeterministic: 130,
-  /** A checker reached its limit, which is not a pass. */
-  Undecided: 131,
-  BadFile: 2,
-} as const;
-export type Verdict = (typeof Verdict)[keyof typeof Verdict];
+export { Verdict };
 
 /** Number of seeds after which one is run twice. */
 const REPLAY_EVERY = 20;
@@ -30,6 +20,7 @@ const REPLAY_EVERY = 20;
 /** Carries out the command; seeds run until one fails. @param say receives the report, line by line */
 export async function simulate(options: SimulateOptions, say: (line: string) => void): Promise<Verdict> {
   if (options.check !== undefined) return checkFile(options.check, say);
+  if (options.system === true || options.scenario !== undefined) return simulateSystem(options, say);
   if (options.mutants) {
     return (await runMutants(options.service ?? "register", say)) === 0 ? Verdict.Clean : Verdict.Correctness;
   }
@@ -130,12 +121,6 @@ export function checkFile(path: string, say: (line: string) => void): Verdict {
 function isOfFile(error: unknown): boolean {
   const kinds = [ScriptFileError, HistoryFileError, TextFileError];
   return kinds.some((kind) => error instanceof kind) || (error as NodeJS.ErrnoException).code === "ENOENT";
-}
-
-function verdictOf(invariant: Invariant): Verdict {
-  if (invariant === "no assertion breaks" || invariant === "no handler fails") return Verdict.Assertion;
-  if (invariant === "the checker has an answer") return Verdict.Undecided;
-  return invariant === "a healed group makes progress" ? Verdict.Liveness : Verdict.Correctness;
 }
 
 function describeFailure(

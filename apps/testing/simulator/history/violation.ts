@@ -39,6 +39,17 @@ export type Invariant =
   | "effects run in order"
   | "a paused cluster calls nothing"
   | "each effect has one outcome"
+  | "commands take effect in the order of their calls"
+  | "our books equal the provider's"
+  | "a view equals a fresh query"
+  | "what a client set up survives a reconnect"
+  | "a principal receives only what it may ask for"
+  | "the erased are unreadable, and all others readable"
+  | "a command means the same with partitions"
+  | "one bad item delays nothing else"
+  | "no process ends by itself"
+  | "a node starts, or names the cause"
+  | "steady use fills no table"
   | "a healed group makes progress"
   | "no assertion breaks";
 

@@ -70,7 +70,7 @@ export class SimulatedDisk {
   }
 
   /** Opens the log for a new process. */
-  open(clusterId: number, listener: LogListener, process: SimulatedProcess): SimulatedLog {
+  open(clusterId: number, listener: LogListener, process: Pick<SimulatedProcess, "post">): SimulatedLog {
     this.log = new SimulatedLog(this, clusterId, listener, process);
     return this.log;
   }
@@ -289,7 +289,7 @@ export class SimulatedLog extends MemoryLog {
     private readonly device: SimulatedDisk,
     clusterId: number,
     listener: LogListener,
-    private readonly process: SimulatedProcess,
+    private readonly process: Pick<SimulatedProcess, "post">,
   ) {
     super({ disk: device.stored, clusterId, listener, completion: "manual" });
   }

@@ -34,7 +34,7 @@ export class SimulatedSnapshotDisk {
 
   /** Opens the snapshots for a new process. @param onCounted called when a snapshot was verified */
   open(
-    process: SimulatedProcess,
+    process: Pick<SimulatedProcess, "post">,
     makeMachine: () => StateMachine,
     completions: SnapshotCompletions,
     onCounted: (snapshot: SnapshotInfo) => void,
@@ -104,7 +104,7 @@ export class SimulatedSnapshots extends MemorySnapshots {
 
   constructor(
     private readonly device: SimulatedSnapshotDisk,
-    private readonly process: SimulatedProcess,
+    private readonly process: Pick<SimulatedProcess, "post">,
     makeMachine: () => StateMachine,
     completions: SnapshotCompletions,
     onCounted: (snapshot: SnapshotInfo) => void,

@@ -1,0 +1,28 @@
+import { isDeepStrictEqual } from "node:util";
+import { InvariantViolation } from "../../simulator/history/violation.ts";
+
+const POLL_MS = 200;
+
+/** State that a client keeps from a stream. */
+export interface View {
+  readonly name: string;
+  /** Returns what the client shows. */
+  kept(): unknown;
+  /** Asks the cluster for the same thing, in the same form. */
+  fresh(): Promise<unknown>;
+}
+
+/** Checks that a view comes to equal a fresh query, once nothing changes any more. @throws InvariantViolation */
+export async function checkView(view: View, patienceMs = 10_000): Promise<void> {
+  const endMs = performance.now() + patienceMs;
+  for (;;) {
+    const fresh = await view.fresh();
+    const kept = await view.kept();
+    if (isDeepStrictEqual(kept, fresh)) return;
+    if (performance.now() > endMs) {
+      const detail = `${view.name} shows ${JSON.stringify(kept)}, and a query ${JSON.stringify(fresh)}`;
+      throw new InvariantViolation("a view equals a fresh query", detail);
+    }
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  }
+}

@@ -1,0 +1,4 @@
+import type { SystemMutant } from "../scenario.ts";
+
+/** Faults that the framework once had. */
+export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [];

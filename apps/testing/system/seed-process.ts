@@ -1,0 +1,48 @@
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { register } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { installRuntime } from "./runtime/install.ts";
+import type { SystemScenario } from "./scenario.ts";
+import type { ProcessSetup, SystemOutcome, SystemRequest } from "./seed-runner.ts";
+import { World } from "./world.ts";
+
+/* Runs seeds for a SeedRunner, one at a time. It is a process of its own, because it replaces much of Node. */
+
+const { edits, applicationUrl } = JSON.parse(process.argv[2]!) as ProcessSetup;
+if (edits.length > 0) register("./mutation.js", import.meta.url, { data: edits });
+installRuntime();
+const { runWorkersInline } = await import("./inline-workers.ts");
+runWorkersInline();
+const { scenarios } = await (await import("./simulations.ts")).loadSimulation(applicationUrl);
+
+async function run(request: SystemRequest): Promise<SystemOutcome> {
+  const scenario: SystemScenario = scenarios.find(({ name }) => name === request.scenario)!;
+  // Nodes sync their files, which costs nothing on a memory disk.
+  const directory = mkdtempSync(join(existsSync("/dev/shm") ? "/dev/shm" : tmpdir(), "lockstep-system-"));
+  const before = process.cpuUsage();
+  const world = new World(request.seed, directory, request.isVerbose === true ? console.log : undefined);
+  await world.play((same) => scenario.play(same));
+  rmSync(directory, { recursive: true });
+  const { user, system } = process.cpuUsage(before);
+  const { violation, notes, counts } = world;
+  return {
+    request,
+    violation: violation && { invariant: violation.invariant, message: violation.message },
+    notes,
+    counts,
+    traceHash: world.network.trace,
+    simulatedMs: world.nowMs,
+    cpuMs: (user + system) / 1_000,
+  };
+}
+
+process.on("message", (request: SystemRequest) => {
+  process.channel!.unref(); // The virtual clock waits until nothing keeps the real event loop alive.
+  void run(request).then((outcome) => {
+    process.channel!.ref();
+    process.send!(outcome);
+  });
+});
+process.on("disconnect", () => process.exit(0));
+process.send!("ready");

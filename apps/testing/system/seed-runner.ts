@@ -1,0 +1,68 @@
+import { type ChildProcess, fork } from "node:child_process";
+import { compiledBeside } from "@lockstep/cluster/compiled-beside";
+import type { Invariant } from "../simulator/history/violation.ts";
+import type { SourceEdit } from "./scenario.ts";
+
+/** Seeds after which a process is replaced: libraries keep a little of every node that they have served. */
+const SEEDS_PER_PROCESS = 100;
+
+export interface ProcessSetup {
+  readonly edits: readonly SourceEdit[];
+  /** Module of a project's own application; undefined for the products of this repository. */
+  readonly applicationUrl?: string | undefined;
+}
+
+export interface SystemRequest {
+  readonly seed: number;
+  readonly scenario: string;
+  /** Prints every note. */
+  readonly isVerbose?: boolean | undefined;
+}
+
+export interface SystemOutcome {
+  readonly request: SystemRequest;
+  readonly violation: { readonly invariant: Invariant; readonly message: string } | undefined;
+  readonly notes: readonly string[];
+  readonly counts: Readonly<Record<string, number>>;
+  /** The same seed gives the same value. */
+  readonly traceHash: number;
+  readonly simulatedMs: number;
+  readonly cpuMs: number;
+}
+
+/** Runs seeds of the whole system in a child process, one at a time. */
+export class SeedRunner {
+  #child: ChildProcess | undefined;
+  #seeds = 0;
+
+  constructor(private readonly setup: ProcessSetup = { edits: [] }) {}
+
+  /** @throws an error if the process ends, as it does when it cannot load the code */
+  async run(request: SystemRequest): Promise<SystemOutcome> {
+    if (++this.#seeds % SEEDS_PER_PROCESS === 0) this.close();
+    if (this.#child === undefined) {
+      const execArgv = ["--max-semi-space-size=64"];
+      const program = compiledBeside(import.meta.url, "seed-process.js");
+      this.#child = fork(program, [JSON.stringify(this.setup)], { execArgv });
+      await answerOf(this.#child, request);
+    }
+    this.#child.send(request);
+    return (await answerOf(this.#child, request)) as SystemOutcome;
+  }
+
+  close(): void {
+    this.#child?.kill();
+    this.#child = undefined;
+  }
+}
+
+function answerOf(child: ChildProcess, { seed, scenario }: SystemRequest): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const fail = (code: number | null): void =>
+      reject(new Error(`the process of seed ${seed} of ${scenario} has ended with ${code}`));
+    child.once("exit", fail).once("message", (message) => {
+      child.off("exit", fail);
+      resolve(message);
+    });
+  });
+}

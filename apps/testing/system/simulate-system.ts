@@ -1,0 +1,139 @@
+import { Verdict, verdictOf } from "../simulator/verdict.ts";
+import type { SystemMutant } from "./scenario.ts";
+import { SeedRunner, type SystemOutcome, type SystemRequest } from "./seed-runner.ts";
+import { loadSimulation } from "./simulations.ts";
+
+/** Number of seeds after which one is run twice. */
+const REPLAY_EVERY = 20;
+const MUTANT_SEEDS_MAX = 200;
+
+export interface SystemOptions {
+  readonly seed?: number | undefined;
+  readonly seeds: number;
+  readonly from: number;
+  /** Runs seeds for this long, instead of a number of them. */
+  readonly minutes?: number | undefined;
+  /** Undefined for all scenarios in turn. */
+  readonly scenario?: string | undefined;
+  readonly threads: number;
+  readonly mutants?: boolean | undefined;
+  readonly verbose?: boolean | undefined;
+  /** Goes on after a seed that fails. */
+  readonly keepGoing?: boolean | undefined;
+  /** Module of a project's own application. */
+  readonly applicationUrl?: string | undefined;
+}
+
+type Say = (line: string) => void;
+
+/** Runs seeds of the whole system until one fails, or its mutants. @param say receives the report, line by line */
+export async function simulateSystem(options: SystemOptions, say: Say): Promise<Verdict> {
+  const { scenarios, mutants } = await loadSimulation(options.applicationUrl);
+  const all = scenarios.map(({ name }) => name);
+  const names = all.filter((name) => name === (options.scenario ?? name));
+  if (names.length === 0) {
+    say(`there is no scenario ${options.scenario}; choose from ${all.join(", ")}`);
+    return Verdict.BadFile;
+  }
+  if (options.mutants !== true) return runSeeds(options, names, say);
+  const waiting = mutants.filter(({ scenario }) => names.includes(scenario));
+  let verdict: Verdict = Verdict.Clean;
+  await inParallel(options.threads, async () => {
+    for (let mutant = waiting.shift(); mutant !== undefined; mutant = waiting.shift()) {
+      if (!(await isFound(mutant, say))) verdict = Verdict.Correctness;
+    }
+  });
+  return verdict;
+}
+
+async function runSeeds(options: SystemOptions, names: readonly string[], say: Say): Promise<Verdict> {
+  const { seed: only, minutes, applicationUrl } = options;
+  const count = only !== undefined ? 1 : minutes === undefined ? options.seeds : Infinity;
+  const endMs = performance.now() + (minutes ?? Infinity) * 60_000;
+  const totals = new Totals();
+  let verdict: Verdict = Verdict.Clean;
+  let begun = 0;
+  const goesOn = (): boolean =>
+    begun < count && performance.now() < endMs && (verdict === Verdict.Clean || options.keepGoing === true);
+  await inParallel(Math.min(options.threads, count), async () => {
+    const runner = new SeedRunner({ edits: [], applicationUrl });
+    while (goesOn()) {
+      const seed = (only ?? options.from) + begun++;
+      const isTwice = begun % REPLAY_EVERY === 0 || only !== undefined;
+      const request = { seed, scenario: names[seed % names.length]! };
+      const outcome = await runner.run({ ...request, isVerbose: options.verbose });
+      const repeat = `repeat it: ${commandFor(request, applicationUrl)}`;
+      totals.add(outcome);
+      if (outcome.violation !== undefined) {
+        const notes = outcome.notes.map((note) => `  ${note}`);
+        const details = options.keepGoing === true ? [] : ["what happened last (seconds):", ...notes];
+        say([`seed ${seed} fails: ${outcome.violation.message}`, repeat, ...details].join("\n"));
+        verdict = verdictOf(outcome.violation.invariant);
+      } else if (isTwice && (await runner.run(request)).traceHash !== outcome.traceHash) {
+        say(`seed ${seed} is not deterministic: a second run differs\n${repeat}`);
+        verdict = Verdict.NotDeterministic;
+      } else if (isTwice) {
+        say(`${totals.seeds} seeds; seed ${seed} twice: trace ${outcome.traceHash.toString(16)}`);
+      }
+    }
+    runner.close();
+  });
+  if (verdict === Verdict.Clean || options.keepGoing === true) say(totals.table());
+  return verdict;
+}
+
+/** True if a seed breaks the mutant's invariant, and is clean without the mutant. */
+async function isFound({ name, scenario, invariant, edits }: SystemMutant, say: Say): Promise<boolean> {
+  const [broken, right] = [new SeedRunner({ edits }), new SeedRunner()];
+  try {
+    for (let seed = 1; seed <= MUTANT_SEEDS_MAX; seed++) {
+      const { violation } = await broken.run({ seed, scenario });
+      if (violation?.message.includes("a mutant is out of date") === true) throw new Error(violation.message);
+      if (violation?.invariant !== invariant) continue;
+      const unbroken = (await right.run({ seed, scenario })).violation;
+      if (unbroken === undefined) say(`found by seed ${seed} of ${scenario}, ${invariant}: ${name}`);
+      else say(`not told from what is right, which breaks ${unbroken.invariant} in seed ${seed}: ${name}`);
+      return unbroken === undefined;
+    }
+    say(`NOT FOUND in ${MUTANT_SEEDS_MAX} seeds: ${name}`);
+    return false;
+  } finally {
+    broken.close();
+    right.close();
+  }
+}
+
+async function inParallel(count: number, work: () => Promise<void>): Promise<void> {
+  await Promise.all(Array.from({ length: Math.max(1, count) }, work));
+}
+
+function commandFor({ seed, scenario }: SystemRequest, applicationUrl: string | undefined): string {
+  const system = applicationUrl === undefined ? "--system " : "";
+  return `npm run simulate -- ${system}--scenario ${scenario} --seed ${seed} --verbose`;
+}
+
+/** Sums over the runs, by scenario. */
+class Totals {
+  seeds = 0;
+  readonly #rows = new Map<string, { seeds: number; cpuMs: number; counts: Record<string, number> }>();
+
+  add({ request: { scenario }, cpuMs, simulatedMs, counts }: SystemOutcome): void {
+    const row = this.#rows.get(scenario) ?? { seeds: 0, cpuMs: 0, counts: {} };
+    this.#rows.set(scenario, row);
+    this.seeds++;
+    row.seeds++;
+    row.cpuMs += cpuMs;
+    for (const [what, count] of Object.entries({ "simulated seconds": simulatedMs / 1_000, ...counts })) {
+      row.counts[what] = (row.counts[what] ?? 0) + count;
+    }
+  }
+
+  table(): string {
+    return [...this.#rows]
+      .map(([scenario, { seeds, cpuMs, counts }]) => {
+        const sums = Object.entries(counts).map(([what, count]) => `${Math.round(count)} ${what}`);
+        return `${scenario}: ${seeds} seeds, ${(cpuMs / seeds / 1_000).toFixed(1)} s of CPU time each; ${sums.join(", ")}`;
+      })
+      .join("\n");
+  }
+}

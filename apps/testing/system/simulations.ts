@@ -1,0 +1,26 @@
+import type { Application } from "@lockstep/host/application";
+import { application as accountsOnly } from "../application.ts";
+import { fromProducts } from "../products.ts";
+import type { SystemSimulation } from "./scenario.ts";
+import { clientsScenario } from "./scenarios/clients.ts";
+import { FRAMEWORK_MUTANTS } from "./scenarios/mutants.ts";
+
+/**
+ * Lists the scenarios and mutants of the framework and of the products that exist.
+ *
+ * @param applicationUrl module of a project's own application, which takes the place of the products
+ */
+export async function loadSimulation(applicationUrl: string | undefined): Promise<SystemSimulation> {
+  if (applicationUrl !== undefined) {
+    const { application } = (await import(applicationUrl)) as { application: Application };
+    return { scenarios: [clientsScenario(application)], mutants: [] };
+  }
+  const parts: SystemSimulation[] = [
+    { scenarios: [clientsScenario(accountsOnly)], mutants: FRAMEWORK_MUTANTS },
+    ...(await fromProducts<SystemSimulation>("testing/system/index", "system")),
+  ];
+  return {
+    scenarios: parts.flatMap(({ scenarios }) => scenarios),
+    mutants: parts.flatMap(({ mutants }) => mutants),
+  };
+}

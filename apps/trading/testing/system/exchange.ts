@@ -1,0 +1,263 @@
+import { kebab } from "@lockstep/domain/contract/schema/names";
+import { type LockstepClient, LockstepError } from "@lockstep/gateway/client";
+import type { Application } from "@lockstep/host/application";
+import { access, accounts, defineApplication, type Feature } from "@lockstep/host/features";
+import type { Random } from "@lockstep/test-kit/drawing/random";
+import { checkChannels } from "@lockstep/test-kit/system/checkers/channels";
+import { checkView } from "@lockstep/test-kit/system/checkers/views";
+import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
+import { type Key, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
+import { type Fault, trouble } from "@lockstep/test-kit/system/trouble";
+import { OrderBook } from "../../client/order-book.ts";
+import { OwnAccount } from "../../client/own-account.ts";
+import { trading } from "../../feature.ts";
+import { Bank, bankProvider } from "./bank.ts";
+
+const GRACE_MS = 2_000;
+const CENTS = 100_000_000;
+
+const build = (...features: Feature[]): Application =>
+  defineApplication({
+    name: "trading",
+    description: "An exchange.",
+    module: import.meta.url,
+    features: [accounts, trading, access, ...features],
+  });
+const withBank = build(bankProvider);
+const withoutBank = build();
+
+interface Venue {
+  readonly cluster: SystemCluster;
+  readonly marketId: number;
+  readonly gold: number;
+  readonly euro: number;
+}
+
+/**
+ * Bots trade, follow their accounts and the book, and withdraw money through a bank. The operator approves withdrawals,
+ * deploys a build without the bank, and rolls it back.
+ */
+export const exchangeScenario: SystemScenario = {
+  name: "exchange",
+  async play(world) {
+    const bank = new Bank(world);
+    const cluster = await SystemCluster.start(world, { application: withBank });
+    const venue = await openVenue(cluster);
+    const traders: Trader[] = [];
+    for (const principalId of [101, 102, 103]) traders.push(await Trader.join(venue, principalId));
+    const faults: Record<string, Fault> = {
+      async "builds without a provider"() {
+        await cluster.deploy({ application: withoutBank });
+        await world.sleep(1_000);
+        await cluster.deploy({ application: withBank });
+      },
+      "withdrawals decided": (_, random) => decideWithdrawals(cluster, random),
+    };
+    await trouble([cluster], { faults, users: traders.map((trader) => () => trader.act()) });
+    for (const trader of traders) await trader.finish();
+    for (const trader of traders) await trader.checkPayouts(bank);
+    for (const trader of traders) await trader.checkViews();
+    const [first, second] = traders as [Trader, Trader];
+    await first.checkAccessTo(second);
+    await first.checkCancelOnDisconnect();
+  },
+};
+
+async function openVenue(cluster: SystemCluster): Promise<Venue> {
+  const { operator } = cluster;
+  const gold = (await operator.command("accounts.create-asset", { code: "GOLD", decimals: 0 })).assetId;
+  const euro = (await operator.command("accounts.create-asset", { code: "EUR", decimals: 2 })).assetId;
+  const { accountId: feeAccountId } = await operator.command("accounts.open-account", {
+    ownerPrincipalId: 1,
+  });
+  const { marketId } = await operator.command("exchange.create-market", {
+    symbol: "GOLD-EUR",
+    baseAssetId: gold,
+    quoteAssetId: euro,
+    feeAccountId,
+    lotSize: 1,
+    tickSize: 100,
+    referencePriceTicks: 0,
+    priceBandPpm: 0,
+    minimumQuantityLots: 1,
+    maximumQuantityLots: 1_000,
+    minimumNotional: 0,
+    maximumNotional: CENTS,
+    openOrdersMax: 1_000,
+    makerFeePpm: 500,
+    takerFeePpm: 1_000,
+  });
+  await operator.command("accounts.set-withdrawal-limit", { assetId: euro, amount: 50_000 });
+  return { cluster, marketId, gold, euro };
+}
+
+async function decideWithdrawals({ operator }: SystemCluster, random: Random): Promise<void> {
+  const { withdrawals } = await operator.query("accounts.waiting-withdrawals", {});
+  for (const { withdrawalId, accountId, status } of withdrawals) {
+    if (status !== "awaitingApproval") continue;
+    await (random.chance(0.5)
+      ? operator.command("accounts.approve-withdrawal-request", { withdrawalId })
+      : operator.command("accounts.cancel-withdrawal", { accountId, withdrawalId, note: "" }));
+  }
+}
+
+/** A bot with one account. It does not wait for the answers to its commands. */
+class Trader {
+  readonly #random: Random;
+  readonly #client: LockstepClient;
+  readonly #own: OwnAccount;
+  readonly #book: OrderBook;
+  readonly #calls: Promise<unknown>[] = [];
+
+  private constructor(
+    private readonly venue: Venue,
+    readonly accountId: number,
+    private readonly key: Key,
+  ) {
+    const { cluster, marketId } = venue;
+    this.#random = cluster.world.newRandom();
+    this.#client = cluster.connect(key);
+    this.#own = new OwnAccount(this.#client, { accountId });
+    this.#book = new OrderBook(this.#client, { marketId, intervalMs: this.#random.pick([0, 0, 200]) });
+  }
+
+  static async join(venue: Venue, principalId: number): Promise<Trader> {
+    const { operator } = venue.cluster;
+    const key = await venue.cluster.addUser(principalId, ["trader"]);
+    const { accountId } = await operator.command("accounts.open-account", { ownerPrincipalId: principalId });
+    for (const assetId of [venue.gold, venue.euro]) {
+      await operator.command("accounts.deposit", { accountId, assetId, amount: CENTS });
+    }
+    const trader = new Trader(venue, accountId, key);
+    await Promise.all([trader.#own.synced, trader.#book.synced]);
+    const graceUs = GRACE_MS * 1_000;
+    await trader.#client.command("exchange.cancel-on-disconnect", { accountId, isWanted: true, graceUs });
+    return trader;
+  }
+
+  async act(): Promise<void> {
+    this.#calls.push(
+      this.#sendOne().catch((error: unknown) => {
+        if (!(error instanceof LockstepError)) throw error; // A rejection is an answer like any other.
+      }),
+    );
+    await this.venue.cluster.world.sleep(this.#random.exponential(250));
+  }
+
+  async finish(): Promise<void> {
+    await Promise.all(this.#calls);
+  }
+
+  /** Checks each withdrawal against the bank's books. Each has a destination of its own. */
+  async checkPayouts(bank: Bank): Promise<void> {
+    const { operator, world } = this.venue.cluster;
+    const { accountId } = this;
+    const list = async (): Promise<{ destination: string; status: string; amount: number; note: string }[]> =>
+      (await operator.query("accounts.withdrawals", { accountId })).withdrawals;
+    const haveEnded = await world.within(60_000, async () =>
+      (await list()).every(({ status }) => status !== "paying"),
+    );
+    world.check("a healed group makes progress", haveEnded, () => "a withdrawal stays in the status paying");
+    for (const { destination, status, amount, note } of await list()) {
+      const paid = [...bank.payouts.values()]
+        .filter((payout) => payout.destination === destination)
+        .reduce((sum, payout) => sum + payout.amount, 0);
+      const possible = status === "completed" ? [amount] : status === "unknown" ? [0, amount] : [0];
+      const detail = (): string =>
+        `a withdrawal of ${amount} is ${status} (${note}), and the bank has paid ${paid}`;
+      world.check("our books equal the provider's", possible.includes(paid), detail);
+      world.count(`withdrawals ${status}`);
+    }
+  }
+
+  async checkViews(): Promise<void> {
+    const { cluster, marketId } = this.venue;
+    const { accountId } = this;
+    const ask = cluster.operator.query.bind(cluster.operator);
+    const brief = (orders: Iterable<Record<string, unknown>>): unknown[] =>
+      Array.from(orders, (order) => ORDER_FIELDS.map((name) => order[name]).join()).toSorted();
+    await checkView({
+      name: `the balances of account ${accountId}`,
+      kept: () => this.#own.balances,
+      fresh: async () => (await ask("accounts.balances", { accountId })).balances,
+    });
+    await checkView({
+      name: `the orders of account ${accountId}`,
+      kept: () => brief(this.#own.orders.values()),
+      fresh: async () => brief((await ask("exchange.open-orders", { accountId })).orders),
+    });
+    await checkView({
+      name: "the book",
+      kept: () => [this.#book.bids, this.#book.offers],
+      fresh: () => ask("exchange.book", { marketId }).then(({ bids, offers }) => [bids, offers]),
+    });
+    cluster.world.count("views compared", 3);
+  }
+
+  /** Tries every channel with the keys of another trader, and without a key. */
+  async checkAccessTo(other: Trader): Promise<void> {
+    const { urls, world } = this.venue.cluster;
+    const streams = withBank.protocols.flatMap(({ contract }) =>
+      Object.keys(contract.channels ?? {}).flatMap((name) => {
+        const channel = `${contract.name}.${kebab(name)}`;
+        return [{ channel }, { channel, key: String(other.accountId) }, { channel, key: "102" }];
+      }),
+    );
+    world.count("refused streams tried", await checkChannels(this.#random.pick(urls), this.key, streams));
+  }
+
+  /** The bot has asked for it once, before all its reconnects. */
+  async checkCancelOnDisconnect(): Promise<void> {
+    const { cluster, marketId } = this.venue;
+    const { operator, world } = cluster;
+    const { accountId } = this;
+    const count = async (): Promise<number> =>
+      (await operator.query("exchange.open-orders", { accountId })).orders.length;
+    await this.#client.command("exchange.place-order", {
+      accountId,
+      marketId,
+      side: "buy",
+      priceTicks: 1,
+      quantityLots: 1,
+    });
+    await world.sleep(GRACE_MS + 1_000);
+    const invariant = "what a client set up survives a reconnect";
+    world.check(invariant, (await count()) > 0, () => "the orders of a connected bot were cancelled");
+    this.#client.close();
+    const areGone = await world.within(GRACE_MS + 5_000, async () => (await count()) === 0);
+    world.check(invariant, areGone, () => "the orders of a bot that is gone stay in the book");
+  }
+
+  #sendOne(): Promise<unknown> {
+    const { marketId, euro } = this.venue;
+    const [random, client, accountId] = [this.#random, this.#client, this.accountId];
+    const orderIds = [...this.#own.orders.keys()];
+    const kind = random.below(10);
+    if (kind === 0) {
+      const destination = `${random.chance(0.2) ? "closed" : "open"} ${accountId}/${this.#calls.length}`;
+      const amount = random.pick([100, 2_500, 60_000]);
+      return client.command("accounts.request-withdrawal", { accountId, assetId: euro, amount, destination });
+    }
+    const quantityLots = random.between(1, 9);
+    const priceTicks = random.between(97, 103);
+    if (kind < 4 && orderIds.length > 0) {
+      const orderId = random.pick(orderIds);
+      if (kind === 1) {
+        return client.command("exchange.amend-order", { accountId, orderId, priceTicks, quantityLots });
+      }
+      return client.command("exchange.cancel-order", { accountId, orderId });
+    }
+    const side = random.pick(["buy", "sell"] as const);
+    return client.command("exchange.place-order", { accountId, marketId, side, priceTicks, quantityLots });
+  }
+}
+
+const ORDER_FIELDS = [
+  "orderId",
+  "side",
+  "priceTicks",
+  "quantityLots",
+  "executedLots",
+  "remainingLots",
+  "status",
+];
