@@ -1,4 +1,4 @@
-import { type Context, Role, type StateReader, type StateWriter } from "../contract/context.ts";
+import { type Bound, type Context, Role, type StateReader, type StateWriter } from "../contract/context.ts";
 import {
   flag,
   key,
@@ -116,6 +116,16 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
     const found = this.principalsInOrder().filter(({ principalId }) => principalId > after);
     const principals = found.slice(0, listMax);
     this.principalList.reply(context).set({ isLast: found.length <= listMax, principals });
+  }
+
+  bounds(): readonly Bound[] {
+    const [apiKeys, signIns] = this.handledBy;
+    const { size } = this.principals;
+    return [
+      { name: "principals", count: size, max: this.limits.principalsMax },
+      apiKeys.bound(),
+      signIns.bound(),
+    ];
   }
 
   takeSnapshot(writer: StateWriter, version: number): void {

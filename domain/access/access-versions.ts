@@ -15,3 +15,5 @@ export const SHARES = 4;
  * kept as references to events, and the log checks the number of its Logon.
  */
 export const FIX_SERIES = 4;
+/** The oldest revoked API key makes room for a new key. */
+export const FORGOTTEN_KEYS = 5;

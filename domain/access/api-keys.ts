@@ -1,16 +1,16 @@
-import { type Context, Role, type StateReader, type StateWriter } from "../contract/context.ts";
+import { type Bound, type Context, Role, type StateReader, type StateWriter } from "../contract/context.ts";
 import {
   flag,
   key,
   number,
   since,
-  type StateOf,
   storedAs,
   StoredEntity,
+  type StoredIn,
   text,
 } from "../contract/state/stored-entity.ts";
 import { type Decoder, encoders, type Message, RejectionCode } from "./access-messages.ts";
-import { KEY_LIMITS } from "./access-versions.ts";
+import { FORGOTTEN_KEYS, KEY_LIMITS } from "./access-versions.ts";
 import { hexText } from "../contract/values/hex.ts";
 import { isNetwork } from "./networks.ts";
 
@@ -21,13 +21,15 @@ interface Owner {
 }
 
 export interface ApiKeyLimits {
-  /** Most API keys. Revoked keys count, because they stay so that their names are never used again. */
+  /** Most API keys. Revoked keys stay, and keep their names taken, until a new key needs the room. */
   readonly apiKeysMax: number;
   /** Most keys of one principal, revoked ones included. One reply lists them all. */
   readonly apiKeysPerPrincipalMax: number;
 }
 
-const keyFields = {
+const apiKeys = new StoredEntity("apiKey", {
+  /** Place in the order of creation, from 1. It names the key in its timer. */
+  nth: key,
   keyId: text,
   principalId: number,
   isRevoked: storedAs("revoked", flag),
@@ -37,10 +39,8 @@ const keyFields = {
   addresses: since(KEY_LIMITS, text, ""),
   /** 0 if the key does not expire. */
   expiresAtUs: since(KEY_LIMITS, number, 0),
-};
-type ApiKey = Readonly<StateOf<typeof keyFields>>;
-/** API keys. Their number is their place in the order of their creation. */
-const apiKeys = new StoredEntity("apiKey", { nth: key, ...keyFields });
+});
+type ApiKey = Readonly<StoredIn<typeof apiKeys>>;
 
 const UNLIMITED = { rights: 0, accounts: "", addresses: "", expiresAtUs: 0 };
 
@@ -53,6 +53,10 @@ export class ApiKeys {
   /** Keys in the order of their creation. */
   private readonly keys = new Map<string, ApiKey>();
   private readonly keyIdsByOwner = new Map<number, readonly string[]>();
+  private readonly keyIdsByNth = new Map<number, string>();
+  /** Number of the newest key. A key is forgotten only for a newer one, so snapshots need not have it. */
+  private lastNth = 0;
+  private revokedCount = 0;
   private readonly stored = new encoders.ApiKeyStored();
   private readonly allRevoked = new encoders.ApiKeysRevoked();
   private readonly details = new encoders.ApiKeyDetails();
@@ -67,13 +71,14 @@ export class ApiKeys {
 
   onCreateApiKey(command: Decoder<"CreateApiKey">, context: Context): void {
     const { apiKeysMax, apiKeysPerPrincipalMax } = this.limits;
-    const one: ApiKey = { ...command.toObject(), ...UNLIMITED, isRevoked: false };
+    const one: ApiKey = { ...command.toObject(), ...UNLIMITED, isRevoked: false, nth: this.lastNth + 1 };
     const { principalId, keyId } = one;
     const taken = this.keys.get(keyId);
     if (!this.owners.has(principalId)) return context.reject(RejectionCode.UnknownPrincipal, principalId);
     if (keyId === "") return context.reject(RejectionCode.ApiKeyIdEmpty);
     if (taken !== undefined) return context.reject(RejectionCode.ApiKeyExists, taken.principalId);
     if (one.encryptedSecret.length === 0) return context.reject(RejectionCode.SecretEmpty);
+    if (context.version >= FORGOTTEN_KEYS) this.makeRoom(principalId, context);
     if (this.keys.size >= apiKeysMax) return context.reject(RejectionCode.TooManyApiKeys, apiKeysMax);
     if (this.keyIdsOf(principalId).length >= apiKeysPerPrincipalMax) {
       return context.reject(RejectionCode.TooManyKeysOfPrincipal, apiKeysPerPrincipalMax);
@@ -99,14 +104,14 @@ export class ApiKeys {
     const limits = { rights, accounts: accounts.join(" "), addresses: addresses.join(" "), expiresAtUs };
     const after: ApiKey = { ...before, ...limits };
     this.keys.set(keyId, after); // Replacing a value keeps its place in the map's order.
-    const nth = [...this.keys.keys()].indexOf(keyId) + 1;
+    const { nth } = after;
     if (expiresAtUs === 0) this.expiry.cancel(context, nth);
     else this.expiry.schedule(context, expiresAtUs, nth);
     this.answer(after, context);
   }
 
   onApiKeyExpires({ key: nth }: Decoder<"ApiKeyExpires">, context: Context): void {
-    const expired = [...this.keys.values()][nth - 1];
+    const expired = this.keys.get(this.keyIdsByNth.get(nth)!)!; // A forgotten key has no timer.
     if (!expired.isRevoked) this.publish(this.revoke(expired), context);
   }
 
@@ -144,17 +149,42 @@ export class ApiKeys {
   }
 
   write(writer: StateWriter, version: number): void {
-    const numbered = Array.from(this.keys.values(), (one, at) => ({ ...one, nth: at + 1 }));
-    apiKeys.write(writer, version, numbered);
+    apiKeys.write(writer, version, this.keys.values());
   }
 
   read(reader: StateReader, version: number): void {
-    for (const { nth: _nth, ...one } of apiKeys.read(reader, version)) this.add(one);
+    for (const one of apiKeys.read(reader, version)) this.add(one);
+  }
+
+  bound(): Bound {
+    return { name: "API keys", count: this.keys.size - this.revokedCount, max: this.limits.apiKeysMax };
   }
 
   private add(one: ApiKey): void {
     this.keys.set(one.keyId, one);
     this.keyIdsByOwner.set(one.principalId, [...this.keyIdsOf(one.principalId), one.keyId]);
+    this.keyIdsByNth.set(one.nth, one.keyId);
+    this.lastNth = one.nth;
+    if (one.isRevoked) this.revokedCount++;
+  }
+
+  /** Forgets the oldest revoked key where there would be too many with one more of this principal. */
+  private makeRoom(principalId: number, context: Context): void {
+    const { apiKeysMax, apiKeysPerPrincipalMax } = this.limits;
+    const hasOwnRoom = this.keyIdsOf(principalId).length < apiKeysPerPrincipalMax;
+    if (this.revokedCount === 0 || (hasOwnRoom && this.keys.size < apiKeysMax)) return;
+    for (const one of hasOwnRoom ? this.keys.values() : this.keysOf(principalId)) {
+      if (one.isRevoked) return this.forget(one, context);
+    }
+  }
+
+  private forget({ keyId, nth, principalId }: ApiKey, context: Context): void {
+    const others = this.keyIdsOf(principalId).filter((each) => each !== keyId);
+    this.keys.delete(keyId);
+    this.keyIdsByOwner.set(principalId, others);
+    this.keyIdsByNth.delete(nth);
+    this.revokedCount--;
+    this.expiry.cancel(context, nth);
   }
 
   private keyIdsOf(principalId: number): readonly string[] {
@@ -168,6 +198,7 @@ export class ApiKeys {
   private revoke(one: ApiKey): ApiKey {
     const revoked: ApiKey = { ...one, isRevoked: true, encryptedSecret: new Uint8Array(0) };
     this.keys.set(one.keyId, revoked);
+    this.revokedCount++;
     return revoked;
   }
 

@@ -1,4 +1,4 @@
-import { type Context, Role, type StateReader, type StateWriter } from "../contract/context.ts";
+import { type Bound, type Context, Role, type StateReader, type StateWriter } from "../contract/context.ts";
 import {
   flag,
   key,
@@ -176,6 +176,10 @@ export class SignIns {
       return context.reject(RejectionCode.UnknownBrowserSession);
     }
     this.answerSession(session, context);
+  }
+
+  bound(): Bound {
+    return { name: "identities", count: this.identities.size, max: this.limits.identitiesMax };
   }
 
   write(writer: StateWriter, version: number): void {

@@ -29,7 +29,7 @@ const held = u53("the held balance, reserved for orders and holds", "minor units
 export const accountsContract = defineContract({
   name: "accounts",
   schemaId: 1,
-  version: 4,
+  version: 5,
   doc: "Accounts with free and held balances of assets, kept by double-entry bookkeeping.",
   enums: {
     BalanceReason: enumeration("u8", {

@@ -1,5 +1,23 @@
 import type { Context } from "../contract/context.ts";
 import { SPARSE_BALANCES } from "./accounts-versions.ts";
+import { DAY_US } from "../contract/values/wall-clock.ts";
+
+/** Bounds of deposits and withdrawals. They decide which commands are rejected, so only tests use others. */
+export interface FundingLimits {
+  readonly referencesMax: number;
+  /** Time for which a deposit's reference is remembered in any case. */
+  readonly referenceKeptUs: number;
+  /** Withdrawals, ended ones included; more than `openWithdrawalsMax`. */
+  readonly withdrawalsMax: number;
+  readonly openWithdrawalsMax: number;
+}
+
+export const fundingLimits: FundingLimits = {
+  referencesMax: 1_000_000,
+  referenceKeptUs: 45 * DAY_US, // A month's bank statement can be imported again in the first half of the next one.
+  withdrawalsMax: 50_000,
+  openWithdrawalsMax: 25_000,
+};
 
 /** Most assets, including the unused id 0. */
 export const assetsMax = 256;

@@ -19,11 +19,11 @@ import {
 import { Extensions } from "../contract/extensions/extensions.ts";
 import type { Hook } from "../contract/extensions/hook.ts";
 import type { Withdrawal } from "./accounts-hooks.ts";
-import { accountsMaxWith, assetsMax, hasRoom } from "./accounts-limits.ts";
+import { accountsMaxWith, assetsMax, type FundingLimits, fundingLimits, hasRoom } from "./accounts-limits.ts";
 import { Funding, type FundingCopy } from "./funding/funding.ts";
 import type { Ledger, LedgerCopy } from "./ledger.ts";
 import { Movements } from "./movements.ts";
-import { MORE_DECIMALS, PAY_OUTS } from "./accounts-versions.ts";
+import { FORGOTTEN_REFERENCES, MORE_DECIMALS, PAY_OUTS } from "./accounts-versions.ts";
 import { skippedIds } from "../contract/values/restored-ids.ts";
 import { WithdrawalLimits, type WithdrawalsCopy } from "./withdrawal-limits.ts";
 
@@ -59,11 +59,12 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
   constructor(
     private readonly ledger: Ledger,
     private readonly extensions: Extensions = new Extensions(),
+    tableLimits: FundingLimits = fundingLimits,
   ) {
     this.beforeWithdrawal = extensions.hook("beforeWithdrawal");
     this.movements = new Movements(ledger);
     const limits = new WithdrawalLimits(ledger);
-    this.handledBy = [limits, new Funding(ledger, this.movements, limits, extensions)];
+    this.handledBy = [limits, new Funding(ledger, this.movements, limits, extensions, tableLimits)];
   }
 
   onCreateAsset(command: Decoder<"CreateAsset">, context: Context): void {
@@ -84,6 +85,10 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     if (!hasRoom(accountsCount + 1, assetsCount, context)) return context.reject(RejectionCode.LedgerFull);
     const accountId = this.ledger.openAccount(command.ownerPrincipalId);
     new encoders.AccountOpened().reply(context).accountId = accountId;
+  }
+
+  onVersionActivated(context: Context): void {
+    if (context.version === FORGOTTEN_REFERENCES) this.handledBy[1].dateReferences(context);
   }
 
   /** Skips account ids, so that a deposit for an account of the lost time reaches no other customer. */

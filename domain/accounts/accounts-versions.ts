@@ -10,3 +10,5 @@ export const PAY_OUTS = 3;
 export const WITHDRAWAL_LIMITS = 3;
 /** Deposits have a reference, and traders request withdrawals, which a provider pays. */
 export const FUNDING = 4;
+/** Deposit references have a time, and old ones make room for new ones. */
+export const FORGOTTEN_REFERENCES = 5;

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="accounts" id="1" version="4" description="Accounts with free and held balances of assets, kept by double-entry bookkeeping." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="accounts" id="1" version="5" description="Accounts with free and held balances of assets, kept by double-entry bookkeeping." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -83,7 +83,7 @@
       <validValue name="TooManyWithdrawals" description="too many withdrawals are open; value is the limit">111</validValue>
       <validValue name="PaymentNotAbandoned" description="the effect that pays the withdrawal may still be retried: abandon it first">113</validValue>
       <validValue name="OwnWithdrawal" description="the principal that requested a withdrawal may not approve it">114</validValue>
-      <validValue name="TooManyDeposits" description="there is no room for another reference; value is the limit">112</validValue>
+      <validValue name="TooManyDeposits" description="the references of the last 45 days leave no room for another; value is the limit">112</validValue>
     </enum>
   </types>
   <sbe:message name="CreateAsset" id="1" description="Adds an asset, such as a currency or a share." blockLength="13">
@@ -122,7 +122,7 @@
     <field name="assetId" id="2" description="the asset" type="u32"/>
     <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
   </sbe:message>
-  <sbe:message name="CreditDeposit" id="9" description="Deposits money from outside the cluster. Each reference is credited only once, however late it is repeated." sinceVersion="4" blockLength="144">
+  <sbe:message name="CreditDeposit" id="9" description="Deposits money from outside the cluster. A repeated reference credits nothing, for at least 45 days and until a million newer ones were credited." sinceVersion="4" blockLength="144">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="assetId" id="2" description="the asset" type="u32"/>
     <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>

@@ -145,7 +145,7 @@ export class Exchange implements Lifecycle {
         count: hooks.customFields.byOrderId.size,
         max: limits.customOrdersMax,
       },
-      { name: "algo orders, ended ones included", count: algoOrders.count, max: algoOrders.max },
+      { name: "running algo orders", count: algoOrders.runningCount, max: algoOrders.max },
     ];
   }
 

@@ -26,7 +26,7 @@ import { ordersPart } from "./orders/orders-part.ts";
 export const ticketingContract = defineContract({
   name: "ticketing",
   schemaId: 3,
-  version: 4,
+  version: 5,
   firstVersion: 0,
   doc: "A box office: seating charts, shows and their sale, seat holds, and tickets.",
   ...joinParts(

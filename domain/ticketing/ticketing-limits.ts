@@ -11,6 +11,8 @@ export interface TicketingLimits {
    */
   readonly holdsMax: number;
   readonly ticketsMax: number;
+  /** Accounts whose choice of a language for emails is remembered. */
+  readonly languagesMax: number;
   /** Delay of a timer that indicates an outage of the cluster; infinite for clocks that jump, as in tests. */
   readonly outageUs: number;
 }
@@ -23,6 +25,7 @@ export const ticketingLimits: TicketingLimits = {
   showsMax: 10_000, // Shows in memory: 100 days of a venue with 100 shows a day.
   holdsMax: 131_072, // 500 customers a second for four minutes, each with a hold.
   ticketsMax: 4_000_000,
+  languagesMax: 1_000_000,
   outageUs: 3_000_000, // The cluster elects a new leader within one second.
 };
 

@@ -133,3 +133,5 @@ export const ORDERS = 4;
 export const BANK_TRANSFERS = 4;
 /** Names, addresses and personal answers are encrypted in the log, and an erasure destroys their keys. */
 export const PERSONAL_DATA = 4;
+/** The oldest accounts lose their chosen language when a new one needs the room. */
+export const FORGOTTEN_LANGUAGES = 5;

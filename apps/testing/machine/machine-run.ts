@@ -59,6 +59,7 @@ export function newMachine(tested: Tested, vocabulary: Vocabulary, skips?: Skips
       schemaId: contract.schemaId,
       version: serviceVersionOf(tested, contract),
     })),
+    limits: tested.limits ?? {},
     ...(skips === undefined ? {} : { skips }),
     onQueryError: (error) => {
       throw error;

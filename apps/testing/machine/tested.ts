@@ -1,4 +1,5 @@
 import { History } from "@lockstep/cluster/history/history";
+import type { StateMachineLimits } from "@lockstep/cluster/state-machine/state-machine";
 import { MemoryHistoryStore } from "../memory/memory-history-store.ts";
 import type { Projection } from "@lockstep/domain/contract/projection";
 import type { MessageTypes, Protocol } from "@lockstep/domain/contract/protocol";
@@ -21,6 +22,8 @@ export interface Tested<P extends Protocol = Protocol> {
   readonly activeVersion?: number;
   /** Versions of single services at the beginning, by name; 0 for an extension that is not added yet. */
   readonly activeVersions?: Readonly<Record<string, number>>;
+  /** Smaller limits of the cluster's own tables. */
+  readonly limits?: Partial<StateMachineLimits>;
   /** True to treat an exception in a hook or a declared handler as a node does. By default it fails the test. */
   readonly survivesExceptions?: boolean;
 }

@@ -1,4 +1,6 @@
 import type { ArrayCopier, Bound, StateReader, StateWriter } from "../../contract/context.ts";
+import { type FundingLimits, fundingLimits } from "../accounts-limits.ts";
+import { FORGOTTEN_REFERENCES } from "../accounts-versions.ts";
 import { REFERENCE_BYTES } from "./funding-definitions.ts";
 
 export interface Credited {
@@ -8,96 +10,146 @@ export interface Credited {
 }
 
 export interface ReferencesCopy {
-  readonly count: number;
+  readonly skipped: number;
+  readonly first: number;
+  readonly end: number;
   readonly numbers: Float64Array;
   readonly texts: Uint8Array;
 }
 
-export const REFERENCES_MAX = 1_000_000;
-/** Account, asset, amount, and the end of the reference in `texts`. */
-const NUMBERS = 4;
+/** Numbers of a row: account, asset, amount, the end of the reference in `texts`, and the time of the credit. */
+const NUMBERS = 5;
+const TEXT_END = 3;
+const TIME = 4;
 
-/** All references that were ever credited. They are in arrays, which a snapshot copies without pausing the node. */
+/**
+ * The newest references that were credited, oldest first. They are in arrays, which a snapshot copies without pausing the
+ * node.
+ *
+ * A reference is forgotten only when it is older than `referenceKeptUs` and a new one needs its room. So a repeat within
+ * that time is never credited, however many deposits arrive.
+ */
 export class DepositReferences {
-  private count = 0;
+  /** Number of references before row 0. */
+  private skipped = 0;
+  /** Rows of the remembered references; those before `first` are forgotten, and go when the arrays are full. */
+  private first = 0;
+  private end = 0;
   private numbers: Float64Array = new Float64Array(0);
   private texts: Uint8Array = new Uint8Array(0);
-  /** Index of the first `places.size` references. */
+  /** For the oldest `places.size` references, their row plus `skipped`. */
   private readonly places = new Map<string, number>();
 
+  constructor(private readonly limits: FundingLimits = fundingLimits) {}
+
+  /** Counts only the references that could not make room at the last deposit, because the table stays full. */
   get bound(): Bound {
-    return { name: "deposit references", count: this.count, max: REFERENCES_MAX };
+    let [low, high] = [this.first, this.end];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (this.isOldAt(middle, this.numbers[NUMBERS * (this.end - 1) + TIME])) low = middle + 1;
+      else high = middle;
+    }
+    return { name: "deposit references", count: this.end - low, max: this.limits.referencesMax };
   }
 
   find(reference: string): Credited | undefined {
-    for (let place = this.places.size; place < this.count; place++) {
-      this.places.set(this.textAt(place), place);
+    for (let row = this.first + this.places.size; row < this.end; row++) {
+      this.places.set(this.textAt(row), this.skipped + row);
     }
     const place = this.places.get(reference);
-    return place === undefined ? undefined : this.creditedAt(place);
+    return place === undefined ? undefined : this.creditedAt(place - this.skipped);
   }
 
-  add(reference: string, { accountId, assetId, amount }: Credited): void {
-    const start = this.endOf(this.count - 1);
-    if (this.numbers.length < NUMBERS * (this.count + 1)) {
-      this.numbers = filledWith(new Float64Array(2 * NUMBERS * (this.count + 1)), this.numbers);
-    }
-    if (this.texts.length < start + REFERENCE_BYTES) {
-      this.texts = filledWith(new Uint8Array(2 * (start + REFERENCE_BYTES)), this.texts);
-    }
-    for (let at = 0; at < reference.length; at++) this.texts[start + at] = reference.charCodeAt(at);
-    this.numbers.set([accountId, assetId, amount, start + reference.length], NUMBERS * this.count);
-    this.places.set(reference, this.count++);
+  /** @param nowUs 0 before version 5, when references have no time and none is old */
+  hasRoom(nowUs: number): boolean {
+    return this.end - this.first < this.limits.referencesMax || this.isOldAt(this.first, nowUs);
   }
 
-  write(writer: StateWriter): void {
-    for (let place = 0; place < this.count; place++) {
-      const { accountId, assetId, amount } = this.creditedAt(place);
-      writer.entity("deposit", place + 1);
-      writer.text("reference", this.textAt(place));
+  /** Adds a reference that `find` has not found, and for which there is room. */
+  add(reference: string, credited: Credited, nowUs: number): void {
+    if (this.end - this.first >= this.limits.referencesMax) this.places.delete(this.textAt(this.first++));
+    this.append(reference, credited, nowUs);
+    this.places.set(reference, this.skipped + this.end - 1);
+  }
+
+  /** Gives the references of earlier versions a time. Their real one is unknown, so it is the latest possible. */
+  dateAll(nowUs: number): void {
+    for (let row = this.first; row < this.end; row++) this.numbers[NUMBERS * row + TIME] = nowUs;
+  }
+
+  write(writer: StateWriter, version: number): void {
+    for (let row = this.first; row < this.end; row++) {
+      const { accountId, assetId, amount } = this.creditedAt(row);
+      writer.entity("deposit", this.skipped + row + 1);
+      writer.text("reference", this.textAt(row));
       writer.number("accountId", accountId);
       writer.number("assetId", assetId);
       writer.number("amount", amount);
+      if (version >= FORGOTTEN_REFERENCES) writer.number("creditedAtUs", this.numbers[NUMBERS * row + TIME]);
     }
   }
 
-  read(reader: StateReader): void {
-    while (reader.entity("deposit") !== undefined) {
-      this.add(reader.text("reference"), {
+  read(reader: StateReader, version: number): void {
+    for (let nth = reader.entity("deposit"); nth !== undefined; nth = reader.entity("deposit")) {
+      if (this.end === 0) this.skipped = nth - 1;
+      const reference = reader.text("reference");
+      const credited = {
         accountId: reader.number("accountId"),
         assetId: reader.number("assetId"),
         amount: reader.number("amount"),
-      });
+      };
+      this.append(reference, credited, version >= FORGOTTEN_REFERENCES ? reader.number("creditedAtUs") : 0);
+      this.places.set(reference, nth - 1);
     }
   }
 
   copyState(copy: ArrayCopier): ReferencesCopy {
-    const { count } = this;
-    const numbers = copy(this.numbers, NUMBERS * count);
-    return { count, numbers, texts: copy(this.texts, this.endOf(count - 1)) };
+    const { skipped, first, end } = this;
+    const numbers = copy(this.numbers, NUMBERS * end);
+    return { skipped, first, end, numbers, texts: copy(this.texts, this.startOf(end)) };
   }
 
-  adoptState({ count, numbers, texts }: ReferencesCopy): void {
-    this.count = count;
-    this.numbers = numbers;
-    this.texts = texts;
+  adoptState(copied: ReferencesCopy): void {
+    Object.assign(this, copied);
   }
 
-  private creditedAt(place: number): Credited {
-    const [accountId, assetId, amount] = this.numbers.subarray(NUMBERS * place);
+  private append(reference: string, { accountId, assetId, amount }: Credited, timeUs: number): void {
+    const isFull =
+      this.numbers.length < NUMBERS * (this.end + 1) ||
+      this.texts.length < this.startOf(this.end) + REFERENCE_BYTES;
+    if (isFull) this.renewArrays();
+    const start = this.startOf(this.end);
+    for (let at = 0; at < reference.length; at++) this.texts[start + at] = reference.charCodeAt(at);
+    this.numbers.set([accountId, assetId, amount, start + reference.length, timeUs], NUMBERS * this.end++);
+  }
+
+  /** Moves the remembered references to the beginning of arrays with as much room again. */
+  private renewArrays(): void {
+    const { first, end } = this;
+    const [textStart, textEnd] = [this.startOf(first), this.startOf(end)];
+    const numbers = new Float64Array(2 * NUMBERS * (end - first + 1));
+    const texts = new Uint8Array(2 * (textEnd - textStart + REFERENCE_BYTES));
+    numbers.set(this.numbers.subarray(NUMBERS * first, NUMBERS * end));
+    texts.set(this.texts.subarray(textStart, textEnd));
+    for (let row = 0; row < end - first; row++) numbers[NUMBERS * row + TEXT_END] -= textStart;
+    this.adoptState({ skipped: this.skipped + first, first: 0, end: end - first, numbers, texts });
+  }
+
+  private isOldAt(row: number, nowUs: number): boolean {
+    return this.numbers[NUMBERS * row + TIME] + this.limits.referenceKeptUs <= nowUs;
+  }
+
+  private creditedAt(row: number): Credited {
+    const [accountId, assetId, amount] = this.numbers.subarray(NUMBERS * row);
     return { accountId, assetId, amount };
   }
 
-  private textAt(place: number): string {
-    return String.fromCharCode(...this.texts.subarray(this.endOf(place - 1), this.endOf(place)));
+  private textAt(row: number): string {
+    return String.fromCharCode(...this.texts.subarray(this.startOf(row), this.startOf(row + 1)));
   }
 
-  private endOf(place: number): number {
-    return place < 0 ? 0 : this.numbers[NUMBERS * place + 3];
+  private startOf(row: number): number {
+    return row === 0 ? 0 : this.numbers[NUMBERS * (row - 1) + TEXT_END];
   }
-}
-
-function filledWith<Array extends Float64Array | Uint8Array>(larger: Array, values: Array): Array {
-  larger.set(values);
-  return larger;
 }

@@ -54,7 +54,7 @@ export const funding = {
     CreditDeposit: {
       id: 9,
       since,
-      doc: "Deposits money from outside the cluster. Each reference is credited only once, however late it is repeated.",
+      doc: "Deposits money from outside the cluster. A repeated reference credits nothing, for at least 45 days and until a million newer ones were credited.",
       roles: Role.Operator,
       movesMoney: true,
       reply: "DepositCredited",
@@ -192,6 +192,9 @@ export const funding = {
       doc: "the effect that pays the withdrawal may still be retried: abandon it first",
     },
     OwnWithdrawal: { code: 114, doc: "the principal that requested a withdrawal may not approve it" },
-    TooManyDeposits: { code: 112, doc: "there is no room for another reference; value is the limit" },
+    TooManyDeposits: {
+      code: 112,
+      doc: "the references of the last 45 days leave no room for another; value is the limit",
+    },
   },
 } as const;

@@ -3,6 +3,7 @@ import type { Extensions } from "../../contract/extensions/extensions.ts";
 import type { Hook } from "../../contract/extensions/hook.ts";
 import { cutToBytes } from "../../contract/values/text.ts";
 import type { Withdrawal as HookedWithdrawal } from "../accounts-hooks.ts";
+import { type FundingLimits, fundingLimits } from "../accounts-limits.ts";
 import {
   BalanceReason,
   type Decoder,
@@ -12,12 +13,12 @@ import {
   RejectionCode,
   WithdrawalStatus,
 } from "../accounts-messages.ts";
-import { FUNDING } from "../accounts-versions.ts";
+import { FORGOTTEN_REFERENCES, FUNDING } from "../accounts-versions.ts";
 import { EXTERNAL_ACCOUNT } from "../accounts.ts";
 import type { Ledger } from "../ledger.ts";
 import type { Movements } from "../movements.ts";
 import type { WithdrawalLimits } from "../withdrawal-limits.ts";
-import { DepositReferences, REFERENCES_MAX, type ReferencesCopy } from "./deposit-references.ts";
+import { DepositReferences, type ReferencesCopy } from "./deposit-references.ts";
 import { NOTE_BYTES, WITHDRAWALS_OF_ACCOUNT_MAX } from "./funding-definitions.ts";
 import { isOpen, type Withdrawal, WithdrawalBook } from "./withdrawal-book.ts";
 
@@ -38,8 +39,8 @@ export interface FundingCopy {
  * Money is freed only when it is known that nothing was paid. Cold path.
  */
 export class Funding {
-  private readonly references = new DepositReferences();
-  private readonly book = new WithdrawalBook();
+  private readonly references: DepositReferences;
+  private readonly book: WithdrawalBook;
   private readonly beforeWithdrawal: Hook<HookedWithdrawal>;
 
   constructor(
@@ -47,7 +48,10 @@ export class Funding {
     private readonly movements: Movements,
     private readonly limits: WithdrawalLimits,
     private readonly extensions: Extensions,
+    tableLimits: FundingLimits = fundingLimits,
   ) {
+    this.references = new DepositReferences(tableLimits);
+    this.book = new WithdrawalBook(tableLimits);
     this.beforeWithdrawal = extensions.hook("beforeWithdrawal");
   }
 
@@ -57,11 +61,12 @@ export class Funding {
     if (reference === "" || reference !== reference.trim()) return context.reject(RejectionCode.BadReference);
     const before = this.references.find(reference);
     if (before === undefined) {
-      if (this.references.bound.count >= REFERENCES_MAX) {
-        return context.reject(RejectionCode.TooManyDeposits, REFERENCES_MAX);
+      const nowUs = context.version >= FORGOTTEN_REFERENCES ? context.now : 0;
+      if (!this.references.hasRoom(nowUs)) {
+        return context.reject(RejectionCode.TooManyDeposits, this.references.bound.max);
       }
       if (!this.credit(command, context)) return;
-      this.references.add(reference, { accountId, assetId, amount });
+      this.references.add(reference, { accountId, assetId, amount }, nowUs);
     } else if (before.accountId !== accountId || before.assetId !== assetId || before.amount !== amount) {
       return context.reject(RejectionCode.ReferenceTaken);
     }
@@ -163,14 +168,18 @@ export class Funding {
     new encoders.WithdrawalList().reply(context).set({ withdrawals });
   }
 
+  dateReferences({ now }: Context): void {
+    this.references.dateAll(now);
+  }
+
   write(writer: StateWriter, version: number): void {
     if (version < FUNDING || writer.only !== undefined) return;
-    this.references.write(writer);
+    this.references.write(writer, version);
     this.book.write(writer);
   }
 
-  read(reader: StateReader): void {
-    this.references.read(reader);
+  read(reader: StateReader, version: number): void {
+    this.references.read(reader, version);
     this.book.read(reader);
   }
 

@@ -8,6 +8,7 @@ import {
   type StoredIn,
   text,
 } from "../../contract/state/stored-entity.ts";
+import { type FundingLimits, fundingLimits } from "../accounts-limits.ts";
 import { WithdrawalStatus } from "../accounts-messages.ts";
 import { FUNDING } from "../accounts-versions.ts";
 import { WITHDRAWALS_OF_ACCOUNT_MAX } from "./funding-definitions.ts";
@@ -27,8 +28,6 @@ const stored = new StoredEntity("withdrawal", {
 });
 export type Withdrawal = Readonly<StoredIn<typeof stored>>;
 
-const WITHDRAWALS_MAX = 50_000;
-const OPEN_MAX = 25_000;
 const OPEN_OF_ACCOUNT_MAX = 20;
 
 /** True while the withdrawal's money is held. */
@@ -43,8 +42,10 @@ export class WithdrawalBook {
   private readonly idsByAccount = new Map<number, Set<number>>();
   private openCount = 0;
 
+  constructor(private readonly limits: FundingLimits = fundingLimits) {}
+
   get bound(): Bound {
-    return { name: "open withdrawals", count: this.openCount, max: OPEN_MAX };
+    return { name: "open withdrawals", count: this.openCount, max: this.limits.openWithdrawalsMax };
   }
 
   get(withdrawalId: number): Withdrawal | undefined {
@@ -61,7 +62,8 @@ export class WithdrawalBook {
 
   /** @returns the limit that another withdrawal of the account would exceed; 0 if there is room */
   limitReachedBy(accountId: number): number {
-    if (this.openCount >= OPEN_MAX) return OPEN_MAX;
+    const { openWithdrawalsMax } = this.limits;
+    if (this.openCount >= openWithdrawalsMax) return openWithdrawalsMax;
     return this.ofAccount(accountId).filter(isOpen).length >= OPEN_OF_ACCOUNT_MAX ? OPEN_OF_ACCOUNT_MAX : 0;
   }
 
@@ -69,7 +71,7 @@ export class WithdrawalBook {
   makeRoom(accountId: number): void {
     const own = this.ofAccount(accountId);
     if (own.length >= WITHDRAWALS_OF_ACCOUNT_MAX) this.forgetOne(own);
-    else if (this.byId.size >= WITHDRAWALS_MAX) this.forgetOne(this.byId.values());
+    else if (this.byId.size >= this.limits.withdrawalsMax) this.forgetOne(this.byId.values());
   }
 
   /** Adds a withdrawal, or replaces it with its next state. */

@@ -64,6 +64,11 @@ export class AlgoOrders {
     return this.orders.size;
   }
 
+  /** Number of those that cannot make room for another. Cold. */
+  get runningCount(): number {
+    return [...this.orders.values()].filter((order) => !this.stateOf(order).isOver).length;
+  }
+
   get(workedOrderId: number): AlgoOrder | undefined {
     return this.orders.get(workedOrderId);
   }

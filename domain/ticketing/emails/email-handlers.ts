@@ -12,7 +12,8 @@ import {
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import { EMAIL_EFFECTS, ORDERS, SHARES } from "../ticketing-versions.ts";
+import type { TicketingLimits } from "../ticketing-limits.ts";
+import { EMAIL_EFFECTS, FORGOTTEN_LANGUAGES, ORDERS, SHARES } from "../ticketing-versions.ts";
 import type { HoldTable } from "../holds/hold-table.ts";
 import type { TicketTable } from "../tickets/ticket-table.ts";
 import type { Permissions } from "../office/permissions.ts";
@@ -23,7 +24,6 @@ import type { OrderTimeline } from "../orders/order-timeline.ts";
 import { cutToBytes } from "../../contract/values/text.ts";
 
 const listMax = 100;
-const languagesMax = 1_000_000;
 /** Accounts of one address whose tickets are sent again, before version 4: each browser of a guest has one. */
 const accountsOfEmailMax = 5;
 
@@ -41,6 +41,7 @@ type Receiver = Pick<DueEmail, "accountId" | "orderId">;
 
 interface Parts {
   readonly catalogue: Catalogue;
+  readonly limits: TicketingLimits;
   readonly shows: ReadonlyMap<number, Show>;
   readonly holds: HoldTable;
   readonly tickets: TicketTable;
@@ -146,8 +147,12 @@ export class EmailHandlers {
     const code = permissions.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
     const { languages } = emails;
+    const { languagesMax } = this.parts.limits;
     if (languages.size >= languagesMax && !languages.has(accountId)) {
-      return context.reject(RejectionCode.LimitReached, languagesMax);
+      if (context.version < FORGOTTEN_LANGUAGES) {
+        return context.reject(RejectionCode.LimitReached, languagesMax);
+      }
+      if (language !== "") forgetOldest(languages, Math.ceil(languagesMax / 256));
     }
     if (language === "") languages.delete(accountId);
     else languages.set(accountId, language);
@@ -278,4 +283,11 @@ export class EmailHandlers {
     const { contacts, orders } = this.parts;
     return orderId === 0 ? contacts.byAccount.get(accountId) : orders.get(orderId);
   }
+}
+
+/** Forgets the languages of a range of the lowest account ids. A range, because finding the lowest reads all. */
+function forgetOldest(languages: Map<number, string>, idCount: number): void {
+  let lowestId = Infinity;
+  for (const accountId of languages.keys()) lowestId = Math.min(lowestId, accountId);
+  for (let accountId = lowestId; accountId < lowestId + idCount; accountId++) languages.delete(accountId);
 }

@@ -104,6 +104,7 @@ export function createHandlers(office: BoxOffice, extensions: Extensions): Offic
   const receipts = new ReceiptBook({ holds, tickets, payments, change });
   const emailHandlers = new EmailHandlers({
     catalogue,
+    limits,
     shows,
     holds,
     tickets,
