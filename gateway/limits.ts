@@ -76,7 +76,7 @@ export const defaultLimits: GatewayLimits = {
   frameBytesMax: 1024 * 1024,
   frameItemsMax: 1_024,
   clientRequestsInFlightMax: 4_096,
-  clientSubscriptionsMax: 64,
+  clientSubscriptionsMax: 96,
   clientHighWaterBytes: 256 * 1024,
   clientQueueBytesMax: 8 * 1024 * 1024,
   recentEventsMax: 4_096,

@@ -26,6 +26,8 @@ const CHANNEL = "access.access";
 const SESSION_QUERY = "access.browser-session";
 const UNKNOWN: readonly string[] = ["UNKNOWN_API_KEY", "UNKNOWN_BROWSER_SESSION"];
 
+const isUnknown = (error: unknown): boolean => error instanceof RejectedError && UNKNOWN.includes(error.code);
+
 /**
  * Reads keys from the cluster's own state: they are queried at their first use, and dropped when an event reports a
  * change. The session of a browser is a key, too.
@@ -37,11 +39,20 @@ export function accessKeySource(cluster: GatewayCluster): KeySource {
     async find(keyId) {
       const read = { consistency: "local", minPosition: hub.cursorOf(channel).position } as const;
       try {
-        if (isSessionId(keyId)) return await keyOfSession(cluster, keyId, read);
-        const { body } = await cluster.query(GATEWAY, FIND_QUERY, { keyId }, read);
-        return storedKey(body as unknown as ApiKeyDetails, cluster);
+        const ask = (options: ReadOptions): Promise<Reply> =>
+          isSessionId(keyId)
+            ? cluster.query(GATEWAY, SESSION_QUERY, { sessionId: keyId }, options)
+            : cluster.query(GATEWAY, FIND_QUERY, { keyId }, options);
+        // A key that was made at another node a moment ago may be missing here, and a client gives up on an unknown key.
+        const { body } = await ask(read).catch((error: unknown) => {
+          if (isUnknown(error)) return ask(LINEARIZABLE);
+          throw error;
+        });
+        return isSessionId(keyId)
+          ? keyOfSession(body as unknown as BrowserSession, cluster)
+          : storedKey(body as unknown as ApiKeyDetails, cluster);
       } catch (error) {
-        if (error instanceof RejectedError && UNKNOWN.includes(error.code)) return undefined;
+        if (isUnknown(error)) return undefined;
         if (error instanceof ContractError) return undefined; // The text is too long, or cannot be a key.
         throw error;
       }
@@ -213,16 +224,10 @@ function storedKey(details: ApiKeyDetails, cluster: GatewayCluster): StoredKey |
 }
 
 /** @returns nothing for a guest, whose identity has no principal */
-async function keyOfSession(
+function keyOfSession(
+  { principalId, roles }: BrowserSession,
   cluster: GatewayCluster,
-  sessionId: string,
-  read: ReadOptions,
-): Promise<StoredKey | undefined> {
-  const ask = (options: ReadOptions): Promise<Reply> =>
-    cluster.query(GATEWAY, SESSION_QUERY, { sessionId }, options);
-  // A session that began at another node a moment ago may be missing here.
-  const { body } = await ask(read).catch(() => ask(LINEARIZABLE));
-  const { principalId, roles } = body as unknown as BrowserSession;
+): StoredKey | undefined {
   if (principalId === 0 || roles.length === 0) return undefined;
   return { principalId, roles: bitsOf(roles, cluster), sealedSecret: undefined };
 }

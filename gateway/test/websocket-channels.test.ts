@@ -306,3 +306,26 @@ test("a heartbeat has the position and the sequences", async () => {
       channels: [{ channel: "kiosk.shelf", key: "1", sequence: 1 }],
     });
 });
+
+test("a channel without an image names the place from which a client resumes before its first event", async () => {
+  await client.ask(stock(1));
+  const { place } = await client.ask({ id: 2, subscribe: { channel: "kiosk.till-bell" } });
+  await client.ask({ id: 3, unsubscribe: { channel: "kiosk.till-bell" } });
+  await client.ask(sell(4));
+  await client.ask({ id: 5, subscribe: { channel: "kiosk.till-bell", from: place } });
+  expect(await client.next()).toMatchObject({ type: "event", sequence: 1 });
+});
+
+test("a client that asks for a new image also gets the events that the image includes", async () => {
+  const subscribe = { channel: "kiosk.wallet", key: "5" };
+  await client.ask(stock(1));
+  await client.ask({ id: 2, subscribe });
+  expect(await client.next()).toMatchObject({ type: "image" });
+  test_.cluster.isHeld = true;
+  await client.ask({ id: 3, subscribe });
+  client.send(sell(4));
+  await client.ask({ id: 5, ping: true });
+  test_.cluster.releaseOutOfOrder([1, 0]); // The sale, then the snapshot.
+  const messages = [await client.next(), await client.next(), await client.next()];
+  expect(messages.map(({ type }) => type)).toEqual(["reply", "event", "image"]);
+});

@@ -28,6 +28,8 @@ export interface ChannelSubscriptionOptions {
   readonly logId?: string | undefined;
   /** Interval in which events are sent together; 0 sends each at once. */
   readonly intervalMs: number;
+  /** True if it replaces one of the same stream: the events until the new snapshot are sent, too. */
+  readonly isRenewal?: boolean;
   readonly hub: EventHub;
   readonly socket: SessionSocket;
   /** No event is sent while the subscriber's key may have lost rights. */
@@ -206,7 +208,11 @@ export class ChannelSubscription implements ChannelListener {
     this.#logId = hub.logId;
     const log = this.#logId === undefined ? "" : `"logId":"${this.#logId}",`;
     const other = isOtherLog ? `"isOtherLog":true,` : "";
-    socket.sendText(`{"type":"resync",${this.#address},${other}${log}"detail":${JSON.stringify(reason)}}`);
+    const { position, step } = this.#told;
+    const place = this.channel.image === undefined ? `"place":"${position}.${step}",` : "";
+    socket.sendText(
+      `{"type":"resync",${this.#address},${other}${log}${place}"detail":${JSON.stringify(reason)}}`,
+    );
   }
 
   /**
@@ -235,7 +241,16 @@ export class ChannelSubscription implements ChannelListener {
     );
   }
 
+  /** Sends the events that a renewal's snapshot includes, because the client may act on each, as on a fill. */
+  #tellUpTo(position: number): void {
+    const isEachNeeded = this.isPrompt && this.channel.identity === undefined;
+    if (this.#options.isRenewal !== true || this.#snapshotNumber > 1 || !isEachNeeded) return;
+    const events = this.#events.after(this.#told).filter((event) => event.position <= position);
+    if (events.length > 0 && this.#options.login?.isInDoubt !== true) this.#sendEach(events);
+  }
+
   #goLive(body: Readonly<Record<string, unknown>>, position: number): void {
+    this.#tellUpTo(position);
     const sequence = this.channel.sequence === undefined ? undefined : body[this.channel.sequence];
     this.#sequence = sequence === undefined ? undefined : Number(sequence);
     this.#socket.sendText(

@@ -374,7 +374,8 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         `A connection has at most ${limits.clientSubscriptionsMax} subscriptions.`,
       );
     }
-    this.#subscriptions.get(name)?.close(); // A second subscription begins anew.
+    const replaced = this.#subscriptions.get(name);
+    replaced?.close(); // A second subscription begins anew.
     const options = {
       channel: entry,
       key,
@@ -405,11 +406,11 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     const join = image && cluster.port.joinOf?.(`${image.service}.${image.name}`);
     const subscription =
       logs.length === 1
-        ? new ChannelSubscription({ ...options, ...logs[0] })
+        ? new ChannelSubscription({ ...options, ...logs[0], isRenewal: replaced !== undefined })
         : new JointSubscription({ ...options, logs, join });
     this.#subscriptions.set(name, subscription);
     const { hub } = logs[0];
-    const { position } = hub.cursorOf(entry);
+    const { position, step } = hub.cursorOf(entry);
     // A cursor in several logs cannot be resumed from.
     this.#send({
       type: "subscribed",
@@ -417,6 +418,8 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       channel,
       key,
       position,
+      // Neither a snapshot nor an event may come before the connection is lost, and the client needs a cursor then.
+      place: image === undefined && from === undefined ? `${position}.${step}` : undefined,
       logId: logs.length === 1 ? hub.logId : undefined,
     });
     subscription.start();

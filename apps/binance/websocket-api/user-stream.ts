@@ -16,6 +16,9 @@ export interface UserStreamOptions {
   readonly onEnd: () => void;
 }
 
+/** Pause between two checks for money that no event of the account announces, such as fees and payments for tickets. */
+const CHECK_INTERVAL_MS = 3_000;
+
 type Balance = accounts.BalanceList["balances"][number];
 
 /** Sends an account's owner the changes of its orders and balances. */
@@ -23,8 +26,10 @@ export class UserStream {
   readonly #options: UserStreamOptions;
   readonly #orderFeed: ChannelFeed<"exchange.orders">;
   readonly #balanceFeed: ChannelFeed<"accounts.balances">;
+  readonly #withdrawalFeed: ChannelFeed<"accounts.withdrawals">;
   readonly #reports: OrderReports;
   readonly #watch: KeyWatch;
+  readonly #timer: NodeJS.Timeout;
   /** Events are sent in order. */
   #turn: Promise<void>;
   #balances = new Map<number, Balance>();
@@ -60,9 +65,18 @@ export class UserStream {
       (event) => this.#enqueue(() => this.#tellTransfer(event)),
       onGap,
     );
+    this.#withdrawalFeed = new ChannelFeed(
+      cluster,
+      "accounts.withdrawals",
+      accountId,
+      ({ position }) => this.#enqueue(async () => this.#tellBalances(position)),
+      onGap,
+    );
     this.#turn = this.#begin().then((position) => {
       imagePosition = position;
     });
+    const check = async (): Promise<void> => this.#tellBalances(cluster.port.status().appliedPosition);
+    this.#timer = setInterval(() => this.#enqueue(check), CHECK_INTERVAL_MS).unref();
   }
 
   /** Resolves when the stream reports all further events. */
@@ -72,9 +86,11 @@ export class UserStream {
 
   close(): void {
     this.#isClosed = true;
+    clearInterval(this.#timer);
     this.#watch.close();
     this.#orderFeed.close();
     this.#balanceFeed.close();
+    this.#withdrawalFeed.close();
   }
 
   /** @returns position of the state that the known open orders belong to */
@@ -117,7 +133,9 @@ export class UserStream {
 
   /** Queries the balances once for all events that arrive meanwhile, and sends those that have changed. */
   #tellBalances(position: number): void {
-    this.#movedPosition = Math.max(this.#movedPosition, position);
+    // The balances at a position have all of its events.
+    if (position <= this.#movedPosition) return;
+    this.#movedPosition = position;
     if (this.#isAsking) return;
     this.#isAsking = true;
     const ask = async (): Promise<void> => {

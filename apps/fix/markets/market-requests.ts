@@ -161,12 +161,28 @@ export class MarketRequests {
     const { symbol } = market.terms;
     this.#sendStatus(requestId, symbol, TRADING_STATUS[phase], phase, last);
     if (type === SNAPSHOT) return;
+    let toldPhase: exchange.MarketPhase | undefined = phase;
+    let eventCount = 0;
+    const tell = (present: exchange.MarketPhase): void => {
+      if (present !== toldPhase) this.#sendStatus(requestId, symbol, TRADING_STATUS[present], present);
+      toldPhase = present;
+    };
     const subscription = client.subscribe(
       { channel: "exchange.markets" },
       {
+        // The phase may have changed before the subscription began, or in a gap of its events.
+        onImage: () => {
+          const count = eventCount;
+          const tellUnlessOutdated = (state: exchange.MarketState): void => {
+            if (count === eventCount && this.#open.get(key)?.[0] === subscription) tell(state.phase);
+          };
+          client.query("exchange.market", { marketId }).then(tellUnlessOutdated, onFailed);
+        },
         onEvent: ({ event, body }) => {
           if (event !== "market-phase-changed" || body.marketId !== marketId) return;
-          this.#sendStatus(requestId, symbol, TRADING_STATUS[body.phase], body.phase);
+          eventCount++;
+          toldPhase = undefined;
+          tell(body.phase);
         },
         onError: onFailed,
       },

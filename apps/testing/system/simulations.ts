@@ -4,6 +4,8 @@ import { fromProducts } from "../products.ts";
 import type { SystemSimulation } from "./scenario.ts";
 import { clientsScenario } from "./scenarios/clients.ts";
 import { FRAMEWORK_MUTANTS } from "./scenarios/mutants.ts";
+import { secretsScenario } from "./scenarios/secrets.ts";
+import { tablesScenario } from "./scenarios/tables.ts";
 
 /**
  * Lists the scenarios and mutants of the framework and of the products that exist.
@@ -16,7 +18,10 @@ export async function loadSimulation(applicationUrl: string | undefined): Promis
     return { scenarios: [clientsScenario(application)], mutants: [] };
   }
   const parts: SystemSimulation[] = [
-    { scenarios: [clientsScenario(accountsOnly)], mutants: FRAMEWORK_MUTANTS },
+    {
+      scenarios: [clientsScenario(accountsOnly), secretsScenario, tablesScenario],
+      mutants: FRAMEWORK_MUTANTS,
+    },
     ...(await fromProducts<SystemSimulation>("testing/system/index", "system")),
   ];
   return {

@@ -20,6 +20,14 @@ const WHOLE: ReadonlySet<string> = new Set([
   "order-expired",
 ]);
 
+const MONEY_CHANNELS = ["accounts.balances", "accounts.withdrawals"];
+/**
+ * Pause between two checks for changes that no event of the account announces: fees and ticket money that it receives,
+ * payments of other services, the moving trigger of a trailing stop, and the visible part of an iceberg.
+ */
+const CHECK_INTERVAL_MS = 3_000;
+const CONDITIONS = ["triggerPriceTicks", "trailsFromPriceTicks", "visibleLots"] as const;
+
 export type OpenOrder = Pick<
   exchange.OpenOrderList["orders"][number],
   | "orderId"
@@ -50,7 +58,7 @@ export type Balance = accounts.BalanceList["balances"][number];
 
 export interface OwnAccountOptions {
   readonly accountId: number;
-  /** Channels of other services, keyed by account, whose events move the account's money. */
+  /** Channels of other services, keyed by account, whose events move the account's money. Without them it shows a few seconds later. */
   readonly paymentChannels?: readonly string[] | undefined;
   /** Called after each change of orders, balances or `isStale`. */
   readonly onChange?: ((account: OwnAccount) => void) | undefined;
@@ -79,6 +87,10 @@ export class OwnAccount {
   /** Position of the newest event that may have moved money. */
   #movedPosition = 0;
   #asking: Promise<void> | undefined;
+  /** True if an order was accepted since the conditions were last compared. */
+  #hasNewOrders = false;
+  /** Undefined once closed. */
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(client: LockstepClient<LockstepApi>, options: OwnAccountOptions) {
     this.#client = client;
@@ -98,7 +110,7 @@ export class OwnAccount {
           this.orders.clear();
           for (const order of open) this.orders.set(order.orderId, order);
           this.isStale = false;
-          this.#askBalances(position).then(resolve, onError);
+          this.#askBalances(position).then(() => (this.#changed(), resolve()), onError);
         },
         onEvent: (event) => {
           const order = this.#apply(event);
@@ -112,6 +124,7 @@ export class OwnAccount {
         onResumed: () => {
           this.isStale = false;
           this.#refreshBalances();
+          this.#changed();
         },
         onResync: () => (this.#movedPosition = 0), // The log may be another one; the image has its position.
         onError,
@@ -120,10 +133,11 @@ export class OwnAccount {
     const onEvent = ({ place }: { readonly place: string }): void => this.#refreshBalances(place);
     this.#subscriptions = [
       orders,
-      ...["accounts.balances", ...(options.paymentChannels ?? [])].map((channel) =>
+      ...[...new Set([...MONEY_CHANNELS, ...(options.paymentChannels ?? [])])].map((channel) =>
         client.subscribe({ channel: channel as "accounts.balances", key }, { onEvent }),
       ),
     ];
+    this.#planCheck();
   }
 
   /**
@@ -140,7 +154,44 @@ export class OwnAccount {
 
   close(): void {
     for (const subscription of this.#subscriptions) subscription.close();
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
     this.isStale = true;
+  }
+
+  #planCheck(): void {
+    this.#timer = setTimeout(() => void this.#check(), CHECK_INTERVAL_MS);
+    (this.#timer as { unref?(): void }).unref?.(); // It keeps no Node.js process alive.
+  }
+
+  async #check(): Promise<void> {
+    const { state } = this.#client;
+    if (state === "closed" || state === "refused") return;
+    try {
+      if (!this.isStale) await Promise.all([this.#askBalances(0), this.#readConditions()]);
+    } catch {
+      this.#hasNewOrders = true; // The client's state has the reason, and the next check asks again.
+    }
+    if (this.#timer !== undefined) this.#planCheck();
+  }
+
+  /** Copies the fields that events do not tell. All others may be newer here than in the answer. */
+  async #readConditions(): Promise<void> {
+    const isTrailing = (order: OpenOrder): boolean =>
+      order.status === "waiting" && order.trailingTicks !== undefined;
+    if (!this.#hasNewOrders && ![...this.orders.values()].some(isTrailing)) return;
+    this.#hasNewOrders = false;
+    const { accountId } = this;
+    const options = { consistency: "local", minPosition: this.#movedPosition } as const;
+    let hasChanged = false;
+    for (const fresh of (await this.#client.query("exchange.open-orders", { accountId }, options)).orders) {
+      const order = this.orders.get(fresh.orderId);
+      if (order === undefined || CONDITIONS.every((name) => order[name] === fresh[name])) continue;
+      const conditions = Object.fromEntries(CONDITIONS.map((name) => [name, fresh[name]]));
+      this.orders.set(order.orderId, { ...order, ...conditions });
+      hasChanged = true;
+    }
+    if (hasChanged) this.#changed();
   }
 
   #changed(): void {
@@ -153,6 +204,7 @@ export class OwnAccount {
     this.#refreshBalances(event.place);
     const order = evolve(this.orders.get(orderId), event);
     if (event.event === "order-accepted") {
+      this.#hasNewOrders = true;
       const { clusterTimeUs } = this.#client;
       if (clusterTimeUs !== 0) order!.placedAtUs = clusterTimeUs;
     } else if (!WHOLE.has(event.event)) {
@@ -165,7 +217,7 @@ export class OwnAccount {
 
   /** @param place of an event that may have moved money */
   #refreshBalances(place = "0"): void {
-    this.#askBalances(parseInt(place)).catch(() => undefined); // The next event repeats the query.
+    this.#askBalances(parseInt(place)).catch(() => undefined); // The next check repeats the query.
   }
 
   /** Queries the balances once for all events that arrive meanwhile. */
@@ -176,13 +228,14 @@ export class OwnAccount {
   }
 
   async #readBalances(): Promise<void> {
-    const { accountId } = this;
+    const { accountId, balances: before } = this;
     let minPosition: number;
     do {
       minPosition = this.#movedPosition;
       const options = { consistency: "local", minPosition } as const;
-      this.balances = (await this.#client.query("accounts.balances", { accountId }, options)).balances;
+      const { balances } = await this.#client.query("accounts.balances", { accountId }, options);
+      if (JSON.stringify(balances) !== JSON.stringify(this.balances)) this.balances = balances;
     } while (minPosition < this.#movedPosition);
-    this.#changed();
+    if (this.balances !== before) this.#changed();
   }
 }

@@ -51,10 +51,7 @@ export function followOwnAccount(): void {
       balances.value = own.balances;
     });
     const own = new OwnAccount(from, {
-      paymentChannels: [
-        "accounts.withdrawals",
-        ...features.flatMap(({ paymentChannels = [] }) => paymentChannels),
-      ],
+      paymentChannels: features.flatMap(({ paymentChannels = [] }) => paymentChannels),
       accountId: id,
       onChange: draw,
       onOrderEvent: ({ event, body, place }, order) => {

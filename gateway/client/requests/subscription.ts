@@ -58,11 +58,13 @@ export class Subscription {
   readonly #listeners = new Set<ChannelListener>();
   /** True if a listener prefers an image to the missed events. */
   imageOnReconnect = false;
-  /** Place of the last event, or position of the image. */
+  /** Place of the last event, position of the image, or the place at which a channel without one began. */
   #place: string | undefined;
   /** Identifies the log of the place; undefined for a node of an earlier build. */
   #logId: unknown;
   #hasImage = false;
+  /** True from a listener's request for an image until it arrives, whatever events come in between. */
+  #needsImage = false;
   #isInterrupted = false;
 
   constructor(channel: string, key: string, { intervalMs = 0, from }: SubscriptionOptions<string, unknown>) {
@@ -78,7 +80,8 @@ export class Subscription {
 
   /** Creates the request for the gateway; after a reconnect, it asks for everything since the last event. */
   wish(): object {
-    const from = this.#place === undefined ? {} : { from: this.#place, logId: this.#logId };
+    const from =
+      this.#place === undefined || this.#needsImage ? {} : { from: this.#place, logId: this.#logId };
     return { ...this.address, intervalMs: this.#intervalMs, allEvents: true, ...from };
   }
 
@@ -93,6 +96,7 @@ export class Subscription {
 
   /** Forgets the place, so that the next request asks for an image. */
   forget(): void {
+    this.#needsImage = this.#hasImage;
     this.#place = undefined;
   }
 
@@ -105,6 +109,7 @@ export class Subscription {
     switch (message.type) {
       case "image": {
         this.#hasImage = true;
+        this.#needsImage = false;
         this.#place = String(message["position"]);
         const at = message as unknown as { position: number; sequence?: number };
         for (const listener of this.#listeners) listener.onImage?.(message["image"] as object, at);
@@ -117,7 +122,7 @@ export class Subscription {
         this.#tell(message["events"] as ChannelEvent<object>[], message);
         break;
       case "resync":
-        this.#place = undefined;
+        this.#place = message["place"] as string | undefined;
         this.#logId = message["logId"];
         for (const listener of this.#listeners) listener.onResync?.(String(message["detail"]));
     }
@@ -135,6 +140,7 @@ export class Subscription {
 
   onSubscribed(message: ServerMessage): void {
     this.#logId = message["logId"];
+    this.#place ??= message["place"] as string | undefined;
     if (!this.#isInterrupted) return;
     this.#isInterrupted = false;
     for (const listener of this.#listeners) listener.onResumed?.();

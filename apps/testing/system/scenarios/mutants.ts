@@ -1,4 +1,35 @@
 import type { SystemMutant } from "../scenario.ts";
 
 /** Faults that the framework once had. */
-export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [];
+export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
+  {
+    name: "a gateway that resumes a channel without authorising the subscriber",
+    scenario: "secrets",
+    invariant: "a principal receives only what it may ask for",
+    edits: [
+      {
+        module: "/websocket/channel-subscription.js",
+        from: "channel.key === undefined && channel.image === undefined",
+        to: "channel.key === undefined && (channel.image === undefined || from !== undefined)",
+      },
+    ],
+  },
+  {
+    name: "a gateway that sends events while the subscriber's key is in doubt",
+    scenario: "secrets",
+    invariant: "a principal receives only what it may ask for",
+    edits: [{ module: "/access/key-watches.js", from: "this.#confirmedCount < this.newsCount", to: "false" }],
+  },
+  {
+    name: "a ledger that keeps every deposit's reference for life",
+    scenario: "tables",
+    invariant: "steady use fills no table",
+    edits: [{ module: "/funding/deposit-references.js", from: "|| this.isOldAt(this.first, nowUs)", to: "" }],
+  },
+  {
+    name: "a cluster that keeps every revoked key for life",
+    scenario: "tables",
+    invariant: "steady use fills no table",
+    edits: [{ module: "/access/api-keys.js", from: "this.revokedCount === 0", to: "true" }],
+  },
+];

@@ -210,7 +210,10 @@ export function followShows(): () => void {
     };
     const reload = (): void => void keepTrying(from, load);
     reload();
-    const subscription = from.subscribe({ channel: "ticketing.shows" }, { onEvent: reload });
+    const subscription = from.subscribe(
+      { channel: "ticketing.shows" },
+      { onEvent: reload, onResync: reload },
+    );
     return () => subscription.close();
   });
 }

@@ -1,7 +1,36 @@
 import type { SystemSimulation } from "@lockstep/test-kit/system/scenario";
 import { exchangeScenario } from "./exchange.ts";
+import { viewsScenario } from "./views.ts";
 
 export const system: SystemSimulation = {
-  scenarios: [exchangeScenario],
-  mutants: [],
+  scenarios: [exchangeScenario, viewsScenario],
+  mutants: [
+    {
+      name: "an account that misses its fees, and money held for a withdrawal",
+      scenario: "views",
+      invariant: "a view equals a fresh query",
+      edits: [
+        { module: "/client/own-account.js", from: "this.#askBalances(0), ", to: "" },
+        { module: "/client/own-account.js", from: ', "accounts.withdrawals"', to: "" },
+      ],
+    },
+    {
+      name: "an account that misses the conditions of icebergs and trailing stops",
+      scenario: "views",
+      invariant: "a view equals a fresh query",
+      edits: [{ module: "/client/own-account.js", from: ", this.#readConditions()", to: "" }],
+    },
+    {
+      name: "a subscription that loses events if the connection ends before its first one",
+      scenario: "views",
+      invariant: "a view equals a fresh query",
+      edits: [{ module: "/requests/subscription.js", from: 'this.#place ??= message["place"];', to: "" }],
+    },
+    {
+      name: "a follower that calls a new key unknown",
+      scenario: "views",
+      invariant: "no assertion breaks",
+      edits: [{ module: "/access/access-keys.js", from: "return ask(LINEARIZABLE);", to: "throw error;" }],
+    },
+  ],
 };

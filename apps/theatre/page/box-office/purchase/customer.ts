@@ -26,6 +26,7 @@ export function followCustomer(): () => void {
       { channel: "ticketing.customer", key: account },
       {
         onImage: (image) => void keepTrying(from, () => loadHolds(from, image.holds)),
+        onResync: reloadTickets, // The image has only holds.
         onEvent: (event) => {
           if (event.event === "hold-changed") void keepTrying(from, () => takeChange(from, event.body));
           else if (event.event === "payment-changed") {

@@ -28,17 +28,26 @@ export function followMarkets(): void {
   effect(() => {
     const from = client.value;
     if (from === undefined) return undefined;
+    const reload = (): void => void keepTrying(from, () => loadReferenceData(from));
+    const reloadWithPhases = async (): Promise<void> => {
+      await loadReferenceData(from);
+      await loadPhases(from);
+    };
+    const rules = from.subscribe({ channel: "exchange.market-rules" }, { onEvent: reload, onResync: reload });
     const subscription = from.subscribe(
       { channel: "exchange.markets" },
       {
         onEvent: ({ event, body }) => {
-          if (event === "market-added") void keepTrying(from, () => loadReferenceData(from));
+          if (event === "market-added") reload();
           else notePhase(body.marketId, body.phase);
         },
+        // The image has no phases.
+        onResync: () => void keepTrying(from, reloadWithPhases),
       },
     );
     const timer = setInterval(() => !document.hidden && void loadTickers(from), LOOK_MS);
     return () => {
+      rules.close();
       subscription.close();
       clearInterval(timer);
     };
@@ -52,6 +61,14 @@ export function followMarkets(): void {
 
 function notePhase(marketId: number, phase: exchange.MarketPhase): void {
   phases.value = new Map([...phases.peek(), [marketId, phase]]);
+}
+
+async function loadPhases(from: LockstepClient): Promise<exchange.MarketState[]> {
+  const states = await Promise.all(
+    markets.peek().map(({ marketId }) => from.query("exchange.market", { marketId })),
+  );
+  for (const { marketId, phase } of states) notePhase(marketId, phase);
+  return states;
 }
 
 async function loadTickers(from: LockstepClient): Promise<void> {
@@ -73,10 +90,7 @@ function leaveQuietMarket(): void {
 /** Selects the most active market as the first one. */
 async function selectBusiestMarket(from: LockstepClient): Promise<void> {
   void loadTickers(from);
-  const states = await Promise.all(
-    markets.peek().map(({ marketId }) => from.query("exchange.market", { marketId })),
-  );
-  for (const { marketId, phase } of states) notePhase(marketId, phase);
+  const states = await loadPhases(from);
   const [busiest] = states.toSorted((one, other) => activityOf(other) - activityOf(one));
   if (selectedMarketId.peek() === 0 && busiest !== undefined) selectedMarketId.value = busiest.marketId;
 }

@@ -1,0 +1,66 @@
+import type { View } from "@lockstep/test-kit/system/checkers/views";
+import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
+import type { HttpClient } from "@lockstep/gateway/client/requests/http-client";
+import type { OrderBook } from "../client/order-book.ts";
+import type { OpenOrder, OwnAccount } from "../client/own-account.ts";
+
+type Asker = Pick<HttpClient<AnyApi>, "query">;
+
+/** Every field that `OwnAccount` promises, but the time of placement, which it estimates. */
+const ORDER_FIELDS: readonly (keyof OpenOrder)[] = [
+  "orderId",
+  "marketId",
+  "clientOrderId",
+  "side",
+  "type",
+  "timeInForce",
+  "priceTicks",
+  "quantityLots",
+  "executedLots",
+  "remainingLots",
+  "status",
+  "trigger",
+  "triggerPriceTicks",
+  "trailingTicks",
+  "trailsFromPriceTicks",
+  "triggerSide",
+  "visibleLots",
+];
+
+const brief = (orders: Iterable<OpenOrder>): string[] =>
+  Array.from(orders, (order) => ORDER_FIELDS.map((name) => order[name] as string | number).join()).toSorted();
+
+/** An account's balances and open orders, as `OwnAccount` or a store on top of it keeps them. */
+export function accountViews(
+  cluster: Asker,
+  accountId: number,
+  kept: () => {
+    readonly balances: OwnAccount["balances"];
+    readonly orders: { values(): Iterable<OpenOrder> };
+  },
+): View[] {
+  return [
+    {
+      name: `the balances of account ${accountId}`,
+      kept: () => kept().balances,
+      fresh: async () => (await cluster.query("accounts.balances", { accountId })).balances,
+    },
+    {
+      name: `the orders of account ${accountId}`,
+      kept: () => brief(kept().orders.values()),
+      fresh: async () => brief((await cluster.query("exchange.open-orders", { accountId })).orders),
+    },
+  ];
+}
+
+export function bookView(
+  cluster: Asker,
+  marketId: number,
+  kept: () => Pick<OrderBook, "bids" | "offers">,
+): View {
+  return {
+    name: "the book",
+    kept: () => [kept().bids, kept().offers],
+    fresh: () => cluster.query("exchange.book", { marketId }).then(({ bids, offers }) => [bids, offers]),
+  };
+}
