@@ -68,10 +68,9 @@ export class VirtualProcess {
   onUncaught(kind: "uncaughtException" | "unhandledRejection", error: unknown): void {
     if (this.isDead) return; // Its last callbacks meet a closed disk.
     try {
-      const isHandled =
-        (kind === "unhandledRejection" && this.listeners.emit(kind, error)) ||
-        this.listeners.emit("uncaughtException", error, kind);
-      if (!isHandled) this.onExit(error);
+      if (kind === "unhandledRejection" && this.listeners.emit(kind, error)) return;
+      this.listeners.emit("uncaughtExceptionMonitor", error, kind);
+      if (!this.listeners.emit("uncaughtException", error, kind)) this.onExit(error);
     } catch (thrown) {
       if (!this.isDead) this.onExit(thrown);
     }

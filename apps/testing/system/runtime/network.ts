@@ -109,6 +109,10 @@ export class VirtualSocket extends Duplex {
     return this.process.host;
   }
 
+  get readyState(): "opening" | "open" | "closed" {
+    return this.connecting ? "opening" : this.writable ? "open" : "closed";
+  }
+
   /** Breaks the connection, as a proxy or a firewall does: both ends get ECONNRESET, and bytes on the way are lost. */
   reset(): void {
     for (const end of [this, this.#other]) {
@@ -264,6 +268,8 @@ export function replaceNetwork(): void {
       VirtualSocket.connect(options, ["connect", "secureConnect"]),
     );
   }
+  // Libraries keep their agents in modules, which all processes share: one must not get the socket of another.
+  replace(http.Agent.prototype, "keepSocketAlive", () => false);
   replace(net.Socket.prototype, "connect", () => {
     throw new Error("a simulated process connects with net.connect, not with a socket of its own");
   });
