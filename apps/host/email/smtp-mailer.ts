@@ -8,16 +8,12 @@ import {
   EmailRefusedError,
   SendingLimitError,
 } from "./mailer.ts";
+import { scopeOf } from "./smtp-refusal.ts";
 
 const CONNECT_MS = 20_000;
 /** Longest silence after the greeting. A client that gives up earlier sends emails twice (RFC 5321, 4.5.3.2.6). */
 const SILENCE_MS = 600_000;
 const CONNECTIONS_MAX = 3;
-/** Replies that have a permanent code, but are about the sender's quota. No standard code covers them all. */
-const SENDING_LIMIT =
-  /\b5\.4\.5\b|(daily|hourly|sending|sender|relay|submission|rate) ?(message |mail |email )?(limit|quota)|too many (messages|mails|emails)/i;
-/** Replies to a recipient that are about the sender's account. */
-const NOT_ALLOWED = /relay(ing)? (access )?(denied|not permitted)|authentication (is )?required/i;
 
 /** Error of nodemailer. */
 interface SmtpError extends Error {
@@ -65,10 +61,9 @@ export class SmtpMailer implements Mailer {
       const { permanent, command = "", response, message } = error as SmtpError;
       const reply = response ?? message;
       if (permanent !== true) throw error;
-      if (SENDING_LIMIT.test(reply)) throw new SendingLimitError(reply, { cause: error });
-      // Other refusals hit every email, such as that of a wrong password: the operator can mend that.
-      const isForGood = /^(RCPT TO|DATA)/.test(command) && !NOT_ALLOWED.test(reply);
-      throw isForGood ? new EmailRefusedError(reply, { cause: error }) : error;
+      const scope = scopeOf({ command, reply, from: this.from, to: to.address });
+      if (scope === "limit") throw new SendingLimitError(reply, { cause: error });
+      throw scope === "email" ? new EmailRefusedError(reply, { cause: error }) : error;
     }
   }
 

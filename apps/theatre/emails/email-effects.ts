@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import {
   defineEffects,
@@ -6,6 +7,7 @@ import {
   EffectPostponed,
 } from "@lockstep/host/effects/effect-functions";
 import { EmailRefusedError, SendingLimitError } from "@lockstep/host/email/mailer";
+import { without } from "@lockstep/host/email/smtp-refusal";
 import type { FastifyInstance } from "fastify";
 import { bridge, BRIDGE_MS, inNode } from "../bridge.ts";
 import type { Site } from "../site/site.ts";
@@ -19,6 +21,9 @@ const POLICY = {
   timeoutMs: 30 * 60_000,
 };
 const LIMIT_PAUSE_MS = 15 * 60_000;
+/** Longest wait for an earlier email to the same address, and the pause after it. */
+const TURN_MS = 5_000;
+const TURN_PAUSE_MS = 60_000;
 const IDLE_STEPS = 5_000 / BRIDGE_MS;
 const LOCAL = { consistency: "local" } as const;
 const REASON_CHARACTERS_MAX = 300;
@@ -38,7 +43,7 @@ export function provideEmailEffects(app: FastifyInstance, site: Site): void {
     } catch (error) {
       // The log keeps addresses only with the customer's data, which the office can delete.
       const { message } = error as Error;
-      const reason = noted.mail === "" ? message : message.replaceAll(noted.mail, "the address");
+      const reason = noted.mail === "" ? message : without(noted.mail, message, "the address");
       if (error instanceof EmailRefusedError) throw new EffectFailed(reason);
       if (!isFailing) app.log.warn(`an email could not be sent, and will be retried: ${reason}`);
       isFailing = true;
@@ -66,13 +71,27 @@ export function provideEmailEffects(app: FastifyInstance, site: Site): void {
   }
   const version3 = bridge(inNode(app, "pending emails cannot be read or reported now"), sendDue);
 
+  /** Sends one email per address at a time: a server that is slow to answer for one must not get all connections. */
+  const sending = new Map<string, Promise<void>>();
+  async function inTurn(address: string, begin: () => Promise<void>): Promise<void> {
+    for (let earlier = sending.get(address); earlier !== undefined; earlier = sending.get(address)) {
+      const isLate = delay(TURN_MS, true, { ref: false });
+      if ((await Promise.race([Promise.allSettled([earlier]), isLate])) === true) {
+        throw new EffectPostponed("an earlier email to the address is under way", { delayMs: TURN_PAUSE_MS });
+      }
+    }
+    const sent = begin().finally(() => sending.delete(address));
+    sending.set(address, sent);
+    await sent;
+  }
+
   async function run({ mailId }: { readonly mailId: number }, { signal }: EffectCall): Promise<void> {
     await version3; // It may be sending this email while version 4 is activated.
     const wish = { mailId: String(mailId) };
     const { takenUntil, mails } = await site.staff.query("ticketing.waiting-mail", wish, LOCAL);
     const delayMs = (takenUntil - site.nowUs) / 1_000;
     if (delayMs > 0) throw new EffectPostponed("another sender has claimed the email", { delayMs });
-    for (const noted of mails) await send(noted, signal);
+    for (const noted of mails) await inTurn(noted.mail, () => send(noted, signal));
   }
   const effect = { ...POLICY, run };
   app.effects.provide(defineEffects(ticketingContract, { SendMail: effect, SendBulkMail: effect }));

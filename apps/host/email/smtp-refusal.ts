@@ -1,0 +1,61 @@
+import { domainToASCII } from "node:url";
+
+/** A permanent refusal (5yz) of a mail server. */
+export interface SmtpRefusal {
+  /** SMTP command that the server has refused, such as `RCPT TO`. */
+  readonly command: string;
+  /** The reply with its code. */
+  readonly reply: string;
+  readonly from: string;
+  readonly to: string;
+}
+
+/**
+ * - `email`: this email can never be delivered
+ * - `limit`: the server takes no emails from the sender for some time, so all wait
+ * - `unclear`: an operator may mend it, as with a wrong password, so this email is retried and the others go on
+ */
+export type RefusalScope = "email" | "limit" | "unclear";
+
+/** Enhanced status codes (RFC 3463) of the recipient's address or mailbox, and of the message's size. */
+const OF_RECIPIENT = /^5\.(1\.([0-46]|10)|2\.[1-4]|3\.4)$/;
+/** Those of the sender's address or sign-in. */
+const OF_SENDER = /^5\.(1\.[78]|7\.(8|9|57))$/;
+const DAILY_LIMIT = "5.4.5";
+const SIGN_IN_REQUIRED = "530";
+/** No standard code covers quotas or tells a closed relay from a blocked recipient, so there the server's words decide. */
+const LIMIT_WORDS =
+  /(daily|hourly|sending|sender|relay|submission|rate) ?(message |mail |email )?(limit|quota)|too many (messages|mails|emails)/i;
+const SENDER_WORDS =
+  /relay(ing)? (access )?(denied|not permitted)|authentication (is )?required|(sender address|client host) rejected/i;
+
+/**
+ * Decides whom a refusal concerns, by the stage of the session and the codes. Servers repeat the recipient's address, and
+ * guests choose that: so no part of it counts as the server's words, and a reply that names it never stops other emails.
+ */
+export function scopeOf({ command, reply, from, to }: SmtpRefusal): RefusalScope {
+  const [codes = "", code, status = ""] = /^(\d{3})(?:[ -]#?(\d\.\d+\.\d+)(?![^\s:]))?/.exec(reply) ?? [];
+  const text = reply.slice(codes.length);
+  if (!/^(RCPT TO|DATA)/.test(command)) {
+    // The server has not seen the recipient yet.
+    return status === DAILY_LIMIT || LIMIT_WORDS.test(without(from, text)) ? "limit" : "unclear";
+  }
+  const rest = without(to, text);
+  const namesRecipient = rest !== text;
+  const words = without(from, rest);
+  // Some servers give a closed relay the code of an unknown address.
+  if (code === SIGN_IN_REQUIRED || OF_SENDER.test(status) || SENDER_WORDS.test(words)) return "unclear";
+  if (OF_RECIPIENT.test(status)) return "email";
+  if (status !== DAILY_LIMIT && !LIMIT_WORDS.test(words)) return "email";
+  return namesRecipient || /recipient|mailbox/i.test(words) ? "unclear" : "limit";
+}
+
+/** Replaces an address in a text, and its mailbox or domain where they stand alone, in any case. */
+export function without(address: string, text: string, standIn = "…"): string {
+  const [mailbox = "", domain = ""] = address.split("@");
+  const domains = `(?:${escaped(domain)}|${escaped(domainToASCII(domain) || domain)})`;
+  const forms = `${escaped(mailbox)}@${domains}|${domains}|${escaped(mailbox)}`;
+  return text.replaceAll(new RegExp(`(?<![\\p{L}\\p{N}])(?:${forms})(?![\\p{L}\\p{N}])`, "giu"), standIn);
+}
+
+const escaped = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&");

@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import { scopeOf, without } from "../email/smtp-refusal.ts";
+
+const from = "office@theatre.example";
+/** Addresses that contain the words by which servers speak of limits and relays. */
+const ADDRESSES = [
+  "ann@example.org",
+  "office@accuratelimited.example",
+  "ratelimit@example.org",
+  "Daily.SendingQuota@Example.org",
+  "5.4.5@example.org",
+  "ann@5.4.5.relaylimit.example",
+];
+
+test.each([
+  ["RCPT TO", "550 5.1.1 <TO>: Recipient address rejected: User unknown", "email"],
+  ["RCPT TO", "550 <to>: no such user", "email"],
+  ["RCPT TO", "550 MAILBOX... User unknown", "email"],
+  ["RCPT TO", "550 Unrouteable domain DOMAIN", "email"],
+  ["RCPT TO", "550-5.2.1 The user has reached a rate limit\n550 5.2.1 Try later", "email"],
+  ["DATA", "554 5.7.1 Message to TO looks like spam", "email"],
+  ["RCPT TO", "554 5.7.1 <TO>: Recipient address rejected: rate limit exceeded", "unclear"],
+  ["RCPT TO", "554 5.7.1 <TO>: Relay access denied", "unclear"],
+  ["RCPT TO", `553 5.7.1 <${from}>: Sender address rejected: not owned by user`, "unclear"],
+  ["RCPT TO", "530 Sign in first", "unclear"],
+  ["AUTH PLAIN", "535 5.7.8 Wrong password", "unclear"],
+  ["MAIL FROM", "550 Hourly limit reached", "limit"],
+  ["DATA", "550 5.4.5 Try again tomorrow", "limit"],
+])("after %s, the reply %j has the scope %s for every address", (command, template, scope) => {
+  for (const to of ADDRESSES) {
+    const [MAILBOX, DOMAIN] = to.split("@");
+    const parts: Record<string, string | undefined> = { TO: to, to: to.toLowerCase(), MAILBOX, DOMAIN };
+    const reply = template.replaceAll(/\bTO\b|(?<=<)to|MAILBOX|DOMAIN/g, (name) => parts[name]!);
+    expect([to, scopeOf({ command, reply, from, to })]).toEqual([to, scope]);
+  }
+});
+
+test("an address is found in the spelling that servers use", () => {
+  expect(without("Ann+x@müller.example", "<ann+x@xn--mller-kva.example>: planned", "her")).toBe(
+    "<her>: planned",
+  );
+});
