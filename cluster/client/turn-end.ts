@@ -1,3 +1,5 @@
+import { AsyncResource } from "node:async_hooks";
+
 /**
  * Runs a client's function at the end of a turn of the event loop, which has two steps: clients in this process send
  * the commands that they gathered, then nodes poll. So a command is sequenced in the turn in which it was read, even if
@@ -22,12 +24,19 @@ class Step {
   schedule(): void {
     if (this.#isDue) return;
     this.#isDue = true;
-    setImmediate(() => {
-      this.#isDue = false;
-      for (const run of this.waiting.splice(0)) run();
-    });
+    unowned.runInAsyncScope(this.#plan);
   }
+
+  readonly #plan = (): void => void setImmediate(this.#run);
+
+  readonly #run = (): void => {
+    this.#isDue = false;
+    for (const run of this.waiting.splice(0)) run();
+  };
 }
+
+/** A step serves all callers, so it must not inherit the async context of the first: an effect would contain the node's errors. */
+const unowned = new AsyncResource("TurnEnd");
 
 const clients = new Step();
 const nodes = new Step();

@@ -88,7 +88,8 @@ export function listed(machine: StateMachine, runner: EffectRunner, effect: Effe
   const values = kind?.decodeFields(effect.message) ?? {};
   const fields = JSON.stringify(values, plain).slice(0, FIELDS_CHARACTERS_MAX);
   const state = stateOf(machine, runner, effect);
-  const idempotencyKey = runner.idempotencyKeyOf(effect, values);
+  const key = runner.idempotencyKeyOf(effect, values);
+  const idempotencyKey = key instanceof Error ? "" : key;
   return {
     id,
     kind: labelOf(machine, effect),

@@ -113,9 +113,15 @@ export class EffectRunner {
     this.provided.set(keyOf(kind), { executor, runs: new Map() });
   }
 
-  /** Returns the key that attempts get, and that operators look up on the other side. */
-  idempotencyKeyOf(effect: Effect, fields: object): string {
-    return this.provided.get(keyOf(effect))?.executor.idempotencyKeyOf?.(fields) ?? idempotencyKeyOf(effect);
+  /** Returns the key that attempts get, and that operators look up on the other side; an error if the application's function throws. */
+  idempotencyKeyOf(effect: Effect, fields: object): string | Error {
+    try {
+      return (
+        this.provided.get(keyOf(effect))?.executor.idempotencyKeyOf?.(fields) ?? idempotencyKeyOf(effect)
+      );
+    } catch (error) {
+      return new Error(`idempotencyKeyOf has thrown: ${String(error)}`); // It would end each leader in turn.
+    }
   }
 
   /** Notes that all functions are provided, so that the log can name the missing ones. */
@@ -217,6 +223,10 @@ export class EffectRunner {
         effect,
         plain === stored ? fields : kind.decodeFields(stored),
       );
+      if (idempotencyKey instanceof Error) {
+        this.end(run, { status: "error", reason: idempotencyKey.message });
+        continue;
+      }
       run.abort = executor.begin(
         { effectId, fields, idempotencyKey, attempt: effect.attempts + 1, startedUs },
         (end) => {

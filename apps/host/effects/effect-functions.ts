@@ -40,7 +40,7 @@ export interface EffectCall extends Omit<Attempt, "fields"> {
 export interface EffectFunction<Fields = never, Result = unknown> extends EffectPolicy {
   /** @throws EffectFailed, EffectUnknown, EffectPostponed or EffectThrottled; any other exception leads to a retry */
   run(fields: Fields, call: EffectCall): Promise<Result>;
-  /** Replaces the generated idempotency key, in calls and in lists, if the other side knows the work by another. It must not throw. */
+  /** Replaces the generated idempotency key, in calls and in lists, if the other side knows the work by another. If it throws, the attempt fails. */
   idempotencyKeyOf?(fields: Fields): string;
 }
 

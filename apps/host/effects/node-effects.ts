@@ -11,6 +11,7 @@ import {
   type EffectFunctions,
   endOf,
 } from "./effect-functions.ts";
+import { StrayErrors } from "./stray-errors.ts";
 import type { ThreadAttempt } from "./thread-attempt.ts";
 
 const OPERATOR = { principalId: 0, roles: Role.Operator };
@@ -30,12 +31,15 @@ export const NO_EFFECTS: Effects = {
 export class NodeEffects {
   private readonly provided = new Set<string>();
   private readonly defaults: EffectFunctions[] = [];
+  private readonly strayErrors = new StrayErrors();
 
   constructor(
     private readonly app: FastifyInstance,
     private readonly node: RunningNode,
     private readonly application: Application,
-  ) {}
+  ) {
+    app.addHook("onClose", async () => this.strayErrors.close());
+  }
 
   /** True if this node may act on the outside now: it leads, and the cluster is no paused restore. */
   get mayAct(): boolean {
@@ -92,23 +96,42 @@ export class NodeEffects {
           // An attempt that waited for a thread would use up its time.
           ...(effect.worker === true && { concurrency: this.app.workers.threadsMax }),
           ...effect,
-          begin: (begun, onEnd) => {
-            const aborting = new AbortController();
-            const { signal } = aborting;
-            // The function begins after the node's turn.
-            setImmediate(() => {
-              if (signal.aborted) return;
-              const ending =
-                effect.worker === true
-                  ? this.inThread(loader!, name, begun, signal)
-                  : this.here(effect, begun, signal);
-              void ending.then(onEnd);
-            });
-            return (reason) => aborting.abort(new Error(reason));
-          },
+          begin: (begun, onEnd) => this.begin({ name, effect, loader }, begun, onEnd),
         },
       );
     }
+  }
+
+  private begin(
+    { name, effect, loader }: { name: string; effect: EffectFunction; loader: number | undefined },
+    begun: Attempt,
+    onEnd: (end: AttemptEnd) => void,
+  ): (reason: string) => void {
+    const aborting = new AbortController();
+    const { signal } = aborting;
+    let end: (ended: AttemptEnd) => void;
+    // The first end counts, and reaches the runner outside of the function's context.
+    void new Promise<AttemptEnd>((resolve) => (end = resolve)).then(onEnd);
+    const onStray = (error: unknown): void => {
+      const facts = { effect: name, effectId: begun.effectId, ...placeOf(error) };
+      this.app.log.error(facts, "an effect's function has left an error uncaught");
+      end(endOf(error));
+      abort("the function has left an error uncaught");
+    };
+    const contained = (run: () => void): void =>
+      this.strayErrors.contain(effect.timeoutMs ?? 0, onStray, run);
+    // The signal's listeners are the function's code, too.
+    const abort = (reason: string): void =>
+      effect.worker === true
+        ? aborting.abort(new Error(reason))
+        : contained(() => aborting.abort(new Error(reason)));
+    // The function begins after the node's turn.
+    setImmediate(() => {
+      if (signal.aborted) return;
+      if (effect.worker === true) void this.inThread(loader!, name, begun, signal).then(end);
+      else contained(() => void this.here(effect, begun, signal).then(end));
+    });
+    return abort;
   }
 
   private here(
@@ -144,4 +167,11 @@ export class NodeEffects {
       async () =>
         (await this.app.cluster.query(OPERATOR, path, fields, { consistency: "local" })).body as never,
     );
+}
+
+/** Describes an error without its message, which may quote personal fields. The runner logs that redacted, if the attempt still runs. */
+function placeOf(error: unknown): object {
+  if (!(error instanceof Error)) return {};
+  const stack = error.stack?.split("\n").filter((line) => /^\s+at /.test(line));
+  return { error: error.name, code: (error as NodeJS.ErrnoException).code, stack: stack?.join("\n") };
 }
