@@ -13,16 +13,17 @@ export interface BridgeOptions {
 }
 
 /**
- * Does the work of effects where none run: before version 4 is active, and outside of the nodes.
+ * Does the work of effects where none run: before version 4 is active, outside of the nodes, and where no command starts any.
  *
  * @param step calls the effects' functions for all that is due; returns false when effects have taken over
  */
 export async function bridge(
   { signal, isActive, onError }: BridgeOptions,
   step: () => Promise<boolean>,
+  intervalMs: number = BRIDGE_MS,
 ): Promise<void> {
   let isFailing = false;
-  while (await delay(BRIDGE_MS, true, { signal }).catch(() => false)) {
+  while (await delay(intervalMs, true, { signal }).catch(() => false)) {
     try {
       if (isActive() && !(await step())) return;
       isFailing = false;

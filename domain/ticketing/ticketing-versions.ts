@@ -135,3 +135,6 @@ export const BANK_TRANSFERS = 4;
 export const PERSONAL_DATA = 4;
 /** The oldest accounts lose their chosen language when a new one needs the room. */
 export const FORGOTTEN_LANGUAGES = 5;
+
+/** A refund to a card is checked against disputes and dashboard refunds just before it is paid. */
+export const CHECKED_REFUNDS = 5;

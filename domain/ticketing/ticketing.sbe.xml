@@ -711,6 +711,9 @@
     <field name="status" id="4" description="its state" type="ReversalStatus"/>
     <field name="amount" id="5" description="its amount (minor units)" type="u53"/>
   </sbe:message>
+  <sbe:message name="BeginRefund" id="780" description="Deducts from a refund what the customer has received since it became due, and returns the rest. Send it just before paying, and only if the payment service has not paid the refund. It may be repeated." sinceVersion="5" blockLength="8">
+    <field name="refundId" id="1" description="the refund" type="id"/>
+  </sbe:message>
   <sbe:message name="WriteInvoice" id="320" description="Issues an invoice for held seats, which a school or group pays by bank transfer. The seats stay held until `payBy`." sinceVersion="3" blockLength="16">
     <field name="holdId" id="1" description="the hold" type="id"/>
     <field name="payBy" id="2" description="time until which the seats are held (microseconds since 1970)" type="u53"/>
@@ -1521,6 +1524,10 @@
   </sbe:message>
   <sbe:message name="RefundNoted" id="189" description="The report about the refund is stored." sinceVersion="2" blockLength="8">
     <field name="refundId" id="1" description="the refund" type="id"/>
+  </sbe:message>
+  <sbe:message name="RefundBegun" id="781" description="The amount that the payment service is to refund." sinceVersion="5" blockLength="16">
+    <field name="refundId" id="1" description="the refund" type="id"/>
+    <field name="amount" id="2" description="amount to pay now; 0 if the refund is settled or has to wait (minor units)" type="u53"/>
   </sbe:message>
   <sbe:message name="ReversalNoted" id="366" description="The report is stored." sinceVersion="4" blockLength="8">
     <field name="paymentId" id="1" description="the payment" type="id"/>

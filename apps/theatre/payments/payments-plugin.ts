@@ -4,7 +4,7 @@ import { defineEffects, EffectFailed } from "@lockstep/host/effects/effect-funct
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { sharedPlugin } from "@lockstep/gateway/shared-plugin";
 import type {} from "@lockstep/host/node-plugin"; // app.nodeOptions
-import { inNode } from "../bridge.ts";
+import { bridge, inNode } from "../bridge.ts";
 import { parsePaymentService } from "./payment-service.ts";
 import { officeFor } from "../site/office.ts";
 import type { HostedPayments } from "./payment-provider.ts";
@@ -18,6 +18,8 @@ declare module "fastify" {
 }
 
 const CLUSTER_CHARACTERS = 16;
+/** Time between two searches for webhooks that Stripe could not deliver. */
+const CATCH_UP_MS = 15_000;
 
 /** Connects the payment service that the options name. The leader takes payments; every node gets the service's notices. */
 export const payments: GatewayPlugin = sharedPlugin(async (app) => {
@@ -44,6 +46,18 @@ export const payments: GatewayPlugin = sharedPlugin(async (app) => {
   app.decorate("payments", provider);
   const options = inNode(app, "a payment or refund at Stripe has to wait");
   connectPayments(office, provider, { ...options, warn: (message) => app.log.warn(message) }, true);
+  async function checkPayments(signal: AbortSignal): Promise<void> {
+    const due = await office.query("ticketing.due-payments", {}, { consistency: "local" });
+    await chargeAll(provider, due.payments, { ...options, signal });
+  }
+  const catching = inNode(app, "Stripe's undelivered events cannot be handled now");
+  async function catchUp(): Promise<boolean> {
+    // A leader without the payment service has ended the effect's checks, until the next payment.
+    await checkPayments(catching.signal);
+    await provider.catchUp(catching);
+    return true;
+  }
+  void bridge(catching, catchUp, CATCH_UP_MS);
   app.effects.provide(
     defineEffects(ticketingContract, {
       CheckPayments: {
@@ -52,8 +66,7 @@ export const payments: GatewayPlugin = sharedPlugin(async (app) => {
         backoffMsMax: 15_000,
         timeoutMs: 600_000,
         async run(_fields, { signal }) {
-          const due = await office.query("ticketing.due-payments", {}, { consistency: "local" });
-          await chargeAll(provider, due.payments, { ...options, signal });
+          await checkPayments(signal);
           return { isWatched: true };
         },
       },

@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import type { LockstepApi, Requester } from "../client/index.ts";
 import type { Caller } from "@lockstep/gateway/cluster-port";
 import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
-import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { patiently } from "@lockstep/gateway/requests/patiently";
 
 export type Office = Pick<Requester<LockstepApi>, "command" | "query">;
@@ -25,22 +24,20 @@ export const LOCAL = { consistency: "local" } as const;
 
 /** Resolves to undefined if the office does not know the subject of a request, or no longer does. Other errors pass. */
 export function unlessUnknown<Reply>(asked: Promise<Reply>): Promise<Reply | undefined> {
-  return asked.catch((error: unknown) => {
-    if (/^UNKNOWN_(PAYMENT|HOLD|SHOW)$/.test((error as { readonly code?: string }).code ?? "")) {
-      return undefined;
-    }
-    throw error;
-  });
+  return unlessRejected(asked, "UNKNOWN_PAYMENT", "UNKNOWN_HOLD", "UNKNOWN_SHOW", "NO_QUEUE", "NOT_IN_QUEUE");
 }
 
 /**
- * Resolves to undefined during an upgrade: while the active version of the office lacks the query, or the leader's
+ * Resolves to undefined during an upgrade: while the active version of the office lacks the request, or the leader's
  * build does not know it.
  */
 export function unlessInactive<Reply>(asked: Promise<Reply>): Promise<Reply | undefined> {
+  return unlessRejected(asked, "UNSUPPORTED", "INVALID_MESSAGE");
+}
+
+function unlessRejected<Reply>(asked: Promise<Reply>, ...codes: string[]): Promise<Reply | undefined> {
   return asked.catch((error: unknown) => {
-    if (error instanceof RejectedError && error.code === "UNSUPPORTED") return undefined;
-    if (error instanceof Problem && error.code === "INVALID_MESSAGE") return undefined;
+    if (codes.includes((error as { readonly code?: string }).code ?? "")) return undefined;
     throw error;
   });
 }

@@ -1,7 +1,7 @@
 import type { accounts, ticketing } from "../client/index.ts";
 import { priceRange, shownPrice } from "@lockstep/domain/ticketing/prices/shown-price";
 import { TimeZone } from "@lockstep/host/time-zone";
-import { LOCAL, type Office, unlessInactive } from "./office.ts";
+import { LOCAL, type Office, unlessInactive, unlessUnknown } from "./office.ts";
 import { LATE_US, Season, type ShowDate } from "./season.ts";
 
 export type ShowSummary = ticketing.ShowList["shows"][number];
@@ -186,7 +186,7 @@ export class Programme {
   /** Returns the waiting room before a show, if there is one. */
   queue(showId: number): Promise<ticketing.QueueChanged | undefined> {
     return this.#recall(`queue ${showId}`, FRESH_MS, () =>
-      this.#office.query("ticketing.queue", { showId }, LOCAL).catch(() => undefined),
+      unlessUnknown(this.#office.query("ticketing.queue", { showId }, LOCAL)),
     );
   }
 

@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { connectionOf } from "@lockstep/gateway/http/connection-of";
+import { unlessUnknown } from "./office.ts";
 import type { Guest } from "./guests.ts";
 import { notice } from "./layout.ts";
 import { waitingOf } from "./other-ways/waiting-list.ts";
@@ -185,8 +186,8 @@ async function queueOf(
   if (queue === undefined) return undefined;
   const { drawAt } = queue;
   if (guest === undefined) return { drawAt, place: undefined };
-  const place = await guest.office
-    .query("ticketing.queue-place", { showId, accountId: guest.accountId })
-    .catch(() => undefined); // The guest has not joined.
+  const place = await unlessUnknown(
+    guest.office.query("ticketing.queue-place", { showId, accountId: guest.accountId }),
+  );
   return place?.isAdmitted === true ? undefined : { drawAt, place };
 }

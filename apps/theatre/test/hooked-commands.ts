@@ -25,7 +25,7 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
     ReleaseHold ReserveHold ChangeShow ChangePrices ChangeCapacity AssignSeats RepeatShow SettleShow
     SettleOrganiser CheckIn CheckOut StoreContact ForgetCustomer ForgetGuest EncryptPlainData WriteToGuests
     SendTicketsAgain TakeMails ChooseLanguage ReportMail TransferTickets OfferTicket RequestPayment
-    DismissTransfer StoreBankLayout ReportReversal ChangeOrder ResendOrder OrdersGoOn ReservationStands
+    DismissTransfer StoreBankLayout ReportReversal BeginRefund ChangeOrder ResendOrder OrdersGoOn ReservationStands
     ReportRefund WriteInvoice CancelInvoice PayRefund ReopenRefund OpenQueue JoinQueue CreateVoucher
     UseVoucher JoinWaitingList ConfirmCustomer LeaveWaitingList WithdrawVoucher LimitVoucher StoreSeries
     SetSiteText UploadSitePicture ResetSiteItem CorrectTax

@@ -158,3 +158,44 @@ test("refunds that are due at the activation get one effect each, and a runner's
     { version: 3 },
   );
 });
+
+test.each([
+  ["Refunded", 300, PRICE - 300, 1],
+  ["Refunded", PRICE, 0, 0],
+  ["ChargedBack", 2 * PRICE, 0, 0],
+  ["Disputed", 2 * PRICE, 0, 0],
+] as const)(
+  "a running refund that meets a reversal (%s, %i) begins with %i",
+  (status, reversed, amount, effectCount) => {
+    inTheatre([], (scenario) => {
+      const { giveBack, reverse, ordered, paysCash } = paidByCard(scenario);
+      giveBack(1);
+      reverse(status, reversed);
+      for (const _attempt of [1, 2]) {
+        expect(scenario.given(operator, "BeginRefund", { refundId: 1 })).toMatchObject({ amount });
+      }
+      expect([ordered().length, paysCash()]).toEqual([effectCount, false]);
+    });
+  },
+);
+
+test("a refund that the office may pay does not begin at the payment service", () => {
+  inTheatre([], (scenario) => {
+    paidByCard(scenario).giveBack(1);
+    scenario.given(operator, "ReportRefund", { refundId: 1, isPaid: false });
+    expect(scenario.given(operator, "BeginRefund", { refundId: 1 })).toMatchObject({ amount: 0 });
+  });
+});
+
+test("a second charge is refunded once, however often it is reported, and its refund fails on its own account", () => {
+  inTheatre([], (scenario) => {
+    const { ordered, owed, reverse } = paidByCard(scenario);
+    for (const _notice of [1, 2]) {
+      scenario.given(operator, "ReportPayment", { ...captured, reference: "second", amount: 500 });
+    }
+    expect(ordered()).toEqual([500]);
+    reverse("Refunded", 500);
+    scenario.given(operator, "ReopenRefund", { refundId: 1, paymentId: 1, amount: 500 });
+    expect(owed()).toMatchObject({ refunds: [{ amount: 500, isRefused: true }] });
+  });
+});

@@ -248,7 +248,10 @@ test("a refund that the guest's bank sends back is owed again, and the office pa
 
 /** Buys a ticket by card. */
 async function buy() {
-  const { paymentId, amount } = await order();
+  const buyer = await client.command("accounts.open-account", {
+    ownerPrincipalId: 2_000 + stripe.sessions.size,
+  });
+  const { paymentId, amount } = await order(buyer.accountId);
   await pageOf(paymentId);
   const session = stripe.pay(paymentId);
   await deliver("checkout.session.completed", session);
@@ -351,4 +354,32 @@ test("a refund that waits for the guest's bank account counts neither as paid no
   const refunding = takeOver().refund({ refundId: "901", paymentId, reference, amount: 100 });
   await expect(refunding).rejects.toThrow("the refund is requires_action");
   stripe.refundStatus = "succeeded";
+});
+
+const amountsOf = (reference: string): number[] =>
+  stripe.refunds.filter((each) => each.payment_intent === reference).map((each) => each.amount);
+
+test("a refund in the dashboard whose notice is lost is not paid again", async () => {
+  const { amount, payment_intent, giveBack } = await buy();
+  stripe.refundInDashboard(payment_intent, 100);
+  await giveBack();
+  await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([100, amount - 100]), PATIENCE);
+});
+
+test("an inquiry does not hold back the refund that ends it", async () => {
+  const { amount, payment_intent, giveBack } = await buy();
+  await deliver("charge.dispute.created", stripe.dispute(payment_intent, "warning_needs_response"));
+  await giveBack();
+  await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([amount]), PATIENCE);
+});
+
+test("a dispute whose notices are all lost makes the refund wait, and its end is fetched", async () => {
+  const { amount, payment_intent, giveBack } = await buy();
+  const dispute = stripe.dispute(payment_intent, "needs_response");
+  await giveBack();
+  const waiting = [{ isUnknown: false, isDisputed: true, isRefused: false }];
+  await vi.waitFor(async () => expect((await owedMoney()).refunds).toMatchObject(waiting), PATIENCE);
+  stripe.decide(dispute, "won");
+  await takeOver().catchUp({ signal: new AbortController().signal, onError: expect.unreachable as never });
+  await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([amount]), PATIENCE);
 });

@@ -20,6 +20,7 @@ import { NumberSeries } from "../books/number-series.ts";
 import {
   ALLOCATION_DISCOUNTS,
   BOOKS,
+  CHECKED_REFUNDS,
   ORDERS,
   REFUND_EFFECTS,
   REFUND_METHODS,
@@ -97,6 +98,8 @@ const storedPayments = new StoredEntity("payment", {
   reopenedIds: since(BOOKS, numbers("reopenedRefund"), []),
   /** Order that the payment is for; 0 if it was requested before version 4 and has bought nothing. */
   orderId: since(ORDERS, number, 0),
+  /** Further charges with their refunds. A repeated report refunds none again. */
+  secondCharges: since(CHECKED_REFUNDS, list("secondChargeCount", { reference: text, refundId: number }), []),
 });
 export type Payment = Unchanged<StoredIn<typeof storedPayments>>;
 
@@ -105,9 +108,10 @@ export function isOpen({ status }: Payment): boolean {
   return status === PaymentStatus.Requested || status === PaymentStatus.Authorised;
 }
 
-/** True if this charge has bought the payment's tickets, or was refunded for want of them. */
+/** True if this charge has bought the payment's tickets, or was refunded. */
 export function isSettledBy(payment: Payment, reference: string): boolean {
-  return isCaptured(payment) && payment.reference === reference;
+  if (!isCaptured(payment)) return false;
+  return payment.reference === reference || payment.secondCharges.some((one) => one.reference === reference);
 }
 
 export function isCaptured({ status }: Payment): boolean {
@@ -267,7 +271,8 @@ export class PaymentBook {
 
   /** Makes a refund due again, which only the office can pay then. @returns undefined if it was reopened before */
   reopen(refundId: number, payment: Payment, amount: number): DueRefund | undefined {
-    const { paymentId, reference, reopenedIds } = payment;
+    const { paymentId, reopenedIds, secondCharges } = payment;
+    const { reference } = secondCharges.find((one) => one.refundId === refundId) ?? payment;
     if (reopenedIds.includes(refundId)) return undefined;
     this.change(payment, { reopenedIds: [...reopenedIds, refundId] });
     const { orderId, showId } = this.refunds.get(refundId) ?? subjectOf(payment);

@@ -29,7 +29,7 @@ import type { OfficeChange } from "../office/office-change.ts";
 import { type ExtensionRecords, noExtras } from "../extensions/extension-records.ts";
 import type { OfficeHooks } from "../extensions/office-hooks.ts";
 import { nameIn, type OrderPlacement } from "../orders/order-placement.ts";
-import { ORDERS } from "../ticketing-versions.ts";
+import { CHECKED_REFUNDS, ORDERS } from "../ticketing-versions.ts";
 
 const listMax = 500;
 /**
@@ -251,6 +251,10 @@ export class PaymentHandlers {
     if (isSettledBy(payment, reference)) return payment; // A repeated report.
     if (isCaptured(payment)) {
       this.parts.refundHandlers.giveBack(paymentId, taken, reference, context); // A second charge.
+      if (context.version >= CHECKED_REFUNDS) {
+        const secondCharges = [...payment.secondCharges, { reference, refundId: payments.lastRefundId }];
+        payments.change(payment, { secondCharges });
+      }
       return payment;
     }
     if (payment.exchangedIds.length > 0 || payment.offeredId !== 0) {
@@ -342,7 +346,7 @@ function refundCauseOf(
   reference: string,
   taken: number,
 ): RefundCause | undefined {
-  if (isCaptured(before)) return before.reference === reference ? undefined : RefundCause.SecondCharge;
+  if (isCaptured(before)) return isSettledBy(before, reference) ? undefined : RefundCause.SecondCharge;
   if (after.status !== PaymentStatus.Refunded) return undefined;
   return taken === before.amount ? RefundCause.Unavailable : RefundCause.WrongAmount;
 }

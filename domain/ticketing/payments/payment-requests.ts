@@ -61,7 +61,7 @@ export class PaymentRequests {
     const status = PaymentStatus.Requested;
     const noTickets = { exchangedIds: [], offeredId: 0, firstTicketId: 0 };
     const noInvoice = { invoiceNumber: 0, payeeAccountId: 0, writtenAt: 0, recipient: "" };
-    const none = { ...noTickets, ...noInvoice, reference: "", reopenedIds: [] };
+    const none = { ...noTickets, ...noInvoice, reference: "", reopenedIds: [], secondCharges: [] };
     const payment = this.parts.payments.add({ ...none, ...asked, status });
     this.parts.records.notePayment(payment.paymentId, extras);
     const order = this.parts.orders.get(payment.orderId);

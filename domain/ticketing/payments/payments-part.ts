@@ -15,7 +15,7 @@ import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { accountId, holdId, ofOrder, showId } from "../messages/ticketing-fields.ts";
 import { buyers, office } from "../ticketing-roles.ts";
-import { PAYMENT_CHECKS, REFUND_EFFECTS, REFUND_METHODS } from "../ticketing-versions.ts";
+import { CHECKED_REFUNDS, PAYMENT_CHECKS, REFUND_EFFECTS, REFUND_METHODS } from "../ticketing-versions.ts";
 import { guestName } from "../messages/personal-fields.ts";
 
 const paymentId = id("the payment");
@@ -133,6 +133,14 @@ export const paymentsPart = addedIn(2, {
         amount: u53("its amount", "minor units"),
       },
     },
+    BeginRefund: {
+      id: 780,
+      since: CHECKED_REFUNDS,
+      doc: "Deducts from a refund what the customer has received since it became due, and returns the rest. Send it just before paying, and only if the payment service has not paid the refund. It may be repeated.",
+      roles: Role.Operator,
+      reply: "RefundBegun",
+      fields: { refundId },
+    },
   },
   effects: {
     RefundCard: {
@@ -230,6 +238,15 @@ export const paymentsPart = addedIn(2, {
       },
     },
     RefundNoted: { id: 189, doc: "The report about the refund is stored.", fields: { refundId } },
+    RefundBegun: {
+      id: 781,
+      since: CHECKED_REFUNDS,
+      doc: "The amount that the payment service is to refund.",
+      fields: {
+        refundId,
+        amount: u53("amount to pay now; 0 if the refund is settled or has to wait", "minor units"),
+      },
+    },
     ReversalNoted: { id: 366, since: REFUND_EFFECTS, doc: "The report is stored.", fields: { paymentId } },
     DuePaymentList: {
       id: 190,

@@ -57,6 +57,21 @@ export class RefundHandlers {
     if (rest !== undefined && status === "unknown") this.awaitDispute(rest, context);
   }
 
+  /**
+   * A report of a reversal leaves a running refund alone, because an attempt may have paid it already. Only the one who has just
+   * asked the payment service knows that none has.
+   */
+  onBeginRefund({ refundId }: Decoder<"BeginRefund">, context: Context): void {
+    const { refunds, reversals, lastRefundId } = this.parts.payments;
+    if (refundId > lastRefundId) return context.reject(RejectionCode.UnknownPayment, refundId);
+    const due = refunds.get(refundId);
+    const isOfService = due !== undefined && !due.isForOffice && !due.isRefused;
+    const rest = isOfService ? this.deduct({ ...due, isUnknown: false }, context) : undefined;
+    if (rest !== undefined) this.awaitDispute(rest, context);
+    const amount = rest === undefined || reversals.isDisputed(rest) ? 0 : rest.amount;
+    new encoders.RefundBegun().reply(context).set({ refundId, amount });
+  }
+
   onReportRefund({ refundId, isPaid }: Decoder<"ReportRefund">, context: Context): void {
     const due = this.parts.payments.refunds.get(refundId);
     if (due === undefined) return context.reject(RejectionCode.UnknownPayment, refundId);
@@ -121,7 +136,7 @@ export class RefundHandlers {
     this.announce(kind, due, context);
   }
 
-  /** Ends the unknown effect of a disputed refund, about which no operator can do anything. The decision starts another. */
+  /** Ends the effect of a disputed refund, about which no operator can do anything. The decision starts another. */
   private awaitDispute(due: DueRefund, context: Context): void {
     const { reversals, refunds } = this.parts.payments;
     if (reversals.isDisputed(due) && effects.RefundCard.cancel(context, due.effectId)) {

@@ -196,7 +196,9 @@ export interface WriteInvoice extends JsonOf<Contract, "WriteInvoice"> {}
 export interface CancelInvoice extends JsonOf<Contract, "CancelInvoice"> {}
 export interface ForgetGuest extends JsonOf<Contract, "ForgetGuest"> {}
 export interface PayRefund extends JsonOf<Contract, "PayRefund"> {}
+export interface BeginRefund extends JsonOf<Contract, "BeginRefund"> {}
 export interface ReportReversal extends JsonOf<Contract, "ReportReversal"> {}
+export interface RefundBegun extends JsonOf<Contract, "RefundBegun"> {}
 export interface ReversalNoted extends JsonOf<Contract, "ReversalNoted"> {}
 export interface ReopenRefund extends JsonOf<Contract, "ReopenRefund"> {}
 export interface Invoice extends JsonOf<Contract, "Invoice"> {}

@@ -1,12 +1,15 @@
 import { createHash } from "node:crypto";
 import { Problem } from "@lockstep/gateway/problem";
-import { EffectPostponed, EffectUnknown } from "@lockstep/host/effects/effect-functions";
 import type { FastifyBaseLogger } from "fastify";
 import { Stripe } from "stripe";
+import type { BridgeOptions } from "../../bridge.ts";
 import type { Office } from "../../site/office.ts";
 import type { Charge, ChargeOutcome, FailedRefund, HostedPayments, Refund } from "../payment-provider.ts";
 import { CheckoutWatch } from "./checkout-watch.ts";
+import { MissedEvents } from "./missed-events.ts";
 import { isOver, readOrder } from "./order.ts";
+import { remember } from "./recent.ts";
+import { StripeRefunds } from "./stripe-refunds.ts";
 import { hasFailed, idOf, recordReversal } from "./stripe-reversals.ts";
 
 type Session = Stripe.Checkout.Session;
@@ -29,15 +32,8 @@ interface StripeOptions {
 }
 
 const LOOK_MS = 4_000;
-const CHECKOUTS_MAX = 10_000;
-/** Time between two looks at a refund that waits for the guest, such as for a bank account. */
-const ACTION_MS = 600_000;
-/** Most further idempotency keys for one refund. */
-const KEYS_MAX = 50;
 /** Most time between the request of a payment and the opening of the page on which it is paid. */
 const OPENING_S = 3_600;
-/** Codes of refused requests that may work later. */
-const PASSING: readonly string[] = ["lock_timeout", "rate_limit", "idempotency_key_in_use"];
 /** Payment methods whose money takes days, while seats are held for minutes. */
 const SLOW_METHODS =
   "acss_debit au_becs_debit bacs_debit boleto customer_balance konbini multibanco nz_bank_account oxxo sepa_debit sofort us_bank_account";
@@ -52,13 +48,21 @@ export class StripeProvider implements HostedPayments {
   /** Pages of payments that this node has opened, the oldest first. */
   readonly #checkouts = new Map<string, Promise<Session>>();
   readonly #watch: CheckoutWatch;
-  /** Idempotency keys of refunds that this node has seen refused because of a dispute. */
-  readonly #refusedKeys = new Map<string, true>();
+  readonly #refunds: StripeRefunds;
+  readonly #missed = new MissedEvents(
+    () => this.#stripe,
+    (event) => this.#handle(event),
+  );
   #listener: (outcome: ChargeOutcome) => Promise<void> = () => Promise.resolve();
   #refundListener: (refund: FailedRefund) => Promise<boolean> = () => Promise.resolve(false);
 
   constructor(options: StripeOptions) {
     this.#options = options;
+    this.#refunds = new StripeRefunds({
+      ...options,
+      stripe: () => this.#stripe,
+      onFailed: (refund) => this.#refundListener(refund),
+    });
     this.#watch = new CheckoutWatch({
       office: options.office,
       lookMs: options.lookMs ?? LOOK_MS,
@@ -103,43 +107,17 @@ export class StripeProvider implements HostedPayments {
     return this.#watch.look(dueIds, onError);
   }
 
-  /** The idempotency key follows from the refund and not from its effect, so that all versions use the same. */
   keyOfRefund(refundId: string): string {
-    return `${this.#options.cluster} refund ${refundId}`;
+    return this.#refunds.keyOf(refundId);
   }
 
-  async refund({ refundId, paymentId, reference, amount }: Refund): Promise<boolean> {
-    const { cluster, log } = this.#options;
-    const refused = (reason: string): false => {
-      log.warn(`Stripe has not paid refund ${refundId}: ${reason}`);
-      return false;
-    };
-    const metadata = { lockstep: cluster, payment: paymentId, refund: refundId };
-    const idempotencyKey = this.keyOfRefund(refundId);
-    // Stripe forgets idempotency keys after a day.
-    const all = await this.#stripe.refunds
-      .list({ payment_intent: reference, limit: 100 })
-      .autoPagingToArray({ limit: 1_000 });
-    let refund = all.find((each) => this.#isOwn(each) && each.metadata!["refund"] === refundId);
-    try {
-      refund ??= await this.#createRefund({ payment_intent: reference, amount, metadata }, idempotencyKey);
-    } catch (error) {
-      const { StripeInvalidRequestError, StripeCardError } = Stripe.errors;
-      if (!(error instanceof StripeInvalidRequestError || error instanceof StripeCardError)) throw error;
-      const { code = "", message, statusCode } = error;
-      if (code === "charge_already_refunded") return true; // The venue has paid it back in Stripe's dashboard.
-      if (/dispute/.test(code)) throw new EffectUnknown(`the charge is disputed: ${message}`);
-      if (statusCode === 409 || PASSING.includes(code)) throw error;
-      // The office pays only what is left after refunds in the dashboard, whose notices may be lost.
-      for (const other of all) if (!this.#isOwn(other)) await recordReversal(this.#options, paymentId, other);
-      return refused(message);
-    }
-    if (refund.status === "succeeded" || refund.status === "pending") return true;
-    if (!hasFailed(refund)) {
-      throw new EffectPostponed(`the refund is ${refund.status}`, { delayMs: ACTION_MS });
-    }
-    await this.#reopen(refund); // First, so that its notice cannot reopen a refund that the office has paid.
-    return refused(`the refund is ${refund.status}: ${refund.failure_reason ?? "Stripe gives no reason"}`);
+  refund(refund: Refund): Promise<boolean> {
+    return this.#refunds.pay(refund);
+  }
+
+  /** Handles the events that Stripe has not delivered to the webhook. */
+  catchUp(options: Pick<BridgeOptions, "signal" | "onError">): Promise<void> {
+    return this.#missed.catchUp(options);
   }
 
   /**
@@ -151,10 +129,14 @@ export class StripeProvider implements HostedPayments {
    */
   async receive(body: Buffer, signature: string): Promise<boolean> {
     const event = this.#verified(body, signature);
-    if (event === undefined) return false;
+    if (event !== undefined) await this.#handle(event);
+    return event !== undefined;
+  }
+
+  async #handle(event: Stripe.Event): Promise<void> {
     const { object } = event.data;
-    if (object.object === "refund" && this.#isOwn(object)) {
-      if (hasFailed(object)) await this.#reopen(object);
+    if (object.object === "refund" && this.#refunds.isOwn(object)) {
+      if (hasFailed(object)) await this.#refunds.reopen(object);
     } else if (object.object === "refund" || object.object === "dispute") {
       await this.#reverse(object);
     } else if (event.type === "checkout.session.async_payment_failed") {
@@ -163,7 +145,6 @@ export class StripeProvider implements HostedPayments {
     } else if (object.object === "checkout.session") {
       await this.#tell(object);
     }
-    return true;
   }
 
   /** All requests to Stripe begin here. @throws Problem EFFECTS_PAUSED */
@@ -279,30 +260,6 @@ export class StripeProvider implements HostedPayments {
     return metadata?.["lockstep"] === this.#options.cluster ? metadata["payment"] : undefined;
   }
 
-  /**
-   * Stripe repeats a refusal for a day to each request with the same key, also when the dispute has ended. A repeated
-   * refusal proves that the key has paid nothing, so the next key follows from it, and is the same for each leader.
-   */
-  async #createRefund(terms: Stripe.RefundCreateParams, key: string): Promise<Stripe.Refund> {
-    for (let nth = 0; ; nth++) {
-      const idempotencyKey = nth === 0 ? key : `${key} ${nth}`;
-      try {
-        return await this.#stripe.refunds.create(terms, { idempotencyKey });
-      } catch (error) {
-        const { code = "", headers } = error as Stripe.errors.StripeError;
-        if (!/dispute/.test(code)) throw error;
-        const isOldRefusal =
-          headers?.["idempotent-replayed"] === "true" || this.#refusedKeys.has(idempotencyKey);
-        remember(this.#refusedKeys, idempotencyKey, true);
-        if (!isOldRefusal || nth === KEYS_MAX) throw error;
-      }
-    }
-  }
-
-  #isOwn({ metadata }: Stripe.Refund): boolean {
-    return metadata?.["lockstep"] === this.#options.cluster && metadata["refund"] !== undefined;
-  }
-
   /** Records a dispute or a refund in the dashboard, if it is about a payment of this cluster. */
   async #reverse(reversal: Stripe.Dispute | Stripe.Refund): Promise<void> {
     const reference = idOf(reversal.payment_intent);
@@ -314,22 +271,4 @@ export class StripeProvider implements HostedPayments {
     const paymentId = data[0] && this.#paymentOf(data[0]);
     if (paymentId !== undefined) await recordReversal(this.#options, paymentId, reversal);
   }
-
-  /** Reports a refund that the customer's bank has sent back. */
-  async #reopen({ id, amount, currency, metadata }: Stripe.Refund): Promise<void> {
-    const { cluster, log } = this.#options;
-    const { lockstep, payment: paymentId, refund: refundId } = metadata ?? {};
-    const isOwn = lockstep === cluster && paymentId !== undefined && refundId !== undefined;
-    if (isOwn && (await this.#refundListener({ refundId, paymentId, amount }))) return;
-    log.error(
-      `Stripe could not pay refund ${id} of ${amount} ${currency}, which the ticket office does not know`,
-    );
-  }
-}
-
-/** Puts an entry behind all others, and removes the oldest one when there are too many. */
-function remember<Value>(entries: Map<string, Value>, key: string, value: Value): void {
-  entries.delete(key);
-  entries.set(key, value);
-  if (entries.size > CHECKOUTS_MAX) entries.delete(entries.keys().next().value!);
 }

@@ -21,6 +21,11 @@ export async function recordReversal(
   const { id: reversalId, amount, object, payment_intent: intent } = reversal;
   const warn = (cause: string): void =>
     log.warn(`Stripe's ${object} ${reversalId} of payment ${paymentId} is not recorded: ${cause}`);
+  if (isInquiry(reversal)) {
+    return log.warn(
+      `the guest's bank asks about payment ${paymentId}: answer inquiry ${reversalId} in Stripe's dashboard`,
+    );
+  }
   const { usesEffects } = await office.query("ticketing.due-payments", {});
   if (!usesEffects) return warn("version 4 of ticketing is not active");
   try {
@@ -31,6 +36,10 @@ export async function recordReversal(
     warn(NOT_KNOWN);
   }
 }
+
+/** An open inquiry has moved no money, and a refund is what ends it. If it becomes a chargeback, its status changes. */
+const isInquiry = ({ status }: Reversal): boolean =>
+  status === "warning_needs_response" || status === "warning_under_review";
 
 function statusOf(reversal: Reversal): ticketing.ReversalStatus {
   if (reversal.object === "refund") return hasFailed(reversal) ? "void" : "refunded";
