@@ -22,6 +22,8 @@ export async function loadSimulation(applicationUrl: string | undefined): Promis
       scenarios: [clientsScenario(accountsOnly), secretsScenario, tablesScenario],
       mutants: FRAMEWORK_MUTANTS,
     },
+    // Its receivers need a library that projects do not have.
+    (await import("./scenarios/effects.ts")).effectsSimulation,
     ...(await fromProducts<SystemSimulation>("testing/system/index", "system")),
   ];
   return {

@@ -1,9 +1,9 @@
 import type { Application } from "@lockstep/host/application";
 import { defineExtension, u32, utf8 } from "@lockstep/host/extension";
-import { access, defineApplication } from "@lockstep/host/features";
+import { access, defineApplication, type Feature } from "@lockstep/host/features";
 import { webhooks } from "@lockstep/host/webhooks/feature";
 
-const ticker = defineExtension(access, {
+export const ticker: Feature = defineExtension(access, {
   name: "ticker",
   doc: "Publishes numbered notes.",
   module: import.meta.url,

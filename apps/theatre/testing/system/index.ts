@@ -1,0 +1,50 @@
+import type { SystemSimulation } from "@lockstep/test-kit/system/scenario";
+import { theatreScenario } from "./theatre.ts";
+
+export const system: SystemSimulation = {
+  scenarios: [theatreScenario],
+  mutants: [
+    {
+      name: "a refund that trusts webhooks to tell of refunds in the dashboard",
+      scenario: "theatre",
+      invariant: "our books equal the provider's",
+      edits: [
+        {
+          module: "/stripe/stripe-refunds.js",
+          from: "await recordReversal(this.#options, paymentId, other);",
+          to: "continue;",
+        },
+      ],
+    },
+    {
+      name: "an inquiry that holds back refunds as a chargeback does",
+      scenario: "theatre",
+      invariant: "our books equal the provider's",
+      edits: [{ module: "/stripe/stripe-reversals.js", from: "if (isInquiry(reversal))", to: "if (false)" }],
+    },
+    {
+      name: "a leader that does not fetch undelivered events",
+      scenario: "theatre",
+      invariant: "our books equal the provider's",
+      edits: [{ module: "/payments/payments-plugin.js", from: "await provider.catchUp(catching);", to: "" }],
+    },
+    {
+      name: "a mailer that finds a sending limit in the letters of an address",
+      scenario: "theatre",
+      invariant: "one bad item delays nothing else",
+      edits: [
+        {
+          module: "/email/smtp-refusal.js",
+          from: "const text = ",
+          to: 'if (LIMIT_WORDS.test(reply)) return "limit"; const text = ',
+        },
+      ],
+    },
+    {
+      name: "emails to one slow address that take all connections",
+      scenario: "theatre",
+      invariant: "one bad item delays nothing else",
+      edits: [{ module: "/emails/email-effects.js", from: "sending.set(address, sent);", to: "" }],
+    },
+  ],
+};
