@@ -52,6 +52,8 @@ export type AttemptEnd =
       readonly stack?: string | undefined;
       /** Shortest wait before the next attempt. */
       readonly delayMsMin?: number;
+      /** True if a failure holds for the earlier attempts too. */
+      readonly coversAllAttempts?: boolean;
     }
   | {
       readonly status: "postponed";
@@ -75,6 +77,8 @@ interface EffectRunnerOptions {
 interface Run {
   readonly effect: Effect;
   readonly policy: typeof DEFAULT_POLICY;
+  /** True if the effect moves money, and an earlier attempt may have worked. */
+  readonly isInDoubt?: boolean;
   /** End of the time for the attempt, and then for its report. */
   deadlineMs: number;
   abort?: (reason: string) => void;
@@ -96,6 +100,11 @@ export class EffectRunner {
   private readonly provided = new Map<string, Provided>();
   private readonly warned = new Set<string>();
   private fromIndex = Infinity;
+  /**
+   * Highest id of the effects that were started before this node led. An earlier leader may have begun an attempt of each,
+   * and died before the log heard of it. Undefined until the log of those leaders is applied.
+   */
+  private inheritedId: number | undefined;
   private isComplete = false;
 
   constructor(private readonly options: EffectRunnerOptions) {}
@@ -133,6 +142,7 @@ export class EffectRunner {
   takeOver(lastIndex: number): void {
     this.stop();
     this.fromIndex = lastIndex;
+    this.inheritedId = undefined;
   }
 
   /** Aborts all attempts, which the next leader repeats. */
@@ -173,6 +183,7 @@ export class EffectRunner {
   /** Follows the running attempts, and begins those that are due. Called once per turn, while this node leads and applies. */
   work(timeUs: number, mayBegin: boolean): void {
     const machine = this.options.machine();
+    if (machine.appliedIndex >= this.fromIndex) this.inheritedId ??= machine.effects.lastId;
     for (const queue of machine.effects.queues) {
       const provided = this.provided.get(keyOf(queue));
       if (provided !== undefined) this.watch(queue, provided);
@@ -213,7 +224,9 @@ export class EffectRunner {
       const { id: effectId, startedUs } = effect;
       if (runs.has(effectId)) continue; // It was retried during an attempt, or an operator's decision is under way.
       const policy = policyOf(executor);
-      const run: Run = { effect, policy, deadlineMs: this.options.nowMs() + policy.timeoutMs };
+      const isRepeat = effect.reports > 0 || effectId <= this.inheritedId!;
+      const isInDoubt = isRepeat && kind.definition.movesMoney === true;
+      const run: Run = { effect, policy, isInDoubt, deadlineMs: this.options.nowMs() + policy.timeoutMs };
       runs.set(effectId, run);
       const { personal } = this.options;
       const stored = effect.message.slice();
@@ -253,6 +266,12 @@ export class EffectRunner {
       return this.end(run, {
         status: "unknown",
         reason: `the function has returned an invalid result: ${result}`,
+      });
+    }
+    if (end.status === "failed" && run.isInDoubt === true && end.coversAllAttempts !== true) {
+      return this.end(run, {
+        status: "unknown",
+        reason: `${end.reason}, but an earlier attempt may have worked`,
       });
     }
     const { logger } = this.options;

@@ -103,7 +103,7 @@ export interface CommandDefinition extends MessageDefinition {
   readonly reply: string | readonly string[];
   /**
    * Command that a gateway sends when the client that sent this one loses its connection. The reply has its
-   * fields.
+   * fields; 0 in one of them ends the watch. The client library repeats this command on each new connection.
    */
   readonly whenGone?: string;
 }
@@ -149,6 +149,11 @@ export interface EffectDefinition extends MessageDefinition {
   readonly orderBy?: string;
   /** Number of unfinished effects from which commands that start another are rejected. */
   readonly queueMax?: number;
+  /**
+   * True if `failed` frees money, and so must cover all attempts. A refusal after an attempt that may have worked then makes
+   * the outcome unknown.
+   */
+  readonly movesMoney?: boolean;
 }
 
 export const EFFECT_QUEUE_DEFAULT = 100_000;

@@ -81,7 +81,9 @@ export async function attempt(effect: EffectFunction, fields: object, call: Effe
 
 export function endOf(error: unknown): AttemptEnd {
   const reason = reasonOf(error);
-  if (error instanceof EffectFailed) return { status: "failed", reason };
+  if (error instanceof EffectFailed) {
+    return { status: "failed", reason, coversAllAttempts: error.coversAllAttempts };
+  }
   if (error instanceof EffectUnknown) return { status: "unknown", reason };
   if (error instanceof EffectPostponed) {
     return { status: "postponed", reason, delayMs: error.delayMs, holdsAll: error.holdsAll };

@@ -12,12 +12,8 @@ export const defaultProviderPlugin: GatewayPlugin = async (app) => {
   app.effects.provideDefault(
     defineEffects(accountsContract, {
       PayWithdrawal: {
-        async run({ destination }, { idempotencyKey, signal, attempt }) {
-          if (production || !demo) {
-            // A build with a provider may have made the earlier attempts.
-            const Refusal = attempt === 1 ? EffectFailed : EffectUnknown;
-            throw new Refusal("this venue has no provider that pays withdrawals");
-          }
+        async run({ destination }, { idempotencyKey, signal }) {
+          if (production || !demo) throw new EffectFailed("this venue has no provider that pays withdrawals");
           await delay(SIMULATED_MS, undefined, { signal });
           if (/fail/i.test(destination)) throw new EffectFailed("the simulated bank knows no such account");
           if (/unknown/i.test(destination)) throw new EffectUnknown("the simulated bank did not answer");

@@ -166,6 +166,7 @@ export const funding = {
       id: 90,
       since,
       doc: "Has the provider pay a withdrawal.",
+      movesMoney: true,
       fields: {
         withdrawalId,
         accountId,

@@ -1,6 +1,13 @@
 /** Thrown by an effect's function that knows that nothing has happened, and that no retry would help. */
 export class EffectFailed extends Error {
   override readonly name = "EffectFailed";
+  /** True if the other side has confirmed that earlier attempts did nothing either. It matters for effects that move money. */
+  readonly coversAllAttempts: boolean;
+
+  constructor(reason?: string, options: ErrorOptions & { coversAllAttempts?: boolean } = {}) {
+    super(reason, options);
+    this.coversAllAttempts = options.coversAllAttempts === true;
+  }
 }
 
 /** Thrown by an effect's function that cannot tell whether it has worked, and must not be repeated without an operator. */
