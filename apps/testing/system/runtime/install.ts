@@ -1,6 +1,7 @@
 import childProcess from "node:child_process";
 import crypto from "node:crypto";
 import dgram from "node:dgram";
+import { appendFileSync, statfsSync } from "node:fs";
 import files from "node:fs/promises";
 import { createRequire, syncBuiltinESMExports } from "node:module";
 import os from "node:os";
@@ -88,8 +89,10 @@ function replaceProcess(): void {
     const file = await open(...given);
     if (owner.isDead) await file.close();
     else owner.resources.add(() => void file.close());
-    return file;
+    // Nodes call these two all the time, and waiting for another thread would take most of a run.
+    return Object.assign(file, { appendFile: async (bytes: Uint8Array) => appendFileSync(file.fd, bytes) });
   });
+  replace(files, "statfs", async (path: string) => statfsSync(path));
   replace(os, "availableParallelism", () => 3);
   replace(childProcess, "spawnSync", () => ({ status: 127, stdout: "", stderr: "" }));
   const refuse = (what: string) => (): never => {
