@@ -48,6 +48,8 @@ interface IngressParts {
   readonly validate: ValidateMessage;
   /** Returns true if the log has activated sequence numbers and short keys; by default it has not. */
   readonly hasClientSessions?: () => boolean;
+  /** Returns true if it has activated commands that name their predecessor; by default it has not. */
+  readonly keepsOrder?: () => boolean;
   /** Undefined if no service has personal fields. */
   readonly encryption?: Pick<RunEncryption, "schemas" | "encrypt"> | undefined;
   /** Takes the request of an administrator. */
@@ -82,7 +84,7 @@ export class Ingress implements Acceptor {
   constructor(private readonly parts: IngressParts) {
     this.nodeState = parts.nodeState;
     this.builder = parts.builder;
-    this.runCheck = new RunCheck(parts.validate, parts.hasClientSessions);
+    this.runCheck = new RunCheck(parts.validate, parts.hasClientSessions, parts.keepsOrder);
     this.personalSchemas = parts.encryption?.schemas ?? 0;
   }
 

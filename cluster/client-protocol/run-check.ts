@@ -2,8 +2,9 @@ import { readU53 } from "@lockstep/domain/contract/values/integers";
 import {
   COMMAND_HEADER_BYTES,
   CommandFlag,
-  IDEMPOTENCY_BYTES,
+  commandHeaderBytes,
   MESSAGE_HEADER_BYTES,
+  ORDERED_PLACE_BYTES,
   RUN_HEADER_BYTES,
 } from "../log/batches/batch.ts";
 import { limits } from "../limits.ts";
@@ -33,10 +34,14 @@ export class RunCheck {
   /** Bit `schemaId % 32` is set for each command of the last valid run. */
   schemas = 0;
 
-  /** @param hasClientSessions returns true if the log has activated sequence numbers and short keys */
+  /**
+   * @param hasClientSessions returns true if the log has activated sequence numbers and short keys
+   * @param keepsOrder returns true if it has activated the flag InOrder
+   */
   constructor(
     private readonly validate: ValidateMessage,
     private readonly hasClientSessions: () => boolean = () => false,
+    private readonly keepsOrder: () => boolean = () => false,
   ) {}
 
   /**
@@ -79,10 +84,7 @@ export class RunCheck {
         return this.badRun(`the run says ${count} commands, only ${index} fit`);
       }
       const commandLength = view.getUint16(at, true) * 8;
-      const headerLength =
-        (view.getUint8(at + 2) & CommandFlag.IdempotencyKey) !== 0
-          ? COMMAND_HEADER_BYTES + IDEMPOTENCY_BYTES
-          : COMMAND_HEADER_BYTES;
+      const headerLength = commandHeaderBytes(view.getUint8(at + 2));
       if (commandLength < headerLength + MESSAGE_HEADER_BYTES || commandLength > end - at) {
         return this.badRun(
           `command ${index} says ${commandLength} bytes, where ${end - at} are left and ` +
@@ -105,13 +107,14 @@ export class RunCheck {
       const flags = view.getUint8(at + 2);
       const fault = flags > CommandFlag.IdempotencyKey ? this.faultOfFlags(view, at) : undefined;
       if (fault !== undefined) return this.badCommand(index, fault);
-      if (length > limits.commandBytesMax) {
+      const header = commandHeaderBytes(flags);
+      // The bytes for the order do not count: a message that fits without them fits with them.
+      if (length - header + commandHeaderBytes(flags & ~CommandFlag.InOrder) > limits.commandBytesMax) {
         return this.badCommand(
           index,
           `a command of ${length} bytes exceeds the limit of ${limits.commandBytesMax}`,
         );
       }
-      const header = flags === 0 ? COMMAND_HEADER_BYTES : COMMAND_HEADER_BYTES + IDEMPOTENCY_BYTES;
       const wrong = this.validate(view, at + header, length - header);
       if (wrong !== undefined) return this.badCommand(index, wrong);
       schemas |= 1 << view.getUint16(at + header + 4, true);
@@ -124,15 +127,23 @@ export class RunCheck {
   private faultOfFlags(view: DataView, at: number): string | undefined {
     const flags = view.getUint8(at + 2);
     const kind = flags ^ CommandFlag.IdempotencyKey;
-    if (kind !== CommandFlag.Sequence && kind !== CommandFlag.ShortKey && kind !== CommandFlag.MediumKey) {
+    const isInOrder = kind === CommandFlag.InOrder || kind === (CommandFlag.InOrder | CommandFlag.Sequence);
+    const isKey = kind === CommandFlag.ShortKey || kind === CommandFlag.MediumKey;
+    if (!isInOrder && !isKey && kind !== CommandFlag.Sequence) {
       return `command flags ${flags} are not defined`;
     }
-    if (!this.hasClientSessions()) return `command flags ${flags} need version 4 of the service access`;
-    if (kind !== CommandFlag.Sequence) return undefined;
-    const sequence = readU53(view, at + COMMAND_HEADER_BYTES + 16);
-    const acknowledged = readU53(view, at + COMMAND_HEADER_BYTES + 24);
-    if (Number.isSafeInteger(sequence) && acknowledged < sequence) return undefined;
-    return `a sequence number is below 2^53 and above the acknowledged one: ${sequence}, acknowledged ${acknowledged}`;
+    if (!(isInOrder ? this.keepsOrder() : this.hasClientSessions())) {
+      return `command flags ${flags} need version ${isInOrder ? 5 : 4} of the service access`;
+    }
+    if (isKey) return undefined;
+    const place = at + (isInOrder ? commandHeaderBytes(flags) - ORDERED_PLACE_BYTES : COMMAND_HEADER_BYTES);
+    const sequence = readU53(view, place + 16);
+    const acknowledged = readU53(view, place + 24);
+    if (!Number.isSafeInteger(sequence) || acknowledged >= sequence) {
+      return `a sequence number is below 2^53 and above the acknowledged one: ${sequence}, acknowledged ${acknowledged}`;
+    }
+    const after = isInOrder ? readU53(view, place + 32) : 0;
+    return after < sequence ? undefined : `command ${sequence} cannot follow command ${after}`;
   }
 
   /**

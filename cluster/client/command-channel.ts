@@ -2,7 +2,12 @@ import { readU53, writeU53 } from "@lockstep/domain/contract/values/integers";
 import { type Caller, Outcome, type SubmitOptions } from "@lockstep/domain/contract/cluster-port";
 import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { assert } from "../assert.ts";
-import { CommandFlag, IDEMPOTENCY_BYTES } from "../log/batches/batch.ts";
+import {
+  COMMAND_HEADER_BYTES,
+  CommandFlag,
+  commandHeaderBytes,
+  ORDERED_PLACE_BYTES,
+} from "../log/batches/batch.ts";
 import { frames, type Refused } from "../client-protocol/frame-codec.ts";
 import { FrameType, RefusalCode } from "../client-protocol/frame.ts";
 import { limits } from "../limits.ts";
@@ -96,6 +101,7 @@ export class CommandChannel {
     const waitingBytes = this.queuedBytes + (this.open?.length ?? 0);
     if (waitingBytes + message.byteLength > limits.clientQueueBytesMax) return false;
     const run = this.runWithRoom(message.byteLength);
+    const flags = flagsOf(options);
     const at = run.claim(
       caller.principalId,
       caller.roles,
@@ -103,17 +109,22 @@ export class CommandChannel {
       this.options.nowMs() + options.timeoutMs,
       listener,
       tag,
-      flagsOf(options),
+      flags,
     );
-    if (sequence !== undefined) {
-      assert(sequence.sessionHash.byteLength === 16);
-      run.bytes.set(sequence.sessionHash, at - IDEMPOTENCY_BYTES);
-      writeU53(run.view, at - 16, sequence.number);
-      writeU53(run.view, at - 8, sequence.acknowledged);
-    } else if (idempotency !== undefined) {
+    const identity = at - commandHeaderBytes(flags) + COMMAND_HEADER_BYTES;
+    if (idempotency !== undefined) {
       assert(idempotency.keyHash.byteLength === 16 && idempotency.contentHash.byteLength === 16);
-      run.bytes.set(idempotency.keyHash, at - IDEMPOTENCY_BYTES);
-      run.bytes.set(idempotency.contentHash, at - 16);
+      run.bytes.set(idempotency.keyHash, identity);
+      run.bytes.set(idempotency.contentHash, identity + 16);
+    }
+    if (sequence !== undefined) {
+      const isInOrder = (flags & CommandFlag.InOrder) !== 0;
+      const place = isInOrder ? at - ORDERED_PLACE_BYTES : identity;
+      assert(sequence.sessionHash.byteLength === 16);
+      run.bytes.set(sequence.sessionHash, place);
+      writeU53(run.view, place + 16, sequence.number);
+      writeU53(run.view, place + 24, sequence.acknowledged);
+      if (isInOrder) writeU53(run.view, place + 32, sequence.after!);
     }
     run.bytes.set(message, at);
     this.options.requestFlush();
@@ -306,18 +317,17 @@ export class CommandChannel {
           if (code === SystemRejection.SESSION_UNKNOWN) return this.loseSession(true);
           if (code === SystemRejection.CORRELATION_GAP) return this.loseSession(false);
           if (code === SystemRejection.REPLY_DROPPED) outcome = Outcome.Unknown;
+          if (code === SystemRejection.OUT_OF_ORDER) outcome = Outcome.Overloaded; // Clients of all releases retry that.
         }
         const index = run.answered++;
         this.answeredCorrelationId = correlationId;
         this.outstandingCommands--;
-        run.settle(
-          index,
-          outcome,
-          view,
-          message,
-          length - RECORD_HEADER_BYTES,
-          outcome === Outcome.Replied ? recordPosition(view, record) : 0,
-        );
+        if (outcome === Outcome.Overloaded) {
+          run.settle(index, outcome, reasons.outOfOrder, 0, reasons.outOfOrder.byteLength, 0);
+        } else {
+          const position = outcome === Outcome.Replied ? recordPosition(view, record) : 0;
+          run.settle(index, outcome, view, message, length - RECORD_HEADER_BYTES, position);
+        }
         if (run.answered === run.count && this.outstanding[0] === run) {
           this.outstanding.shift();
           this.pool.giveBack(run);
@@ -448,7 +458,17 @@ export class CommandChannel {
 
 /** Returns the flags of a command. A key goes into the table that keeps it for the shortest time that is enough. */
 function flagsOf({ idempotency, sequence }: SubmitOptions): number {
-  if (sequence !== undefined) return CommandFlag.IdempotencyKey | CommandFlag.Sequence;
+  if (sequence !== undefined) {
+    const { after, acknowledged } = sequence;
+    if (after !== undefined && idempotency !== undefined) {
+      return CommandFlag.IdempotencyKey | CommandFlag.InOrder;
+    }
+    return (
+      CommandFlag.IdempotencyKey |
+      CommandFlag.Sequence |
+      ((after ?? 0) > acknowledged ? CommandFlag.InOrder : 0)
+    );
+  }
   if (idempotency === undefined) return 0;
   const neededUs = (idempotency.neededMs ?? Infinity) * 1_000;
   if (neededUs <= limits.shortKeyKeptUs) return CommandFlag.IdempotencyKey | CommandFlag.ShortKey;
@@ -470,6 +490,7 @@ const reasons = {
   unanswered: reasonOf("sent, but not answered in time"),
   unsent: reasonOf("not sent in time: too many requests are in flight"),
   leaderless: reasonOf("not sent in time: no leader was found"),
+  outOfOrder: reasonOf("An earlier command of the session was not applied: resend or acknowledge it first."),
   stopped: reasonOf("the client was stopped"),
   sessionLost: reasonOf("the session was closed while the request was in flight"),
 };

@@ -2,9 +2,8 @@ import type { Outcome } from "@lockstep/domain/contract/cluster-port";
 import { writeU53 } from "@lockstep/domain/contract/values/integers";
 import { assert } from "../assert.ts";
 import {
-  COMMAND_HEADER_BYTES,
   CommandFlag,
-  IDEMPOTENCY_BYTES,
+  commandHeaderBytes,
   MESSAGE_HEADER_BYTES,
   RUN_HEADER_BYTES,
 } from "../log/batches/batch.ts";
@@ -29,6 +28,7 @@ export interface RunListener {
 
 const SMALLEST_BYTES = 2_048;
 const FEWEST_COMMANDS = 32;
+const HEADER_BYTES_MAX = commandHeaderBytes(CommandFlag.IdempotencyKey | CommandFlag.InOrder);
 const FIRST_COMMAND = RUN_OFFSET + RUN_HEADER_BYTES;
 
 /** States of a command in a run. */
@@ -76,8 +76,7 @@ export class OutboundRun {
   hasRoom(messageBytes: number): boolean {
     return (
       this.count < limits.runCommandsMax &&
-      this.length + messageBytes + COMMAND_HEADER_BYTES + IDEMPOTENCY_BYTES + 8 <=
-        limits.runBytesMax + RUN_OFFSET
+      this.length + messageBytes + HEADER_BYTES_MAX + 8 <= limits.runBytesMax + RUN_OFFSET
     );
   }
 
@@ -97,8 +96,7 @@ export class OutboundRun {
     flags: number = 0,
   ): number {
     assert(messageBytes >= MESSAGE_HEADER_BYTES && this.hasRoom(messageBytes));
-    const header =
-      COMMAND_HEADER_BYTES + ((flags & CommandFlag.IdempotencyKey) === 0 ? 0 : IDEMPOTENCY_BYTES);
+    const header = commandHeaderBytes(flags);
     const at = this.length;
     const end = (at + header + messageBytes + 7) & ~7;
     if (end > this.bytes.byteLength) this.grow(end);

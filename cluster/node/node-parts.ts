@@ -230,6 +230,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     validate: (view, offset, length) =>
       applier.machine.validate(view, offset, length, activation.versionAtLogEnd),
     hasClientSessions: () => applier.machine.willHaveShares(activation.versionAtLogEnd),
+    keepsOrder: () => applier.machine.keepsOrder(activation.versionAtLogEnd),
     onRequest: (client, requestId, json) => admin.onRequest(client, requestId, json),
     onSessionActive: (sessionId) => {
       if (nodeState.isLeader) leaderTasks.onSessionActive(sessionId, nodeState.nowMs);

@@ -6,7 +6,7 @@ import { limits } from "../limits.ts";
 import {
   COMMAND_HEADER_BYTES,
   CommandFlag,
-  IDEMPOTENCY_BYTES,
+  commandHeaderBytes,
   RUN_HEADER_BYTES,
 } from "../log/batches/batch.ts";
 import type { NodeCore } from "../node/node-parts.ts";
@@ -63,7 +63,7 @@ export class RunEncryption {
     try {
       for (let at = RUN_HEADER_BYTES, index = 0; at < run.length; index++) {
         const end = at + view.getUint16(at, true) * 8;
-        const header = COMMAND_HEADER_BYTES + (run[at + 2] === 0 ? 0 : IDEMPOTENCY_BYTES);
+        const header = commandHeaderBytes(run[at + 2]);
         if (this.data.lacksKeysFor(view, at + header)) throw this.withoutKeyring();
         if (this.data.messages.isMarked(view, at + header)) {
           pieces.push(run.subarray(copied, at), this.encryptCommand(run.subarray(at, end), header, index));
@@ -122,7 +122,7 @@ export class RunEncryption {
     viewOf(made).setUint16(0, made.length / 8, true);
     if (header > COMMAND_HEADER_BYTES && (made[2] & CommandFlag.Sequence) === 0) {
       // A hash of the plain command would confirm a guessed name after the erasure.
-      const contentHash = made.subarray(CONTENT_HASH_OFFSET, header);
+      const contentHash = made.subarray(CONTENT_HASH_OFFSET, CONTENT_HASH_OFFSET + 16);
       const keyed = createHmac("sha256", Buffer.concat(keys)).update(contentHash).digest();
       contentHash.set(keyed.subarray(0, contentHash.length));
     }

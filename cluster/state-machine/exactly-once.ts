@@ -1,9 +1,18 @@
 import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { readU53 } from "@lockstep/domain/contract/values/integers";
-import { COMMAND_HEADER_BYTES, CommandFlag, IDEMPOTENCY_BYTES } from "../log/batches/batch.ts";
+import {
+  COMMAND_HEADER_BYTES,
+  CommandFlag,
+  commandHeaderBytes,
+  IDEMPOTENCY_BYTES,
+  ORDERED_PLACE_BYTES,
+} from "../log/batches/batch.ts";
 import { type ClientSessionLimits, ClientSessionTable } from "./tables/client-session-table.ts";
 import { type IdempotencyLimits, IdempotencyTable } from "./tables/idempotency.ts";
 import { type OutputBuffer, RecordFlag } from "./tables/outputs.ts";
+
+/** Version of the service `access` from which commands may name their predecessor. */
+export const IN_ORDER = 5;
 
 export interface ExactlyOnceLimits extends IdempotencyLimits, ClientSessionLimits {
   shortKeyKeptUs: number;
@@ -16,7 +25,7 @@ interface Machine {
   readonly replies: OutputBuffer;
   hasShares(): boolean;
   /** Passes the command to its service. @returns false when it was not applied and may be sent again */
-  dispatch(view: DataView, messageOffset: number, length: number): boolean;
+  dispatch(view: DataView, messageOffset: number, length: number, commandOffset: number): boolean;
   /** True for a message that full tables must not keep out. */
   reducesRisk(view: DataView, messageOffset: number): boolean;
   reject(code: SystemRejection, value: number): void;
@@ -26,6 +35,10 @@ interface Machine {
  * Applies commands once although their clients send them again, through any gateway. A command is identified by an
  * idempotency key, which is kept for a fixed time, or by its sequence number in a client session, whose reply is kept until
  * the client acknowledges it. A repetition gets the first reply. Hot path.
+ *
+ * A command can be dropped at many places on its way while the next one arrives, and the retry of an order would then come
+ * after its cancel. Only the log knows what has arrived. So a command of a session names its predecessor, and is applied
+ * only after that one was applied or acknowledged, as with Kafka's idempotent producer.
  */
 export class ExactlyOnce {
   readonly sessions: ClientSessionTable;
@@ -56,49 +69,62 @@ export class ExactlyOnce {
   /** Applies or answers the command at an offset, which has the flag IdempotencyKey. @param length with its header */
   apply(view: DataView, offset: number, length: number): void {
     const flags = view.getUint8(offset + 2);
-    const identity = offset + COMMAND_HEADER_BYTES;
-    const messageLength = length - COMMAND_HEADER_BYTES - IDEMPOTENCY_BYTES;
-    if ((flags & CommandFlag.Sequence) !== 0) return this.applyInSession(view, identity, messageLength);
+    const message = offset + commandHeaderBytes(flags);
+    const end = offset + length;
+    if ((flags & (CommandFlag.Sequence | CommandFlag.InOrder)) !== 0) {
+      return this.applyInSession(view, offset, message, end - message);
+    }
     const medium = (flags & CommandFlag.MediumKey) !== 0 ? this.mediumKeys : this.keys;
-    this.applyByKey(
-      view,
-      identity,
-      messageLength,
-      (flags & CommandFlag.ShortKey) !== 0 ? this.shortKeys : medium,
-    );
+    const table = (flags & CommandFlag.ShortKey) !== 0 ? this.shortKeys : medium;
+    this.applyByKey(view, offset, message, end - message, table);
   }
 
-  private applyByKey(view: DataView, hashes: number, length: number, table: IdempotencyTable): void {
+  /** @returns false when the command was not applied and may be sent again */
+  private applyByKey(
+    view: DataView,
+    command: number,
+    message: number,
+    length: number,
+    table: IdempotencyTable,
+  ): boolean {
     const { machine } = this;
     const { context, replies } = machine;
+    const hashes = command + COMMAND_HEADER_BYTES;
     // A copy of a signed request comes later than the original, and so may be meant for a table of shorter keys.
     for (const each of this.tables) {
       const slot = each.count === 0 ? -1 : each.find(view, hashes);
       if (slot < 0) continue;
-      if (each.isFor(slot, view, hashes + IDEMPOTENCY_BYTES / 2)) return each.repeat(slot, replies);
-      return machine.reject(SystemRejection.IDEMPOTENCY_CONFLICT, each.positionOf(slot));
+      if (each.isFor(slot, view, hashes + IDEMPOTENCY_BYTES / 2)) each.repeat(slot, replies);
+      else machine.reject(SystemRejection.IDEMPOTENCY_CONFLICT, each.positionOf(slot));
+      return true;
     }
-    const message = hashes + IDEMPOTENCY_BYTES;
     const hasShares = machine.hasShares();
     const owner = hasShares ? context.principalId : 0;
     const hasRoom = hasShares ? table.hasRoomFor(owner) : table.hasRoom;
     // The client of a signed request has asked for no key, and is not refused for the lack of one.
     if (!hasRoom && table === this.keys && !machine.reducesRisk(view, message)) {
-      return machine.reject(SystemRejection.IDEMPOTENCY_TABLE_FULL, table.count);
+      machine.reject(SystemRejection.IDEMPOTENCY_TABLE_FULL, table.count);
+      return false;
     }
     const from = replies.end;
-    if (!machine.dispatch(view, message, length) || !hasRoom) return;
-    table.add(view, hashes, context.now, context.position, replies.bytes, from, replies.end, owner);
+    if (!machine.dispatch(view, message, length, command)) return false;
+    if (hasRoom) {
+      table.add(view, hashes, context.now, context.position, replies.bytes, from, replies.end, owner);
+    }
+    return true;
   }
 
-  private applyInSession(view: DataView, identity: number, length: number): void {
+  private applyInSession(view: DataView, command: number, message: number, length: number): void {
     const { machine, sessions } = this;
     const { context, replies } = machine;
-    const sequence = readU53(view, identity + 16);
-    const acknowledged = readU53(view, identity + 24);
-    const message = identity + IDEMPOTENCY_BYTES;
+    const flags = view.getUint8(command + 2);
+    const isInOrder = (flags & CommandFlag.InOrder) !== 0;
+    const hasKey = (flags & CommandFlag.Sequence) === 0;
+    const place = isInOrder ? message - ORDERED_PLACE_BYTES : command + COMMAND_HEADER_BYTES;
+    const sequence = readU53(view, place + 16);
+    const acknowledged = readU53(view, place + 24);
     const fingerprint = fingerprintOf(view, message, length);
-    let session = sessions.find(context.principalId, view, identity);
+    let session = sessions.find(context.principalId, view, place);
     if (session !== undefined) {
       sessions.acknowledge(session, acknowledged);
       if (sequence <= session.floor) return machine.reject(SystemRejection.SEQUENCE_FORGOTTEN, session.floor);
@@ -109,11 +135,19 @@ export class ExactlyOnce {
       }
     }
     const hasRoom = session !== undefined || sessions.hasRoomFor(context.principalId);
-    if (!hasRoom && !machine.reducesRisk(view, message)) {
+    if (!hasRoom && !hasKey && !machine.reducesRisk(view, message)) {
       return machine.reject(SystemRejection.SESSIONS_FULL, sessions.count);
     }
+    // Without room for the session nothing is known about the predecessor, and waiting would not change that.
+    const after = isInOrder && hasRoom ? readU53(view, place + 32) : 0;
+    if (after > acknowledged && session?.hasPassed(after) !== true) {
+      return machine.reject(SystemRejection.OUT_OF_ORDER, after);
+    }
     const from = replies.end;
-    if (!machine.dispatch(view, message, length) || !hasRoom) return;
+    const isDecided = hasKey
+      ? this.applyByKey(view, command, message, length, this.keys)
+      : machine.dispatch(view, message, length, command);
+    if (!isDecided || !hasRoom) return;
     if (session === undefined) {
       session = sessions.open();
       sessions.acknowledge(session, acknowledged);

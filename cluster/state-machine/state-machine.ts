@@ -8,14 +8,13 @@ import {
   BatchKind,
   COMMAND_HEADER_BYTES,
   CommandFlag,
-  IDEMPOTENCY_BYTES,
   MESSAGE_HEADER_BYTES,
   RUN_HEADER_BYTES,
 } from "../log/batches/batch.ts";
 import { type EffectLimits, EffectTable } from "../effects/effect-table.ts";
 import { LinkCommands } from "../remote-services/link-commands.ts";
 import { LinkTable } from "../remote-services/link-table.ts";
-import { ExactlyOnce, type ExactlyOnceLimits } from "./exactly-once.ts";
+import { ExactlyOnce, type ExactlyOnceLimits, IN_ORDER } from "./exactly-once.ts";
 import type { IdempotencyTable } from "./tables/idempotency.ts";
 import { limits as defaultLimits } from "../limits.ts";
 import { Outputs, RecordStamp } from "./tables/outputs.ts";
@@ -140,8 +139,7 @@ export class StateMachine {
       context,
       replies: this.outputs.replies,
       hasShares: () => this.hasShares,
-      dispatch: (view, offset, length) =>
-        this.dispatch(view, offset, length, offset - IDEMPOTENCY_BYTES - COMMAND_HEADER_BYTES),
+      dispatch: (view, offset, length, commandOffset) => this.dispatch(view, offset, length, commandOffset),
       reducesRisk: (view, offset) => this.reducesRisk(view, offset),
       reject: (code, value) => this.reject(code, value),
     });
@@ -181,6 +179,13 @@ export class StateMachine {
     return (
       this.hasShares || (service !== undefined && versionAtLogEnd(service.schemaId) >= service.sharesSince!)
     );
+  }
+
+  /** True if commands may name their predecessor: now, or when the log is applied to its end. */
+  keepsOrder(versionAtLogEnd?: (schemaId: number) => number): boolean {
+    const { sharing } = this;
+    if (sharing === undefined) return false;
+    return sharing.version >= IN_ORDER || (versionAtLogEnd?.(sharing.service.schemaId) ?? 0) >= IN_ORDER;
   }
 
   /**

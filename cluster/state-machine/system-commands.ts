@@ -3,7 +3,7 @@ import type { Service } from "@lockstep/domain/contract/context";
 import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { clockId } from "@lockstep/domain/contract/values/restored-ids";
 import { applyReport } from "../effects/effect-commands.ts";
-import { COMMAND_HEADER_BYTES, CommandFlag, IDEMPOTENCY_BYTES } from "../log/batches/batch.ts";
+import { commandHeaderBytes } from "../log/batches/batch.ts";
 import type { LinkCommands } from "../remote-services/link-commands.ts";
 import type { ServiceCalls } from "./services/service-calls.ts";
 import type { MachineContext } from "./services/service-context.ts";
@@ -303,6 +303,5 @@ export class SystemCommands {
 }
 
 function messageOffset(view: DataView, commandOffset: number): number {
-  const flagged = (view.getUint8(commandOffset + 2) & CommandFlag.IdempotencyKey) !== 0;
-  return commandOffset + COMMAND_HEADER_BYTES + (flagged ? IDEMPOTENCY_BYTES : 0);
+  return commandOffset + commandHeaderBytes(view.getUint8(commandOffset + 2));
 }

@@ -60,7 +60,10 @@ export interface SubmitOptions {
     /** Time for which the key is needed, if less than ten minutes. Only for a cluster with `hasClientSessions`. */
     readonly neededMs?: number;
   };
-  /** Replaces a key in a cluster with `hasClientSessions`: a command with the same number gets the first answer. */
+  /**
+   * Replaces a key in a cluster with `hasClientSessions`: a command with the same number gets the first answer. With
+   * `keepsOrder`, a command may have both.
+   */
   readonly sequence?: Sequence;
   /** Time in milliseconds after which the command is dropped if it is not sequenced yet. */
   readonly timeoutMs: number;
@@ -73,6 +76,11 @@ export interface Sequence {
   readonly number: number;
   /** Lower number up to which the client sends no command again: the cluster forgets their replies. */
   readonly acknowledged: number;
+  /**
+   * Lower number of a command that this one must not overtake, in a cluster with `keepsOrder`. If that one was neither
+   * applied nor acknowledged, this one has the outcome Overloaded.
+   */
+  readonly after?: number;
 }
 
 export interface QueryOptions {
@@ -180,6 +188,8 @@ export interface ClusterStatus {
   readonly isPaused?: boolean | undefined;
   /** True if the log has activated client sessions, and idempotency keys for less than ten minutes. */
   readonly hasClientSessions?: boolean | undefined;
+  /** True if the log has activated `Sequence.after`. */
+  readonly keepsOrder?: boolean | undefined;
   /** Number of batches that this node had lost, and got from others when it started. */
   readonly repairedBatches: number;
   /** Clock of this machine minus the median of the voters' clocks; absent while it is unknown. */

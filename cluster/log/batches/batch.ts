@@ -39,14 +39,25 @@ import { checksum } from "../../checksum.ts";
  *         4 u32 principalId  principal that the command acts for
  *         8 [16 bytes key hash, 16 bytes content hash, when flags has IdempotencyKey]
  *           [with Sequence in their place: 16 bytes hash of a client session, u53 sequence, u53 acknowledged]
+ *           [with InOrder and without Sequence: such a place in a session as well]
+ *           [with InOrder: u53 sequence of the command that this one must not overtake, or 0]
  *           an SBE message: u16 blockLength, u16 templateId, u16 schemaId, u16 version, block, groups, data; zero
  *           padding
  */
 export const BatchKind = { Commands: 0, Empty: 1, Configuration: 2 } as const;
 export type BatchKind = (typeof BatchKind)[keyof typeof BatchKind];
 
-/** IdempotencyKey: 32 bytes that identify the command follow its header. At most one further flag tells their kind. */
-export const CommandFlag = { IdempotencyKey: 1, Sequence: 2, ShortKey: 4, MediumKey: 8 } as const;
+/**
+ * IdempotencyKey: 32 bytes that identify the command follow its header. At most one of the next three flags tells their
+ * kind. InOrder, since version 5, goes with a sequence number or a client's own key.
+ */
+export const CommandFlag = {
+  IdempotencyKey: 1,
+  Sequence: 2,
+  ShortKey: 4,
+  MediumKey: 8,
+  InOrder: 16,
+} as const;
 
 export const BATCH_HEADER_BYTES = 128;
 export const RUN_HEADER_BYTES = 32;
@@ -54,6 +65,16 @@ export const COMMAND_HEADER_BYTES = 8;
 export const IDEMPOTENCY_BYTES = 32;
 export const MESSAGE_HEADER_BYTES = 8;
 export const BATCH_FORMAT = 1;
+/** A place in a session with the number of its predecessor. It ends where the message begins. */
+export const ORDERED_PLACE_BYTES = 40;
+
+/** Returns the number of bytes before the message of a command with these flags. Hot path. */
+export function commandHeaderBytes(flags: number): number {
+  if ((flags & CommandFlag.IdempotencyKey) === 0) return COMMAND_HEADER_BYTES;
+  if ((flags & CommandFlag.InOrder) === 0) return COMMAND_HEADER_BYTES + IDEMPOTENCY_BYTES;
+  const keyBytes = (flags & CommandFlag.Sequence) === 0 ? IDEMPOTENCY_BYTES : 0;
+  return COMMAND_HEADER_BYTES + keyBytes + ORDERED_PLACE_BYTES;
+}
 
 /** Fields of a batch's header. */
 export interface BatchHeader {

@@ -1,13 +1,5 @@
 import { readU53 } from "@lockstep/domain/contract/values/integers";
-import {
-  type Batch,
-  BATCH_HEADER_BYTES,
-  BatchKind,
-  COMMAND_HEADER_BYTES,
-  CommandFlag,
-  IDEMPOTENCY_BYTES,
-  RUN_HEADER_BYTES,
-} from "./batch.ts";
+import { type Batch, BATCH_HEADER_BYTES, BatchKind, commandHeaderBytes, RUN_HEADER_BYTES } from "./batch.ts";
 
 /**
  * Walks the commands of a sealed batch, in order. For tools; the state machine has its own loop.
@@ -45,8 +37,7 @@ export class CommandCursor {
       this.correlationId = readU53(view, this.offset + 16) - 1;
       this.offset += RUN_HEADER_BYTES;
     }
-    const flagged = (view.getUint8(this.offset + 2) & CommandFlag.IdempotencyKey) !== 0;
-    const headerBytes = COMMAND_HEADER_BYTES + (flagged ? IDEMPOTENCY_BYTES : 0);
+    const headerBytes = commandHeaderBytes(view.getUint8(this.offset + 2));
     const commandBytes = view.getUint16(this.offset, true) * 8;
     this.position++;
     this.correlationId++;

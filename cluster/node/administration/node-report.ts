@@ -60,6 +60,7 @@ export class NodeReport {
       isQuarantined: nodeState.quarantine !== undefined,
       isPaused: this.isPaused,
       hasClientSessions: applier.machine.hasShares,
+      keepsOrder: applier.machine.keepsOrder(),
       repairedBatches: options.repairedBatches ?? 0,
       clockOffsetMs: nodeState.clockOffsetMs,
       majorityLoss: majority.loss,

@@ -66,6 +66,11 @@ export class ClientSession {
     return { fingerprint: entries.wordAt(at + 4), record };
   }
 
+  /** True if a command was applied, or never will be. Hot path: it is mostly the last one. */
+  hasPassed(sequence: number): boolean {
+    return sequence === this.highest || sequence <= this.floor || this.find(sequence) !== undefined;
+  }
+
   /** Keeps the reply whose record lies between `from` and `to`. Hot path. */
   add(sequence: number, fingerprint: number, replies: Uint8Array, from: number, to: number): void {
     headerView.setUint32(0, HEADER_BYTES + to - from, true);
