@@ -30,7 +30,8 @@ export type ClientState = "connecting" | "online" | "refused" | "closed";
 
 /**
  * Client of a cluster over one WebSocket. When its node fails, it connects to another one, repeats the open requests,
- * so that each command is applied once, and continues subscriptions after the last event received.
+ * so that each command is applied once, continues subscriptions after the last event received, and renews
+ * cancel on disconnect.
  */
 export class LockstepClient<A extends Api = LockstepApi> implements Requester<A> {
   readonly #urls: readonly string[];
@@ -190,6 +191,7 @@ export class LockstepClient<A extends Api = LockstepApi> implements Requester<A>
     this.#enter("online");
     this.#subscriptions.askForAll();
     this.#requests.use(this.#connection, !this.#followsLeader);
+    this.#requests.watches.renew();
   }
 
   /**
@@ -212,6 +214,7 @@ export class LockstepClient<A extends Api = LockstepApi> implements Requester<A>
   #lose(): void {
     this.#connection = undefined;
     this.#requests.use(undefined);
+    this.#requests.watches.lose();
     if (this.#state !== "online") return;
     this.#enter("connecting");
     this.#subscriptions.interrupt();
@@ -242,6 +245,9 @@ export class LockstepClient<A extends Api = LockstepApi> implements Requester<A>
         break;
       case "heartbeat":
         this.#heartbeat = { timeUs: Number(message["timeUs"]), atMs: performance.now() };
+        // The cluster takes a node that it does not hear from for gone, with all its connections.
+        if (message["leaderId"] === 0) this.#requests.watches.lose();
+        else this.#requests.watches.renew();
         this.#leaveWithoutLeader(message["leaderId"] === 0);
         break;
       case "redirect":

@@ -30,6 +30,25 @@ export class LockstepError extends Error {
   }
 }
 
+/** True if a command that has failed with this code may have been applied, or may be later. */
+export function leavesDoubt(code: string): boolean {
+  return code === "OUTCOME_UNKNOWN" || code === "HALTED";
+}
+
+/** Makes the error of a command that failed after an earlier sending of it may have arrived. */
+export function outcomeUnknown({ code, message }: LockstepError): LockstepError {
+  const detail = `The command may have been applied, or may be later. It could not be repeated: ${message}`;
+  return new LockstepError("OUTCOME_UNKNOWN", detail, { cause: code });
+}
+
+/**
+ * True if the error is a service's rejection, which a command gets however often it is sent. Any other error may be about
+ * the last sending alone: its key was revoked meanwhile, or the cluster had no room for it.
+ */
+export function isFinal({ status, code }: LockstepError): boolean {
+  return status === 422 || status === 409 || (status === 404 && code !== "NOT_FOUND");
+}
+
 /**
  * True if a retry of the same request may succeed. Commands always carry a sequence number or an idempotency key, so one with an
  * unknown outcome is applied once and gets its first answer.

@@ -10,7 +10,6 @@ import { logIdOf } from "../requests/log-id.ts";
 import { outcomeProblem } from "../requests/requests.ts";
 import { toProblem } from "../requests/to-problem.ts";
 import type { TurnEnd } from "../websocket/client-socket.ts";
-import { CommandSequences } from "../websocket/command-sequences.ts";
 import { JsonSession } from "../websocket/json-session.ts";
 import { WebSocketPrincipal, type WebSocketServices } from "../websocket/websocket-session.ts";
 import { LocalSocket } from "./local-socket.ts";
@@ -36,12 +35,11 @@ export class LocalLink implements Link {
   readonly url: string;
   logId: unknown;
   hasSessions = false;
+  keepsOrder = false;
   readonly #options: LocalLinkOptions;
   readonly #socket: LocalSocket;
   readonly #login: WebSocketPrincipal;
   readonly #session: JsonSession;
-  /** Client sessions by name. */
-  readonly #sequences = new Map<string, CommandSequences>();
   /** Requests that wait for the end of the turn, so that the answer to a ping follows all that is under way. */
   readonly #waiting: (() => void)[] = [];
   #isLoggedIn = false;
@@ -71,6 +69,7 @@ export class LocalLink implements Link {
     const status = cluster.port.status();
     this.logId = logIdOf(status);
     this.hasSessions = status.hasClientSessions === true;
+    this.keepsOrder = status.keepsOrder === true;
     this.#isLoggedIn = true;
   }
 
@@ -113,9 +112,11 @@ export class LocalLink implements Link {
 
   heartbeat(): void {
     if (!this.#isLoggedIn) return;
-    const { appliedPosition, clusterTimeUs, leaderId, hasClientSessions } =
+    const { appliedPosition, clusterTimeUs, leaderId, hasClientSessions, keepsOrder } =
       this.#options.services.cluster.port.status();
     this.hasSessions = hasClientSessions === true;
+    if (keepsOrder === true && !this.keepsOrder) this.#session.sequences.leave(); // The next command begins a chain.
+    this.keepsOrder = keepsOrder === true;
     this.#session.heartbeat(appliedPosition, clusterTimeUs, leaderId);
   }
 
@@ -156,11 +157,7 @@ export class LocalLink implements Link {
   }
 
   #placeOf({ session: name, number, acknowledged }: CommandSequence): Sequence {
-    let sequences = this.#sequences.get(name);
-    if (sequences === undefined) {
-      sequences = new CommandSequences(this.#options.services.cluster.port);
-      this.#sequences.set(name, sequences);
-    }
+    const { sequences } = this.#session; // One chain for the commands that pass as objects and as JSON.
     sequences.continue(name, acknowledged);
     return sequences.of(number);
   }

@@ -14,6 +14,7 @@ import {
 } from "../cluster-port.ts";
 import { kebab } from "@lockstep/domain/contract/schema/names";
 import type { Fields, Join, PartitionRules, Way } from "./partition-rules.ts";
+import { PartitionChains } from "./partition-chains.ts";
 import { SpreadRequest, type SpreadRequestOptions } from "./spread-request.ts";
 import { inAll } from "./ways.ts";
 
@@ -29,6 +30,7 @@ const onlyFirst: Way = (request) => request.send(1);
 export class PartitionedPort implements ClusterPort {
   readonly #partitions: readonly ClusterPort[];
   readonly #protocols: readonly Protocol[];
+  readonly #chains = new PartitionChains();
   readonly #rules: PartitionRules;
   /** Routes by schema id x 65,536 + template id. */
   readonly #routes = new Map<number, Route>();
@@ -56,11 +58,12 @@ export class PartitionedPort implements ClusterPort {
     tag: number,
   ): void {
     const { timeoutMs } = options;
+    const forPort = this.#chains.split(options);
     const send = (bytes: Uint8Array): SpreadRequestOptions["send"] => {
-      return (port, answered) => port.submit(caller, bytes, options, answered, 0);
+      return (port, answered) => port.submit(caller, bytes, forPort(port), answered, 0);
     };
     const port = this.#portFor(message, { caller, timeoutMs, send }, listener, tag);
-    port?.submit(caller, message, options, listener, tag);
+    port?.submit(caller, message, forPort(port), listener, tag);
   }
 
   query(
@@ -102,6 +105,7 @@ export class PartitionedPort implements ClusterPort {
       leaderGatewayUrl: undefined,
       ingressLoad,
       hasClientSessions: all.every((status) => status.hasClientSessions === true),
+      keepsOrder: all.every((status) => status.keepsOrder === true),
     };
   }
 

@@ -1,9 +1,14 @@
 import { hash } from "node:crypto";
-import type { Sequence } from "../cluster-port.ts";
 import { Problem } from "../problem.ts";
+import type { ChainedSequence } from "./command-chain.ts";
 
 /** Identity by which a command is applied once: a client's idempotency key, a signature, or a place in a session. */
-export type CommandIdentity = string | SignatureKey | Sequence;
+export type CommandIdentity = string | SignatureKey | ChainedSequence;
+
+/** Notes a command that the gateway turns away for now, so that those after it wait for its retry. */
+export function holdPlace(identity: CommandIdentity | undefined): void {
+  if (typeof identity === "object" && "sessionHash" in identity) identity.chain?.add(identity.number);
+}
 
 /** Signature of a request as its idempotency key. */
 export interface SignatureKey {

@@ -9,7 +9,7 @@ import {
   type QueryOptions,
   type SubmitOptions,
 } from "../cluster-port.ts";
-import { type CommandIdentity, idempotencyHashes } from "./idempotency.ts";
+import { type CommandIdentity, holdPlace, idempotencyHashes } from "./idempotency.ts";
 import type { GatewayLimits } from "../limits.ts";
 import { Problem } from "../problem.ts";
 
@@ -83,7 +83,7 @@ export class Requests {
       );
     }
     const tag = this.#open(principalId, handler);
-    if (tag === undefined) return;
+    if (tag === undefined) return holdPlace(identity);
     const options = this.#optionsOf(principalId, message, identity);
     this.#port.submit(caller, message, options, this.#pendingAnswers, tag);
   }
@@ -109,7 +109,13 @@ export class Requests {
     if (typeof identity === "string") {
       return { timeoutMs, idempotency: idempotencyHashes(principalId, identity, message) };
     }
-    if ("sessionHash" in identity) return { timeoutMs, sequence: identity };
+    if ("sessionHash" in identity) {
+      const { sessionHash, number, acknowledged, chain, idempotencyKey } = identity;
+      if (chain === undefined) return { timeoutMs, sequence: identity };
+      const sequence = { sessionHash, number, acknowledged, after: chain.add(number), chain };
+      if (idempotencyKey === undefined) return { timeoutMs, sequence };
+      return { timeoutMs, sequence, idempotency: idempotencyHashes(principalId, idempotencyKey, message) };
+    }
     const { keyHash, contentHash } = idempotencyHashes(principalId, identity.key, message);
     if (this.#port.status().hasClientSessions !== true) {
       return { timeoutMs, idempotency: { keyHash, contentHash } };

@@ -18,7 +18,9 @@ export class BinaryReplies implements AtTurnEnd {
 
   /** Returns the layouts for the client, which then knows them. @throws Problem for an unknown command */
   describe(catalog: Catalog, path: unknown): Layouts {
-    const layouts = catalog.request("command", path).layouts();
+    const entry = catalog.request("command", path);
+    if (entry.whenGone() !== undefined) return { replies: [] }; // The client keeps its JSON, to renew it.
+    const layouts = entry.layouts();
     for (const { type, version } of layouts.replies) this.#versions.set(type, version);
     return layouts;
   }

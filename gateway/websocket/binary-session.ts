@@ -8,7 +8,7 @@ import type { CommandIdentity } from "../requests/idempotency.ts";
 import { LINEARIZABLE } from "../requests/request-options.ts";
 import { outcomeProblem } from "../requests/requests.ts";
 import { toProblem } from "../requests/to-problem.ts";
-import { AnswerFrame, AnswerKind, RequestItem, RequestKind } from "./binary-frame.ts";
+import { AnswerFrame, AnswerKind, FLAG_SEQUENCE, RequestItem, RequestKind } from "./binary-frame.ts";
 import { type ClientSocket, CloseCode, type TurnEnd } from "./client-socket.ts";
 import { checkSession } from "./command-sequences.ts";
 import { tooLarge, webSocketUrl } from "./json-session.ts";
@@ -54,17 +54,23 @@ export class BinarySession extends ClientSession implements WebSocketSession {
       const view = new DataView(data.buffer, data.byteOffset, data.byteLength);
       let count = 0;
       let firstCommandId: number | undefined;
+      let lastNumber: number | undefined;
       for (let offset = 0; offset < view.byteLength; offset = item.nextOffset) {
         id = 0;
         item.wrap(view, offset);
         id = item.id;
         this.#check(item);
         if (item.kind === RequestKind.Command && !item.isForwarded) firstCommandId ??= id;
+        if ((item.flags & FLAG_SEQUENCE) !== 0) lastNumber = id;
         count++;
       }
       id = 0;
+      if (lastNumber !== undefined && !this.hasRoomFor(count)) this.sequences.hold(lastNumber);
       this.#admitFrame(count);
-      if (firstCommandId !== undefined && this.#redirect(firstCommandId)) return;
+      if (firstCommandId !== undefined && this.#redirect(firstCommandId)) {
+        if (lastNumber !== undefined) this.sequences.hold(lastNumber);
+        return;
+      }
       for (let offset = 0; offset < view.byteLength; offset = item.nextOffset) {
         this.#take(item.wrap(view, offset));
       }

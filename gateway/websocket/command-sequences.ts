@@ -1,5 +1,6 @@
-import type { ClusterPort, Sequence } from "../cluster-port.ts";
+import type { ClusterPort } from "../cluster-port.ts";
 import { Problem } from "../problem.ts";
+import { type ChainedSequence, CommandChain } from "../requests/command-chain.ts";
 import { type CommandIdentity, hash128 } from "../requests/idempotency.ts";
 import { invalidParameter } from "../requests/request-options.ts";
 import { FLAG_SEQUENCE, type RequestItem } from "./binary-frame.ts";
@@ -13,6 +14,7 @@ export class CommandSequences {
   #name: string | undefined;
   #sessionHash: Uint8Array = new Uint8Array(0);
   #acknowledged = 0;
+  #chain: CommandChain | undefined;
   /** Reason why numbered commands are refused; `undefined` while the connection has a session. */
   #obstacle: (() => Problem) | undefined = noSession;
 
@@ -29,11 +31,15 @@ export class CommandSequences {
   enter(name: unknown, acknowledged: unknown): void {
     this.leave();
     checkSession(name, acknowledged);
-    if (this.#port.status().hasClientSessions !== true) {
+    const { hasClientSessions, keepsOrder } = this.#port.status();
+    if (hasClientSessions !== true) {
       this.#obstacle = unavailable;
       throw unavailable();
     }
     if (name !== this.#name) this.#sessionHash = hash128(name);
+    if (keepsOrder === true && (this.#chain === undefined || name !== (this.#name ?? name))) {
+      this.#chain = new CommandChain();
+    }
     this.#name = name;
     this.#acknowledged = acknowledged as number;
     this.#obstacle = undefined;
@@ -52,12 +58,31 @@ export class CommandSequences {
     return (item.flags & FLAG_SEQUENCE) === 0 ? undefined : this.of(item.id);
   }
 
+  /** Notes a numbered command that the gateway turns away for now, so that those after it wait for its retry. */
+  hold(number: number): void {
+    (this.#chain ??= this.#port.status().keepsOrder === true ? new CommandChain() : undefined)?.add(number);
+  }
+
   /** Returns the place of a command in the session. @throws Problem */
-  of(number: unknown): Sequence {
+  of(number: unknown, idempotencyKey?: string): ChainedSequence {
     if (this.#obstacle !== undefined) throw this.#obstacle();
+    const chain = this.#chain;
+    if (idempotencyKey !== undefined && chain === undefined) {
+      throw invalidParameter(
+        "sequence",
+        number,
+        "nothing beside an idempotencyKey before version 5 of access",
+      );
+    }
     const acknowledged = this.#acknowledged;
     if (Number.isSafeInteger(number) && (number as number) > acknowledged) {
-      return { sessionHash: this.#sessionHash, number: number as number, acknowledged };
+      return {
+        sessionHash: this.#sessionHash,
+        number: number as number,
+        acknowledged,
+        chain,
+        idempotencyKey,
+      };
     }
     throw invalidParameter("sequence", number, `an integer above the acknowledged one, ${acknowledged}`);
   }

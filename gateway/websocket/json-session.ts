@@ -3,7 +3,7 @@ import type { Principal } from "../access/authenticator.ts";
 import type { Answer, RequestEntry } from "../catalog.ts";
 import { Outcome } from "../cluster-port.ts";
 import { logIdOf } from "../requests/log-id.ts";
-import { checkIdempotencyKey, type CommandIdentity } from "../requests/idempotency.ts";
+import { checkIdempotencyKey, type CommandIdentity, holdPlace } from "../requests/idempotency.ts";
 import { hasOtherForms, type Translation } from "../http/field-forms.ts";
 import { Problem, type ProblemBody } from "../problem.ts";
 import { invalidParameter, parseReadOptions } from "../requests/request-options.ts";
@@ -24,6 +24,7 @@ import {
   parseSubscription,
   verbOf,
 } from "./json-message.ts";
+import type { Watch } from "../client/requests/watches.ts";
 import { readUsualCommand, type UsualCommand } from "./usual-command.ts";
 import {
   ClientSession,
@@ -81,7 +82,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       key,
       sequence,
     }));
-    this.#send({ type: "heartbeat", position, timeUs, leaderId, channels, hasSessions: this.#hasSessions });
+    this.#send({ type: "heartbeat", position, timeUs, leaderId, channels, ...this.#abilities });
   }
 
   flush(nowMs: number): void {
@@ -99,9 +100,10 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     super.onClose();
   }
 
-  /** True if commands may have sequence numbers; otherwise messages leave the member out. */
-  get #hasSessions(): true | undefined {
-    return this.services.cluster.port.status().hasClientSessions === true || undefined;
+  /** Says what the log has activated; messages leave out what it has not. */
+  get #abilities(): { hasSessions: true | undefined; keepsOrder: true | undefined } {
+    const { hasClientSessions, keepsOrder } = this.services.cluster.port.status();
+    return { hasSessions: hasClientSessions || undefined, keepsOrder: keepsOrder || undefined };
   }
 
   #take(data: Buffer): void {
@@ -149,7 +151,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         catalog.check("command", view, item.payloadOffset, item.payloadLength);
         const entry = catalog.commandAt(view, item.payloadOffset)!;
         const identity = this.sequences.identityOf(item);
-        if (this.#redirects(id, item.isForwarded)) continue;
+        if (this.#redirects(id, item.isForwarded, identity)) continue;
         const handler = this.#handler(
           id,
           entry,
@@ -171,12 +173,14 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     identity: CommandIdentity | undefined,
     handler: AnswerHandler,
   ): void {
-    if (this.#sending !== undefined) return this.#sendLater(id, () => this.#submit(bytes, identity, handler));
+    if (this.#sending !== undefined) {
+      return this.#sendLater(id, identity, () => this.#submit(bytes, identity, handler));
+    }
     this.#submit(bytes, identity, handler);
   }
 
   #submit(bytes: Uint8Array, identity: CommandIdentity | undefined, handler: AnswerHandler): undefined {
-    this.admit();
+    this.admit(1, identity);
     this.inFlight++;
     this.services.requests.submit(this.login.principal, bytes, identity, handler);
   }
@@ -229,7 +233,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   #sendUsual({ id, entry, bytes, idempotencyKey, sequence, forward }: UsualCommand): void {
     const { principal } = this.login;
     const identity = this.#identityOf(idempotencyKey, sequence);
-    if (this.#redirects(id, forward)) return;
+    if (this.#redirects(id, forward, identity)) return;
     this.#submit(bytes, identity, this.#handler(id, entry, principal, identity !== undefined));
   }
 
@@ -238,14 +242,18 @@ export class JsonSession extends ClientSession implements WebSocketSession {
    */
   #requestInTurn(message: ClientMessage, kind: "command" | "query", identity?: CommandIdentity): void {
     if (this.#sending !== undefined) {
-      return this.#sendLater(message.id, () => this.#request(message, kind, identity));
+      return this.#sendLater(message.id, identity, () => this.#request(message, kind, identity));
     }
     const request = this.#request(message, kind, identity);
     if (request !== undefined) this.#awaitSending(message.id, request);
   }
 
-  #sendLater(id: RequestId, send: () => Promise<void> | undefined): void {
-    this.admit();
+  #sendLater(
+    id: RequestId,
+    identity: CommandIdentity | undefined,
+    send: () => Promise<void> | undefined,
+  ): void {
+    this.admit(1, identity);
     this.inFlight++;
     const request = this.#sending!.then(() => {
       this.inFlight--;
@@ -279,9 +287,9 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     if (kind === "command") {
       const { forward = false } = message;
       if (typeof forward !== "boolean") throw invalidParameter("forward", forward, "true or false");
-      if (this.#redirects(message.id, forward)) return undefined;
+      if (this.#redirects(message.id, forward, identity)) return undefined;
     }
-    this.admit();
+    this.admit(1, identity);
     const fields = message.body ?? {};
     const { forms } = this.services;
     if (translation === undefined && hasOtherForms(forms, entry, fields)) {
@@ -304,14 +312,11 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   /** @throws Problem */
   #identityOf(idempotencyKey: unknown, sequence: unknown): CommandIdentity | undefined {
     if (idempotencyKey === undefined) return sequence === undefined ? undefined : this.sequences.of(sequence);
-    if (sequence !== undefined) {
-      throw invalidParameter("sequence", sequence, "nothing beside an idempotencyKey");
-    }
     if (typeof idempotencyKey !== "string") {
       throw new Problem("INVALID_IDEMPOTENCY_KEY", "idempotencyKey must be a string.");
     }
     checkIdempotencyKey(idempotencyKey);
-    return idempotencyKey;
+    return sequence === undefined ? idempotencyKey : this.sequences.of(sequence, idempotencyKey);
   }
 
   async #translate(
@@ -321,7 +326,12 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     translating: Promise<Translation>,
   ): Promise<void> {
     this.inFlight++;
-    const translation = await translating.finally(() => this.inFlight--);
+    const translation = await translating
+      .catch((error: unknown) => {
+        if (!(error instanceof Problem) || error.statusCode >= 500) holdPlace(identity); // The names could not be looked up.
+        throw error;
+      })
+      .finally(() => this.inFlight--);
     await this.#request({ ...message, body: translation.fields }, kind, identity, translation);
   }
 
@@ -348,11 +358,11 @@ export class JsonSession extends ClientSession implements WebSocketSession {
             return;
           }
           const answer = catalog.answer(bytes);
-          this.lastCommands.note(entry, principal, answer);
+          const watch = this.lastCommands.note(entry, principal, answer);
           if (this.socket.isClosed) this.lastCommands.send(); // The client was gone before the answer arrived.
           if (answer.kind === "rejection") return this.#sendAnswer(id, position, answer);
           const body = JSON.stringify(translation?.answer(answer.body) ?? answer.body);
-          this.#sendAnswer(id, position, { ...answer, body });
+          this.#sendAnswer(id, position, { ...answer, body }, watch);
         } catch (error) {
           this.#sendProblem(id, error);
         }
@@ -447,7 +457,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
           principalId: String(principalId),
           logId,
           takesBatches: true,
-          hasSessions: this.#hasSessions,
+          ...this.#abilities,
         });
       },
       (error: unknown) => this.#sendProblem(id, error),
@@ -459,15 +469,16 @@ export class JsonSession extends ClientSession implements WebSocketSession {
    *
    * @returns false if this gateway takes the command
    */
-  #redirects(id: RequestId, forward: boolean): boolean {
+  #redirects(id: RequestId, forward: boolean, identity: CommandIdentity | undefined): boolean {
     const url = this.services.requests.redirectUrl(forward);
     if (url === undefined) return false;
+    holdPlace(identity);
     this.#send({ type: "redirect", id, url: webSocketUrl(url) });
     this.socket.close(CloseCode.NotLeader, "NOT_LEADER");
     return true;
   }
 
-  #sendAnswer(id: RequestId, position: number, answer: Answer<string>): void {
+  #sendAnswer(id: RequestId, position: number, answer: Answer<string>, watch?: Watch): void {
     if (answer.kind === "rejection") {
       this.#send({ type: "rejection", id, position, rejection: answer.problem });
       return;
@@ -476,7 +487,8 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     const { name, body } = answer;
     const head = `{"type":"reply","id":${typeof id === "number" ? id : JSON.stringify(id)},"position":${position}`;
     this.#binaryReplies?.endTurn();
-    this.socket.sendText(`${head},"name":"${name}","reply":${body}}`);
+    const tail = watch === undefined ? "" : `,"watch":${JSON.stringify(watch)}`;
+    this.socket.sendText(`${head},"name":"${name}","reply":${body}${tail}}`);
   }
 
   #sendProblem(id: RequestId | null, error: unknown): void {

@@ -1,4 +1,5 @@
 import type { Answer, RequestEntry } from "../catalog.ts";
+import type { Watch } from "../client/requests/watches.ts";
 import { type Caller, Outcome } from "../cluster-port.ts";
 import type { WebSocketServices } from "./websocket-session.ts";
 
@@ -24,14 +25,20 @@ export class LastCommands {
     this.#services = services;
   }
 
-  /** Notes an answered command, if another one must follow it; most need none. */
-  note(entry: RequestEntry, caller: Caller, answer: Answer): void {
+  /** Notes an answered command, if another one must follow it; most need none. @returns what the client has to renew */
+  note(entry: RequestEntry, caller: Caller, answer: Answer): Watch | undefined {
     const whenGone = entry.whenGone();
-    if (whenGone === undefined || answer.kind !== "reply") return;
+    if (whenGone === undefined || answer.kind !== "reply") return undefined;
     const { properties = {} } = whenGone.schema as { readonly properties?: object };
     const fields = Object.entries(answer.body).filter(([name]) => name in properties);
     const message = whenGone.encode(Object.fromEntries(fields)).slice();
     this.#commands.set(Buffer.from(message).toString("hex"), { caller, message });
+    const { properties: asked = {} } = entry.schema as { readonly properties?: object };
+    const subject = fields.filter(([name]) => name in asked).map(([, value]) => String(value));
+    return {
+      name: [entry.url, ...subject].join(" "),
+      isOn: fields.every(([, value]) => Number(value) !== 0),
+    };
   }
 
   /** Sends the commands, because the connection is gone. */

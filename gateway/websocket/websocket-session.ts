@@ -7,6 +7,7 @@ import type { GatewayCluster } from "../requests/gateway-cluster.ts";
 import type { GatewayLimits } from "../limits.ts";
 import { Problem } from "../problem.ts";
 import type { Requests } from "../requests/requests.ts";
+import { type CommandIdentity, holdPlace } from "../requests/idempotency.ts";
 import { type SessionSocket, CloseCode } from "./client-socket.ts";
 import { CommandSequences } from "./command-sequences.ts";
 import { checkMembers } from "./json-message.ts";
@@ -42,7 +43,7 @@ export interface WebSocketSession {
 export abstract class ClientSession {
   inFlight = 0;
   protected readonly lastCommands: LastCommands;
-  protected readonly sequences: CommandSequences;
+  readonly sequences: CommandSequences;
 
   constructor(
     protected readonly services: WebSocketServices,
@@ -59,9 +60,14 @@ export abstract class ClientSession {
     this.lastCommands.send();
   }
 
-  /** @throws Problem when too many requests would have no answer */
-  protected admit(count = 1): void {
-    if (this.inFlight + count <= this.services.limits.clientRequestsInFlightMax) return;
+  protected hasRoomFor(count: number): boolean {
+    return this.inFlight + count <= this.services.limits.clientRequestsInFlightMax;
+  }
+
+  /** @param identity of a single command @throws Problem when too many requests would have no answer */
+  protected admit(count = 1, identity?: CommandIdentity): void {
+    if (this.hasRoomFor(count)) return;
+    holdPlace(identity);
     throw new Problem(
       "TOO_MANY_REQUESTS_IN_FLIGHT",
       `Wait for replies: ${this.inFlight} requests are in flight. Nothing was applied.`,

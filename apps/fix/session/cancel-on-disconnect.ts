@@ -13,17 +13,10 @@ export class CancelOnDisconnect {
     this.#accountId = accountId;
   }
 
-  /** The exchange watches the gateway's connection to a node, so each new one is registered. */
-  static async begin(
-    client: LockstepClient,
-    accountId: number,
-    onFailed: (error: Error) => void,
-  ): Promise<CancelOnDisconnect> {
+  /** The exchange watches the gateway's connection to a node, and the client library registers each new one. */
+  static async begin(client: LockstepClient, accountId: number): Promise<CancelOnDisconnect> {
     const watch = new CancelOnDisconnect(client, accountId);
     await watch.#set(true, GRACE_US);
-    client.onState((state) => {
-      if (state === "online") watch.#set(true, GRACE_US).catch(onFailed);
-    });
     return watch;
   }
 

@@ -166,7 +166,7 @@ export class FixSession {
       }));
     const markets = await marketsOfReports(client, directory, reports);
     const watch = logon.is(Tag.CancelOnDisconnect)
-      ? await CancelOnDisconnect.begin(client, accountIds[0]!, onFailed)
+      ? await CancelOnDisconnect.begin(client, accountIds[0]!)
       : undefined;
     const session = new FixSession(options, {
       directory,

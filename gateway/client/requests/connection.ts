@@ -22,7 +22,7 @@ export interface ConnectionListener {
 /** Authenticated way to one node: a `Connection`, or a link within the node's process. */
 export interface Link extends Pick<
   Connection,
-  "url" | "logId" | "hasSessions" | "send" | "sendText" | "encode" | "sendEncoded" | "close"
+  "url" | "logId" | "hasSessions" | "keepsOrder" | "send" | "sendText" | "encode" | "sendEncoded" | "close"
 > {
   /** Takes a numbered command as it is, without JSON. @param needsReply false if the reply may be empty */
   sendCommand?(id: number, command: PlainCommand, sequence: CommandSequence, needsReply: boolean): void;
@@ -43,6 +43,8 @@ export class Connection {
   readonly logId: unknown;
   /** True if the node takes commands with sequence numbers. */
   hasSessions: boolean;
+  /** True if it takes a sequence number beside an idempotency key. */
+  keepsOrder: boolean;
   readonly #socket: WebSocket;
   readonly #listener: ConnectionListener;
   readonly #watch: ReturnType<typeof setInterval>;
@@ -69,6 +71,7 @@ export class Connection {
     this.url = url;
     this.logId = loggedIn["logId"];
     this.hasSessions = loggedIn["hasSessions"] === true;
+    this.keepsOrder = loggedIn["keepsOrder"] === true;
     this.#takesBatches = loggedIn["takesBatches"] === true;
     this.#socket = socket;
     this.#listener = listener;
@@ -203,8 +206,10 @@ export class Connection {
     if (message.type === "layouts") {
       return this.#binary!.learn(message["path"] as string, message as unknown as Layouts);
     }
-    if (message.type === "heartbeat") this.hasSessions = message["hasSessions"] === true;
-    else this.#isBusy = true;
+    if (message.type === "heartbeat") {
+      this.hasSessions = message["hasSessions"] === true;
+      this.keepsOrder = message["keepsOrder"] === true;
+    } else this.#isBusy = true;
     this.#listener.onMessage(message);
   }
 

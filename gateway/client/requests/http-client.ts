@@ -2,7 +2,7 @@ import type { Api, CommandPath, FieldsOf, QueryPath } from "../api.ts";
 import { type ClientOptions, nodeUrls, retryDelayMs, TIMEOUT_MS } from "../client-options.ts";
 import { newIdempotencyKey, type SignedParts, Signer } from "./credentials.ts";
 import type { LockstepApi } from "../lockstep-api.ts";
-import { isTransient, LockstepError } from "../lockstep-error.ts";
+import { isFinal, isTransient, leavesDoubt, LockstepError, outcomeUnknown } from "../lockstep-error.ts";
 import { whyNoAnswer } from "./no-answer.ts";
 import type { CommandOptions, QueryOptions, Requester } from "./requester.ts";
 
@@ -107,10 +107,15 @@ export class HttpClient<A extends Api = LockstepApi> implements Requester<A> {
       } catch (failure) {
         if (!(failure instanceof LockstepError)) throw failure;
         if (reason === undefined || weightOf(failure) >= weightOf(reason)) reason = failure;
-        if (!isTransient(failure.code) && !this.#signer.canRetry(failure)) throw failure;
+        const isInDoubt = parts.method === "POST" && leavesDoubt(reason.code);
+        if (!isTransient(failure.code) && !this.#signer.canRetry(failure)) {
+          throw isInDoubt && !isFinal(failure) ? outcomeUnknown(failure) : failure;
+        }
         // All nodes are tried in turn; then the client waits and repeats the round.
         const delayMs = tries % this.#urls.length === 0 ? retryDelayMs(tries / this.#urls.length) : 0;
-        if (performance.now() + delayMs > deadlineMs) throw reason;
+        if (performance.now() + delayMs > deadlineMs) {
+          throw isInDoubt && reason.code !== "OUTCOME_UNKNOWN" ? outcomeUnknown(reason) : reason;
+        }
         this.#turn++;
         await new Promise((resolve) => setTimeout(resolve, delayMs));
       }
@@ -155,7 +160,7 @@ export class HttpClient<A extends Api = LockstepApi> implements Requester<A> {
 
 /** Ranks reasons of a failure: a command that may have been applied comes first, a node that did not answer last. */
 function weightOf({ code }: LockstepError): number {
-  return code === "OUTCOME_UNKNOWN" ? 2 : code === "UNREACHABLE" ? 0 : 1;
+  return leavesDoubt(code) ? 2 : code === "UNREACHABLE" ? 0 : 1;
 }
 
 /**

@@ -1,10 +1,11 @@
 import type { EncodedCommand } from "../binary/binary-commands.ts";
 import { retryDelayMs } from "../client-options.ts";
-import { isTransient, LockstepError } from "../lockstep-error.ts";
+import { isFinal, isTransient, leavesDoubt, LockstepError, outcomeUnknown } from "../lockstep-error.ts";
 import type { Link, PlainCommand, ServerMessage } from "./connection.ts";
 import { newIdempotencyKey } from "./credentials.ts";
 import { IdWindow } from "./id-window.ts";
 import type { CommandListener, CommandOptions } from "./requester.ts";
+import { type Watch, Watches } from "./watches.ts";
 
 interface Request {
   readonly id: number;
@@ -21,6 +22,8 @@ interface Request {
   firstSentMs: number;
   /** True while the present connection has it. */
   isSent: boolean;
+  /** True if an earlier sending of a command may have been applied, or may be later. */
+  isInDoubt: boolean;
 }
 
 /** A node takes 4,096 requests of a connection at a time, among them those for the images of subscriptions. */
@@ -34,15 +37,26 @@ const membersOf = (content: object): string => JSON.stringify(content).slice(1, 
 const isEncoded = (content: Request["content"]): content is EncodedCommand =>
   typeof content !== "string" && "view" in content;
 
+function plainOf({ content }: Request): PlainCommand | undefined {
+  if (isEncoded(content)) return undefined;
+  return typeof content === "string" ? (JSON.parse(`{${content}}`) as PlainCommand) : content;
+}
+
 /**
  * Requests of a client without an answer. They survive a lost connection, and are sent again on the next one. Commands are
  * applied once: by their numbers in the client's session, or by idempotency keys where the cluster has no sessions.
+ *
+ * Invariants:
+ * - Commands leave in the order of their ids. After one has failed, none leaves until all under way are answered, and the
+ *   oldest goes first: the gateway takes a number that goes back as the beginning of a new chain.
+ * - A command in doubt ends with its answer from the log, or with OUTCOME_UNKNOWN. Every other error means "not applied".
  */
 export class RequestsInFlight {
   /** Position at which this client's last command was applied. */
   writtenPosition = 0;
   /** Reason for the missing connection, for requests that were never sent. */
   obstacle = "";
+  readonly watches: Watches = new Watches(this);
   readonly #timeoutMs: number;
   readonly #session = newIdempotencyKey();
   /** Requests in the order of their ids, which is that of their deadlines. */
@@ -58,6 +72,9 @@ export class RequestsInFlight {
   /** Reason why no request is sent any more. */
   #end: LockstepError | undefined;
   #sentCount = 0;
+  #sentCommands = 0;
+  /** True from the failure of a command until it is sent again. */
+  #isHeld = false;
   #lastId = 0;
   /** Id up to which no command will be sent again. */
   #acknowledged = 0;
@@ -100,6 +117,11 @@ export class RequestsInFlight {
     this.#begin(id, encoded ?? (connection?.sendCommand ? plain : membersOf(plain)), identity, 0, caller);
   }
 
+  /** True if a command of this kind has no answer yet. */
+  isWaitingFor(path: string): boolean {
+    return this.#requests.values().some((request) => plainOf(request)?.command === path);
+  }
+
   /**
    * Sends all requests on a new connection, or keeps them for the next one.
    *
@@ -112,7 +134,10 @@ export class RequestsInFlight {
     this.#connection = connection;
     this.#isForwarded = isForwarded;
     this.#unsent = new Set(this.#requests.values());
-    for (const request of this.#unsent) this.#noteUnsent(request);
+    for (const request of this.#unsent) {
+      request.isInDoubt ||= request.isSent;
+      this.#noteUnsent(request);
+    }
     this.#failed.length = 0;
     this.sendWaiting();
   }
@@ -148,33 +173,43 @@ export class RequestsInFlight {
     else caller?.onApplied();
   }
 
-  answer({ id, type, position, reply, rejection }: ServerMessage): void {
-    if (type !== "rejection") return this.reply(id, Number(position), (reply ?? {}) as object);
+  answer({ id, type, position, reply, rejection, watch }: ServerMessage): void {
+    if (type !== "rejection") {
+      const watched = watch === undefined ? undefined : this.#requests.get(id);
+      this.reply(id, Number(position), (reply ?? {}) as object);
+      if (watched !== undefined) this.watches.note(watch as Watch, plainOf(watched)!, watched.isInDoubt);
+      return;
+    }
     const error = LockstepError.from(rejection as Record<string, unknown>);
     const request = this.#answered(id, Number(position), false);
     if (request === undefined) return;
     if (error.code === "SESSIONS_FULL" && request.identity === OWN_SESSION) {
-      // After two sendings, the first may still arrive, and then only the number prevents a second application.
-      if (request.sends === 1 && !isEncoded(request.content)) request.identity = this.#keyOf(request);
+      // If an earlier sending still arrives, only the number prevents a second application.
+      if (!request.isInDoubt && !isEncoded(request.content)) request.identity = this.#keyOf(request);
       return this.#retry(request);
     }
-    const isUnknown = error.code === "SEQUENCE_FORGOTTEN";
-    this.#reject(request, isUnknown ? new LockstepError("OUTCOME_UNKNOWN", error.message) : error);
+    if (error.code === "SEQUENCE_FORGOTTEN") {
+      this.#reject(request, new LockstepError("OUTCOME_UNKNOWN", error.message));
+    } else this.#refuse(request, error);
   }
 
   /** Repeats the request after a while if that may help, else rejects it. */
   fail(id: unknown, error: LockstepError): void {
     const request = this.#requests.get(id);
     if (request === undefined) return;
+    request.isInDoubt ||= leavesDoubt(error.code);
     if (isTransient(error.code)) this.#retry(request);
-    else this.#reject(request, error);
+    else this.#refuse(request, error);
   }
 
   /** Rejects the open requests, and all later ones. */
   failAll(error: LockstepError): void {
     this.#end = error;
     clearTimeout(this.#deadline);
-    for (const request of this.#requests.values()) this.#reject(request, error);
+    for (const request of this.#requests.values()) {
+      request.isInDoubt ||= request.isSent;
+      this.#refuse(request, error);
+    }
   }
 
   #begin(
@@ -195,6 +230,7 @@ export class RequestsInFlight {
       sends: 0,
       firstSentMs: 0,
       isSent: false,
+      isInDoubt: false,
     };
     if (this.#end !== undefined) return this.#reject(request, this.#end);
     this.#requests.add(request);
@@ -203,11 +239,11 @@ export class RequestsInFlight {
     if (mustWait || !this.#send(request)) this.#unsent.add(request);
   }
 
-  #answered(id: unknown, position: number, isFinal: boolean): Request | undefined {
+  #answered(id: unknown, position: number, isReply: boolean): Request | undefined {
     const request = this.#requests.get(id);
     if (request?.identity !== undefined) this.writtenPosition = Math.max(this.writtenPosition, position);
-    if (request?.identity === OWN_SESSION) this.#isNumbered = isFinal;
-    return isFinal && request !== undefined ? this.#settle(request) : request;
+    if (request?.identity === OWN_SESSION) this.#isNumbered = isReply;
+    return isReply && request !== undefined ? this.#settle(request) : request;
   }
 
   /** @returns false if the request has to wait */
@@ -222,15 +258,18 @@ export class RequestsInFlight {
     } else if (sends > 0 && Date.now() - request.firstSentMs > REPEATED_MS_MAX) {
       this.#giveUp(request);
       return true;
-    } else if (!this.#sendCommand(request, connection)) return false;
+    } else if (this.#sendCommand(request, connection)) this.#sentCommands++;
+    else return false;
     if (request.sends++ === 0) request.firstSentMs = Date.now();
     request.isSent = true;
     this.#sentCount++;
     return true;
   }
 
-  /** @returns false if the command has a number and the node no sessions: with a key in its place it might be applied twice */
+  /** @returns false if it has to wait for earlier ones, or has a number and the node no sessions: with a key it might be applied twice */
   #sendCommand(request: Request, connection: Link): boolean {
+    this.#isHeld &&= this.#sentCommands > 0 || this.#failed.length > 0;
+    if (this.#isHeld) return false;
     const { id, content } = request;
     const mayTakeKey = request.identity === OWN_SESSION && request.sends === 0 && !isEncoded(content);
     if (mayTakeKey && !connection.hasSessions) request.identity = this.#keyOf(request);
@@ -246,9 +285,10 @@ export class RequestsInFlight {
       return true;
     }
     const members = typeof content === "string" ? content : membersOf(content);
-    const head = `{"id":${id},${members}${this.#isForwarded ? ',"forward":true' : ""}`;
-    if (idempotencyKey !== undefined) {
-      connection.sendText(`${head},"idempotencyKey":${JSON.stringify(idempotencyKey)}}`);
+    const key = idempotencyKey === undefined ? "" : `,"idempotencyKey":${JSON.stringify(idempotencyKey)}`;
+    const head = `{"id":${id},${members}${this.#isForwarded ? ',"forward":true' : ""}${key}`;
+    if (idempotencyKey !== undefined && !connection.keepsOrder) {
+      connection.sendText(`${head}}`);
     } else {
       const { session, number, acknowledged } = numbered;
       connection.sendText(`${head},"sequence":${JSON.stringify(number)}}`, session, acknowledged);
@@ -260,15 +300,16 @@ export class RequestsInFlight {
     return { idempotencyKey: `${this.#session}-${id}` };
   }
 
-  /** Sends a request again after a while, together with those that fail meanwhile, so that they keep their order. */
+  /** Sends a request again after a while, together with those that fail meanwhile. */
   #retry(request: Request): void {
     if (!request.isSent) return;
     this.#noteUnsent(request);
+    this.#isHeld ||= request.identity !== undefined;
     if (this.#failed.push(request) > 1) return;
     setTimeout(
       () => {
         const failed = this.#failed.splice(0).filter(({ id, isSent }) => this.#requests.get(id) && !isSent);
-        this.#unsent = new Set([...failed, ...this.#unsent]);
+        this.#unsent = new Set([...failed, ...this.#unsent].sort((one, other) => one.id - other.id));
         this.sendWaiting();
       },
       retryDelayMs(request.sends - 1),
@@ -301,6 +342,12 @@ export class RequestsInFlight {
     this.#reject(request, new LockstepError(code, detail));
   }
 
+  /** Ends a request with an error, unless that says nothing about an earlier sending. */
+  #refuse(request: Request, error: LockstepError): void {
+    const isUnknown = request.isInDoubt && request.identity !== undefined && !isFinal(error);
+    this.#reject(request, isUnknown ? outcomeUnknown(error) : error);
+  }
+
   /** An error has the stack of the socket. A copy that is made within the chain of the caller's promise has the caller's. */
   #reject(request: Request, error: LockstepError): void {
     const { caller } = this.#settle(request);
@@ -313,6 +360,7 @@ export class RequestsInFlight {
 
   #noteUnsent(request: Request): void {
     if (request.isSent) this.#sentCount--;
+    if (request.isSent && request.identity !== undefined) this.#sentCommands--;
     request.isSent = false;
   }
 
