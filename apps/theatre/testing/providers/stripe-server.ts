@@ -36,7 +36,7 @@ export class TestStripeServer extends StripeAccount {
   faults: Random | undefined;
   requestCount = 0;
   /** Answers by idempotency key; none while the request is being carried out. */
-  readonly #answers = new Map<string, { readonly form: string; answer?: Answer }>();
+  readonly #answers = new Map<string, { readonly form: string; readonly atMs: number; answer?: Answer }>();
   readonly #server: Server = createServer((request, response) => void this.#serve(request, response));
   #isClosed = false;
 
@@ -57,9 +57,16 @@ export class TestStripeServer extends StripeAccount {
     this.#server.close();
   }
 
-  /** Forgets idempotency keys, as Stripe does after a day. */
-  forgetKeys(): void {
-    for (const [key, { answer }] of this.#answers) if (answer !== undefined) this.#answers.delete(key);
+  /**
+   * Forgets idempotency keys, as Stripe does after a day.
+   *
+   * @param refundAgeMs keeps the keys of younger refunds: no client can be safe if they go between two tries of one request
+   */
+  forgetKeys(refundAgeMs = 0): void {
+    for (const [key, { answer, form, atMs }] of this.#answers) {
+      const isKept = form.startsWith("payment_intent=") && Date.now() - atMs < refundAgeMs;
+      if (answer !== undefined && !isKept) this.#answers.delete(key);
+    }
   }
 
   /** Sends all later events to a webhook. */
@@ -125,14 +132,15 @@ export class TestStripeServer extends StripeAccount {
       const message = "Keys for idempotent requests can only be used with the same parameters.";
       return refusal(400, "idempotency_error", message);
     }
-    this.#answers.set(key, { form });
+    const atMs = Date.now();
+    this.#answers.set(key, { form, atMs });
     if (this.#fails(0.1)) await delay(this.faults!.below(1_500));
     let answer: Answer;
     if (this.#fails(0.05)) {
       if (this.#fails(0.5)) carryOut(); // After a 500, the outcome is unknown.
       answer = refusal(500, "api_error", "An unknown error occurred.");
     } else answer = carryOut();
-    this.#answers.set(key, { form, answer });
+    this.#answers.set(key, { form, atMs, answer });
     return answer;
   }
 

@@ -124,7 +124,7 @@ export class Guest {
     if (this.#paymentId === undefined) return undefined;
     const tabs = new Set([await this.#openPage()]);
     if (random.chance(0.2)) {
-      stripe.forgetKeys(); // So another node opens a second page, and the guest pays on both.
+      stripe.forgetKeys(Infinity); // So another node opens a second page, and the guest pays on both.
       tabs.add(await this.#openPage());
     }
     await world.sleep(random.exponential(700));

@@ -127,7 +127,6 @@ function faultsOf({ cluster: { operator, world }, stripe, cancelledIds }: Venue)
       await world.sleep(random.exponential(2_000));
       stripe.isDown = false;
     },
-    "idempotency keys forgotten": () => stripe.forgetKeys(),
     "refunds sent back"(_, random) {
       for (const refund of stripe.refunds) {
         if (refund.status !== "failed" && random.chance(0.4)) stripe.settle(refund, "failed");
@@ -158,7 +157,7 @@ async function checkMoney({ cluster, stripe }: Venue, guests: readonly Guest[]):
   let wrong: string | undefined;
   const agree = async (): Promise<boolean> => {
     // Stripe repeats a 500 for a day. Then an operator retries, which the manual says cannot pay twice.
-    stripe.forgetKeys();
+    stripe.forgetKeys(8_000);
     await operator.command("cluster.effects/retry", { kind: "RefundCard" });
     await world.sleep(3_000);
     await payInCash(cluster, guests);
