@@ -4,7 +4,7 @@ import { relative, resolve } from "node:path";
 import { repositoryRoot } from "@lockstep/host/application-folder";
 import { expect, test } from "vitest";
 
-test.for(["cd98dec", "0731baa", "dccc272"])(
+test.for(["cd98dec", "0731baa", "dccc272", "067cce7"])(
   "data that release %s stored open whole: logs, snapshots, captures, backups, and a cluster's directories",
   { timeout: 900_000 },
   (release, context) => {
