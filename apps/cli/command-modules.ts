@@ -21,6 +21,7 @@ const PROJECT_MODULES: readonly CommandModule<[]>[] = [
   { names: ["start", "create"], load: () => import("./commands/services/project-commands.ts") },
   { names: ["dev"], load: () => import("./commands/services/dev-command.ts") },
   { names: ["generate"], load: () => import("./commands/services/schema-commands.ts") },
+  { names: ["simulate"], load: () => import("./commands/services/simulate-command.ts") },
 ];
 export const PROJECT_COMMANDS: readonly string[] = PROJECT_MODULES.flatMap(({ names }) => names);
 

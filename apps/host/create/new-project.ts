@@ -72,6 +72,7 @@ function manifestOf(folder: string, name: string): object {
       start: "npm run -s build && exec node --enable-source-maps dist/main.js",
       // Random requests take longer than the usual five seconds on a busy machine.
       test: "npm run -s build && vitest run --dir test --testTimeout 60000",
+      simulate: "npm run -s build && lockstep simulate",
       build: "tsc",
       generate: "lockstep generate",
     },

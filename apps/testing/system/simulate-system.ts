@@ -1,3 +1,5 @@
+import { basename, dirname } from "node:path";
+import { isInstalled } from "@lockstep/host/application-folder";
 import { Verdict, verdictOf } from "../simulator/verdict.ts";
 import type { SystemMutant } from "./scenario.ts";
 import { SeedRunner, type SystemOutcome, type SystemRequest } from "./seed-runner.ts";
@@ -108,8 +110,11 @@ async function inParallel(count: number, work: () => Promise<void>): Promise<voi
 }
 
 function commandFor({ seed, scenario }: SystemRequest, applicationUrl: string | undefined): string {
-  const system = applicationUrl === undefined ? "--system " : "";
-  return `npm run simulate -- ${system}--scenario ${scenario} --seed ${seed} --verbose`;
+  const program =
+    isInstalled || applicationUrl === undefined
+      ? "npm run simulate --"
+      : `npm run lockstep -- --app ${basename(dirname(dirname(applicationUrl)))} simulate`;
+  return `${program} --scenario ${scenario} --seed ${seed} --verbose`;
 }
 
 /** Sums over the runs, by scenario. */

@@ -4,6 +4,7 @@ import { fromProducts } from "../products.ts";
 import type { SystemSimulation } from "./scenario.ts";
 import { clientsScenario } from "./scenarios/clients.ts";
 import { FRAMEWORK_MUTANTS } from "./scenarios/mutants.ts";
+import { servicesScenario } from "./scenarios/services.ts";
 import { secretsScenario } from "./scenarios/secrets.ts";
 import { tablesScenario } from "./scenarios/tables.ts";
 
@@ -15,11 +16,16 @@ import { tablesScenario } from "./scenarios/tables.ts";
 export async function loadSimulation(applicationUrl: string | undefined): Promise<SystemSimulation> {
   if (applicationUrl !== undefined) {
     const { application } = (await import(applicationUrl)) as { application: Application };
-    return { scenarios: [clientsScenario(application)], mutants: [] };
+    return { scenarios: [servicesScenario(application), clientsScenario(application)], mutants: [] };
   }
   const parts: SystemSimulation[] = [
     {
-      scenarios: [clientsScenario(accountsOnly), secretsScenario, tablesScenario],
+      scenarios: [
+        clientsScenario(accountsOnly),
+        servicesScenario(accountsOnly),
+        secretsScenario,
+        tablesScenario,
+      ],
       mutants: FRAMEWORK_MUTANTS,
     },
     // Its receivers need a library that projects do not have.

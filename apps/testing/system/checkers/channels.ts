@@ -1,4 +1,6 @@
+import { kebab } from "@lockstep/domain/contract/schema/names";
 import { Signer } from "@lockstep/gateway/client/requests/credentials";
+import type { Application } from "@lockstep/host/application";
 import { InvariantViolation } from "../../simulator/history/violation.ts";
 import type { Key } from "../system-cluster.ts";
 
@@ -13,6 +15,15 @@ const OPTIONS: readonly object[] = [
 export interface Stream {
   readonly channel: string;
   readonly key?: string;
+}
+
+/** Lists every channel of an application, without a key and with each of these. */
+export function streamsOf({ protocols }: Application, keys: readonly string[]): Stream[] {
+  return protocols
+    .flatMap(({ contract }) =>
+      Object.keys(contract.channels ?? {}).map((name) => `${contract.name}.${kebab(name)}`),
+    )
+    .flatMap((channel) => [{ channel }, ...keys.map((key) => ({ channel, key }))]);
 }
 
 /**

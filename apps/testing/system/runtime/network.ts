@@ -21,6 +21,9 @@ interface ConnectOptions {
   readonly onread?: { readonly buffer: Uint8Array; readonly callback: (size: number) => unknown };
 }
 
+/** Host of a server that gets the connections to its port of all hosts that have no server there. */
+export const ANY_HOST = "any.example";
+
 const networks = new WeakMap<EventLoop, VirtualNetwork>();
 const listening = new WeakMap<net.Server, Listener>();
 
@@ -190,7 +193,10 @@ export class VirtualSocket extends Duplex {
   /** Runs at the listener's machine, whose kernel accepts the connection even while the process is paused. */
   #knock(openEvents: string[]): void {
     if (this.destroyed || this.process.isDead) return;
-    const listener = this.network.listeners.get(`${this.remoteAddress}:${this.remotePort}`);
+    const { listeners } = this.network;
+    const listener =
+      listeners.get(`${this.remoteAddress}:${this.remotePort}`) ??
+      listeners.get(`${ANY_HOST}:${this.remotePort}`);
     if (listener === undefined) {
       return this.#arrive(() => this.destroy(systemError("connect", "ECONNREFUSED")));
     }

@@ -3,6 +3,30 @@ import type { SystemMutant } from "../scenario.ts";
 /** Faults that the framework once had. */
 export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
   {
+    name: "a log that lets a command overtake its predecessor",
+    scenario: "clients",
+    invariant: "commands take effect in the order of their calls",
+    edits: [{ module: "/state-machine/exactly-once.js", from: "after > acknowledged &&", to: "false &&" }],
+  },
+  {
+    name: "a client that takes the refusal of a repeat for the outcome",
+    scenario: "clients",
+    invariant: "what is refused is never applied",
+    edits: [
+      {
+        module: "/requests/requests-in-flight.js",
+        from: "isUnknown = request.isInDoubt",
+        to: "isUnknown = false",
+      },
+    ],
+  },
+  {
+    name: "an HTTP client that takes the refusal of a repeat for the outcome",
+    scenario: "clients",
+    invariant: "what is refused is never applied",
+    edits: [{ module: "/requests/http-client.js", from: "leavesDoubt(reason.code)", to: "false" }],
+  },
+  {
     name: "a gateway that resumes a channel without authorising the subscriber",
     scenario: "secrets",
     invariant: "a principal receives only what it may ask for",

@@ -1,9 +1,8 @@
-import { kebab } from "@lockstep/domain/contract/schema/names";
 import { type LockstepClient, LockstepError } from "@lockstep/gateway/client";
 import type { Application } from "@lockstep/host/application";
 import { access, accounts, defineApplication, type Feature } from "@lockstep/host/features";
 import type { Random } from "@lockstep/test-kit/drawing/random";
-import { checkChannels } from "@lockstep/test-kit/system/checkers/channels";
+import { checkChannels, streamsOf } from "@lockstep/test-kit/system/checkers/channels";
 import { checkView } from "@lockstep/test-kit/system/checkers/views";
 import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
 import { type Key, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
@@ -197,12 +196,7 @@ class Trader {
   /** Tries every channel with the keys of another trader, and without a key. */
   async checkAccessTo(other: Trader): Promise<void> {
     const { urls, world } = this.venue.cluster;
-    const streams = withBank.protocols.flatMap(({ contract }) =>
-      Object.keys(contract.channels ?? {}).flatMap((name) => {
-        const channel = `${contract.name}.${kebab(name)}`;
-        return [{ channel }, { channel, key: String(other.accountId) }, { channel, key: "102" }];
-      }),
-    );
+    const streams = streamsOf(withBank, [String(other.accountId), "102"]);
     world.count("refused streams tried", await checkChannels(this.#random.pick(urls), this.key, streams));
   }
 

@@ -6,6 +6,24 @@ export const system: SystemSimulation = {
   scenarios: [exchangeScenario, viewsScenario],
   mutants: [
     {
+      name: "a leader that frees a withdrawal when the bank refuses the repeat",
+      scenario: "exchange",
+      invariant: "our books equal the provider's",
+      edits: [{ module: "/effects/effect-runner.js", from: "effect.reports > 0 || ", to: "" }],
+    },
+    {
+      name: "a leader that does not reckon with attempts of the one before",
+      scenario: "exchange",
+      invariant: "our books equal the provider's",
+      edits: [{ module: "/effects/effect-runner.js", from: " || effectId <= this.inheritedId", to: "" }],
+    },
+    {
+      name: "a client that forgets cancel on disconnect when it reconnects",
+      scenario: "exchange",
+      invariant: "what a client set up survives a reconnect",
+      edits: [{ module: "/requests/watches.js", from: "[...this.#stale]", to: "[]" }],
+    },
+    {
       name: "an account that misses its fees, and money held for a withdrawal",
       scenario: "views",
       invariant: "a view equals a fresh query",
