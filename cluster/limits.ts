@@ -113,8 +113,12 @@ export const limits = {
   /** Unfinished effects of all kinds, and their fields, from which commands that start more are rejected. */
   effectsMax: 500_000,
   effectBytesMax: 134_217_728,
-  /** Keys of personal data that a cluster assigns, destroyed ones included. */
+  /** Live keys of personal data. Before version 5, destroyed ones count too. */
   personalKeysMax: 4_000_000,
+  /** New keys that a principal who is no operator or clerk may cause in a day. */
+  personalKeysPerDayMax: 1_000,
+  /** Time for which the key of a rejected command is kept: as long as its idempotency key, so that a retry has the same bytes. */
+  provisionalKeyKeptUs: 600_000_000,
   /** Requests to the other cluster that are sent at a time: so few that it can keep all their replies. */
   linkWindowRequestsMax: 256,
   /** Steps of one position that its timers may use; the remaining timers fire before the next command. */

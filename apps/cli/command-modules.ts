@@ -49,6 +49,7 @@ const GROUPS: readonly CommandGroup[] = [
       { names: ["init"], load: () => import("./commands/cluster/init-command.ts") },
       { names: ["members"], load: () => import("./commands/cluster/members-commands.ts") },
       { names: ["effects"], load: () => import("./commands/cluster/effects-commands.ts") },
+      { names: ["keyring"], load: () => import("./commands/cluster/keyring-commands.ts") },
       { names: ["numbers"], load: () => import("./commands/services/numbers-command.ts") },
       { names: ["upgrade"], load: () => import("./commands/cluster/upgrade-commands.ts") },
       {

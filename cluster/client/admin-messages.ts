@@ -47,10 +47,16 @@ export type AdminRequest =
   | { readonly ask: "abandonEffects"; readonly filter: EffectFilter; readonly reason?: string }
   /** Declares a restored cluster the successor, whose effects then run. */
   | { readonly ask: "resumeEffects" }
-  /** Asks for the keyring of personal data. Members send it to each other, like the next one (keyring-courier.ts). */
-  | { readonly ask: "fetchKeyring"; readonly keyringId: number }
+  /** Asks for the keyring of personal data, or a page of it. Members send it, like the next two (keyring-courier.ts). */
+  | { readonly ask: "fetchKeyring"; readonly keyringId: number; readonly page?: number }
+  /** Asks for the checksums of a page's keys. */
+  | { readonly ask: "compareKeyring"; readonly keyringId: number; readonly page: number }
   /** Proposes a new keyring; answered when it is durable. */
   | { readonly ask: "storeKeyring"; readonly keyring: string }
+  /** Destroys the keys that no member has. Unless the loss is accepted, it only counts them, like the next one. */
+  | { readonly ask: "giveUpKeys"; readonly isAccepted: boolean }
+  /** Destroys the keys that no command has used for so long. */
+  | { readonly ask: "expireKeys"; readonly unusedDays: number; readonly isAccepted: boolean }
   /** Transfers the leadership to a node, or to the follower with the longest log. */
   | { readonly ask: "transferLeader"; readonly nodeId?: number }
   /** Asks for the members; only the leader knows how long their logs are. */
@@ -74,7 +80,8 @@ export type AdminReply =
   | { readonly effects: EffectList }
   /** With `lastId`, more effects may be selected behind it. */
   | { readonly changed: { readonly count: number; readonly lastId?: number } }
-  | { readonly keyring: string }
+  | { readonly keyring: string; readonly page?: number }
+  | { readonly checksums: readonly number[] }
   | { readonly done: true }
   | { readonly error: { readonly code: string; readonly message: string } };
 

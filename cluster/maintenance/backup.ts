@@ -14,7 +14,6 @@ import type { Skips } from "../state-machine/tables/skips.ts";
 import { StoredSnapshots } from "../snapshots/stored-snapshots.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { indexOf, positionsOf } from "../time-travel/past.ts";
-import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { copyKeyring } from "../personal/stored-keys.ts";
 
 const READ_BYTES = 1_048_576;
@@ -39,6 +38,8 @@ export interface BackupReport {
   readonly clusterTimeUs: number;
   readonly stateHash: string;
   readonly outputDigest: string;
+  /** Live keys of personal data; undefined if the log has no keyring yet. */
+  readonly personalKeys?: number | undefined;
   /** Number of batches behind the snapshot, or of all when there is none. */
   readonly batches: number;
   /** Last position of the node's log. The node had not noted those behind `position` as committed, so the copy lacks them. */
@@ -80,13 +81,9 @@ async function copyNode(options: BackupOptions, ids: StoredNodeState): Promise<B
     copyConfirmedSettings(from, target.unfinished);
     let report: BackupReport | undefined;
     await target.finish(term, NO_IDENTITY, async () => {
-      report = await readBack(target.unfinished, makeMachine, notice, ({ keys }) => {
-        if (copyKeyring(from, target.unfinished, keys)) return;
-        throw new CodedError(
-          "KEYRING_MISSING",
-          `${from} lacks the keyring, so its personal data could not be read: back up another node`,
-        );
-      });
+      report = await readBack(target.unfinished, makeMachine, notice, ({ keys }) =>
+        copyKeyring(from, target.unfinished, keys),
+      );
       await carried?.complete(from, target.unfinished, report.position);
     });
     return { ...report!, logPosition };
@@ -171,6 +168,7 @@ export async function readBack(
       clusterTimeUs: machine.clusterTimeUs,
       stateHash: machine.stateHash(),
       outputDigest: machine.outputs.digest,
+      personalKeys: machine.keys.keyringId === 0 ? undefined : machine.keys.owners.size,
       batches,
     };
   } finally {

@@ -15,7 +15,7 @@ import type { Skips } from "../state-machine/tables/skips.ts";
 import type { NodeSnapshots } from "../snapshots/snapshot-tasks.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import type { KeyringCourier } from "../personal/keyring-courier.ts";
-import type { KeyringPeers } from "../personal/keyring-keeper.ts";
+import type { KeyringPeers } from "../personal/keyring-repair.ts";
 import type { PersonalMessages } from "../personal/personal-messages.ts";
 
 /** Parts of a node: everything outside that it needs, so that sockets and a simulator can both supply it. */

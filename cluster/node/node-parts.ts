@@ -39,7 +39,9 @@ import { NodeState } from "./node-state.ts";
 import { PastStates } from "./administration/past-states.ts";
 import { SteadyLoad } from "./steady-load.ts";
 import { StageWatch } from "./watches/stage-watch.ts";
+import { KeyAssignment } from "../personal/key-assignment.ts";
 import { KeyringKeeper } from "../personal/keyring-keeper.ts";
+import { KeyringRequests } from "../personal/keyring-requests.ts";
 import { PersonalData } from "../personal/personal-data.ts";
 import { RunEncryption } from "../personal/run-encryption.ts";
 
@@ -81,6 +83,7 @@ export interface NodeParts extends NodeCore {
   readonly effects: EffectRunner;
   /** `undefined` if no service has personal fields. */
   readonly personal: PersonalData | undefined;
+  readonly keyAssignment: KeyAssignment | undefined;
   /** Measures where the time of commands goes while this node leads. */
   readonly stages: StageWatch;
   readonly steady: SteadyLoad;
@@ -203,11 +206,23 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
         table: () => applier.machine.keys,
         members: () => membership.members.map((member) => member.nodeId),
         voters: () => (raft.isChangePending ? undefined : allVoterNumbers()),
+        log: raft,
+        wasRestored: restoredPosition !== undefined,
         nowMs,
         logger,
       }),
       () => applier.machine,
     );
+  const assignment = personal && new KeyAssignment(personal, core);
+  const keyring =
+    assignment &&
+    new KeyringRequests({
+      ...core,
+      keeper: personal.keeper,
+      assignment,
+      courier: options.personal!.courier,
+      nowMs,
+    });
   const egress = new Egress(events, personal);
   const queries = new PendingQueries(
     nodeState,
@@ -226,7 +241,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     queries,
     egress,
     gatekeeper: options.gatekeeper,
-    encryption: personal && new RunEncryption(personal, core),
+    encryption: assignment && new RunEncryption(personal, assignment),
     validate: (view, offset, length) =>
       applier.machine.validate(view, offset, length, activation.versionAtLogEnd),
     hasClientSessions: () => applier.machine.willHaveShares(activation.versionAtLogEnd),
@@ -320,9 +335,9 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     wake,
   });
   const reported = { nodeState, members, ingress, majority, snapshots, links, effects };
-  const report = new NodeReport({ ...core, ...reported, options });
+  const report = new NodeReport({ ...core, ...reported, personal, options });
   const asked = { nodeState, members, activation, leadershipTransfer, snapshots, stages, report, effects };
-  const admin = new AdminRequests({ ...core, ...asked, personal, courier: options.personal?.courier, wake });
+  const admin = new AdminRequests({ ...core, ...asked, keyring, wake });
   options.completions.onNews = () => {
     if (!loop.tryShortTurn()) wake();
   };
@@ -338,6 +353,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     admin,
     inbox,
     personal,
+    keyAssignment: assignment,
     consistency,
     leaderTasks,
     snapshotTransfer,

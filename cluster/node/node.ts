@@ -269,6 +269,7 @@ export class Node {
     const timeUs = time.advance(this.options.clock.monotonicUs());
     if (this.nodeState.haltedReason === undefined) {
       this.leaderTasks.work(this.applier.machine, this.nodeState.nowMs, timeUs);
+      this.keyAssignment?.work(timeUs);
       const mayAct = this.nodeState.shortage === undefined && !this.report.isPaused;
       if (mayAct) this.links?.work();
       this.effects.work(timeUs, mayAct);

@@ -1,6 +1,7 @@
-import type { Person } from "@lockstep/domain/contract/values/personal";
-import { isEncrypted, keyNumberOf } from "@lockstep/domain/contract/values/personal";
 import type { StateReader, StateWriter } from "@lockstep/domain/contract/context";
+import type { Person } from "@lockstep/domain/contract/values/personal";
+import { isEncrypted, keyNumberOf, TOKEN_PREFIX } from "@lockstep/domain/contract/values/personal";
+import { Holdings } from "@lockstep/domain/contract/values/shares";
 
 /** A key that the leader has assigned to a person. */
 export interface NewKey {
@@ -10,7 +11,33 @@ export interface NewKey {
   readonly owner: string;
 }
 
-export type KeyTableCopy = Pick<KeyTable, "keyringId" | "count" | "owners">;
+/** Announces that the next command has a token under a key. With an owner, the key is new. */
+export interface KeyRequest extends NewKey {
+  readonly principalId: number;
+  /** Service of that command. */
+  readonly schemaId: number;
+}
+
+/** Since version 5, the log notes who caused a key, and when it was used. */
+export interface KeyUse {
+  /** 0 for a key from before version 5. */
+  readonly principalId: number;
+  /** Time of the last announcement. The leader announces an accepted key once a day at most. */
+  readonly usedUs: number;
+}
+
+/** Keys to destroy: those last used before a time; with `isProvisionalOnly`, only if no accepted command has them. */
+export interface KeyExpiry {
+  readonly beforeUs: number;
+  readonly isProvisionalOnly: boolean;
+}
+
+export type KeyTableCopy = Pick<
+  KeyTable,
+  "keyringId" | "count" | "owners" | "uses" | "provisional" | "schemaIds" | "usesSinceUs" | "expiryCount"
+>;
+
+const TOKEN_NUMBERS = new RegExp(`${TOKEN_PREFIX}(\\d+):`, "g");
 
 /** Names a key's owner by an id of a service. */
 export function ownerName(schemaId: number, field: string, id: number): string {
@@ -20,6 +47,8 @@ export function ownerName(schemaId: number, field: string, id: number): string {
 /**
  * Replicated part of the key store: which keys exist, and whose they are. It has no key itself. A number up to `count` that is
  * not in the table is destroyed for good, so a node that was down learns of every erasure from the log or from a snapshot.
+ *
+ * Only live keys take room. Numbers are never used again, because `personOf` would take two people for one.
  */
 export class KeyTable {
   /** Id of the cluster's keyring; 0 before the first key. */
@@ -28,11 +57,20 @@ export class KeyTable {
   count = 0;
   /** Owners of the live keys, by ascending number. */
   readonly owners: Map<number, string> = new Map();
+  readonly uses: Map<number, KeyUse> = new Map();
+  /** Keys that no accepted command has had yet, by ascending number. */
+  readonly provisional: Set<number> = new Set();
+  /** Services whose commands have had keys announced. */
+  readonly schemaIds: Set<number> = new Set();
+  /** Time since which uses are noted, which counts as the last use of earlier keys; 0 before. */
+  usesSinceUs = 0;
+  /** Number of expiries that were applied. The leader encrypts nothing while one is under way. */
+  expiryCount = 0;
+  /** Live keys by the principal that caused them. */
+  readonly holdings: Holdings = new Holdings();
+  /** Set by the node's keeper. No part of the state. */
+  onDestroyed: ((number: number) => void) | undefined;
   private readonly byName = new Map<string, number>();
-
-  get destroyedCount(): number {
-    return this.count - this.owners.size;
-  }
 
   isDestroyed(number: number): boolean {
     return number <= this.count && !this.owners.has(number);
@@ -44,10 +82,58 @@ export class KeyTable {
   }
 
   add({ keyringId, number, owner }: NewKey): void {
+    if (this.onDestroyed !== undefined) {
+      for (let skipped = this.count + 1; skipped < number; skipped++) this.onDestroyed(skipped);
+    }
     this.keyringId = keyringId;
     this.count = number;
     this.owners.set(number, owner);
     if (!isEncrypted(owner)) this.byName.set(owner, number);
+  }
+
+  use(request: KeyRequest, nowUs: number): void {
+    const { number, owner, principalId, schemaId } = request;
+    if (owner !== "") {
+      this.add(request);
+      this.provisional.add(number);
+      this.holdings.add(principalId, 1);
+    }
+    if (!this.owners.has(number)) return; // It was erased while this command was under way.
+    this.usesSinceUs ||= nowUs;
+    this.schemaIds.add(schemaId);
+    const holder = owner === "" ? (this.uses.get(number)?.principalId ?? 0) : principalId;
+    if (owner === "" && !this.uses.has(number)) this.holdings.add(holder, 1);
+    this.uses.set(number, { principalId: holder, usedUs: nowUs });
+  }
+
+  /** Makes the keys of an accepted command permanent: its service may have stored the tokens. */
+  accept(view: DataView, offset: number, length: number): void {
+    const message = Buffer.from(view.buffer, view.byteOffset + offset, length);
+    if (!message.includes(TOKEN_PREFIX)) return;
+    for (const [, number] of message.toString("latin1").matchAll(TOKEN_NUMBERS)) {
+      this.provisional.delete(Number(number));
+    }
+  }
+
+  /** Lists the keys that an expiry would destroy. */
+  expiring({ beforeUs, isProvisionalOnly }: KeyExpiry): number[] {
+    const usedUs = (number: number): number =>
+      this.uses.get(number)?.usedUs ?? (this.usesSinceUs || Infinity);
+    return [...(isProvisionalOnly ? this.provisional : this.owners.keys())].filter(
+      (each) => usedUs(each) < beforeUs,
+    );
+  }
+
+  expire(expiry: KeyExpiry, nowUs: number): void {
+    this.destroy(this.expiring(expiry));
+    this.usesSinceUs ||= nowUs;
+    this.expiryCount++;
+  }
+
+  /** Destroys keys that no member has any more. With another keyring's id, these are all keys. */
+  giveUp(keyringId: number, numbers: readonly number[]): void {
+    this.destroy(keyringId === this.keyringId ? numbers : [...this.owners.keys()]);
+    this.keyringId = keyringId;
   }
 
   /** Destroys the key of a person. Plain text and unknown ids have none. */
@@ -56,15 +142,10 @@ export class KeyTable {
       typeof person === "string"
         ? [keyNumberOf(person)]
         : Object.entries(person).map(([field, id]) => this.byName.get(ownerName(schemaId, field, id)));
-    for (const number of numbers) {
-      const owner = number === undefined ? undefined : this.owners.get(number);
-      if (owner === undefined) continue;
-      if (this.byName.get(owner) === number) this.byName.delete(owner);
-      this.owners.delete(number!);
-    }
+    this.destroy(numbers.filter((number) => number !== undefined));
   }
 
-  /** Writes nothing before the first key, so that other states keep their hashes. */
+  /** Writes nothing before the first key, and no uses before the first one, so that other states keep their hashes. */
   write(writer: StateWriter): void {
     if (this.keyringId === 0) return;
     writer.entity("keyring", this.keyringId);
@@ -73,26 +154,68 @@ export class KeyTable {
       writer.entity("personalKey", number);
       writer.text("owner", owner);
     }
+    if (this.usesSinceUs === 0) return;
+    writer.entity("keyUses", this.usesSinceUs);
+    writer.number("expiryCount", this.expiryCount);
+    for (const schemaId of this.schemaIds) writer.entity("keyService", schemaId);
+    for (const number of this.owners.keys()) {
+      const use = this.uses.get(number);
+      if (use === undefined) continue;
+      writer.entity("keyUse", number);
+      writer.number("principalId", use.principalId);
+      writer.number("usedUs", use.usedUs);
+      writer.number("isProvisional", Number(this.provisional.has(number)));
+    }
   }
 
   read(reader: StateReader): void {
+    const each = function* (kind: string): Iterable<number> {
+      for (let key = reader.entity(kind); key !== undefined; key = reader.entity(kind)) yield key;
+    };
     const keyringId = reader.entity("keyring");
     if (keyringId === undefined) return;
     const count = reader.number("count");
-    const owners = new Map<number, string>();
-    for (let at = reader.entity("personalKey"); at !== undefined; at = reader.entity("personalKey")) {
-      owners.set(at, reader.text("owner"));
+    const owners = new Map(Array.from(each("personalKey"), (number) => [number, reader.text("owner")]));
+    const usesSinceUs = reader.entity("keyUses") ?? 0;
+    const expiryCount = usesSinceUs === 0 ? 0 : reader.number("expiryCount");
+    const schemaIds = new Set(each("keyService"));
+    const [uses, provisional] = [new Map<number, KeyUse>(), new Set<number>()];
+    for (const number of each("keyUse")) {
+      uses.set(number, { principalId: reader.number("principalId"), usedUs: reader.number("usedUs") });
+      if (reader.number("isProvisional") === 1) provisional.add(number);
     }
-    this.adopt({ keyringId, count, owners });
+    this.adopt({ keyringId, count, owners, uses, provisional, schemaIds, usesSinceUs, expiryCount });
   }
 
   copy(): KeyTableCopy {
-    return { keyringId: this.keyringId, count: this.count, owners: new Map(this.owners) };
+    const { keyringId, count, usesSinceUs, expiryCount } = this;
+    const maps = { owners: new Map(this.owners), uses: new Map(this.uses) };
+    const sets = { provisional: new Set(this.provisional), schemaIds: new Set(this.schemaIds) };
+    return { keyringId, count, usesSinceUs, expiryCount, ...maps, ...sets };
   }
 
-  adopt({ keyringId, count, owners }: KeyTableCopy): void {
-    for (const [number, owner] of owners) this.add({ keyringId, number, owner });
-    this.keyringId = keyringId;
-    this.count = count;
+  adopt({ owners, uses, provisional, schemaIds, ...numbers }: KeyTableCopy): void {
+    for (const [number, owner] of owners) this.add({ keyringId: numbers.keyringId, number, owner });
+    for (const [number, use] of uses) {
+      this.uses.set(number, use);
+      this.holdings.add(use.principalId, 1);
+    }
+    for (const number of provisional) this.provisional.add(number);
+    for (const schemaId of schemaIds) this.schemaIds.add(schemaId);
+    Object.assign(this, numbers);
+  }
+
+  private destroy(numbers: readonly number[]): void {
+    for (const number of numbers) {
+      const owner = this.owners.get(number);
+      if (owner === undefined) continue;
+      const use = this.uses.get(number);
+      if (use !== undefined) this.holdings.add(use.principalId, -1);
+      if (this.byName.get(owner) === number) this.byName.delete(owner);
+      this.owners.delete(number);
+      this.uses.delete(number);
+      this.provisional.delete(number);
+      this.onDestroyed?.(number);
+    }
   }
 }

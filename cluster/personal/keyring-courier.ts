@@ -3,7 +3,8 @@ import type { AdminReply, AdminRequest } from "../client/admin-messages.ts";
 import { ClusterClient } from "../client/cluster-client.ts";
 import { nodeWorld } from "../client/node-world.ts";
 import { TcpDialer } from "../transport/tcp.ts";
-import type { KeyringPeers } from "./keyring-keeper.ts";
+import { HEADER_BYTES, PAGE_BYTES } from "./keyring-format.ts";
+import type { KeyringPeers } from "./keyring-repair.ts";
 
 const TIMEOUT_MS = 10_000;
 const NONCE_BYTES = 12;
@@ -26,9 +27,18 @@ export class KeyringCourier implements KeyringPeers {
     this.key = createHmac("sha256", options.secret).update("keyring").digest();
   }
 
-  async fetch(nodeId: number, keyringId: number): Promise<Buffer> {
-    const reply = await this.ask(nodeId, { ask: "fetchKeyring", keyringId });
-    return this.unwrap((reply as { readonly keyring: string }).keyring);
+  async fetch(nodeId: number, keyringId: number, page: number): Promise<Buffer> {
+    const reply = await this.ask(nodeId, { ask: "fetchKeyring", keyringId, page });
+    const bytes = this.unwrap((reply as { readonly keyring: string }).keyring);
+    if ("page" in reply) return bytes;
+    // A build of version 4 sends the whole file.
+    const at = HEADER_BYTES + page * PAGE_BYTES;
+    return Buffer.concat([bytes.subarray(0, HEADER_BYTES), bytes.subarray(at, at + PAGE_BYTES)]);
+  }
+
+  async checksums(nodeId: number, keyringId: number, page: number): Promise<readonly number[]> {
+    const reply = await this.ask(nodeId, { ask: "compareKeyring", keyringId, page });
+    return (reply as { readonly checksums: readonly number[] }).checksums;
   }
 
   async give(nodeId: number, bytes: Buffer): Promise<void> {

@@ -1,60 +1,47 @@
-import { hash, randomBytes, randomInt } from "node:crypto";
-import { closeSync, fdatasyncSync, mkdirSync, openSync, readdirSync, readFileSync } from "node:fs";
-import { renameSync, writeFileSync, writeSync } from "node:fs";
-import { join } from "node:path";
+import { randomBytes, randomInt } from "node:crypto";
+import { closeSync, constants, fdatasyncSync, ftruncateSync, mkdirSync, openSync } from "node:fs";
+import { existsSync, readdirSync, readSync, writeSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { checksum, formatOf, seal } from "../checksum.ts";
 import { syncDirectory } from "../log/disk/directory.ts";
 import type { KeyTable } from "./key-table.ts";
+import { HEADER_BYTES, headerBytes, isTombstone, isWhole, isZero } from "./keyring-format.ts";
+import { type KeyringHeader, LINK_BYTES, PAGE_BYTES, PAGE_SLOTS, pageOf } from "./keyring-format.ts";
+import { readHeader, SLOT_BYTES, slotIn, step, writeKey, writeTombstone } from "./keyring-format.ts";
 
 /** Folder in a node's directory. It has one file, named by the keyring's id. */
 export const KEYRING_NAME = "keyring";
 
-const MAGIC = 0x5359_454b; // "KEYS"
-const FORMAT = 1;
-const HEADER_BYTES = 64;
-const SLOT_BYTES = 32;
-const KEY_BYTES = 28;
-const CHAIN_BYTES = 32;
-const DESTROYED = Buffer.alloc(SLOT_BYTES);
+type Erasures = Pick<KeyTable, "count" | "isDestroyed">;
 
 /**
- * The keys of personal data, in a file outside the log.
+ * The keys of personal data, in memory and in a file outside the log (keyring-format.ts).
  *
  * A random key for each person would have to reach a quorum before each person's first command. Here keys come from a hash
- * ratchet instead: SHA-512 of link n gives key n and link n + 1. So a node that has the file has all future keys too, and the
- * file is distributed once. To destroy key n, the file stores the keys up to n, replaces its link by a later one, and zeroes the
- * slot: no later link leads back. An older copy of the file becomes the present one by applying the log's erasures.
+ * ratchet instead, so a node that has the file has all future keys too, and the file is distributed once. To destroy key n, the
+ * file stores the keys up to n, replaces its link by a later one, and gets a tombstone in the slot: no later link leads back.
  *
- *     0 u32 checksum   CRC-32 of bytes 4..63
- *     4 u32 magic, 8 u32 format, 12 u32 count of slots, 16 u48 id
- *    32 link count + 1
- *    64 slots, each a u32 checksum and 28 bytes of key; zeros for a destroyed key
- *
- * Header and slots are overwritten in place, each within one sector, so that no freed block keeps a key.
+ * Memory has only slots whose checksums were right. A damaged one is a hole until `absorb` finds it in any other copy, older or
+ * newer. Header and slots are overwritten in place, each within one sector, so that no freed block keeps a key.
  */
 export class Keyring {
-  /** Keys by number - 1: those of the file, then derived ones. Null for a destroyed one. */
-  private readonly keys: (Buffer | null)[] = [];
-  /** Link after `keys`. */
-  private link: Buffer;
-  private header: Buffer;
+  /** Pages with holes. */
+  readonly damagedPages: Set<number> = new Set();
+  /** Slots of the file, then derived ones; zeros for a hole. Null for a page of tombstones, so erased keys take no memory. */
+  private readonly pages: (Buffer | null)[] = [];
+  /** Number of slots in `pages`, and the link after them. */
+  private known: { count: number; link: Buffer };
+  /** Pages that have changed since the file was written. */
+  private readonly unsaved = new Set<number>();
 
-  /** @throws CodedError KEYRING_DAMAGED */
+  /** @param savedHeader bytes that the file should have; empty for a new file */
   private constructor(
     readonly path: string,
-    bytes: Buffer,
+    private header: KeyringHeader,
+    private savedHeader: Buffer,
   ) {
-    const damaged = (part: string): Error => new CodedError("KEYRING_DAMAGED", `${path}: ${part} is damaged`);
-    this.header = Buffer.from(bytes.subarray(0, HEADER_BYTES));
-    if (formatOf(this.header, MAGIC) !== FORMAT) throw damaged("the header");
-    this.link = this.header.subarray(HEADER_BYTES - CHAIN_BYTES);
-    for (let number = 1; number <= this.storedCount; number++) {
-      const slot = bytes.subarray(offsetOf(number), offsetOf(number + 1));
-      const isWhole = slot.length === SLOT_BYTES && slot.readUInt32LE() === checksum(slot.subarray(4));
-      if (!isWhole && !slot.equals(DESTROYED)) throw damaged(`key ${number}`);
-      this.keys.push(isWhole ? slot.subarray(4) : null);
-    }
+    this.known = { count: header.count, link: header.link };
+    for (let page = 0; page < this.pageCount; page++) this.damagedPages.add(page);
   }
 
   /** Lists the ids of the keyrings of a node. Several are left by leaders that failed before the log named theirs. */
@@ -68,106 +55,242 @@ export class Keyring {
     }
   }
 
-  /** @returns undefined if the node has no such keyring @throws CodedError KEYRING_DAMAGED */
+  /** Reads a file, and writes nothing. @returns undefined if there is none @throws CodedError KEYRING_DAMAGED for its header */
   static open(nodeDirectory: string, id: number): Keyring | undefined {
     if (!Keyring.idsIn(nodeDirectory).includes(id)) return undefined;
     const path = keyringPath(nodeDirectory, id);
-    const bytes = readFileSync(path);
-    // The node may have added slots between this reader's look at the size and its read of the header.
-    const isShort = bytes.length >= HEADER_BYTES && bytes.length < offsetOf(bytes.readUInt32LE(12) + 1);
-    return new Keyring(path, isShort ? readFileSync(path) : bytes);
-  }
-
-  static create(nodeDirectory: string): Keyring {
-    return Keyring.store(nodeDirectory, headerOf(randomInt(1, 2 ** 48), 0, randomBytes(CHAIN_BYTES)));
-  }
-
-  /** Writes a copy of another keyring's `bytes` durably. @throws CodedError KEYRING_DAMAGED, and the system's errors */
-  static store(nodeDirectory: string, bytes: Buffer): Keyring {
-    const { id } = new Keyring("the copy of the keyring", bytes);
-    const path = keyringPath(nodeDirectory, id);
-    const unfinished = join(nodeDirectory, KEYRING_NAME, "unfinished");
-    mkdirSync(join(nodeDirectory, KEYRING_NAME), { recursive: true });
-    writeFileSync(unfinished, bytes, { mode: 0o600, flush: true });
-    renameSync(unfinished, path);
-    syncDirectory(join(nodeDirectory, KEYRING_NAME));
-    syncDirectory(nodeDirectory);
-    return new Keyring(path, bytes);
-  }
-
-  get id(): number {
-    return this.header.readUIntLE(16, 6);
-  }
-
-  /** Number of slots in the file. After a restore to an earlier position, it exceeds the count of the log. */
-  get storedCount(): number {
-    return this.header.readUInt32LE(12);
-  }
-
-  /** Content of the file. */
-  get bytes(): Buffer {
-    return Buffer.concat([this.header, this.slots(0, this.storedCount)]);
-  }
-
-  /** @returns undefined if the key is destroyed */
-  key(number: number): Buffer | undefined {
-    while (this.keys.length < number) {
-      const [key, link] = step(this.link);
-      this.keys.push(key);
-      this.link = link;
-    }
-    return this.keys[number - 1] ?? undefined;
-  }
-
-  /**
-   * Destroys the keys that the log has erased, in memory and on the disk. A crash leaves a valid file, and the next call
-   * completes the work.
-   *
-   * @throws the system's errors
-   */
-  destroy(table: Pick<KeyTable, "count" | "isDestroyed">): void {
-    const doomed: number[] = [];
-    for (let number = 1; number <= table.count; number++) {
-      if (table.isDestroyed(number) && this.key(number) !== undefined) doomed.push(number);
-    }
-    if (doomed.length === 0) return;
-    const file = openSync(this.path, "r+");
+    const file = openSync(path, "r");
     try {
-      this.advance(file, doomed.at(-1)!, table);
-      for (const number of doomed) writeAt(file, DESTROYED, offsetOf(number));
-      fdatasyncSync(file);
+      // A node writes slots before the header that counts them.
+      const bytes = readAt(file, 0, HEADER_BYTES);
+      const header = readHeader(bytes);
+      if (header?.id !== id) throw new CodedError("KEYRING_DAMAGED", `the header of ${path} is damaged`);
+      const keyring = new Keyring(path, header, bytes);
+      for (const page of keyring.damagedPages) keyring.absorbSlots(page, keyring.readPage(file, page));
+      keyring.unsaved.clear();
+      return keyring;
     } finally {
       closeSync(file);
     }
-    for (const number of doomed) {
-      this.keys[number - 1]!.fill(0);
-      this.keys[number - 1] = null;
+  }
+
+  static create(nodeDirectory: string): Keyring {
+    const header = { id: randomInt(1, 2 ** 48), count: 0, link: randomBytes(LINK_BYTES) };
+    const keyring = Keyring.from(nodeDirectory, headerBytes(header));
+    keyring.save();
+    return keyring;
+  }
+
+  /** Begins a copy with the header of another keyring. All its slots are holes. @throws CodedError KEYRING_DAMAGED */
+  static from(nodeDirectory: string, bytes: Buffer): Keyring {
+    const header = readHeader(bytes);
+    if (header === undefined) throw new CodedError("KEYRING_DAMAGED", "the copy of the keyring is damaged");
+    return new Keyring(keyringPath(nodeDirectory, header.id), header, Buffer.alloc(0));
+  }
+
+  get id(): number {
+    return this.header.id;
+  }
+
+  get storedCount(): number {
+    return this.header.count;
+  }
+
+  get hasTombstones(): boolean {
+    return this.header.hasTombstones;
+  }
+
+  get pageCount(): number {
+    return Math.ceil(this.storedCount / PAGE_SLOTS);
+  }
+
+  get isSaved(): boolean {
+    return this.unsaved.size === 0 && this.savedHeader.length > 0;
+  }
+
+  /** Returns the header and the stored slots of some pages, as the file has them. */
+  bytesOf(...pages: readonly number[]): Buffer {
+    return Buffer.concat([headerBytes(this.header), ...pages.map((page) => this.stored(page))]);
+  }
+
+  /** @returns undefined if the key is destroyed or damaged */
+  key(number: number): Buffer | undefined {
+    this.derive(number);
+    const page = this.pages[pageOf(number)];
+    const slot =
+      page === null || number === 0 ? undefined : slotIn(page ?? this.page(pageOf(number)), number);
+    return slot === undefined || isZero(slot) || isTombstone(slot) ? undefined : slot.subarray(4);
+  }
+
+  isHole(number: number): boolean {
+    const page = pageOf(number);
+    return (
+      number <= this.storedCount && this.damagedPages.has(page) && isZero(slotIn(this.page(page), number))
+    );
+  }
+
+  /** Lists the holes; with a table, only the keys that the log has alive. */
+  holes(table?: Erasures): number[] {
+    const isLive = (number: number): boolean =>
+      table === undefined || (number <= table.count && !table.isDestroyed(number));
+    return [...this.damagedPages].flatMap((page) =>
+      this.numbersIn(page).filter((each) => this.isHole(each) && isLive(each)),
+    );
+  }
+
+  /** Fills holes from another copy. @param bytes its `bytesOf(page)` */
+  absorb(page: number, bytes: Buffer): void {
+    const header = readHeader(bytes);
+    if (header?.id !== this.id) throw new CodedError("KEYRING_DAMAGED", "the copy of the keyring is damaged");
+    this.absorbSlots(page, bytes.subarray(HEADER_BYTES));
+    this.absorbLink(header);
+  }
+
+  /** Destroys keys in memory; by default all that the log has erased. `save` must follow. */
+  destroy(table: Erasures, numbers: Iterable<number> = destroyedIn(table)): void {
+    const touched = new Set<number>();
+    let last = 0;
+    for (const number of numbers) {
+      if (this.key(number) === undefined && !this.isHole(number)) continue;
+      writeTombstone(slotIn(this.page(pageOf(number)), number), number);
+      touched.add(pageOf(number));
+      last = Math.max(last, number);
+    }
+    let { count, link } = this.header;
+    for (; count < last; count++) {
+      [, link] = step(link);
+      touched.add(pageOf(count + 1));
+    }
+    this.header = { ...this.header, count, link };
+    for (const page of touched) this.noteChange(page);
+  }
+
+  /**
+   * Makes the file equal to memory, in its header, the changed pages and this one; in all pages if it was deleted or replaced.
+   * Where memory has a hole, the file is left alone, and fills the hole if it can. A crash leaves the earlier or the later state.
+   *
+   * @returns true if the file had changed behind this keyring's back
+   * @throws the system's errors
+   */
+  save(checkedPage?: number): boolean {
+    const folder = dirname(this.path);
+    if (!existsSync(folder)) mkdirSync(folder);
+    const file = openSync(this.path, constants.O_RDWR | constants.O_CREAT, 0o600);
+    try {
+      const found = readAt(file, 0, HEADER_BYTES);
+      const isReplaced = found.length === 0 || !found.equals(this.savedHeader);
+      let hasChanged = isReplaced && this.savedHeader.length > 0;
+      const other = readHeader(found);
+      if (isReplaced && other?.id === this.id) this.absorbLink(other);
+      if (isReplaced && other !== undefined && other.id !== this.id) ftruncateSync(file, 0);
+      const all = isReplaced ? Array.from({ length: this.pageCount }, (_, page) => page) : this.unsaved;
+      let hasWritten = false;
+      for (const page of new Set([...all, ...(checkedPage === undefined ? [] : [checkedPage])])) {
+        const isExpected = this.unsaved.has(page) || isReplaced;
+        if (!this.savePage(file, page)) continue;
+        hasWritten = true;
+        hasChanged ||= !isExpected;
+      }
+      if (hasWritten) fdatasyncSync(file);
+      const header = headerBytes(this.header);
+      if (!header.equals(found)) {
+        writeAt(file, header, 0);
+        ftruncateSync(file, HEADER_BYTES + this.storedCount * SLOT_BYTES);
+        fdatasyncSync(file);
+      }
+      if (isReplaced) for (const each of [folder, dirname(folder)]) syncDirectory(each);
+      this.savedHeader = header;
+      this.header = { ...this.header, hasTombstones: true };
+      this.unsaved.clear();
+      return hasChanged;
+    } finally {
+      closeSync(file);
     }
   }
 
-  /** Stores the live keys up to a number, and then the link after them. */
-  private advance(file: number, count: number, table: Pick<KeyTable, "isDestroyed">): void {
-    const { storedCount } = this;
-    if (count <= storedCount) return;
-    const slots = this.slots(storedCount, count, (number) => table.isDestroyed(number));
-    writeAt(file, slots, offsetOf(storedCount + 1));
-    fdatasyncSync(file);
-    let link: Buffer = this.header.subarray(HEADER_BYTES - CHAIN_BYTES);
-    for (let number = storedCount; number < count; number++) [, link] = step(link);
-    const header = headerOf(this.id, count, link);
-    writeAt(file, header, 0);
-    this.header = header;
+  /** @returns true if the file differed */
+  private savePage(file: number, page: number): boolean {
+    const found = this.readPage(file, page);
+    this.absorbSlots(page, found);
+    const wanted = this.stored(page);
+    if (wanted.equals(found)) return false;
+    const differs = (number: number): boolean =>
+      !this.isHole(number) && !slotIn(wanted, number).equals(slotIn(found, number));
+    const numbers = this.numbersIn(page).filter(differs);
+    for (let first = 0, end = 1; first < numbers.length; first = end++) {
+      while (numbers[end] === numbers[end - 1] + 1) end++;
+      const at = ((numbers[first] - 1) % PAGE_SLOTS) * SLOT_BYTES;
+      writeAt(
+        file,
+        wanted.subarray(at, at + (end - first) * SLOT_BYTES),
+        HEADER_BYTES + page * PAGE_BYTES + at,
+      );
+    }
+    return numbers.length > 0;
   }
 
-  private slots(after: number, through: number, isLeftOut = (_number: number): boolean => false): Buffer {
-    const slots = Buffer.alloc((through - after) * SLOT_BYTES);
-    for (let number = after + 1, at = 0; number <= through; number++, at += SLOT_BYTES) {
-      const key = isLeftOut(number) ? undefined : this.key(number);
-      if (key === undefined) continue;
-      slots.writeUInt32LE(checksum(key), at);
-      slots.set(key, at + 4);
+  private absorbSlots(page: number, slots: Buffer): void {
+    if (!this.damagedPages.has(page)) return;
+    const found = this.numbersIn(page).filter(
+      (each) => this.isHole(each) && isWhole(slotIn(slots, each), each),
+    );
+    for (const number of found) slotIn(this.page(page), number).set(slotIn(slots, number));
+    if (found.length > 0) this.noteChange(page);
+  }
+
+  /** Derives the keys that an older copy has not stored yet. */
+  private absorbLink({ count, link }: KeyringHeader): void {
+    const pages = [...this.damagedPages].filter((page) => page >= pageOf(count + 1));
+    const last = Math.min(this.storedCount, (pages.reduce((a, b) => Math.max(a, b), -1) + 1) * PAGE_SLOTS);
+    for (let number = count + 1, key: Buffer; number <= last; number++) {
+      [key, link] = step(link);
+      if (this.isHole(number)) writeKey(slotIn(this.page(pageOf(number)), number), key);
     }
+    if (count < last) for (const page of pages) this.noteChange(page);
+  }
+
+  private derive(through: number): void {
+    for (const { known } = this; known.count < through;) {
+      const [key, link] = step(known.link);
+      known.link = link;
+      writeKey(slotIn(this.page(pageOf(++known.count)), known.count), key);
+    }
+  }
+
+  private noteChange(page: number): void {
+    this.unsaved.add(page);
+    const numbers = this.numbersIn(page);
+    if (this.damagedPages.has(page) && !numbers.some((each) => this.isHole(each))) {
+      this.damagedPages.delete(page);
+    }
+    const slots = this.page(page);
+    if (numbers.length === PAGE_SLOTS && numbers.every((each) => isTombstone(slotIn(slots, each)))) {
+      this.pages[page] = null;
+    }
+  }
+
+  private page(page: number): Buffer {
+    if (this.pages[page] !== null) return (this.pages[page] ??= Buffer.alloc(PAGE_BYTES));
+    const slots = Buffer.alloc(PAGE_BYTES);
+    for (const number of this.numbersIn(page)) writeTombstone(slotIn(slots, number), number);
     return slots;
+  }
+
+  private stored(page: number): Buffer {
+    const count = this.storedIn(page);
+    return count === 0 ? Buffer.alloc(0) : this.page(page).subarray(0, count * SLOT_BYTES);
+  }
+
+  private storedIn(page: number): number {
+    return Math.max(0, Math.min(PAGE_SLOTS, this.storedCount - page * PAGE_SLOTS));
+  }
+
+  private numbersIn(page: number): number[] {
+    return Array.from({ length: this.storedIn(page) }, (_, at) => page * PAGE_SLOTS + at + 1);
+  }
+
+  private readPage(file: number, page: number): Buffer {
+    return readAt(file, HEADER_BYTES + page * PAGE_BYTES, this.storedIn(page) * SLOT_BYTES);
   }
 }
 
@@ -175,22 +298,19 @@ export function keyringPath(nodeDirectory: string, id: number): string {
   return join(nodeDirectory, KEYRING_NAME, String(id));
 }
 
-const offsetOf = (number: number): number => HEADER_BYTES + (number - 1) * SLOT_BYTES;
-
-function step(link: Buffer): [key: Buffer, link: Buffer] {
-  const digest = hash("sha512", link, "buffer");
-  return [Buffer.from(digest.subarray(0, KEY_BYTES)), digest.subarray(CHAIN_BYTES)];
+function* destroyedIn(table: Erasures): Iterable<number> {
+  for (let number = 1; number <= table.count; number++) if (table.isDestroyed(number)) yield number;
 }
 
-function headerOf(id: number, count: number, link: Buffer): Buffer {
-  const header = Buffer.alloc(HEADER_BYTES);
-  header.writeUInt32LE(MAGIC, 4);
-  header.writeUInt32LE(FORMAT, 8);
-  header.writeUInt32LE(count, 12);
-  header.writeUIntLE(id, 16, 6);
-  header.set(link, HEADER_BYTES - CHAIN_BYTES);
-  seal(header);
-  return header;
+/** @returns fewer bytes at the end of the file, and none where the disk cannot read them: they count as damaged */
+function readAt(file: number, offset: number, length: number): Buffer {
+  const bytes = Buffer.alloc(length);
+  try {
+    return bytes.subarray(0, readSync(file, bytes, 0, length, offset));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "EIO") return Buffer.alloc(0);
+    throw error;
+  }
 }
 
 function writeAt(file: number, bytes: Buffer, offset: number): void {

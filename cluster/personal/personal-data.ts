@@ -1,4 +1,5 @@
 import { bytesAt, viewOf } from "@lockstep/domain/contract/codec/layout";
+import { EffectPostponed } from "@lockstep/domain/contract/effects/effect-errors";
 import { parsedObject } from "@lockstep/domain/contract/values/custom-values";
 import { keyNumberOf } from "@lockstep/domain/contract/values/personal";
 import type { StateMachine } from "../state-machine/state-machine.ts";
@@ -11,6 +12,8 @@ import { MESSAGE_HEADER_BYTES } from "../log/batches/batch.ts";
 
 /** Key of number 0, which no person has: its tokens match nothing. */
 const NO_KEY = new Uint8Array(28);
+
+const RETRY_MS = 5_000;
 
 /** Reads personal data on a node: decrypts what leaves it, and turns the personal fields of queries into tokens. */
 export class PersonalData {
@@ -103,13 +106,22 @@ export class PersonalData {
     return number === undefined || keys.keyring.key(number) === undefined ? undefined : number;
   }
 
-  /** Decrypts the personal fields of an event in the form of a webhook: `{ type: "service.channel.event", data }`. */
+  /**
+   * Decrypts the personal fields of an event in the form of a webhook: `{ type: "service.channel.event", data }`.
+   *
+   * @throws EffectPostponed while this node lacks the keyring
+   */
   readonly revealEvent = (json: string): string => {
     const event = parsedObject(json) ?? {};
     const { type, data } = event;
     if (typeof type !== "string" || typeof data !== "object" || data === null) return json;
     const path = type.split(".");
-    const plain = this.messages.revealJson(path[0], path.at(-1)!, data, this.reveal);
+    const plain = this.messages.revealJson(path[0], path.at(-1)!, data, (token) => {
+      if (this.keeper.isLacking) {
+        throw new EffectPostponed("this node lacks the keyring for personal data", { delayMs: RETRY_MS });
+      }
+      return this.reveal(token);
+    });
     return plain === data ? json : JSON.stringify({ ...event, data: plain });
   };
 

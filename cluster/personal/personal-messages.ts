@@ -45,6 +45,8 @@ export class PersonalMessages {
   private readonly byName = new Map<string, Fields>();
   /** Requests whose reply has personal fields. */
   private readonly revealing = new Set<number>();
+  /** Roles of which a command needs one; 0 for a command that is open to all. */
+  private readonly roles = new Map<number, number>();
   private readonly services = new Map<number, number>();
 
   constructor(contracts: readonly Contract[]) {
@@ -65,6 +67,9 @@ export class PersonalMessages {
         });
         this.schemas |= 1 << schemaId;
       }
+      for (const { id, roles = 0 } of Object.values(commands)) {
+        this.roles.set(schemaId * TEMPLATES + id, roles);
+      }
       for (const request of Object.values({ ...commands, ...queries })) {
         const reveals = replyNames(request).some((name) => hasPersonalFields(replies[name].fields));
         if (reveals) this.revealing.add(schemaId * TEMPLATES + request.id);
@@ -81,6 +86,12 @@ export class PersonalMessages {
     return (
       (this.schemas & (1 << view.getUint16(offset + 4, true))) !== 0 && this.marked.has(idOf(view, offset))
     );
+  }
+
+  /** False if the service will reject a command for its sender's roles, without a look at its fields. */
+  allows(command: DataView, roles: number): boolean {
+    const needed = this.roles.get(idOf(command, 0)) ?? 0;
+    return needed === 0 || (needed & roles) !== 0;
   }
 
   /** True if the reply to this request may have personal fields. */

@@ -9,9 +9,8 @@ import {
   commandHeaderBytes,
   RUN_HEADER_BYTES,
 } from "../log/batches/batch.ts";
-import type { NodeCore } from "../node/node-parts.ts";
-import { encodeAddKey } from "../state-machine/system-messages.ts";
-import type { Keyring } from "./keyring.ts";
+import { encodeNoKey } from "../state-machine/system-messages.ts";
+import type { KeyAssignment, KeyUser } from "./key-assignment.ts";
 import type { PersonalData } from "./personal-data.ts";
 import { encrypted, type Owner } from "./personal-texts.ts";
 import { encryptText } from "./tokens.ts";
@@ -21,6 +20,15 @@ export interface RunRefusal {
   readonly code: RefusalCode;
   readonly reason: string;
   readonly badIndex?: number;
+}
+
+interface CommandFacts {
+  readonly user: KeyUser;
+  /** True if the service will reject the command for its sender's roles. */
+  readonly isForbidden: boolean;
+  /** Gets the key of each text. */
+  readonly keys: Uint8Array[];
+  readonly invalid: (reason: string) => Error;
 }
 
 const CONTENT_HASH_OFFSET = COMMAND_HEADER_BYTES + 16;
@@ -33,21 +41,14 @@ class Interruption extends Error {
   }
 }
 
-/**
- * Encrypts the personal fields of a run on the leader, before a byte of it is kept. A new person gets the next key by a command
- * of the cluster that precedes the run in the log, so a token never commits without its key.
- */
-export class RunEncryption {
-  /** Keys whose commands are not applied yet, by owner. */
-  private readonly pending = new Map<string, number>();
-  private lastNumber = 0;
-  /** Term and number of dropped batches for which `pending` holds, and the index from which the table is complete. */
-  private epoch = "";
-  private fromIndex = 0;
+/** Ends the encryption of a command that needs a new key, and gets none. */
+class NoKey extends Error {}
 
+/** Encrypts the personal fields of a run on the leader, before a byte of it is kept. */
+export class RunEncryption {
   constructor(
     private readonly data: PersonalData,
-    private readonly core: Pick<NodeCore, "raft" | "applier" | "builder">,
+    private readonly assignment: KeyAssignment,
   ) {}
 
   /** Bit `schemaId % 32` is set for each contract with personal fields. */
@@ -82,34 +83,27 @@ export class RunEncryption {
   }
 
   private encryptCommand(command: Uint8Array, header: number, badIndex: number): Uint8Array {
+    const { messages } = this.data;
     const invalid = (reason: string): Error =>
       new Interruption({ code: RefusalCode.Invalid, reason, badIndex });
     const plain = command.subarray(header);
     const schemaId = viewOf(plain).getUint16(4, true);
-    const keys: Uint8Array[] = [];
-    const message = this.data.messages.rewrite(plain, (found) => {
-      const { path, field, text } = found;
-      // The codec allows for the longer token.
-      const bytes = Buffer.byteLength(text);
-      if (bytes > field.bytesMax) throw invalid(`${path} has ${bytes} bytes, more than ${field.bytesMax}`);
-      this.awaitTable();
-      const encrypt = (value: string, owner: Owner): string => {
-        const keyring = this.data.keeper.forWriting();
-        if (keyring === undefined) throw this.withoutKeyring();
-        const number = this.data.numberOf(owner) ?? this.assign(owner, keyring);
-        if (number === undefined) {
-          throw invalid(`${path}: all ${limits.personalKeysMax} personal keys are used`);
-        }
-        keys.push(keyring.key(number)!);
-        return encryptText(value, number, keys.at(-1)!);
-      };
-      const onToken = (): never => {
-        throw invalid(`${path} must not contain a token of personal data`);
-      };
-      const stored = encrypted(found, schemaId, this.data.versionOf, { encrypt, onToken });
-      if (Buffer.byteLength(stored) <= storedBytesMax(field)) return stored;
-      throw invalid(`${path} has too many personal members`);
-    });
+    const user = { principalId: viewOf(command).getUint32(4, true), roles: command[3], schemaId };
+    const isForbidden = !messages.allows(viewOf(plain), user.roles);
+    /** Keys in the order of the texts. Without them, nothing that stays of the command may depend on its texts. */
+    let keys: Uint8Array[] | undefined = [];
+    let message: Uint8Array;
+    try {
+      message = this.encryptMessage(plain, { user, isForbidden, keys, invalid });
+    } catch (error) {
+      if (!(error instanceof NoKey)) throw error;
+      if (!isForbidden && !this.assignment.notesUses) {
+        throw invalid("there is no room for another personal key of this principal");
+      }
+      // The log answers it, so the other commands of the run go on.
+      message = isForbidden ? messages.rewrite(plain, () => "") : encodeNoKey();
+      keys = undefined;
+    }
     if (message === plain) return command;
     const made = new Uint8Array((header + message.length + 7) & ~7);
     if (made.length > limits.commandBytesMax) {
@@ -123,41 +117,48 @@ export class RunEncryption {
     if (header > COMMAND_HEADER_BYTES && (made[2] & CommandFlag.Sequence) === 0) {
       // A hash of the plain command would confirm a guessed name after the erasure.
       const contentHash = made.subarray(CONTENT_HASH_OFFSET, CONTENT_HASH_OFFSET + 16);
-      const keyed = createHmac("sha256", Buffer.concat(keys)).update(contentHash).digest();
+      const keyed = createHmac("sha256", Buffer.concat(keys ?? []))
+        .update(keys ? contentHash : message)
+        .digest();
       contentHash.set(keyed.subarray(0, contentHash.length));
     }
     return made;
   }
 
-  /** Waits until the table has the keys that earlier leaders assigned, and those that this one has forgotten. */
-  private awaitTable(): void {
-    const { raft, applier, builder } = this.core;
-    const epoch = `${raft.term} ${builder.dropCount}`;
-    if (epoch !== this.epoch) {
-      this.epoch = epoch;
-      this.fromIndex = raft.lastIndex;
-      this.pending.clear();
-      this.lastNumber = 0;
-    }
-    if (applier.machine.appliedIndex < this.fromIndex) throw new Interruption();
-    for (const [owner, number] of this.pending) {
-      if (number > applier.machine.keys.count) break;
-      this.pending.delete(owner);
-    }
-  }
-
-  /** @returns undefined if there is no number left */
-  private assign(owner: Owner, keyring: Keyring): number | undefined {
-    const id = JSON.stringify(owner);
-    if (this.pending.has(id)) return this.pending.get(id);
-    const { applier, builder } = this.core;
-    const number = Math.max(this.lastNumber, applier.machine.keys.count, keyring.storedCount) + 1;
-    if (number > limits.personalKeysMax) return undefined;
-    const stored = "name" in owner ? owner.name : encryptText(owner.text, number, keyring.key(number)!);
-    builder.addOwn(encodeAddKey({ keyringId: keyring.id, number, owner: stored }));
-    this.pending.set(id, number);
-    this.lastNumber = number;
-    return number;
+  /**
+   * A forbidden command gets no new key. It does get those that exist, because it may repeat one that was applied before the
+   * caller's rights changed, and then needs the same bytes.
+   *
+   * @throws NoKey, Interruption
+   */
+  private encryptMessage(plain: Uint8Array, { user, isForbidden, keys, invalid }: CommandFacts): Uint8Array {
+    const { assignment, data } = this;
+    const announced = new Set<number>();
+    const encrypt = (value: string, owner: Owner): string => {
+      const known = assignment.find(owner);
+      if (known === undefined && isForbidden) throw new NoKey();
+      const keyring = data.keeper.forWriting();
+      if (keyring === undefined) throw this.withoutKeyring();
+      const number = known ?? assignment.assign(owner, keyring, user);
+      if (number === undefined) throw new NoKey();
+      if (known !== undefined && !isForbidden && !announced.has(number)) assignment.noteUse(number, user);
+      announced.add(number);
+      keys.push(keyring.key(number)!);
+      return encryptText(value, number, keys.at(-1)!);
+    };
+    return data.messages.rewrite(plain, (found) => {
+      const { path, field, text } = found;
+      // The codec allows for the longer token.
+      const bytes = Buffer.byteLength(text);
+      if (bytes > field.bytesMax) throw invalid(`${path} has ${bytes} bytes, more than ${field.bytesMax}`);
+      if (!assignment.isReady()) throw new Interruption();
+      const onToken = (): never => {
+        throw invalid(`${path} must not contain a token of personal data`);
+      };
+      const stored = encrypted(found, user.schemaId, data.versionOf, { encrypt, onToken });
+      if (Buffer.byteLength(stored) <= storedBytesMax(field)) return stored;
+      throw invalid(`${path} has too many personal members`);
+    });
   }
 
   private withoutKeyring(): Interruption {

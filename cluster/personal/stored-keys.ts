@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { keyNumberOf } from "@lockstep/domain/contract/values/personal";
 import { limits } from "../limits.ts";
 import type { KeyTable } from "./key-table.ts";
@@ -22,14 +23,25 @@ export class StoredKeys {
     this.isFresh = false;
   }
 
-  /** Decrypts a token. @returns "" if its key is destroyed; any other text unchanged */
+  /**
+   * Decrypts a token.
+   *
+   * @returns "" if its key is destroyed; any other text unchanged
+   * @throws CodedError KEYRING_DAMAGED while the file lacks the key; the node repairs it
+   */
   readonly reveal = (value: string): string => {
+    const number = keyNumberOf(value);
+    if (number === undefined || number === 0) return value;
     if (!this.isFresh) this.load();
     const known = this.texts.get(value);
     if (known !== undefined) return known;
-    const number = keyNumberOf(value);
-    if (number === undefined || number > limits.personalKeysMax || this.keyring === undefined) return value;
-    const key = this.keyring.key(number);
+    const { keyring } = this;
+    if (keyring === undefined || keyring.isHole(number)) {
+      throw new CodedError("KEYRING_DAMAGED", `the keyring in ${this.nodeDirectory} lacks key ${number}`);
+    }
+    // All keys beyond the stored ones are alive, so a higher number is no key's.
+    if (number > keyring.storedCount + limits.personalKeysMax) return value;
+    const key = keyring.key(number);
     const text = key === undefined ? "" : (decryptText(value, key) ?? value);
     if (this.texts.size < CACHED_MAX) this.texts.set(value, text);
     return text;
@@ -54,27 +66,71 @@ export class StoredKeys {
   }
 }
 
+/** Tells why the keyring of a directory cannot decrypt all that its log has alive. @returns undefined if it can */
+export function keyringFault(directory: string, table: KeyTable): CodedError | undefined {
+  if (table.keyringId === 0) return undefined;
+  const path = keyringPath(directory, table.keyringId);
+  const keyring = readable(directory, table.keyringId);
+  if (keyring === undefined && !existsSync(path)) {
+    return new CodedError(
+      "KEYRING_MISSING",
+      `the keyring ${path} is missing, with ${table.owners.size} keys`,
+    );
+  }
+  const lost = keyring?.holes(table).length ?? table.owners.size;
+  if (keyring !== undefined && lost === 0) return undefined;
+  return new CodedError(
+    "KEYRING_DAMAGED",
+    `the keyring ${path} is damaged: ${lost} of ${table.owners.size} keys are lost`,
+  );
+}
+
 /**
  * Gives a new directory the keyring of a node, without the keys that its table has destroyed.
  *
- * @returns false if the log has personal data, and the node has no keyring
- * @throws CodedError KEYRING_DAMAGED
+ * @throws CodedError KEYRING_MISSING or KEYRING_DAMAGED
  */
-export function copyKeyring(from: string, into: string, table: KeyTable): boolean {
-  if (table.keyringId === 0) return true;
-  const keyring = Keyring.open(from, table.keyringId);
-  if (keyring !== undefined) Keyring.store(into, keyring.bytes).destroy(table);
-  return keyring !== undefined;
+export function copyKeyring(from: string, into: string, table: KeyTable): void {
+  const fault = keyringFault(from, table);
+  if (fault !== undefined) {
+    const advice = "back up another node, or start this one, and follow lockstep status";
+    throw new CodedError(
+      fault.code,
+      `${fault.message}, so a backup could not read all personal data: ${advice}`,
+    );
+  }
+  if (table.keyringId === 0) return;
+  const copy = merged([Keyring.open(from, table.keyringId)!], into);
+  copy.destroy(table);
+  copy.save();
 }
 
-/** Gives a restored directory the keyrings of the first source that has any. Its node applies the erasures when it starts. */
+/** Gives a restored directory the keyrings of its sources. Its node applies the erasures when it starts. */
 export function carryKeyrings(sources: readonly string[], into: string): void {
   const nodesOf = (path: string): string[] =>
     readdirSync(path).flatMap((name) => (/^node-\d+$/.test(name) ? join(path, name) : []));
-  const source = sources
-    .filter((each) => existsSync(each))
-    .flatMap((each) => [each, ...nodesOf(each)])
-    .find((each) => Keyring.idsIn(each).length > 0);
-  if (source === undefined) return;
-  for (const id of Keyring.idsIn(source)) Keyring.store(into, Keyring.open(source, id)!.bytes);
+  const nodes = sources.filter((each) => existsSync(each)).flatMap((each) => [each, ...nodesOf(each)]);
+  for (const id of new Set(nodes.flatMap((node) => Keyring.idsIn(node)))) {
+    const copies = nodes.flatMap((node) => readable(node, id) ?? []);
+    if (copies.length > 0) merged(copies, into).save();
+  }
+}
+
+/** Copies the first keyring into memory, and fills its holes from the others. */
+function merged(copies: readonly Keyring[], into: string): Keyring {
+  const keyring = Keyring.from(into, copies[0].bytesOf());
+  for (const copy of copies) {
+    for (const page of keyring.damagedPages) keyring.absorb(page, copy.bytesOf(page));
+  }
+  return keyring;
+}
+
+/** @returns undefined if the file is missing or its header is damaged, which `keyringFault` tells */
+function readable(directory: string, id: number): Keyring | undefined {
+  try {
+    return Keyring.open(directory, id);
+  } catch (error) {
+    if (error instanceof CodedError) return undefined;
+    throw error;
+  }
 }

@@ -1,6 +1,5 @@
 import type { Bound } from "@lockstep/domain/contract/context";
 import type { StateMachine } from "./state-machine.ts";
-import { limits as clusterLimits } from "../limits.ts";
 
 export interface NamedBound extends Bound {
   /** Name of the service; `cluster` for the cluster's own bounds. */
@@ -51,8 +50,8 @@ export function boundsOf({
           {
             service: "cluster",
             name: "personal keys",
-            count: keys.count,
-            max: clusterLimits.personalKeysMax,
+            count: keys.usesSinceUs === 0 ? keys.count : keys.owners.size,
+            max: limits.personalKeysMax,
           },
         ]),
     ...services.inOrder.flatMap((service) =>

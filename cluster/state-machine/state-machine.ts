@@ -17,7 +17,7 @@ import { LinkTable } from "../remote-services/link-table.ts";
 import { ExactlyOnce, type ExactlyOnceLimits, IN_ORDER } from "./exactly-once.ts";
 import type { IdempotencyTable } from "./tables/idempotency.ts";
 import { limits as defaultLimits } from "../limits.ts";
-import { Outputs, RecordStamp } from "./tables/outputs.ts";
+import { Outputs, RECORD_HEADER_BYTES, RecordStamp } from "./tables/outputs.ts";
 import { ServiceCalls } from "./services/service-calls.ts";
 import { type HandlerFailure, type IdCounter, MachineContext } from "./services/service-context.ts";
 import { type ServedService, ServiceTable } from "./services/service-table.ts";
@@ -30,7 +30,14 @@ import { QueryRunner } from "./state-machine-queries.ts";
 import { loadState, saveState, type StateSection, stateHashOf } from "./state-machine-snapshot.ts";
 import { silentConsole } from "./silent-console.ts";
 import { SystemCommands } from "./system-commands.ts";
-import { isRestored, REJECTED_BLOCK_BYTES, writeRejected } from "./system-messages.ts";
+import {
+  isNoKey,
+  isRestored,
+  REJECTED_BLOCK_BYTES,
+  SystemTemplate,
+  templateIdOf,
+  writeRejected,
+} from "./system-messages.ts";
 import { Timers } from "./tables/timers.ts";
 import { VersionUnsupportedError } from "./version-unsupported-error.ts";
 import { KeyTable } from "../personal/key-table.ts";
@@ -171,6 +178,11 @@ export class StateMachine {
    */
   get hasShares(): boolean {
     return this.sharing !== undefined && this.sharing.version >= this.sharing.service.sharesSince!;
+  }
+
+  /** Version of the cluster's own tables: that of the service which switches on the shares; 0 without one. */
+  get ownVersion(): number {
+    return this.sharing?.version ?? 0;
   }
 
   /** True if `hasShares` will be when the log is applied to its end. */
@@ -470,7 +482,8 @@ export class StateMachine {
     const schemaId = view.getUint16(offset + 4, true);
     const served = this.services.bySchemaId[schemaId];
     if (served === undefined) {
-      this.reject(SystemRejection.UNKNOWN_SCHEMA, schemaId);
+      if (isNoKey(view, offset)) this.reject(SystemRejection.PERSONAL_KEYS_FULL, this.keys.owners.size);
+      else this.reject(SystemRejection.UNKNOWN_SCHEMA, schemaId);
       return false;
     }
     if (this.isLate) {
@@ -497,6 +510,10 @@ export class StateMachine {
     }
     if (replies.records !== records + 1) throw new ReplyCountError(service.name, replies.records - records);
     assert(replies.end - from <= this.limits.replyBytesMax);
+    if (this.keys.provisional.size > 0 && this.keys.schemaIds.has(schemaId)) {
+      const isRejected = templateIdOf(replies.view, from + RECORD_HEADER_BYTES) === SystemTemplate.Rejected;
+      if (!isRejected) this.keys.accept(view, offset, length);
+    }
     if (this.calls.count > 0) this.calls.run();
     return true;
   }
@@ -579,6 +596,9 @@ export interface StateMachineLimits extends EffectLimits, ExactlyOnceLimits {
   linkRequestsMax: number;
   linkBytesMax: number;
   timerStepsMax: number;
+  personalKeysMax: number;
+  personalKeysPerDayMax: number;
+  provisionalKeyKeptUs: number;
 }
 
 export interface StateMachineOptions {

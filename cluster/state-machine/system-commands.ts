@@ -17,9 +17,12 @@ import {
   decodeAddKey,
   decodeCloseSession,
   decodeEffectReport,
+  decodeExpireKeys,
+  decodeGiveUpKeys,
   decodeOpenSession,
   decodeRestoredEpoch,
   decodeSkipCommand,
+  decodeUseKey,
   encodeDone,
   encodeRejected,
   encodeSessionClosed,
@@ -93,8 +96,10 @@ export class SystemCommands {
         this.resumeEffects();
         return;
       case SystemTemplate.AddKey:
-        this.machine.keys.add(decodeAddKey(view, message));
-        this.reply(encodeDone());
+      case SystemTemplate.UseKey:
+      case SystemTemplate.ExpireKeys:
+      case SystemTemplate.GiveUpKeys:
+        this.changeKeys(view, message);
         return;
       case SystemTemplate.OpenLink:
       case SystemTemplate.LinkOpened:
@@ -123,6 +128,11 @@ export class SystemCommands {
       case SystemTemplate.OpenLink:
       case SystemTemplate.LinkReply:
         this.links.apply(view, message, this.answer, false);
+        return;
+      case SystemTemplate.UseKey:
+      case SystemTemplate.ExpireKeys:
+      case SystemTemplate.GiveUpKeys:
+        this.changeKeys(view, message); // They call no service, and later commands rely on them.
         return;
       default:
         this.reject(SystemRejection.SKIPPED, this.context.position);
@@ -236,6 +246,20 @@ export class SystemCommands {
     }
     ids.lastId = Math.max(ids.lastId, clockId(context, IDS_PER_SECOND));
     this.notifyServices(undefined, (service) => service.onRestored?.(context));
+    this.reply(encodeDone());
+  }
+
+  private changeKeys(view: DataView, message: number): void {
+    const { keys } = this.machine;
+    const { now } = this.context;
+    const templateId = templateIdOf(view, message);
+    if (templateId === SystemTemplate.AddKey) keys.add(decodeAddKey(view, message));
+    else if (templateId === SystemTemplate.UseKey) keys.use(decodeUseKey(view, message), now);
+    else if (templateId === SystemTemplate.ExpireKeys) keys.expire(decodeExpireKeys(view, message), now);
+    else {
+      const { keyringId, numbers } = decodeGiveUpKeys(view, message);
+      keys.giveUp(keyringId, numbers);
+    }
     this.reply(encodeDone());
   }
 

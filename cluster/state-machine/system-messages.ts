@@ -15,7 +15,7 @@ import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-reject
 import { MESSAGE_HEADER_BYTES } from "../log/batches/batch.ts";
 import type { VersionStep } from "./services/service-versions.ts";
 import { writeAscii } from "@lockstep/domain/contract/values/text";
-import type { NewKey } from "../personal/key-table.ts";
+import type { KeyExpiry, KeyRequest, NewKey } from "../personal/key-table.ts";
 
 /*
  * The cluster's own messages: schema id 0, in the layout of a contract's messages. They are commands only in runs with
@@ -37,6 +37,10 @@ export const SystemTemplate = {
   EffectReport: 15,
   ResumeEffects: 16,
   AddKey: 17,
+  UseKey: 18,
+  ExpireKeys: 19,
+  GiveUpKeys: 20,
+  NoKey: 21,
   SessionOpened: 101,
   SessionClosed: 102,
   Done: 103,
@@ -137,6 +141,19 @@ export const systemBlocks = {
     number: u32("of the key"),
     length: u32("of the owner"),
   }),
+  /** Replaces AddKey since version 5, and precedes later commands with the key too: then without an owner. */
+  UseKey: block({
+    keyringId: u53("of the keyring that has the key"),
+    number: u32("of the key"),
+    length: u32("of the owner"),
+    principalId: u32("of the command that has the key"),
+    schemaId: u32("of that command's service"),
+  }),
+  ExpireKeys: block({ beforeUs: u53("of their last use"), isProvisionalOnly: u8("1 or 0") }, 16),
+  /** Behind these fields are the numbers of lost keys, each a u32. With the id of a new keyring, all keys are lost. */
+  GiveUpKeys: block({ keyringId: u53("of the keyring from now on"), length: u32("of the numbers") }, 16),
+  /** The leader puts it into a client's session, in place of a command for whose personal fields there is no key. */
+  NoKey: nothing,
   SessionOpened: block({
     sessionId: u53("new"),
     nonce: bytes(NONCE_BYTES),
@@ -275,6 +292,56 @@ export function encodeAddKey({ owner, ...key }: NewKey): Uint8Array {
 export function decodeAddKey(view: DataView, offset: number): NewKey {
   const { length, ...key } = systemBlocks.AddKey.read(view, offset + MESSAGE_HEADER_BYTES);
   return { ...key, owner: new TextDecoder().decode(bytesAt(view, offset + ADD_KEY_BYTES, length)) };
+}
+
+const USE_KEY_BYTES = MESSAGE_HEADER_BYTES + systemBlocks.UseKey.bytes;
+
+export function encodeUseKey({ owner, ...key }: KeyRequest): Uint8Array {
+  const made = newMessage("UseKey", { ...key, length: owner.length }, owner.length);
+  writeAscii(new DataView(made.buffer), USE_KEY_BYTES, owner.length, owner);
+  return made;
+}
+
+export function decodeUseKey(view: DataView, offset: number): KeyRequest {
+  const { length, ...key } = systemBlocks.UseKey.read(view, offset + MESSAGE_HEADER_BYTES);
+  return { ...key, owner: new TextDecoder().decode(bytesAt(view, offset + USE_KEY_BYTES, length)) };
+}
+
+export function encodeExpireKeys({ beforeUs, isProvisionalOnly }: KeyExpiry): Uint8Array {
+  return newMessage("ExpireKeys", { beforeUs, isProvisionalOnly: Number(isProvisionalOnly) });
+}
+
+export function decodeExpireKeys(view: DataView, offset: number): KeyExpiry {
+  const { beforeUs, isProvisionalOnly } = systemBlocks.ExpireKeys.read(view, offset + MESSAGE_HEADER_BYTES);
+  return { beforeUs, isProvisionalOnly: isProvisionalOnly === 1 };
+}
+
+export interface LostKeys {
+  readonly keyringId: number;
+  readonly numbers: readonly number[];
+}
+
+const GIVE_UP_KEYS_BYTES = MESSAGE_HEADER_BYTES + systemBlocks.GiveUpKeys.bytes;
+
+export function encodeGiveUpKeys({ keyringId, numbers }: LostKeys): Uint8Array {
+  const made = newMessage("GiveUpKeys", { keyringId, length: 4 * numbers.length }, 4 * numbers.length);
+  made.set(new Uint8Array(Uint32Array.from(numbers).buffer), GIVE_UP_KEYS_BYTES);
+  return made;
+}
+
+export function decodeGiveUpKeys(view: DataView, offset: number): LostKeys {
+  const { keyringId, length } = systemBlocks.GiveUpKeys.read(view, offset + MESSAGE_HEADER_BYTES);
+  const from = offset + GIVE_UP_KEYS_BYTES;
+  return {
+    keyringId,
+    numbers: Array.from({ length: length / 4 }, (_, nth) => view.getUint32(from + 4 * nth, true)),
+  };
+}
+
+export const encodeNoKey = (): Uint8Array => newMessage("NoKey", {});
+
+export function isNoKey(view: DataView, offset: number): boolean {
+  return schemaIdOf(view, offset) === SYSTEM_SCHEMA_ID && templateIdOf(view, offset) === SystemTemplate.NoKey;
 }
 
 /** Encodes the beginning of a reason: at most 900 bytes. */

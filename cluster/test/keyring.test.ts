@@ -22,46 +22,79 @@ const erased = (count: number, ...numbers: number[]) => ({
 const keysOf = (keyring: Keyring): (string | undefined)[] =>
   [1, 2, 3, 4, 5, 6].map((number) => keyring.key(number)?.toString("hex"));
 
+const destroy = (keyring: Keyring, table: ReturnType<typeof erased>): void => {
+  keyring.destroy(table);
+  keyring.save();
+};
+
 it("a copy of a new keyring has the same keys, and the same file after the same erasures in other steps", () => {
   const one = Keyring.create(directory());
-  const other = Keyring.store(directory(), one.bytes);
+  const other = Keyring.from(directory(), one.bytesOf());
   expect(keysOf(other)).toEqual(keysOf(one));
-  one.destroy(erased(4, 4));
-  one.destroy(erased(5, 2, 4));
-  other.destroy(erased(5, 2, 4));
+  destroy(one, erased(4, 4));
+  destroy(one, erased(5, 2, 4));
+  destroy(other, erased(5, 2, 4));
   expect(readFileSync(other.path)).toEqual(readFileSync(one.path));
 });
 
 it("the file keeps neither a destroyed key nor a link that leads to it", () => {
   const folder = directory();
   const keyring = Keyring.create(folder);
-  const [keys, firstLink] = [keysOf(keyring), keyring.bytes.subarray(32)];
-  keyring.destroy(erased(3, 2));
+  const [keys, firstLink] = [keysOf(keyring), keyring.bytesOf().subarray(32)];
+  destroy(keyring, erased(3, 2));
   expect(keysOf(Keyring.open(folder, keyring.id)!)).toEqual(keys.with(1, undefined));
   expect(readFileSync(keyring.path, "hex")).not.toContain(keys[1]);
   expect(readFileSync(keyring.path).includes(firstLink)).toBe(false);
 });
 
-it("a keyring with any changed byte is damaged", () => {
+it("any changed byte damages the header, or makes a hole of its slot", () => {
   const folder = directory();
   const keyring = Keyring.create(folder);
-  keyring.destroy(erased(2, 2));
-  const { bytes } = keyring;
-  for (let at = 0; at < bytes.length; at++) {
+  destroy(keyring, erased(2, 2));
+  const bytes = readFileSync(keyring.path);
+  const openWithFlip = (at: number): Keyring => {
     writeFileSync(keyring.path, bytes.with(at, bytes[at] ^ 1));
-    expect(() => Keyring.open(folder, keyring.id)).toThrow("is damaged");
+    return Keyring.open(folder, keyring.id)!;
+  };
+  for (let at = 0; at < 64; at++) expect(() => openWithFlip(at)).toThrow("is damaged");
+  for (let at = 64; at < bytes.length; at++) {
+    expect(openWithFlip(at).holes()).toEqual([Math.floor(at / 32) - 1]);
   }
 });
 
-it("a thread that reads the file forgets a text as soon as its key is destroyed", () => {
+it("neither zeros nor another key's tombstone pass as an erasure", () => {
   const folder = directory();
   const keyring = Keyring.create(folder);
-  const token = encryptText("Ann", 1, keyring.key(1)!);
+  destroy(keyring, erased(3, 3));
+  const bytes = readFileSync(keyring.path);
+  bytes.fill(0, 64, 96).copy(bytes, 96, 128, 160);
+  writeFileSync(keyring.path, bytes);
+  expect(Keyring.open(folder, keyring.id)!.holes(erased(3, 3))).toEqual([1, 2]);
+});
+
+it("a page of destroyed keys is written again from nothing, and later keys stay", () => {
+  const folder = directory();
+  const keyring = Keyring.create(folder);
+  const key = Buffer.from(keyring.key(5_000)!);
+  destroy(keyring, { count: 5_001, isDestroyed: (number) => number !== 5_000 });
+  const bytes = readFileSync(keyring.path);
+  rmSync(keyring.path);
+  expect(keyring.save()).toBe(true);
+  expect(readFileSync(keyring.path).equals(bytes)).toBe(true);
+  expect(Keyring.open(folder, keyring.id)!.key(5_000)).toEqual(key);
+});
+
+it("a thread that reads the file forgets a text as soon as its key is destroyed, and takes no damage for that", () => {
+  const folder = directory();
+  const keyring = Keyring.create(folder);
+  const [ann, ben] = ["Ann", "Ben"].map((name, at) => encryptText(name, at + 1, keyring.key(at + 1)!));
   const keys = new StoredKeys(folder);
-  expect([keys.reveal(token), keys.reveal("plain")]).toEqual(["Ann", "plain"]);
-  keyring.destroy(erased(1, 1));
+  expect([keys.reveal(ann), keys.reveal(ben), keys.reveal("plain")]).toEqual(["Ann", "Ben", "plain"]);
+  destroy(keyring, erased(2, 2));
+  writeFileSync(keyring.path, readFileSync(keyring.path).fill(0, 64, 96));
   keys.refresh();
-  expect(keys.reveal(token)).toBe("");
+  expect(keys.reveal(ben)).toBe("");
+  expect(() => keys.reveal(ann)).toThrow("lacks key 1");
 });
 
 it("a token of any text fits its field, names its person, and opens with its own key only", () => {

@@ -35,6 +35,12 @@ groups:
       - alert: LockstepOutOfSpace
         expr: lockstep_gateway_is_short_of_space == 1
         annotations: { summary: "the disk of {{ $labels.instance }} has no room for commands" }
+      - alert: LockstepKeyringProblem
+        expr: lockstep_keyring_has_problem == 1
+        annotations: { summary: "{{ $labels.instance }} cannot repair its keyring: lockstep status says why" }
+      - alert: LockstepKeyringRepaired
+        expr: increase(lockstep_keyring_repairs_total[1h]) > 0
+        annotations: { summary: "{{ $labels.instance }} had to repair its keyring: check its disk" }
       - alert: LockstepDiskFills
         expr: >
           lockstep_disk_free_bytes < 2 * lockstep_disk_reserve_bytes

@@ -179,6 +179,8 @@ export interface ClusterStatus {
   readonly halted: string | undefined;
   /** Reason why the node would take no commands if it led: its disk is short of room. */
   readonly shortage: string | undefined;
+  /** Absent while the log has no personal data. */
+  readonly keyring?: KeyringStatus | undefined;
   /** True if this node differs from the others, and serves no client; `halted` has the reason. */
   readonly isQuarantined: boolean;
   /**
@@ -203,6 +205,17 @@ export interface ClusterStatus {
   /** Snapshots that were verified, or failed, since the node started. */
   readonly snapshotsTaken: number;
   readonly snapshotsFailed: number;
+}
+
+/** State of a node's keys for personal data. */
+export interface KeyringStatus {
+  /** Keys that the log has alive, and those of them that this node lacks. */
+  readonly keys: number;
+  readonly lostKeys: number;
+  /** Repairs since the node started. */
+  readonly repairs: number;
+  /** Trouble that the node cannot repair, with advice. */
+  readonly problem?: string | undefined;
 }
 
 /** Measurements of a snapshot. */

@@ -10,6 +10,7 @@ export function withoutAddresses(
     members,
     leaderGatewayUrl: undefined,
     majorityLoss: undefined,
+    keyring: status.keyring?.problem === undefined ? undefined : { problem: "see lockstep status" },
     links: undefined,
     effects: undefined,
   };

@@ -144,6 +144,14 @@ function addNodeGauges(registry: Registry, port: ClusterPort): void {
       "When the node's certificate for other members expires, in seconds since 1970.",
       of(({ certificateExpiresMs }) => certificateExpiresMs && certificateExpiresMs / 1_000), // None without TLS.
     ],
+    keyring_lost_keys: [
+      "Live keys of personal data that this node lacks. It serves no personal data while there are any.",
+      of(({ keyring }) => keyring?.lostKeys ?? 0),
+    ],
+    keyring_has_problem: [
+      "1 if the keyring is incomplete, cannot be written or differs from a member's: lockstep status says which.",
+      of(({ keyring }) => keyring?.problem !== undefined),
+    ],
     snapshot_position: ["Position of the newest snapshot.", of(({ snapshot }) => snapshot?.position ?? 0)],
     snapshot_bytes: ["Size of the newest snapshot.", of(({ snapshot }) => snapshot?.bytes ?? 0)],
     snapshot_pause_seconds: [
@@ -153,6 +161,12 @@ function addNodeGauges(registry: Registry, port: ClusterPort): void {
     snapshot_seconds: [
       "Time from copying the newest snapshot's state until it was verified.",
       of(({ snapshot }) => snapshot?.seconds ?? 0),
+    ],
+  });
+  addCounters(registry, "lockstep_keyring_", {
+    repairs_total: [
+      "Repairs of the keyring since the node started.",
+      () => port.status().keyring?.repairs ?? 0,
     ],
   });
   addCounters(registry, "lockstep_snapshot_", {

@@ -50,6 +50,10 @@ const rejections: Readonly<Record<keyof typeof SystemRejection, readonly [status
       409,
       "The session no longer knows whether this command was applied: sequence numbers up to value were acknowledged, or their replies dropped. It was not applied now; query the outcome.",
     ],
+    PERSONAL_KEYS_FULL: [
+      429,
+      "This principal has used up its share of the keys for personal data. Nothing was applied.",
+    ],
     OUT_OF_ORDER: [503, "An earlier command of the session is missing. Nothing was applied; retry both."],
     TIMERS_DUE: [503, "A backlog of due timers is being processed first. Nothing was applied; retry."],
   };

@@ -93,6 +93,7 @@ export function statusText(application: Application, nodes: readonly NodeReport[
     }
     if (node.quarantine !== undefined) lines.push(`node ${nodeId}: ${node.quarantine.text}`);
     lines.push(...historyNotes(node));
+    if (node.keyring?.problem !== undefined) lines.push(`WARNING: ${node.keyring.problem}`);
     const expiry = expiryWarning(node);
     if (expiry !== undefined) lines.push(expiry);
     for (const link of node.links) lines.push(linkLine(link));
@@ -172,7 +173,14 @@ function linkLine({ name, waiting, isConnected, problem }: LinkFigures): string 
 export function healthOf(
   status: Pick<
     NodeStatus,
-    "quarantine" | "halted" | "shortage" | "majorityLoss" | "clockOffsetMs" | "leaderId" | "history"
+    | "quarantine"
+    | "halted"
+    | "shortage"
+    | "majorityLoss"
+    | "clockOffsetMs"
+    | "leaderId"
+    | "history"
+    | "keyring"
   >,
 ): string {
   const { quarantine, halted, shortage, majorityLoss, clockOffsetMs = 0, leaderId } = status;
@@ -180,6 +188,9 @@ export function healthOf(
     const trouble = halted ?? shortage ?? majorityLoss;
     if (trouble !== undefined) return trouble;
     if (leaderId === 0) return "knows no leader";
+    const { lostKeys = 0, problem } = status.keyring ?? {};
+    if (lostKeys > 0) return `its keyring lacks ${lostKeys} keys`;
+    if (problem !== undefined) return "its keyring needs attention";
     if (status.history?.isDamaged === true) return "its history is damaged";
     const isClockOff = Math.abs(clockOffsetMs) > CLOCK_OFFSET_NOTICE_MS;
     return isClockOff ? `its clock is wrong by ${Math.round(clockOffsetMs / 1_000)} s` : "good";

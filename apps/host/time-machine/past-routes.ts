@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { viewOf } from "@lockstep/domain/contract/codec/layout";
 import { Role } from "@lockstep/domain/contract/context";
 import type { GatewayPlugin, RouteAccess } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/gateway/http-server"; // request.principal
@@ -57,6 +58,12 @@ export function pastRoutes(application: Application, { data, node }: NodeOptions
           .request("query", `${service}.${query}`)
           .encodeParameters(fieldsOf(request.query as Record<string, unknown>))
           .slice();
+        if (personalData?.lacksKeysFor(viewOf(asked), 0) === true) {
+          throw new Problem(
+            "OVERLOADED",
+            personalData.keeper.failure ?? "This node is repairing its keyring; retry.",
+          );
+        }
         const message = personalData?.encryptQuery(asked) ?? asked;
         const answered = expect(
           await machine.ask({ kind: "query", position, message, principalId, roles }),

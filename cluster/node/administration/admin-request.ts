@@ -24,8 +24,16 @@ export function parseAdminRequest(json: string): AdminRequest | undefined {
     if (ask === "effects" || ask === "retryEffects") return { ask, filter };
     if (ask === "abandonEffects" && typeof reason === "string") return { ask, filter, reason };
   }
-  if (ask === "fetchKeyring" && "keyringId" in value && isCount(value.keyringId)) {
-    return { ask, keyringId: value.keyringId };
+  if ("keyringId" in value && isCount(value.keyringId)) {
+    const { keyringId, page } = value as { keyringId: number; page?: unknown };
+    if (ask === "fetchKeyring" && page === undefined) return { ask, keyringId };
+    const isPage = page === 0 || isCount(page);
+    if ((ask === "fetchKeyring" || ask === "compareKeyring") && isPage) return { ask, keyringId, page };
+  }
+  if ("isAccepted" in value && typeof value.isAccepted === "boolean") {
+    const { isAccepted, unusedDays } = value as { isAccepted: boolean; unusedDays?: unknown };
+    if (ask === "giveUpKeys") return { ask, isAccepted };
+    if (ask === "expireKeys" && isCount(unusedDays)) return { ask, unusedDays, isAccepted };
   }
   if (ask === "storeKeyring" && "keyring" in value && typeof value.keyring === "string") {
     return { ask, keyring: value.keyring };

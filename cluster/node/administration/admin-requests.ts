@@ -1,3 +1,4 @@
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { VersionStep } from "../../state-machine/services/service-versions.ts";
 import type { NodeCore, NodeParts } from "../node-parts.ts";
 import type { AdminReply, AdminRequest } from "../../client/admin-messages.ts";
@@ -25,8 +26,7 @@ import {
 } from "../../state-machine/system-messages.ts";
 import { parseAdminRequest } from "./admin-request.ts";
 import { versionReport } from "./version-report.ts";
-import type { KeyringKeeper } from "../../personal/keyring-keeper.ts";
-import type { PersonalOptions } from "../node-options.ts";
+import type { KeyringAnswer, KeyringRequests } from "../../personal/keyring-requests.ts";
 
 interface AdminRequestsParts
   extends
@@ -41,9 +41,8 @@ interface AdminRequestsParts
       | "snapshots"
       | "stages"
       | "effects"
-      | "personal"
     > {
-  readonly courier: PersonalOptions["courier"] | undefined;
+  readonly keyring: KeyringRequests | undefined;
   readonly wake: () => void;
 }
 
@@ -132,20 +131,23 @@ export class AdminRequests {
     },
     fetchKeyring: {
       leaderOnly: false,
-      handle: ({ keyringId }, caller) =>
-        this.withKeyring(caller, (keeper, courier) => {
-          const bytes = keeper.bytesOf(keyringId);
-          if (bytes === undefined) caller.refuse("NO_KEYRING", "it lacks the keyring, too");
-          else caller.reply({ keyring: courier.wrap(bytes) });
-        }),
+      handle: (request, caller) => this.withKeyring(caller, (keyring) => keyring.fetch(request)),
+    },
+    compareKeyring: {
+      leaderOnly: false,
+      handle: (request, caller) => this.withKeyring(caller, (keyring) => keyring.checksums(request)),
     },
     storeKeyring: {
       leaderOnly: false,
-      handle: ({ keyring }, caller) =>
-        this.withKeyring(caller, (keeper, courier) => {
-          keeper.take(courier.unwrap(keyring));
-          caller.reply({ done: true });
-        }),
+      handle: (request, caller) => this.withKeyring(caller, (keyring) => keyring.store(request)),
+    },
+    giveUpKeys: {
+      leaderOnly: true,
+      handle: (request, caller) => this.withKeyring(caller, (keyring) => keyring.giveUp(request)),
+    },
+    expireKeys: {
+      leaderOnly: true,
+      handle: (request, caller) => this.withKeyring(caller, (keyring) => keyring.expire(request)),
     },
     transferLeader: {
       leaderOnly: true,
@@ -203,19 +205,25 @@ export class AdminRequests {
     this.parts.wake();
   }
 
-  private withKeyring(
-    caller: Caller,
-    act: (keeper: KeyringKeeper, courier: PersonalOptions["courier"]) => void,
-  ): void {
-    const { personal, courier } = this.parts;
-    if (personal === undefined || courier === undefined) {
-      return caller.refuse("NO_KEYRING", "its services have no personal fields");
-    }
-    try {
-      act(personal.keeper, courier);
-    } catch (error) {
-      caller.refuse("NO_KEYRING", (error as Error).message);
-    }
+  private withKeyring(caller: Caller, act: (keyring: KeyringRequests) => AdminReply | KeyringAnswer): void {
+    const { keyring, nodeState } = this.parts;
+    if (keyring === undefined) return caller.refuse("NO_KEYRING", "its services have no personal fields");
+    const attempt = <Result>(work: () => Result): Result | AdminReply => {
+      try {
+        return work();
+      } catch (error) {
+        const code = error instanceof CodedError ? error.code : "NO_KEYRING";
+        return { error: { code, message: (error as Error).message } };
+      }
+    };
+    const answer = attempt(() => act(keyring));
+    if (typeof answer !== "function") return caller.reply(answer);
+    const leadLost = { code: "LEAD_LOST", message: "this node is no longer the leader: try again" };
+    this.answerLater(caller, () => {
+      const reply = nodeState.isLeader ? attempt(answer) : { error: leadLost };
+      if (reply !== undefined) caller.reply(reply);
+      return reply !== undefined;
+    });
   }
 
   private nameLeader(caller: Caller): void {

@@ -17,7 +17,7 @@ const roleNames = {
 interface NodeReportParts
   extends
     NodeCore,
-    Pick<NodeParts, "nodeState" | "members" | "majority" | "ingress" | "snapshots" | "links"> {
+    Pick<NodeParts, "nodeState" | "members" | "majority" | "ingress" | "snapshots" | "links" | "personal"> {
   readonly options: NodeOptions;
 }
 
@@ -57,6 +57,7 @@ export class NodeReport {
       ingressLoad: Math.min(1, builder.queuedBytes / limits.ingressQueueBytesMax),
       halted: nodeState.haltedReason,
       shortage: nodeState.shortage,
+      keyring: this.parts.personal?.keeper.status,
       isQuarantined: nodeState.quarantine !== undefined,
       isPaused: this.isPaused,
       hasClientSessions: applier.machine.hasShares,

@@ -41,6 +41,8 @@ export const SystemRejection = {
   COMMAND_FAILED: 18,
   /** The client session no longer knows whether it has applied this sequence number. Value: the highest such number. */
   SEQUENCE_FORGOTTEN: 19,
+  /** The principal gets no new key for personal data now; nothing was done. Value: how many keys are alive. */
+  PERSONAL_KEYS_FULL: 20,
   /** The command's predecessor in its client session was not applied; nothing was done. Value: its sequence number. */
   OUT_OF_ORDER: 21,
 } as const;

@@ -1,8 +1,10 @@
 import { randomInt } from "node:crypto";
 import { basename, dirname, join, resolve } from "node:path";
-import { backUp, type BackupReport } from "@lockstep/cluster/maintenance/backup";
+import { backUp, type BackupReport, readBack } from "@lockstep/cluster/maintenance/backup";
 import { ForcedRecovery, type ForcedRecoveryPlan } from "@lockstep/cluster/maintenance/forced-recovery";
 import { pointText } from "@lockstep/cluster/maintenance/restore-point";
+import { keyringFault } from "@lockstep/cluster/personal/stored-keys";
+import { hasPersonalFields } from "@lockstep/domain/contract/schema/personal-rules";
 import type { Application } from "@lockstep/host/application";
 import { noteBackup } from "@lockstep/host/files/backup-note";
 import { CarriedRows } from "@lockstep/host/history/rows/carried-rows";
@@ -189,6 +191,7 @@ async function recoverInto(
       `  ${startCommandOf(application, `--node ${nodeId} --cluster ${clusterId} --data ${shellWord(into)}`)}\n` +
       `For more nodes, start it with --members ${nodeId}=HOST as well; lockstep members add prints the command that starts each one`,
   );
+  if (hasPersonalData(application)) await checkKeyring(application, directory, data);
   console.log(AFTER_A_RESTORE);
   console.log(pausedText(application, ` --data ${shellWord(into)}`));
   console.log(
@@ -210,6 +213,24 @@ async function recoverInto(
   }
 }
 
+function hasPersonalData({ protocols }: Application): boolean {
+  return protocols.some(({ contract }) =>
+    Object.values(contract.commands).some(({ fields }) => hasPersonalFields(fields)),
+  );
+}
+
+/** Only the state tells which keys are alive. A log that this build cannot apply is restored all the same. */
+async function checkKeyring(application: Application, directory: string, source: string): Promise<void> {
+  const advice =
+    "The node serves no personal data until you copy the file from any node or backup that has it, or run lockstep keyring give-up";
+  await readBack(directory, machinesOf(application, source), notice, ({ keys }) => {
+    const fault = keyringFault(directory, keys);
+    if (fault !== undefined) console.log(`WARNING: ${fault.message}.\n${advice}`);
+  }).catch((error: Error) =>
+    notice(`the restored state could not be built to check the keyring: ${error.message}`),
+  );
+}
+
 const AFTER_A_RESTORE =
   "At its first start, ids and numbers jump beyond those that the old cluster may have given out since (docs/operating/backup.md)";
 
@@ -226,8 +247,13 @@ function backupText(
   directory: string,
   report: BackupReport,
   rows: CarriedRows["reach"],
-  { site }: Application,
+  application: Application,
 ): string {
+  const { site } = application;
+  const keys =
+    report.personalKeys === undefined
+      ? "none yet: back up again after the first personal data"
+      : `${report.personalKeys} keys`;
   const since = rows === undefined || rows.completeSince === 0 ? "" : `, after ${rows.completeSince}`;
   return [
     `backup         ${directory}, of node ${report.nodeId} of cluster ${report.clusterId}`,
@@ -236,6 +262,7 @@ function backupText(
     `state hash     ${report.stateHash}`,
     `output digest  ${report.outputDigest}`,
     `history        ${rows === undefined ? "none" : `up to position ${rows.position}${since}`}`,
+    ...(hasPersonalData(application) ? [`keyring        ${keys}`] : []),
     `not included   ${site === undefined ? "" : "the venue's folder (--site), "}start options, certificates and password files: back them up yourself`,
     `verified: the state was built from the copy, with ${report.batches} batches of log`,
   ].join("\n");
