@@ -83,7 +83,10 @@ export interface ApplicationNode {
 }
 
 /** Parts of a node that the simulator supplies: they need threads, or take long. */
-export interface NodeParts extends Pick<StartNodeOptions, "openLog" | "openSnapshots" | "build"> {
+export interface NodeParts extends Pick<
+  StartNodeOptions,
+  "openLog" | "openSnapshots" | "machineLimits" | "build"
+> {
   readonly logOutput?: { write(line: string): void };
 }
 

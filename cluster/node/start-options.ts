@@ -10,7 +10,7 @@ import type { SharedLog } from "../shared-log/shared-log.ts";
 import type { SnapshotPolicyPart } from "../snapshots/snapshot-policy.ts";
 import type { SnapshotStore } from "../snapshots/snapshot-store.ts";
 import type { SnapshotCompletions } from "../snapshots/snapshot-tasks.ts";
-import type { StateMachine } from "../state-machine/state-machine.ts";
+import type { StateMachine, StateMachineLimits } from "../state-machine/state-machine.ts";
 import type { ServicesModule } from "../snapshots/snapshot-worker.ts";
 import type { SupportedVersion } from "../state-machine/services/service-versions.ts";
 import type { PeerTlsFiles } from "../transport/peers/peer-certificates.ts";
@@ -98,6 +98,8 @@ export interface StartNodeOptions {
   readonly sharedLog?: SharedLog | undefined;
   /** Opens another log than the one on the disk, such as one in memory, in order to measure the cost of the disk. */
   readonly openLog?: ((listener: LogListener) => LogStore) | undefined;
+  /** Small limits for a simulation, which has its own snapshots: the thread that writes files uses the defaults. */
+  readonly machineLimits?: Partial<StateMachineLimits> | undefined;
   /** Opens the snapshots of such a log, in place of files. */
   readonly openSnapshots?:
     | ((makeMachine: () => StateMachine, listener: SnapshotCompletions) => SnapshotStore)

@@ -55,6 +55,7 @@ export async function openState(
       seed,
       clusterId,
       skips,
+      limits: options.machineLimits ?? {},
       onQueryError: (error) => logger.error({ error: String(error) }, "a query's handler failed"),
       replaysBeforeUs: Date.now() * 1_000,
       onHandlerError(failure) {

@@ -24,6 +24,8 @@ export interface SystemNodeOptions {
 export interface Deployment {
   readonly application: Application;
   readonly args?: readonly string[];
+  /** Limits of the cluster's own tables. */
+  readonly limits?: NodeParts["machineLimits"];
   /** Changes the parsed options, for those that no command line has. */
   readonly options?: (parsed: NodeOptions) => NodeOptions;
 }
@@ -132,6 +134,7 @@ export class SystemNode {
         return disk.open(options.cluster, listener, process);
       },
       openSnapshots: (makeMachine, listener) => disk.snapshots.open(process, makeMachine, listener, () => {}),
+      machineLimits: this.deployment.limits,
       logOutput: { write: (line) => this.#hear(line) },
     };
     return startApplicationNode(application, options, parts);
