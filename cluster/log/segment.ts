@@ -64,7 +64,7 @@ export function openSegment(path: string, readOnly: boolean): Segment {
     ...({ txnStartThreshold: 1 } as object), // The typings lack this option.
     encoding: "binary",
     keyEncoding: "uint32",
-    noMemInit: true,
+    noMemInit: false, // The unused ends of pages would have freed memory, with personal data in plain text.
     cache: false,
     compression: false,
     maxDbs: 1,
