@@ -5,6 +5,7 @@ import {
   group,
   personal,
   personOf,
+  Role,
   table,
   u53,
   utf8,
@@ -20,14 +21,20 @@ export const application: Application = defineService({
   name: "club",
   doc: "Keeps the members of a club, and forgets those who leave.",
   module: import.meta.url,
+  signIn: true,
   state: { members: table(memberId, { email, name, note, fees: u53("sum of the fees") }) },
-  rejections: { Unknown: "there is no such member", Owing: "the member has not paid yet" },
+  rejections: {
+    Unknown: "there is no such member",
+    Owing: "the member has not paid yet",
+    TooGenerous: "the fee is too high",
+  },
   events: { Joined: { fields: { memberId, name } } },
   commands: {
     Join: {
       fields: { fees: u53("first fee"), email, name, url: utf8(100, "gets the name; may be empty") },
       reply: { memberId, name },
-      handle({ url, ...member }, { state, publish, start }) {
+      handle({ url, ...member }, { state, publish, start, reject }) {
+        if (member.fees > 1_000) return reject("TooGenerous");
         const id = state.members.size + 1;
         state.members.set(id, member);
         publish("Joined", { memberId: id, name: member.name });
@@ -36,6 +43,7 @@ export const application: Application = defineService({
       },
     },
     Annotate: {
+      roles: Role.Operator,
       fields: { notes: group(10, "the notes", { memberId, note }) },
       handle({ notes }, { state }) {
         for (const each of notes) state.members.get(each.memberId)!.note = each.note;

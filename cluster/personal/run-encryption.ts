@@ -65,7 +65,9 @@ export class RunEncryption {
       for (let at = RUN_HEADER_BYTES, index = 0; at < run.length; index++) {
         const end = at + view.getUint16(at, true) * 8;
         const header = commandHeaderBytes(run[at + 2]);
-        if (this.data.lacksKeysFor(view, at + header)) throw this.withoutKeyring();
+        if (this.data.keeper.isLacking && this.data.messages.isRevealing(view, at + header)) {
+          throw this.withoutKeyring();
+        }
         if (this.data.messages.isMarked(view, at + header)) {
           pieces.push(run.subarray(copied, at), this.encryptCommand(run.subarray(at, end), header, index));
           copied = end;
@@ -135,6 +137,7 @@ export class RunEncryption {
     const { assignment, data } = this;
     const announced = new Set<number>();
     const encrypt = (value: string, owner: Owner): string => {
+      if (data.keeper.isLacking) throw this.withoutKeyring();
       const known = assignment.find(owner);
       if (known === undefined && isForbidden) throw new NoKey();
       const keyring = data.keeper.forWriting();

@@ -1,6 +1,6 @@
 import { WebSocket } from "ws";
 import { TestClient } from "../../../gateway/test/websocket-client.ts";
-import { type ApplicationNode, startApplicationNode } from "../application-node.ts";
+import { type ApplicationNode, type NodeParts, startApplicationNode } from "../application-node.ts";
 import type { NodeOptions } from "../options/options.ts";
 import type { Application } from "../application.ts";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
@@ -11,19 +11,24 @@ export const DEVELOPMENT_KEY = "dev";
 export function startNodeInProcess(
   application: Application,
   options: Partial<NodeOptions> = {},
+  parts: NodeParts = {},
 ): Promise<ApplicationNode> {
-  return startApplicationNode(application, {
-    node: 1,
-    cluster: 1,
-    data: options.data ?? makeDirectory(),
-    host: "127.0.0.1",
-    port: 0,
-    clientPort: 0,
-    demo: true,
-    production: false,
-    logLevel: "silent",
-    ...options,
-  });
+  return startApplicationNode(
+    application,
+    {
+      node: 1,
+      cluster: 1,
+      data: options.data ?? makeDirectory(),
+      host: "127.0.0.1",
+      port: 0,
+      clientPort: 0,
+      demo: true,
+      production: false,
+      logLevel: "silent",
+      ...options,
+    },
+    parts,
+  );
 }
 
 /** Opens a WebSocket to the node's gateway. */

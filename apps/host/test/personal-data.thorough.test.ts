@@ -1,17 +1,22 @@
-import { cpSync, rmSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
+import type { AdminRequest } from "@lockstep/cluster/client/admin-messages";
 import { backUp } from "@lockstep/cluster/maintenance/backup";
 import { ForcedRecovery, type RecoveryReach } from "@lockstep/cluster/maintenance/forced-recovery";
-import { Keyring } from "@lockstep/cluster/personal/keyring";
+import { Keyring, keyringPath } from "@lockstep/cluster/personal/keyring";
 import { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { Outcome } from "@lockstep/domain/contract/cluster-port";
+import { Role } from "@lockstep/domain/contract/context";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { filesWith } from "@lockstep/test-kit/files-with";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { application } from "@lockstep/test-kit/club";
+import type { NodeParts } from "../application-node.ts";
+import { takeSecrets } from "../files/key-file.ts";
+import { serviceVersionsOf } from "../versions/service-versions.ts";
 import { openWebSocket, startNodeInProcess } from "./node-in-process.ts";
 
 afterAll(stopProcesses);
@@ -19,11 +24,20 @@ afterAll(stopProcesses);
 const quirina = { fees: 30, email: "Zwetschge@example.org", name: "Quirina Zwetschge", url: "" };
 const ben = { fees: 12, email: "ben@example.org", name: 'Bën "B" Okafor', url: "" };
 const makeMachine = (clusterId: number) =>
-  new StateMachine({ services: () => application.services(), seed: 1, clusterId });
+  new StateMachine({
+    services: () => application.services(),
+    versions: serviceVersionsOf(application),
+    seed: 1,
+    clusterId,
+  });
 
-async function club(data = makeDirectory(), cluster = 1) {
+async function club(data = makeDirectory(), cluster = 1, machineLimits: NodeParts["machineLimits"] = {}) {
   const logFile = join(data, "node.log");
-  const node = await startNodeInProcess(application, { data, cluster, logFile, logLevel: "info" });
+  const node = await startNodeInProcess(
+    application,
+    { data, cluster, logFile, logLevel: "info" },
+    { machineLimits },
+  );
   let stopped: Promise<void> | undefined;
   const stop = (): Promise<void> => (stopped ??= node.stop());
   onTestFinished(stop);
@@ -51,9 +65,21 @@ async function club(data = makeDirectory(), cluster = 1) {
     await stop();
     const { stateHash } = await backUp({ from: directory, into, makeMachine, notice: expect.unreachable });
     expect(stateHash).toBe(node.node.node.applier.machine.stateHash());
+    takeSecrets(data, dirname(into));
     return into;
   };
-  return { node, data, directory, http, members, past, stop, backup };
+  /** @returns the code of the rejection, or "ok" */
+  const sendAs = (roles: number, principalId: number, path: string, fields: object): Promise<string> =>
+    node.gateway.app.cluster.send({ principalId, roles }, path, fields).then(
+      () => "ok",
+      (error: { code: string }) => error.code,
+    );
+  const admin = async (request: AdminRequest): Promise<object> => {
+    const client = node.node.connect({ owner: { principalId: 0, roles: 0 } });
+    return client.ask(request, "near").finally(() => client.stop());
+  };
+  const keys = () => node.node.node.applier.machine.keys;
+  return { sendAs, admin, keys, node, data, directory, http, members, past, stop, backup };
 }
 
 async function restored(backup: string, reach: RecoveryReach = {}) {
@@ -61,6 +87,7 @@ async function restored(backup: string, reach: RecoveryReach = {}) {
   const recovery = await ForcedRecovery.open(backup, reach);
   const clusterId = await recovery.run(join(data, "node-1"), () => 7, makeMachine);
   await recovery.close();
+  takeSecrets(dirname(backup), data);
   return club(data, clusterId);
 }
 
@@ -228,3 +255,99 @@ it("a node that has lost its keyring says so, and takes an older copy without it
   await expect.poll(members).toMatchObject([{ name: "" }, { name: ben.name }]);
   expect(keyIn(directory, 1)).toBeUndefined();
 }, 20_000);
+
+const person = (nth: number, fees = 1) => ({
+  fees,
+  email: `${nth}@example.org`,
+  name: `Member ${nth}`,
+  url: "",
+});
+
+it("a forbidden command gets no key, and leaves its texts out of the log", async () => {
+  const { data, keys, sendAs } = await club();
+  const notes = [{ memberId: 1, note: "sister of Hedwig Zwetschge" }];
+  expect(await sendAs(Role.Viewer, 7, "club.annotate", { notes })).toBe("FORBIDDEN");
+  expect([keys().count, filesWith(data, /zwetschge|~pii/i)]).toEqual([0, []]);
+});
+
+it("the key of a rejected command comes back, unless an accepted one has it too", async () => {
+  const { keys, members, sendAs } = await club(makeDirectory(), 1, { provisionalKeyKeptUs: 300_000 });
+  const sent = [person(1, 5_000), person(2, 5_000), person(2)].map((each) =>
+    sendAs(Role.Trader, 7, "club.join", each),
+  );
+  expect(await Promise.all(sent)).toEqual(["TOO_GENEROUS", "TOO_GENEROUS", "ok"]);
+  await expect.poll(() => [...keys().owners.keys()], { timeout: 5_000 }).toEqual([2]);
+  expect(await members()).toMatchObject([{ name: "Member 2" }]);
+});
+
+it("a customer gets few new keys a day and an operator a share, while others and known people still pass", async () => {
+  const { sendAs } = await club(makeDirectory(), 1, { personalKeysMax: 20, personalKeysPerDayMax: 2 });
+  const joinAll = (roles: number, principalId: number, ...people: number[]): Promise<string[]> =>
+    Promise.all(people.map((nth) => sendAs(roles, principalId, "club.join", person(nth))));
+  expect(await joinAll(Role.Trader, 7, 1, 2, 3, 1)).toEqual(["ok", "ok", "PERSONAL_KEYS_FULL", "ok"]);
+  const answers = await joinAll(Role.Operator, 8, ...Array.from({ length: 20 }, (_, at) => 10 + at));
+  expect([answers.indexOf("PERSONAL_KEYS_FULL"), await joinAll(Role.Trader, 9, 4)]).toEqual([16, ["ok"]]);
+});
+
+it("an operator's expiry spares the keys of the retention period", async () => {
+  const { admin, http, keys, node } = await club();
+  await http("club/join", quirina);
+  const request = { ask: "expireKeys", unusedDays: 30, isAccepted: true } as const;
+  expect(await admin(request)).toEqual({ changed: { count: 0 } });
+  await http("club/join", ben);
+  const usedUs = node.node.status().clusterTimeUs - 32 * 86_400e6;
+  keys().uses.set(1, { principalId: 1, usedUs });
+  expect(await admin({ ...request, isAccepted: false })).toEqual({ changed: { count: 1 } });
+  expect(keys().owners.size).toBe(2);
+  expect(await admin(request)).toEqual({ changed: { count: 1 } });
+  expect((await http("club/members?email="))["members"]).toMatchObject([{ name: "" }, { name: ben.name }]);
+});
+
+it.each([
+  ["one key", (path: string) => writeFileSync(path, readFileSync(path).fill(0, 64, 96)), 1, ben.name],
+  ["the file", (path: string) => rmSync(path), 2, ""],
+])(
+  "a node that has lost %s reports it, and serves again when an operator gives it up",
+  async (_what, damage, count, kept) => {
+    const first = await club();
+    for (const member of [quirina, ben, person(3)]) await first.http("club/join", member);
+    await first.http("club/leave", { memberId: 3 });
+    await first.stop();
+    damage(keyringPath(first.directory, first.keys().keyringId));
+    const into = join(makeDirectory(), "node-1");
+    await expect(backUp({ from: first.directory, into, makeMachine, notice: () => {} })).rejects.toThrow(
+      /keyring .* is (missing|damaged)/,
+    );
+
+    const { node, admin, http, members, backup } = await club(first.data);
+    expect(await http("club/join", person(4))).toMatchObject({ code: "OVERLOADED" });
+    const text = async (path: string): Promise<string> => (await fetch(node.url + path)).text();
+    await expect.poll(() => text("/readyz")).toContain("lockstep keyring give-up");
+    expect(await text("/metrics")).toMatch(new RegExp(`^lockstep_keyring_lost_keys\\S* ${count}$`, "m"));
+    expect(await admin({ ask: "giveUpKeys", isAccepted: false })).toEqual({ changed: { count } });
+    expect(await admin({ ask: "giveUpKeys", isAccepted: true })).toEqual({ changed: { count } });
+    await http("club/join", quirina);
+    const expected = [{ name: "" }, { name: kept }, { name: "" }, { name: quirina.name }];
+    expect(await members()).toMatchObject(expected);
+    expect(await admin({ ask: "giveUpKeys", isAccepted: true })).toMatchObject({
+      error: { code: "NO_KEYS_LOST" },
+    });
+    expect(await (await restored(await backup())).members()).toMatchObject(expected);
+  },
+  30_000,
+);
+
+it("a snapshot has the uses of the keys", async () => {
+  const { node, http, sendAs } = await club();
+  await http("club/join", quirina);
+  await sendAs(Role.Trader, 7, "club.join", person(1, 5_000));
+  const sections: Parameters<StateMachine["load"]>[0][number][] = [];
+  const stateHash = node.node.node.applier.machine.save((section) => sections.push(section));
+  const loaded = makeMachine(1);
+  loaded.load(sections);
+  expect([loaded.stateHash(), [...loaded.keys.provisional], loaded.keys.holdings.of(7)]).toEqual([
+    stateHash,
+    [2],
+    1,
+  ]);
+});

@@ -3,7 +3,7 @@ import { application as accountsOnly } from "../application.ts";
 import { fromProducts } from "../products.ts";
 import type { SystemSimulation } from "./scenario.ts";
 import { clientsScenario } from "./scenarios/clients.ts";
-import { erasureScenario } from "./scenarios/erasure.ts";
+import { ERASURE_MUTANTS, erasureScenario } from "./scenarios/erasure.ts";
 import { FRAMEWORK_MUTANTS } from "./scenarios/mutants.ts";
 import { servicesScenario } from "./scenarios/services.ts";
 import { secretsScenario } from "./scenarios/secrets.ts";
@@ -31,7 +31,7 @@ export async function loadSimulation(applicationUrl: string | undefined): Promis
     },
     // Its receivers need a library that projects do not have.
     (await import("./scenarios/effects.ts")).effectsSimulation,
-    { scenarios: [erasureScenario(accountsOnly)], mutants: [] },
+    { scenarios: [erasureScenario(accountsOnly)], mutants: ERASURE_MUTANTS },
     ...(await fromProducts<SystemSimulation>("testing/system/index", "system")),
   ];
   return {

@@ -5,7 +5,7 @@ import type { LockstepClient } from "@lockstep/gateway/client/client";
 import type { LockstepError } from "@lockstep/gateway/client/lockstep-error";
 import { HttpClient } from "@lockstep/gateway/client/requests/http-client";
 import type { Application } from "@lockstep/host/application";
-import type { SystemScenario } from "../scenario.ts";
+import type { SystemMutant, SystemScenario } from "../scenario.ts";
 import { type AnyApi, SystemCluster } from "../system-cluster.ts";
 import type { SystemNode } from "../system-node.ts";
 import { damageFile, type Fault, trouble } from "../trouble.ts";
@@ -206,3 +206,61 @@ function attempt(read: () => string): string {
 const keyringOf = ({ directory }: SystemNode): string => join(directory, "keyring");
 const emailOf = (guestId: number): string => `guest${guestId}@example.org`;
 const nameOf = (guestId: number): string => `Guest ${guestId}`;
+
+/** Faults that the keyring once had. */
+export const ERASURE_MUTANTS: readonly SystemMutant[] = [
+  {
+    name: "a node that decrypts tokens in unmarked custom fields",
+    scenario: "erasure",
+    invariant: "a principal receives only what it may ask for",
+    edits: [
+      {
+        module: "/personal/personal-texts.js",
+        from: "withPersonalMembers(field, text, (value) => reveal(value) || undefined)",
+        to: 'text.replaceAll(new RegExp(TOKEN_PATTERN, "g"), reveal)',
+      },
+    ],
+  },
+  {
+    name: "a keyring whose damaged keys pass as erased",
+    scenario: "erasure",
+    invariant: READABLE,
+    edits: [
+      {
+        module: "/personal/keyring-keeper.js",
+        from: "this.parts.wasRestored && !keyring.hasTombstones",
+        to: "keyring.isSaved",
+      },
+    ],
+  },
+  {
+    name: "a running node that leaves damaged keys in its file",
+    scenario: "erasure",
+    invariant: READABLE,
+    edits: [
+      {
+        module: "/personal/keyring.js",
+        from: "!this.isHole(number) && !slotIn(",
+        to: "!this.isHole(number) && (slotIn(found, number).length < SLOT_BYTES || isTombstone(slotIn(wanted, number))) && !slotIn(",
+      },
+    ],
+  },
+  {
+    name: "a table in which destroyed keys keep their places",
+    scenario: "erasure",
+    invariant: "steady use fills no table",
+    edits: [
+      {
+        module: "/personal/key-assignment.js",
+        from: "const fits = this.notesUses",
+        to: "const fits = false",
+      },
+    ],
+  },
+  {
+    name: "a leader that keeps the keys of rejected commands",
+    scenario: "erasure",
+    invariant: "steady use fills no table",
+    edits: [{ module: "/personal/key-assignment.js", from: "keys.provisional.size === 0", to: "true" }],
+  },
+];
