@@ -17,7 +17,7 @@ import {
   savedBy,
 } from "./state-machine-notes.ts";
 
-const { IDEMPOTENCY_CONFLICT, SEQUENCE_FORGOTTEN, SESSIONS_FULL } = SystemRejection;
+const { IDEMPOTENCY_CONFLICT, OUT_OF_ORDER, SEQUENCE_FORGOTTEN, SESSIONS_FULL } = SystemRejection;
 const SECOND_US = 1_000_000;
 const TEN_MINUTES_US = 600 * SECOND_US;
 
@@ -78,6 +78,57 @@ test("commands are applied once in any order and with gaps, and a repetition get
   ]);
   cluster.restart();
   expect(cluster.send([write(1), write(3), write(7)])).toEqual(["again 3", "4", "again 2"]);
+});
+
+function writeAfter(after: number, number: number, acknowledged = 0): TestCommand {
+  return { ...write(number), sequence: { session: "a", number, acknowledged, after } };
+}
+
+test("a command that names its predecessor waits until that one is applied, also across a snapshot", () => {
+  const cluster = clusterWith();
+  expect(cluster.send([write(1), writeAfter(2, 4), writeAfter(4, 5)])).toEqual([
+    "1",
+    no(OUT_OF_ORDER, 2),
+    no(OUT_OF_ORDER, 4),
+  ]);
+  expect(cluster.send([write(2)])).toEqual(["2"]);
+  cluster.restart();
+  expect(cluster.send([writeAfter(2, 4), writeAfter(4, 5), writeAfter(2, 4)])).toEqual(["3", "4", "again 3"]);
+});
+
+test("a predecessor that the client has given up holds nothing up, and is never applied later", () => {
+  const cluster = clusterWith();
+  expect(cluster.send([writeAfter(1, 2, 1), write(1)])).toEqual(["1", no(SEQUENCE_FORGOTTEN, 1)]);
+});
+
+test("a command with a key keeps its place in the order, and its key counts under another number too", () => {
+  const cluster = clusterWith();
+  const keyed = (after: number, number: number): TestCommand => ({
+    ...writeAfter(after, number),
+    idempotency: { key: "k", content: "c" },
+  });
+  expect(cluster.send([keyed(1, 2), write(1), keyed(1, 2), keyed(2, 3), writeAfter(3, 4)])).toEqual([
+    no(OUT_OF_ORDER, 1),
+    "1",
+    "2",
+    "again 2",
+    "3",
+  ]);
+});
+
+test("a predecessor is refused at the port before version 5, and unless it is a lower number", () => {
+  const verdictOf = (command: TestCommand, keepsOrder: boolean): RunVerdict => {
+    const run = encodeRun({ sessionId: 1, first: 1, commands: [command] });
+    const check = new RunCheck(
+      () => undefined,
+      () => true,
+      () => keepsOrder,
+    );
+    return check.check(new DataView(run.buffer), 0, run.length);
+  };
+  expect(verdictOf(writeAfter(1, 2), true)).toBe(RunVerdict.Valid);
+  expect(verdictOf(writeAfter(1, 2), false)).not.toBe(RunVerdict.Valid);
+  expect(verdictOf(writeAfter(2, 2), true)).not.toBe(RunVerdict.Valid);
 });
 
 test("acknowledged replies are forgotten, and a late copy of their commands is refused", () => {

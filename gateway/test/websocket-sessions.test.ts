@@ -170,3 +170,21 @@ test.each([
     expect(node.cluster.submits[0].options.idempotency!.neededMs).toBe(neededMs);
   },
 );
+
+test("each numbered command follows the one before, but neither one that was refused for good, nor a later one", async () => {
+  node.cluster.statusChanges = { hasClientSessions: true, keepsOrder: true };
+  const client = await open();
+  await client.ask(session());
+  await client.ask(numbered(1));
+  expect(await client.ask({ ...numbered(2), body: { unknown: 1 } })).toMatchObject({ type: "error" });
+  await client.ask({ ...numbered(4), idempotencyKey: "own" });
+  for (const number of [3, 5]) await client.ask(numbered(number));
+  const sent = node.cluster.submits.map(({ options }) => options);
+  expect(sent.map(({ sequence }) => `${sequence!.number} after ${sequence!.after}`)).toEqual([
+    "1 after 0",
+    "4 after 1",
+    "3 after 0",
+    "5 after 3",
+  ]);
+  expect(sent[1]!.idempotency).toBeDefined();
+});

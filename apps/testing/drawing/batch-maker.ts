@@ -5,7 +5,8 @@ import {
   BatchKind,
   COMMAND_HEADER_BYTES,
   CommandFlag,
-  IDEMPOTENCY_BYTES,
+  commandHeaderBytes,
+  ORDERED_PLACE_BYTES,
   RUN_HEADER_BYTES,
   sealBatch,
 } from "@lockstep/cluster/log/batches/batch";
@@ -23,7 +24,7 @@ export interface MadeCommand {
   /** Texts in place of the hashes of an idempotency key and of its content. */
   idempotency?: { key: string; content: string; table?: "ShortKey" | "MediumKey" };
   /** Place in a client session, with a text in place of the hash of its name. */
-  sequence?: { session: string; number: number; acknowledged?: number };
+  sequence?: { session: string; number: number; acknowledged?: number; after?: number };
 }
 
 export interface MadeRun {
@@ -114,17 +115,13 @@ export function encodeRun(run: MadeRun): Uint8Array {
 }
 
 function encodeCommand(command: MadeCommand): Uint8Array {
-  const hashed = (command.idempotency ?? command.sequence) === undefined ? 0 : IDEMPOTENCY_BYTES;
-  const headerBytes = COMMAND_HEADER_BYTES + hashed;
+  const flags = flagsOf(command);
+  const headerBytes = commandHeaderBytes(flags);
   const length = (headerBytes + command.message.length + 7) & ~7;
   const bytes = new Uint8Array(length);
   const view = new DataView(bytes.buffer);
   view.setUint16(0, length / 8, true);
-  const kind = command.sequence === undefined ? command.idempotency?.table : "Sequence";
-  view.setUint8(
-    2,
-    hashed === 0 ? 0 : CommandFlag.IdempotencyKey | (kind === undefined ? 0 : CommandFlag[kind]),
-  );
+  view.setUint8(2, flags);
   view.setUint8(3, command.roles ?? 0);
   view.setUint32(4, command.principalId ?? 1, true);
   if (command.idempotency !== undefined) {
@@ -133,11 +130,23 @@ function encodeCommand(command: MadeCommand): Uint8Array {
     bytes.set(new TextEncoder().encode(content.padEnd(16, ".").slice(0, 16)), COMMAND_HEADER_BYTES + 16);
   }
   if (command.sequence !== undefined) {
-    const { session, number, acknowledged = 0 } = command.sequence;
-    bytes.set(new TextEncoder().encode(session.padEnd(16, ".").slice(0, 16)), COMMAND_HEADER_BYTES);
-    writeU53(view, COMMAND_HEADER_BYTES + 16, number);
-    writeU53(view, COMMAND_HEADER_BYTES + 24, acknowledged);
+    const { session, number, acknowledged = 0, after } = command.sequence;
+    const place = after === undefined ? COMMAND_HEADER_BYTES : headerBytes - ORDERED_PLACE_BYTES;
+    bytes.set(new TextEncoder().encode(session.padEnd(16, ".").slice(0, 16)), place);
+    writeU53(view, place + 16, number);
+    writeU53(view, place + 24, acknowledged);
+    if (after !== undefined) writeU53(view, place + 32, after);
   }
   bytes.set(command.message, headerBytes);
   return bytes;
+}
+
+function flagsOf({ idempotency, sequence }: MadeCommand): number {
+  const { IdempotencyKey, InOrder, Sequence } = CommandFlag;
+  if (sequence?.after !== undefined) {
+    return IdempotencyKey | InOrder | (idempotency === undefined ? Sequence : 0);
+  }
+  if (sequence !== undefined) return IdempotencyKey | Sequence;
+  if (idempotency === undefined) return 0;
+  return IdempotencyKey | (idempotency.table === undefined ? 0 : CommandFlag[idempotency.table]);
 }
