@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { TestClient } from "../../../gateway/test/websocket-client.ts";
 import { BinanceClient, formOf, type Json, sign } from "./binance-client.ts";
-import { ALICE, BOB, type ExchangeInMemory } from "../../trading/test/exchange-in-memory.ts";
+import { ALICE, BOB, type ExchangeInMemory, OPERATOR } from "../../trading/test/exchange-in-memory.ts";
 import { startBinanceInMemory } from "./binance-in-memory.ts";
 
 let exchange: ExchangeInMemory;
@@ -182,3 +182,15 @@ test.each([
     }
   },
 );
+
+test("a busted trade leaves an open order's executed quantity, as in the answer to a query", async () => {
+  const { orderId } = await send(ALICE, "POST order", limit("BUY", "64000"));
+  await send(BOB, "POST order", { ...limit("SELL", "64000"), quantity: "0.04" });
+  await until(({ i, x }) => i === orderId && x === "TRADE");
+  const tradeId = String(reportsOf(orderId).at(-1).t);
+  await exchange.gateway.app.cluster.send(OPERATOR, "exchange.bust-trade", { marketId: 1, tradeId });
+  await until(({ i, x }) => i === orderId && x === "REPLACED");
+  const { executedQty, cummulativeQuoteQty } = await send(ALICE, "GET order", { orderId });
+  expect(reportsOf(orderId).at(-1)).toMatchObject({ z: executedQty, Z: cummulativeQuoteQty });
+  expect(executedQty).toBe("0.00");
+});

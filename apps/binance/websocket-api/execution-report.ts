@@ -1,5 +1,6 @@
 import { type exchange as contract, type Market, writeAmount } from "@lockstep/trading/client";
 import type { OrderEvent } from "../account/account-events.ts";
+import { withoutFill } from "../markets/standing-executions.ts";
 import {
   clientOrderIdOf,
   expiryReasonOf,
@@ -93,6 +94,9 @@ export function executionOf(
       const { priceTicks, quantityLots } = body;
       return { order: { ...before, priceTicks, quantityLots }, type: "REPLACED" };
     }
+    case "fill-busted":
+      // Binance has no busts. This is its only report that changes an open order without a trade.
+      return { order: withoutFill(before, body), type: "REPLACED" };
     case "order-triggered":
       return { order: { ...before, status: "open", workingAtUs: nowMs * 1_000 }, type: "NEW" };
     default:

@@ -1,6 +1,8 @@
 import type { exchange as contract } from "@lockstep/trading/client";
+import type { Principal } from "@lockstep/gateway/access/authenticator";
 import type { OrderEvent } from "../account/account-events.ts";
 import type { Exchange } from "../exchange.ts";
+import { bustedFillsOf, withoutFill } from "../markets/standing-executions.ts";
 import type { OrderList } from "../orders/listed-orders.ts";
 import { isOpen } from "../orders/order-form.ts";
 import { listBody } from "../orders/order-list-queries.ts";
@@ -33,6 +35,8 @@ export class OrderReports {
   readonly #conditions = new Map<string, contract.OrderWaits>();
   /** The last prevented match of each open order. The event of an order's end follows at once. */
   readonly #matches = new Map<string, PreventedMatch>();
+  /** Busts that the orders lacked from the beginning, by order and trade. The history may be ahead of their events. */
+  readonly #earlierBusts = new Set<string>();
   /** Lists with open orders, by id. */
   readonly #lists = new Map<number, ReportedList>();
 
@@ -42,10 +46,12 @@ export class OrderReports {
     this.#send = send;
   }
 
-  /** @param orders all open orders */
-  begin(orders: readonly TrackedOrder[]): void {
+  /** @param orders all open orders, as the exchange has them: with their busted fills */
+  async begin(orders: readonly TrackedOrder[], principal: Principal): Promise<void> {
     for (const order of orders) {
-      this.#orders.set(order.orderId, order);
+      const busted = await bustedFillsOf(this.#exchange, principal, this.#accountId, order);
+      for (const { tradeId } of busted) this.#earlierBusts.add(`${order.orderId} ${tradeId}`);
+      this.#orders.set(order.orderId, busted.reduce<TrackedOrder>(withoutFill, order));
       const { orderListId } = order;
       if (orderListId !== undefined) this.#lists.set(orderListId, { reported: new Set(), isTold: true });
     }
@@ -66,6 +72,9 @@ export class OrderReports {
     const conditions = this.#conditions.get(orderId);
     this.#conditions.delete(orderId);
     if (!isNews) return;
+    if (event.event === "fill-busted" && this.#earlierBusts.delete(`${orderId} ${event.body.tradeId}`)) {
+      return;
+    }
     if (event.event === "self-trade-prevented") return this.#reportMatch(event);
     const { clientOrderIds, cancelIds } = this.#exchange;
     const numbered: OrderEvent["body"] & { readonly clientOrderId?: string } = event.body;

@@ -101,7 +101,7 @@ export class UserStream {
     const read = { consistency: "local", minPosition } as const;
     const image = await exchange.queryAt(principal, "exchange.open-orders", { accountId }, read);
     const open = await exchange.clientOrderIds.named(accountId, image.body.orders);
-    this.#reports.begin(withPending(exchange, open));
+    await this.#reports.begin(withPending(exchange, open), principal);
     this.#balances = await this.#readBalances(image.position);
     return image.position;
   }

@@ -98,7 +98,7 @@ async function perform(
   }
   undo.add("nodes", () => cluster.close());
   await cluster.startNodes(...members);
-  const load = await Load.open(cluster, random);
+  const load = await Load.open(cluster, random, undo);
   const stage = new Stage({ cluster, network, load, random, undo, seconds, log: tell });
   const termBefore = await cluster.term();
   load.start();
@@ -110,6 +110,7 @@ async function perform(
     }
     tell("all is well again: wait, and judge");
     problems.push(...(await judge(stage)));
+    tell(`${load.watchers.viewCount} views of clients were compared with fresh queries`);
   } finally {
     const { acknowledged, unknown, refused, gapMs } = load.tally;
     for (const [reason, times] of load.tally.reasons) tell(`${times} times: ${reason}`);

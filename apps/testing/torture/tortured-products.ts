@@ -1,6 +1,7 @@
 import type { Application } from "@lockstep/host/application";
 import { fromProducts, hasService, largestApplication } from "../products.ts";
 import type { ProductLoad } from "./load/script.ts";
+import type { Watch } from "./load/watchers.ts";
 
 /** Application that the tortured nodes run. */
 export const application: Application = await largestApplication();
@@ -11,3 +12,5 @@ export const productLoads: readonly ProductLoad[] = (
 )
   .filter(({ contract }) => hasService(application, contract.name))
   .toSorted((one, other) => one.contract.schemaId - other.contract.schemaId);
+
+export const productWatches: readonly Watch[] = await fromProducts<Watch>("testing/torture/watch", "watch");

@@ -9,7 +9,7 @@ const HEALED_SECONDS = 10;
 /**
  * Checks a run's result, whatever was done to the cluster: 10 s after the repair of the links, commands succeed again,
  * also those of every client from the beginning; no acknowledged command is lost, none was applied twice, all answers
- * are linearizable; and all members have the same state and outputs.
+ * are linearizable; every view equals a fresh query; and all members have the same state and outputs.
  *
  * @returns descriptions of the problems
  */

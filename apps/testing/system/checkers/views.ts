@@ -20,9 +20,18 @@ export async function checkView(view: View, patienceMs = 10_000): Promise<void> 
     const kept = await view.kept();
     if (isDeepStrictEqual(kept, fresh)) return;
     if (performance.now() > endMs) {
-      const detail = `${view.name} shows ${JSON.stringify(kept)}, and a query ${JSON.stringify(fresh)}`;
+      const detail = `${view.name} shows ${partNotIn(kept, fresh)}, and a query ${partNotIn(fresh, kept)}`;
       throw new InvariantViolation("a view equals a fresh query", detail);
     }
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
+}
+
+/** Writes a value. Of a list, it leaves out the entries that the other one has too, unless only their order differs. */
+function partNotIn(value: unknown, other: unknown): string {
+  if (!Array.isArray(value) || !Array.isArray(other)) return JSON.stringify(value);
+  const lacking = (list: unknown[], from: unknown[]): unknown[] =>
+    list.filter((entry) => !from.some((each) => isDeepStrictEqual(entry, each)));
+  const own = lacking(value, other);
+  return JSON.stringify(own.length + lacking(other, value).length === 0 ? value : own);
 }

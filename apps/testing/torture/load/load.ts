@@ -4,6 +4,7 @@ import type { Random } from "../../drawing/random.ts";
 import { checkHistoryFile, describeReport } from "../../simulator/check-file.ts";
 import type { Cluster } from "../cluster.ts";
 import { productLoads } from "../tortured-products.ts";
+import type { UndoList } from "../undo-list.ts";
 import { Customer } from "./customer.ts";
 import { DepositEvents, DepositLedger } from "../../processes/deposit-ledger.ts";
 import { ACCOUNT, ASSET } from "./people.ts";
@@ -11,11 +12,14 @@ import { SavingsScript } from "./savings.ts";
 import type { Script } from "./script.ts";
 import { setUp } from "./setup.ts";
 import { Tally } from "./tally.ts";
+import { Watchers } from "./watchers.ts";
 
 const CUSTOMERS_OF_PRODUCT = 3;
 const CUSTOMERS_OF_ACCOUNT = 2;
+/** Customers have the random streams from 1. */
+const WATCHERS_STREAM = 0;
 
-/** All clients of a run: a ledger of deposits, and customers of each service whose history is recorded. */
+/** All clients of a run: a ledger of deposits, customers of each service whose history is recorded, and watchers. */
 export class Load {
   readonly tally: Tally = new Tally();
   private readonly ledger: DepositLedger;
@@ -31,6 +35,7 @@ export class Load {
   private constructor(
     private readonly cluster: Cluster,
     private readonly random: Random,
+    readonly watchers: Watchers,
   ) {
     this.ledger = new DepositLedger(
       cluster.connect(1),
@@ -51,23 +56,28 @@ export class Load {
   }
 
   /** Creates the data that the customers need. */
-  static async open(cluster: Cluster, random: Random): Promise<Load> {
+  static async open(cluster: Cluster, random: Random, undo: UndoList): Promise<Load> {
     const client = cluster.connect(1);
     await setUp(client, productLoads);
     cluster.disconnect(client);
-    return new Load(cluster, random);
+    return new Load(cluster, random, await Watchers.open(cluster, random.stream(WATCHERS_STREAM), undo));
   }
 
   start(): void {
     this.tally.begin();
     this.ledger.startSending();
+    this.watchers.start();
     for (const customer of this.customers) customer.start();
   }
 
   /** Waits until every client has an answer. */
   async stop(): Promise<void> {
     this.tally.end();
-    await Promise.all([this.ledger.stopSending(), ...this.customers.map((customer) => customer.stop())]);
+    await Promise.all([
+      this.ledger.stopSending(),
+      this.watchers.stop(),
+      ...this.customers.map((customer) => customer.stop()),
+    ]);
     this.history.close();
   }
 
@@ -78,7 +88,7 @@ export class Load {
 
   /** Lists wrong answers to clients. @param nodeIds running nodes that have applied everything */
   async problems(nodeIds: readonly number[]): Promise<string[]> {
-    const problems: string[] = [];
+    const problems = await this.watchers.problems();
     for (const nodeId of nodeIds) {
       const reader = this.cluster.connect(nodeId, { readEndpoints: [this.cluster.addressOf(nodeId)] });
       const events = await this.ledger.recount(reader);

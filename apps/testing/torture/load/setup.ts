@@ -14,7 +14,7 @@ export async function setUp(client: ClusterClient, products: readonly ProductLoa
   for (const message of messages) await submit(client, OPERATOR, message);
 }
 
-function submit(client: ClusterClient, caller: Caller, message: Uint8Array): Promise<void> {
+export function submit(client: ClusterClient, caller: Caller, message: Uint8Array): Promise<void> {
   return new Promise((resolve, reject) => {
     const onAnswer = (_tag: number, outcome: Outcome, bytes: Uint8Array): void => {
       const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
