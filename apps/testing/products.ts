@@ -55,6 +55,7 @@ export async function productApplications(): Promise<Application[]> {
     const module = ["application", basename(folder)].find((name) => hasModule(folder, name));
     if (module === undefined) continue;
     const application = await importFrom<Application>(folder, module, "application");
+    if (application.linkTargets !== undefined) continue; // A partition does not run alone.
     all.push(application, ...(application.calls ?? []));
   }
   return all
