@@ -5,16 +5,48 @@ import {
   partitionOfShowSection as showSection,
   partitionOfTicket as ticket,
 } from "@lockstep/domain/ticketing/ticketing-partition";
-import { anyOfAll, pageOfAll, rowsOfAll, sums, sumsBy } from "@lockstep/gateway/partitions/joins";
+import { anyOfAll, largest, newestRowsOfAll, pageOfAll, rowsOfAll } from "@lockstep/gateway/partitions/joins";
+import { sums, sumsBy, withSums } from "@lockstep/gateway/partitions/joins";
 import { newestOfAll } from "@lockstep/gateway/partitions/newest-of-all";
-import type { Fields, PartitionRules, Way } from "@lockstep/gateway/partitions/partition-rules";
-import { inAll, inAllAsLastKnown, inNone, waitFor, whereKnown } from "@lockstep/gateway/partitions/ways";
+import type {
+  Fields,
+  PartitionAnswer,
+  PartitionRules,
+  Way,
+} from "@lockstep/gateway/partitions/partition-rules";
+import { inAll, inAllAsLastKnown, inFirst, inNone, inOnlyOne } from "@lockstep/gateway/partitions/ways";
+import { inTurn, inUnknown, waitFor, whereKnown } from "@lockstep/gateway/partitions/ways";
+import type { SpreadRequest } from "@lockstep/gateway/partitions/spread-request";
 import type { Register } from "./register.ts";
 
 const itself = (partition: number): number => partition;
 
 /** Finds an order by the client's id, which does not contain the partition as the exchange's id does. */
 const byClientOrderId: Way = whereKnown("exchange.order", ["accountId", "clientOrderId"]);
+
+const under = (service: string, names: string): string[] =>
+  names.split(/\s+/).map((name) => `${service}.${name}`);
+
+/** What no market or show owns: money enters and leaves in the first partition, which also has the bank's statements and the site. */
+const ONLY_IN_FIRST = [
+  "access",
+  ...under(
+    "accounts",
+    `assets account my-accounts deposit credit-deposit withdraw transfer pay-outs
+    set-withdrawal-limit withdrawal-limits approve-withdrawal request-withdrawal approve-withdrawal-request
+    cancel-withdrawal resolve-withdrawal withdrawals waiting-withdrawals`,
+  ),
+  ...under("exchange", "order-fields"),
+  ...under(
+    "ticketing",
+    `contact custom-fields next-show-id record-transfer assign-transfer dismiss-transfer transfer
+    open-transfers store-bank-layout bank-layouts set-site-text upload-site-picture reset-site-item site-items site-item`,
+  ),
+  ...under("partitions", "partition register"),
+];
+
+const ofOneLog = inOnlyOne("each partition has its own: send it to the gateway of that partition's nodes");
+const internal = inNone("only gateways and partitions send it, to one partition");
 
 /** Rules that divide the exchange and the ticket office among partitions. */
 export function exchangeRules(register: Pick<Register, "copy">): PartitionRules {
@@ -35,7 +67,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       refundId: id,
       fromPartition: itself,
     },
-    onlyInFirst: ["access"],
+    onlyInFirst: ONLY_IN_FIRST,
     joins: {
       "accounts.balances": sumsBy("assetId", "balances"),
       "accounts.conservation": sumsBy("assetId", "assets"),
@@ -44,6 +76,16 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       "exchange.account-terms": anyOfAll,
       "exchange.positions": pageOfAll("positions"),
       "exchange.tickers": rowsOfAll("tickers"),
+      "exchange.former-markets": rowsOfAll("markets"),
+      "exchange.worked-orders": newestRowsOfAll("orders", "beganAtUs"),
+      "ticketing.halls": pageOfAll("halls"),
+      "ticketing.takings": withSums(sumsBy("organiserAccountId", "organisers"), "showCount"),
+      "ticketing.mails": withSums(newestRowsOfAll("undelivered", "failedAt"), "waitingCount"),
+      "ticketing.open-invoices": rowsOfAll("invoices"),
+      "ticketing.owed-money": rowsOfAll("refunds", "accounts", "shows", "reversals"),
+      "ticketing.receipt-sums": sumsBy(["assetId", "taxPpm", "way"], "sums"),
+      "ticketing.clerk-cash": sumsBy(["clerkPrincipalId", "assetId"], "clerks"),
+      "ticketing.payees": sumsBy("accountId", "accounts"),
       "ticketing.shows": pageOfAll("shows"),
       "ticketing.tickets": pageOfAll("tickets"),
       "ticketing.holds": pageOfAll("holds"),
@@ -69,6 +111,12 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       "exchange.cancel-order": byClientOrderId,
       "exchange.amend-order": byClientOrderId,
       "exchange.cancel-all-orders": inAll(sums),
+      "exchange.halt-account": inAll(sums),
+      "exchange.cancel-worked-order": whereWorked,
+      "exchange.connection-lost": internal,
+      "exchange.worth": inOnlyOne(
+        "no partition has all balances and prices: use accounts.balances and exchange.tickers",
+      ),
       "exchange.cancel-all-after": inAll(anyOfAll),
       "exchange.set-account-terms": inAll(anyOfAll),
       "exchange.cancel-on-disconnect": inNone(
@@ -87,6 +135,29 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       }),
       "ticketing.availability": inAll(rowsOfAll("shows")),
       "ticketing.confirm-customer": inAll(anyOfAll),
+      "ticketing.store-contact": inAll(anyOfAll),
+      "ticketing.choose-language": inAll(anyOfAll),
+      "ticketing.send-tickets-again": inAll(anyOfAll),
+      "ticketing.forget-customer": inAll(largest("accountCount")),
+      "ticketing.forget-guest": inAll(sums),
+      "ticketing.settle-organiser": inAll(sums),
+      "ticketing.receipts": inTurn("ticketing.receipts", "receipts"),
+      "ticketing.customer-receipts": inTurn("ticketing.customer-receipts", "receipts"),
+      "ticketing.written-invoices": inTurn("ticketing.written-invoices", "lines"),
+      "ticketing.find-orders": inTurn("ticketing.find-orders", "orders"),
+      // Their lists name the partition. An empty one is rejected.
+      "ticketing.return-tickets": inFirst,
+      "ticketing.transfer-tickets": inFirst,
+      "ticketing.buy-holds": inFirst,
+      "ticketing.take-mails": ofOneLog,
+      "ticketing.report-mail": ofOneLog,
+      "ticketing.waiting-mail": ofOneLog,
+      "ticketing.letter": ofOneLog,
+      "ticketing.plain-data": ofOneLog,
+      "ticketing.encrypt-plain-data": ofOneLog,
+      "partitions.found-partition": internal,
+      "partitions.copy-register": internal,
+      "partitions.receive-money": internal,
     },
   };
 }
@@ -120,3 +191,20 @@ const whereFewest: Way = async (request) => {
   const fewest = Math.min(...lists.map(({ length }) => length));
   return request.send(1 + (taken >= 0 ? taken : lists.findIndex(({ length }) => length === fewest)));
 };
+
+/** Finds an algo order among those of its account. Each partition numbers its own, so an id may name several. */
+async function whereWorked(request: SpreadRequest): Promise<PartitionAnswer> {
+  const { accountId, workedOrderId } = request.fields;
+  const answers = await request.queryAll("exchange.worked-orders", { accountId });
+  const silence = request.silenceIn(answers);
+  if (silence !== undefined) return silence;
+  const running = request.partitions.filter((_, at) => {
+    const orders = (request.replyIn(answers[at])?.fields["orders"] ?? []) as readonly Fields[];
+    return orders.some((order) => order["workedOrderId"] === workedOrderId && order["isOver"] === false);
+  });
+  if (running.length === 0) return inUnknown(request, answers);
+  if (running.length === 1) return request.send(running[0]!);
+  return request.refuse(
+    `partitions ${running.join(" and ")} each run an algo order with this id: use cancel-all-orders with its market`,
+  );
+}

@@ -1,37 +1,74 @@
+import type { MessageProtocol } from "@lockstep/domain/contract/protocol";
 import type { Fields, Join } from "./partition-rules.ts";
 
-/** Joins the rows of all partitions, those of the first one first. */
+/** Rows of a page when the query has no page size. */
+export const PAGE_ROWS = 100;
+
+/** Returns the fields that all replies share. Rows are complete from the time at which they are in every partition. */
+export function headOf(replies: readonly Fields[]): Fields {
+  const since = replies.flatMap((reply) => (reply["completeSinceUs"] as number | undefined) ?? []);
+  return since.length === 0 ? replies[0] : { ...replies[0], completeSinceUs: Math.max(...since) };
+}
+
+/** Joins the rows of all partitions, those of the first one first, as far as a reply has room. */
 export function rowsOfAll(...lists: readonly string[]): Join {
-  return (replies) => {
-    const joined = lists.map((list) => [list, replies.flatMap((reply) => rowsIn(reply, list))]);
-    return { ...replies[0], ...(Object.fromEntries(joined) as Fields) };
+  return (replies, message) => {
+    const rowsOf = (list: string): Fields[] => replies.flatMap((reply) => rowsIn(reply, list));
+    const joined = lists.map((list) => [list, rowsOf(list).slice(0, rowsMaxOf(message, list))]);
+    return { ...headOf(replies), ...(Object.fromEntries(joined) as Fields) };
   };
 }
 
-/** Makes one row for each value of an id, with the sums of all other fields. */
-export function sumsBy(field: string, list: string): Join {
+/** Joins the rows of all partitions, the newest first. */
+export function newestRowsOfAll(list: string, time: string): Join {
+  return (replies, message) => {
+    const rows = replies.flatMap((reply) => rowsIn(reply, list));
+    const inOrder = rows.toSorted((one, other) => Number(other[time]) - Number(one[time]));
+    return { ...headOf(replies), [list]: inOrder.slice(0, rowsMaxOf(message, list)) };
+  };
+}
+
+/** Makes one row for each value of some fields, with the sums of all others. */
+export function sumsBy(by: string | readonly string[], list: string): Join {
+  const names = [by].flat();
   return (replies) => {
-    const rows = new Map<unknown, Fields>();
+    const rows = new Map<string, Fields>();
     for (const row of replies.flatMap((reply) => rowsIn(reply, list))) {
-      const sum = rows.get(row[field]);
-      rows.set(row[field], sum === undefined ? row : added(sum, row));
+      const key = names.map((name) => row[name]).join();
+      const sum = rows.get(key);
+      rows.set(key, sum === undefined ? row : added(sum, row, names));
     }
-    const inOrder = [...rows.values()].toSorted((one, other) => Number(one[field]) - Number(other[field]));
-    return { ...replies[0], [list]: inOrder };
+    const inOrder = [...rows.values()].toSorted(
+      (one, other) => Number(one[names[0]]) - Number(other[names[0]]),
+    );
+    return { ...headOf(replies), [list]: inOrder };
   };
 }
 
-/** Adds up all numbers that are no ids. */
-export const sums: Join = (replies) => replies.reduce(added);
+/** Applies a join, and adds up some further fields. */
+export function withSums(join: Join, ...names: readonly string[]): Join {
+  return (replies, message) => {
+    const total = sums(replies, message);
+    return { ...join(replies, message), ...Object.fromEntries(names.map((name) => [name, total[name]])) };
+  };
+}
+
+/** Takes the reply with the largest count, for things that all partitions have copies of. */
+export function largest(count: string): Join {
+  return (replies) =>
+    replies.reduce((one, other) => (Number(other[count]) > Number(one[count]) ? other : one));
+}
+
+/** Adds up all numbers that are no ids. `isLast` holds if it does everywhere. */
+export const sums: Join = (replies) => replies.reduce((one, other) => added(one, other));
 
 /**
  * Makes a page of rows in the order of their ids, which are higher in each partition than in those before. A partition
  * whose page is full may have more rows: those of later partitions are for a later page.
  */
 export function pageOfAll(list: string): Join {
-  return (replies, { definition }) => {
-    const group = definition.fields[list];
-    const rowsMax = group?.kind === "group" ? group.entriesMax : Infinity;
+  return (replies, message) => {
+    const rowsMax = rowsMaxOf(message, list);
     const rows: Fields[] = [];
     let isLast = true;
     for (const reply of replies) {
@@ -52,10 +89,18 @@ function rowsIn(reply: Fields, list: string): readonly Fields[] {
   return reply[list] as readonly Fields[];
 }
 
-function added(one: Fields, other: Fields): Fields {
-  const fields = Object.entries(one).map(([name, value]) => {
-    const isAmount = typeof value === "number" && !name.endsWith("Id");
-    return [name, isAmount ? value + (other[name] as number) : value];
+function rowsMaxOf({ definition }: MessageProtocol, list: string): number {
+  const group = definition.fields[list];
+  return group?.kind === "group" ? group.entriesMax : Infinity;
+}
+
+/** @param kept names of numbers that are no amounts */
+function added(one: Fields, other: Fields, kept: readonly string[] = []): Fields {
+  const fields = Object.entries({ ...other, ...one }).map(([name, value]) => {
+    if (name === "isLast") return [name, value === true && other[name] === true];
+    const isAmount =
+      typeof (value ?? other[name]) === "number" && !name.endsWith("Id") && !kept.includes(name);
+    return [name, isAmount ? Number(one[name] ?? 0) + Number(other[name] ?? 0) : value];
   });
   return Object.fromEntries(fields) as Fields;
 }

@@ -1,7 +1,5 @@
+import { headOf, PAGE_ROWS } from "./joins.ts";
 import type { Fields, PartitionAnswer, Way } from "./partition-rules.ts";
-
-/** Rows of a page when the query has no page size. */
-const PAGE_ROWS = 100;
 
 interface History {
   /** Path of the query, such as `exchange.fills`. */
@@ -73,12 +71,10 @@ export function newestOfAll({ path, list, time, without = [] }: History): Way {
       return textOf({ timeUs, partition, cursor });
     };
     const cursor = isLast ? undefined : await cursorBehind(rows.at(-1)!);
-    const since = replies.flatMap((reply) => (reply!.fields["completeSinceUs"] as number | undefined) ?? []);
     const [first] = replies;
     const joined = {
-      ...first!.fields,
+      ...headOf(replies.map((reply) => reply!.fields)),
       cursor,
-      completeSinceUs: since.length === 0 ? undefined : Math.max(...since),
       [list]: rows.map((row) => leaveOut(without, row.fields)),
     };
     return request.reply(first!.message, joined, Math.max(...answers.map(({ position }) => position)));

@@ -10,13 +10,13 @@ export interface PartitionRules {
   /** Functions that return the partition for a field's value, by the field's name in the contracts: `marketId`. */
   readonly places: Readonly<Record<string, (value: number) => number>>;
   /**
-   * Functions that carry out requests without any of these fields, by path, such as `exchange.open-orders`. All other
-   * requests are for the first partition.
+   * Functions that carry out requests without any of these fields, by path, such as `exchange.open-orders`. A request
+   * that no rule covers is refused.
    */
   readonly ways: Readonly<Record<string, Way>>;
   /** Functions that make one answer of those of all partitions, for queries and for channels' snapshots. */
   readonly joins: Readonly<Record<string, Join>>;
-  /** Contracts whose state only the first partition has. */
+  /** Contracts, requests and channels whose state only the first partition has, or all have alike. */
   readonly onlyInFirst: readonly string[];
 }
 

@@ -1,3 +1,4 @@
+import type { Fields as FieldDefinitions } from "@lockstep/domain/contract/contract";
 import type { MessageProtocol, Protocol } from "@lockstep/domain/contract/protocol";
 import type { ChannelEntry } from "../catalog.ts";
 import {
@@ -16,18 +17,21 @@ import { kebab } from "@lockstep/domain/contract/schema/names";
 import type { Fields, Join, PartitionRules, Way } from "./partition-rules.ts";
 import { PartitionChains } from "./partition-chains.ts";
 import { SpreadRequest, type SpreadRequestOptions } from "./spread-request.ts";
-import { inAll } from "./ways.ts";
+import { inAll, inFirst, inNone } from "./ways.ts";
 
 interface Route {
   readonly message: MessageProtocol;
+  /** Carries the request out if no field places it. */
   readonly way: Way;
+  readonly isOnlyInFirst: boolean;
 }
 
 const TEMPLATES = 65_536;
-const onlyFirst: Way = (request) => request.send(1);
 
 /** Presents several clusters as one: each request goes to the one that has its market, show or order. */
 export class PartitionedPort implements ClusterPort {
+  /** Paths of the requests that no rule covers. They are refused: no partition is the default. */
+  readonly unrouted: string[] = [];
   readonly #partitions: readonly ClusterPort[];
   readonly #protocols: readonly Protocol[];
   readonly #chains = new PartitionChains();
@@ -41,11 +45,16 @@ export class PartitionedPort implements ClusterPort {
     this.#protocols = protocols;
     this.#rules = rules;
     for (const { contract, messages } of protocols) {
-      for (const message of messages) {
+      for (const message of messages.filter(({ kind }) => kind === "command" || kind === "query")) {
         const path = `${contract.name}.${kebab(message.name)}`;
+        const isOnlyInFirst = this.#isOnlyInFirst(path);
         const join = message.kind === "query" ? rules.joins[path] : undefined;
-        const way = rules.ways[path] ?? (join === undefined ? onlyFirst : inAll(join));
-        this.#routes.set(contract.schemaId * TEMPLATES + message.templateId, { message, way });
+        // If a required id names no partition, it is invalid, and any partition says so.
+        const isAnswered = isOnlyInFirst || this.#isPlaced(message.definition.fields);
+        const ruled = rules.ways[path] ?? (join && inAll(join)) ?? (isAnswered ? inFirst : undefined);
+        if (ruled === undefined) this.unrouted.push(path);
+        const way = ruled ?? inNone(`${path} is not supported with partitions`);
+        this.#routes.set(contract.schemaId * TEMPLATES + message.templateId, { message, way, isOnlyInFirst });
       }
     }
   }
@@ -113,8 +122,7 @@ export class PartitionedPort implements ClusterPort {
   logsOf({ key: field, path }: ChannelEntry, key: string): readonly ClusterPort[] {
     const placeOf = field === undefined ? undefined : this.#rules.places[field];
     if (placeOf !== undefined) return [this.#partitions[placeOf(Number(key)) - 1] ?? this.#partitions[0]];
-    const isOnlyInFirst = this.#rules.onlyInFirst.includes(path.split(".")[0]);
-    return isOnlyInFirst ? this.#partitions.slice(0, 1) : this.#partitions;
+    return this.#isOnlyInFirst(path) ? this.#partitions.slice(0, 1) : this.#partitions;
   }
 
   /** @param path path of the query that the snapshots answer */
@@ -143,6 +151,7 @@ export class PartitionedPort implements ClusterPort {
     const fields = route.message.decode(view, 0) as Fields;
     const named = new Map<number, string>();
     this.#findPlaces(fields, named);
+    if (route.isOnlyInFirst && !named.has(1)) named.set(1, "what this request changes or reads");
     if (named.size === 1) {
       const [partition] = named.keys();
       return this.#partitions[partition - 1] ?? this.#partitions[0]; // The first partition refuses it.
@@ -152,6 +161,7 @@ export class PartitionedPort implements ClusterPort {
       partitions: this.#partitions,
       protocols: this.#protocols,
       fields,
+      isCommand: route.message.kind === "command",
       send: send(message.slice()),
     });
     const answering = named.size === 0 ? route.way(request) : Promise.resolve(request.refuse(whyNot(named)));
@@ -159,6 +169,17 @@ export class PartitionedPort implements ClusterPort {
       .catch(({ message: reason }: Error) => ({ ...request.refuse(reason), outcome: Outcome.Unknown }))
       .then(({ outcome, bytes, position }) => listener.onAnswer(tag, outcome, bytes, position));
     return undefined;
+  }
+
+  #isOnlyInFirst(path: string): boolean {
+    return this.#rules.onlyInFirst.some((each) => each === path || each === path.split(".")[0]);
+  }
+
+  /** True if every valid request has a field that names a partition. */
+  #isPlaced(fields: FieldDefinitions): boolean {
+    return Object.entries(fields).some(
+      ([name, field]) => name in this.#rules.places && field.optional !== true && field.absent === undefined,
+    );
   }
 
   /** @param named gets each partition with the field that names it, also in groups */

@@ -1,3 +1,4 @@
+import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol } from "@lockstep/domain/contract/protocol";
 import { type Caller, type ClusterPort, Outcome, type QueryOptions } from "../cluster-port.ts";
@@ -11,6 +12,7 @@ export interface SpreadRequestOptions {
   readonly protocols: readonly Protocol[];
   readonly caller: Caller;
   readonly fields: Fields;
+  readonly isCommand: boolean;
   readonly timeoutMs: number;
   /** Sends the request unchanged. */
   readonly send: Send;
@@ -83,6 +85,23 @@ export class SpreadRequest {
       : silent && { ...silent, outcome: Outcome.NoLeader };
   }
 
+  /**
+   * Picks the answer for a request that not all partitions have confirmed. A refusal says that nothing was applied, so a command
+   * that another partition has applied, or may have, ends as unknown.
+   *
+   * @returns `undefined` when all have replied
+   */
+  failureIn(answers: readonly PartitionAnswer[]): PartitionAnswer | undefined {
+    const failed = answers.filter((answer) => this.replyIn(answer) === undefined);
+    if (failed.length === 0 || !this.#options.isCommand) return failed[0];
+    const uncertain =
+      failed.find(({ outcome }) => outcome === Outcome.Unknown) ?? failed.find(saysAppliedBefore);
+    if (uncertain !== undefined || failed.length === answers.length) return uncertain ?? failed[0];
+    const missing = this.partitions.filter((_, at) => failed.includes(answers[at]));
+    const reason = `It was applied, except in partition ${missing.join(" and ")}: send it again.`;
+    return { ...this.refuse(reason), outcome: Outcome.Unknown };
+  }
+
   /** Refuses the request, for a reason that the caller can act on. */
   refuse(reason: string): PartitionAnswer {
     return { outcome: Outcome.Invalid, bytes: new TextEncoder().encode(reason), position: 0 };
@@ -109,6 +128,19 @@ export class SpreadRequest {
     return messages.find((message) => kebab(message.name) === name && message.kind === "query")!;
   }
 }
+
+/** True for the cluster's own rejections of a repetition. A retry would get them again. */
+function saysAppliedBefore({ outcome, bytes }: PartitionAnswer): boolean {
+  if (outcome !== Outcome.Replied) return false;
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  return view.getUint16(4, true) === SYSTEM_SCHEMA_ID && REPETITIONS.includes(view.getUint16(8, true));
+}
+
+const REPETITIONS: readonly number[] = [
+  SystemRejection.IDEMPOTENCY_CONFLICT,
+  SystemRejection.REPLY_DROPPED,
+  SystemRejection.SEQUENCE_FORGOTTEN,
+];
 
 /** Outcomes whose bytes are no reason. */
 const HAS_DATA: ReadonlySet<Outcome> = new Set([Outcome.Replied, Outcome.HistoryBehind]);

@@ -1,8 +1,11 @@
-import type { Join, PartitionAnswer, Way } from "./partition-rules.ts";
+import { headOf, PAGE_ROWS } from "./joins.ts";
+import type { Fields, Join, PartitionAnswer, Way } from "./partition-rules.ts";
 import type { SpreadRequest } from "./spread-request.ts";
 
 /** Time after which a silent partition no longer delays the others. */
 const PATIENCE_MS = 1_000;
+
+export const inFirst: Way = (request) => request.send(1);
 
 /**
  * Sends the request to every partition, and makes one reply of theirs. The partitions apply it independently: at no
@@ -50,10 +53,65 @@ export function whereKnown(path: string, names: readonly string[]): Way {
     if (known.length > 1) {
       return request.refuse(`partitions ${known.join(" and ")} both know it: name it by the exchange's id`);
     }
-    const [partition] = known;
-    return partition === undefined
-      ? (request.silenceIn(answers) ?? request.send(1))
-      : request.send(partition);
+    return known.length === 0 ? inUnknown(request, answers) : request.send(known[0]);
+  };
+}
+
+/**
+ * Answers a request for something that no partition has any more. A command may repeat the one that has removed it, and only
+ * the partition that applied that one has its reply.
+ *
+ * @param searched answers of the partitions to the search
+ */
+export async function inUnknown(
+  request: SpreadRequest,
+  searched: readonly PartitionAnswer[],
+): Promise<PartitionAnswer> {
+  const silence = request.silenceIn(searched);
+  if (silence !== undefined) return silence;
+  const answers = await request.sendToAll();
+  return answers.find((answer) => request.replyIn(answer) !== undefined) ?? request.failureIn(answers)!;
+}
+
+/** Refuses requests whose ids or figures have a meaning only within one log, unless there is only one. */
+export function inOnlyOne(reason: string): Way {
+  return (request) => (request.partitions.length === 1 ? inFirst : inNone(reason))(request);
+}
+
+/** Pages through the rows of one partition after the other. A cursor is a partition's number, and its own cursor. */
+export function inTurn(path: string, list: string): Way {
+  return async (request) => {
+    const { fields, partitions } = request;
+    const given = fields["cursor"] as string | undefined;
+    // The partitions refuse a text that is no cursor.
+    const [, first = "1", own = given] = /^([1-9]|10)\/(.*)$/.exec(given ?? "") ?? [];
+    const pageRows = (fields["pageSize"] as number | undefined) ?? PAGE_ROWS;
+    const replies: Fields[] = [];
+    const rows: Fields[] = [];
+    for (
+      let partition = Math.min(Number(first), partitions.length), cursor = own || undefined;
+      ;
+      partition++, cursor = undefined
+    ) {
+      const answer = await request.query(partition, path, {
+        ...fields,
+        cursor,
+        pageSize: pageRows - rows.length,
+      });
+      const reply = request.replyIn(answer);
+      if (reply === undefined) return answer;
+      replies.push(reply.fields);
+      rows.push(...(reply.fields[list] as readonly Fields[]));
+      const more = reply.fields["cursor"] as string | undefined;
+      const isLast = partition === partitions.length;
+      if (more === undefined && !isLast && rows.length < pageRows) continue;
+      const next = more === undefined ? (isLast ? undefined : `${partition + 1}/`) : `${partition}/${more}`;
+      return request.reply(
+        reply.message,
+        { ...headOf(replies), cursor: next, [list]: rows },
+        answer.position,
+      );
+    }
   };
 }
 
@@ -64,8 +122,8 @@ export function inNone(reason: string): Way {
 
 function joined(request: SpreadRequest, answers: readonly PartitionAnswer[], join: Join): PartitionAnswer {
   const replies = answers.map((answer) => request.replyIn(answer));
-  const refused = replies.indexOf(undefined);
-  if (refused >= 0) return answers[refused];
+  const failure = request.failureIn(answers);
+  if (failure !== undefined) return failure;
   const { message } = replies[0]!;
   const fields = replies.map((reply) => reply!.fields);
   const position = Math.max(...answers.map((answer) => answer.position));

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { pageOfAll, sumsBy } from "../partitions/joins.ts";
 import { newestOfAll } from "../partitions/newest-of-all.ts";
+import { inTurn } from "../partitions/ways.ts";
 import type { Fields, PartitionAnswer } from "../partitions/partition-rules.ts";
 import type { SpreadRequest } from "../partitions/spread-request.ts";
 
@@ -77,3 +78,29 @@ test.each([1, 2, 3, 5, 100])(
     );
   },
 );
+
+test.each([1, 2, 3, 100])(
+  "pages of %i rows of one partition after the other have each row once",
+  async (pageSize) => {
+    const past = new Past([3, 2, 1], [], [5, 4]);
+    const pages: Fields[][] = [];
+    for (let cursor: string | undefined; ;) {
+      const page = (await inTurn("any.rows", "rows")(past.request({ pageSize, cursor }))) as PartitionAnswer &
+        Fields;
+      pages.push(page["rows"] as Fields[]);
+      cursor = page["cursor"] as string | undefined;
+      if (cursor === undefined) break;
+    }
+    expect(pages.flat().map(({ time }) => time)).toEqual([3, 2, 1, 5, 4]);
+    expect(pages[0]).toHaveLength(Math.min(5, pageSize));
+  },
+);
+
+test("sums by several fields leave those alone, and count an amount that one partition lacks", () => {
+  const one = { rows: [{ assetId: 1, taxPpm: 70_000, amount: 5, kept: undefined }] };
+  const other = { completeSinceUs: 9, rows: [{ assetId: 1, taxPpm: 70_000, amount: 2, kept: 1 }] };
+  expect(sumsBy(["assetId", "taxPpm"], "rows")([one, other], PAGE)).toEqual({
+    completeSinceUs: 9,
+    rows: [{ assetId: 1, taxPpm: 70_000, amount: 7, kept: 1 }],
+  });
+});

@@ -1,5 +1,8 @@
 import { Role, type Service } from "@lockstep/domain/contract/context";
-import type { ClusterPort } from "@lockstep/gateway/cluster-port";
+import { kebab } from "@lockstep/domain/contract/schema/names";
+import { hasPersonalFields } from "@lockstep/domain/contract/schema/personal-rules";
+import { Catalog } from "@lockstep/gateway/catalog";
+import { type ClusterPort, Outcome } from "@lockstep/gateway/cluster-port";
 import { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import { defaultLimits } from "@lockstep/gateway/limits";
 import { PartitionedPort } from "@lockstep/gateway/partitions/partitioned-port";
@@ -136,4 +139,92 @@ describe("a gateway in front of two partitions", () => {
       alone[1]!.send(OPERATOR, "accounts.open-account", { ownerPrincipalId: 9 }),
     ).rejects.toMatchObject({ code: "UNSUPPORTED" });
   });
+});
+
+describe("no request has a default route", () => {
+  const rules = exchangeRules(register);
+  const requests = protocols.flatMap(({ contract, messages }) =>
+    messages
+      .filter(({ kind }) => kind === "command" || kind === "query")
+      .map((message) => ({ path: `${contract.name}.${kebab(message.name)}`, message })),
+  );
+
+  test("every command and query has a field that places it, or a rule", () => {
+    expect(requests.length).toBeGreaterThan(150);
+    expect(port.unrouted).toEqual([]);
+  });
+
+  test("a request without a rule is refused", async () => {
+    const bare = new PartitionedPort(partitions, protocols, { ...rules, ways: {} });
+    expect(bare.unrouted).toContain("ticketing.forget-guest");
+    const sent = clusterOf(bare).send(OPERATOR, "ticketing.forget-guest", { name: "Ida" });
+    await expect(sent).rejects.toThrow("not supported with partitions");
+  });
+
+  test("every rule names a request, a channel or a service", () => {
+    const channels = protocols.flatMap(({ contract: { name, channels: own } }) => [
+      name,
+      ...Object.keys(own).map((channel) => `${name}.${kebab(channel)}`),
+    ]);
+    const known = new Set([...channels, ...requests.map(({ path }) => path)]);
+    const named = [...Object.keys(rules.ways), ...Object.keys(rules.joins), ...rules.onlyInFirst];
+    expect(named.filter((path) => !known.has(path))).toEqual([]);
+  });
+
+  test("every channel of several logs joins their snapshots", () => {
+    const catalog = new Catalog(protocols);
+    const unjoined = catalog.channelPaths.filter((path) => {
+      const entry = catalog.channel(path)!;
+      const { image } = entry;
+      return (
+        image !== undefined &&
+        port.logsOf(entry, "1").length > 1 &&
+        !port.joinOf(`${image.service}.${image.name}`)
+      );
+    });
+    expect(unjoined).toEqual([]);
+  });
+
+  test("every command that stores or erases a person without naming a partition reaches all, or none", async () => {
+    const personal = requests.filter(
+      ({
+        path,
+        message: {
+          kind,
+          definition: { fields },
+        },
+      }) => kind === "command" && hasPersonalFields(fields) && path in rules.ways,
+    );
+    const reached = new Map<string, number>();
+    for (const { path } of personal) {
+      const before = partitions.map(({ submits }) => submits.length);
+      const fields = { ...new Catalog(protocols).request("command", path).example };
+      await send(path, fields).catch((error: unknown) => error);
+      reached.set(path, partitions.filter(({ submits }, at) => submits.length > before[at]!).length);
+    }
+    expect(reached.get("ticketing.forget-guest")).toBe(2);
+    expect(
+      [...reached].filter(([path, count]) => count === 1 && path !== "ticketing.encrypt-plain-data"),
+    ).toEqual([]);
+  });
+});
+
+describe("a command for all partitions", () => {
+  test("that only one has applied ends as unknown", async () => {
+    partitions[1]!.nextOutcomes.push({ outcome: Outcome.Overloaded });
+    await expect(send("exchange.cancel-all-orders", { accountId: ACCOUNT })).rejects.toMatchObject({
+      code: "OUTCOME_UNKNOWN",
+    });
+  });
+
+  test("halts an account in each", async () => {
+    for (const partition of partitions) partition.version = 4;
+    for (const marketId of [1, 101]) await send("exchange.place-order", { ...order, marketId });
+    expect(await send("exchange.halt-account", { accountId: ACCOUNT })).toMatchObject({ orderCount: 2 });
+  });
+});
+
+test("a bank transfer cannot pay an invoice of another partition", async () => {
+  const assignment = { transferId: "1", paymentId: String(2 ** 49 + 1), amount: 5 };
+  await expect(send("ticketing.assign-transfer", assignment)).rejects.toThrow("is in partition 2");
 });
