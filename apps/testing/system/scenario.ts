@@ -17,6 +17,8 @@ export interface SystemMutant {
   /** The invariant that must find it. */
   readonly invariant: Invariant;
   readonly edits: readonly SourceEdit[];
+  /** A seed that has found it. It is tried first, to save time. */
+  readonly foundBy?: number;
 }
 
 export interface SourceEdit {

@@ -85,10 +85,11 @@ async function runSeeds(options: SystemOptions, names: readonly string[], say: S
 }
 
 /** True if a seed breaks the mutant's invariant, and is clean without the mutant. */
-async function isFound({ name, scenario, invariant, edits }: SystemMutant, say: Say): Promise<boolean> {
+async function isFound(mutant: SystemMutant, say: Say): Promise<boolean> {
+  const { name, scenario, invariant, edits, foundBy = 1 } = mutant;
   const [broken, right] = [new SeedRunner({ edits }), new SeedRunner()];
   try {
-    for (let seed = 1; seed <= MUTANT_SEEDS_MAX; seed++) {
+    for (const seed of new Set([foundBy, ...Array.from({ length: MUTANT_SEEDS_MAX }, (_, at) => at + 1)])) {
       const { violation } = await broken.run({ seed, scenario });
       if (violation?.message.includes("a mutant is out of date") === true) throw new Error(violation.message);
       if (violation?.invariant !== invariant) continue;

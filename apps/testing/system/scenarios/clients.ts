@@ -32,10 +32,22 @@ export function clientsScenario(application: Application): SystemScenario {
         "clients closed": (_, random) => random.pick(writers).reopen(),
       };
       const users = writers.map((writer) => () => writer.write());
-      await trouble([cluster], { users, faults: hasKeys(application) ? faults : {} });
+      await trouble([cluster], {
+        users,
+        faults: { "majorities lost": loseMajority, ...(hasKeys(application) && faults) },
+      });
       for (const writer of writers) await writer.check();
     },
   };
+}
+
+/** Leaves one node alone for longer than a gateway waits, so that it gives up some commands and keeps later ones. */
+async function loseMajority({ nodes, world }: SystemCluster, random: Random): Promise<void> {
+  const survivor = random.pick(nodes);
+  const others = nodes.filter((node) => node !== survivor);
+  for (const node of others) node.kill();
+  await world.sleep(random.between(5_000, 8_000));
+  for (const node of others) node.start();
 }
 
 /** A program that sends commands without waiting for their answers. It makes a new client for each new key. */
