@@ -1,5 +1,3 @@
-import { basename, dirname } from "node:path";
-import { isInstalled } from "@lockstep/host/application-folder";
 import { Verdict, verdictOf } from "../simulator/verdict.ts";
 import type { SystemMutant } from "./scenario.ts";
 import { SeedRunner, type SystemOutcome, type SystemRequest } from "./seed-runner.ts";
@@ -64,7 +62,7 @@ async function runSeeds(options: SystemOptions, names: readonly string[], say: S
       const isTwice = begun % REPLAY_EVERY === 0 || only !== undefined;
       const request = { seed, scenario: names[seed % names.length]! };
       const outcome = await runner.run({ ...request, isVerbose: options.verbose });
-      const repeat = `repeat it: ${commandFor(request, applicationUrl)}`;
+      const repeat = `repeat it: ${commandFor(request)}`;
       totals.add(outcome);
       if (outcome.violation !== undefined) {
         const notes = outcome.notes.map((note) => `  ${note}`);
@@ -110,12 +108,8 @@ async function inParallel(count: number, work: () => Promise<void>): Promise<voi
   await Promise.all(Array.from({ length: Math.max(1, count) }, work));
 }
 
-function commandFor({ seed, scenario }: SystemRequest, applicationUrl: string | undefined): string {
-  const program =
-    isInstalled || applicationUrl === undefined
-      ? "npm run simulate --"
-      : `npm run lockstep -- --app ${basename(dirname(dirname(applicationUrl)))} simulate`;
-  return `${program} --scenario ${scenario} --seed ${seed} --verbose`;
+function commandFor({ seed, scenario }: SystemRequest): string {
+  return `npm run simulate -- --scenario ${scenario} --seed ${seed} --verbose`;
 }
 
 /** Sums over the runs, by scenario. */

@@ -59,6 +59,7 @@ Next:
   cd ${name}
   npx lockstep dev    one node; each save replays all past commands
   npm test            its scenarios
+  npm run simulate    nodes, effects and clients under simulated faults
   npm start           three nodes, with a web UI, HTTP, WebSocket and documentation
 
 README.md there has the first commands.`);

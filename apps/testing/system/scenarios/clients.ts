@@ -3,9 +3,11 @@ import type { LockstepClient } from "@lockstep/gateway/client/client";
 import { type Application, hasKeys } from "@lockstep/host/application";
 import type { Random } from "../../drawing/random.ts";
 import { Calls } from "../checkers/calls.ts";
+import type { VirtualSocket } from "../runtime/network.ts";
 import type { SystemScenario } from "../scenario.ts";
 import { type AnyApi, type Key, SystemCluster } from "../system-cluster.ts";
 import { type Fault, trouble } from "../trouble.ts";
+import { OUTSIDE_HOST } from "../world.ts";
 import { withJournal } from "./journal.ts";
 
 const WRITERS = 4;
@@ -29,6 +31,19 @@ export function clientsScenario(application: Application): SystemScenario {
         "keys rotated": (_, random) => random.pick(writers).replaceKey("access.revoke-api-key", {}),
         "keys restricted": (_, random) =>
           random.pick(writers).replaceKey("access.limit-api-key", { rights: ["read"] }),
+        async "keys rotated after a lost answer"() {
+          const unanswered = (): VirtualSocket[] =>
+            [...world.network.sockets].filter(
+              (socket) =>
+                socket.remoteAddress === OUTSIDE_HOST && socket.bytesRead > 0 && socket.bytesWritten === 0,
+            );
+          for (let tries = 0; tries < 1_000 && unanswered().length === 0; tries++) await world.sleep(1);
+          const stalled = unanswered();
+          if (stalled.length === 0) return;
+          for (const socket of stalled) socket.isStalled = true;
+          await Promise.all(writers.map((writer) => writer.replaceKey("access.revoke-api-key", {})));
+          for (const socket of stalled) socket.reset();
+        },
         "clients closed": (_, random) => random.pick(writers).reopen(),
       };
       const users = writers.map((writer) => () => writer.write());
