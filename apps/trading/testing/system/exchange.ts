@@ -10,6 +10,7 @@ import { type Fault, trouble } from "@lockstep/test-kit/system/trouble";
 import { OrderBook } from "../../client/order-book.ts";
 import { OwnAccount } from "../../client/own-account.ts";
 import { trading } from "../../feature.ts";
+import { accountViews, bookView } from "../account-views.ts";
 import { Bank, bankProvider } from "./bank.ts";
 
 const GRACE_MS = 2_000;
@@ -171,26 +172,12 @@ class Trader {
 
   async checkViews(): Promise<void> {
     const { cluster, marketId } = this.venue;
-    const { accountId } = this;
-    const ask = cluster.operator.query.bind(cluster.operator);
-    const brief = (orders: Iterable<Record<string, unknown>>): unknown[] =>
-      Array.from(orders, (order) => ORDER_FIELDS.map((name) => order[name]).join()).toSorted();
-    await checkView({
-      name: `the balances of account ${accountId}`,
-      kept: () => this.#own.balances,
-      fresh: async () => (await ask("accounts.balances", { accountId })).balances,
-    });
-    await checkView({
-      name: `the orders of account ${accountId}`,
-      kept: () => brief(this.#own.orders.values()),
-      fresh: async () => brief((await ask("exchange.open-orders", { accountId })).orders),
-    });
-    await checkView({
-      name: "the book",
-      kept: () => [this.#book.bids, this.#book.offers],
-      fresh: () => ask("exchange.book", { marketId }).then(({ bids, offers }) => [bids, offers]),
-    });
-    cluster.world.count("views compared", 3);
+    const views = [
+      ...accountViews(cluster.operator, this.accountId, () => this.#own),
+      bookView(cluster.operator, marketId, () => this.#book),
+    ];
+    for (const view of views) await checkView(view);
+    cluster.world.count("views compared", views.length);
   }
 
   /** Tries every channel with the keys of another trader, and without a key. */
@@ -245,13 +232,3 @@ class Trader {
     return client.command("exchange.place-order", { accountId, marketId, side, priceTicks, quantityLots });
   }
 }
-
-const ORDER_FIELDS = [
-  "orderId",
-  "side",
-  "priceTicks",
-  "quantityLots",
-  "executedLots",
-  "remainingLots",
-  "status",
-];
