@@ -5,7 +5,7 @@ import { openSecretBox } from "@lockstep/host/files/key-file";
 import type { Random } from "@lockstep/test-kit/drawing/random";
 import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
 import { type AnyApi, SystemCluster } from "@lockstep/test-kit/system/system-cluster";
-import { trouble } from "@lockstep/test-kit/system/trouble";
+import { type Fault, trouble } from "@lockstep/test-kit/system/trouble";
 import type { World } from "@lockstep/test-kit/system/world";
 import { application } from "../../application.ts";
 import { startPartitionGateway } from "../../partition-gateway.ts";
@@ -40,9 +40,17 @@ export const partitionsScenario: SystemScenario = {
     ];
     await clerk.openVenue(clusters);
     const users = [() => clerk.serveGuest(), () => trader.trade(), () => watcher.setTerms(clusters)];
-    await trouble(clusters, { seconds: 15, users });
+    await trouble(clusters, { seconds: 12, users, faults: { "partitions down": takeDown } });
     for (const step of users) await step();
   },
+};
+
+/** Lasts longer than a gateway waits for a leader. */
+const takeDown: Fault = async ({ nodes, world }) => {
+  for (const node of nodes) node.kill();
+  await world.sleep(6_500);
+  for (const node of nodes) node.start();
+  await world.sleep(4_000);
 };
 
 async function startGateway(world: World, clusters: readonly SystemCluster[]): Promise<void> {

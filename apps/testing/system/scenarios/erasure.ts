@@ -1,4 +1,4 @@
-import { cpSync, existsSync, readdirSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { StoredKeys } from "@lockstep/cluster/personal/stored-keys";
 import type { LockstepClient } from "@lockstep/gateway/client/client";
@@ -67,6 +67,11 @@ export function erasureScenario(application: Application): SystemScenario {
       await trouble([cluster], { seconds: 15, users, faults: { "keyrings damaged": damageKeyring } });
       while (venue.count < 10 * LIMITS.personalKeysMax) await venue.turnOver();
       clearInterval(operating);
+      // Most of the file is tombstones by now, so this aims at the keys of the regulars.
+      const folder = keyringOf(random.pick(cluster.nodes));
+      for (const path of readdirSync(folder).map((name) => join(folder, name))) {
+        writeFileSync(path, readFileSync(path).fill(0, 64, 192));
+      }
       await world.sleep(3_000);
       for (const node of cluster.nodes) await venue.look(node, true);
     },
@@ -160,7 +165,7 @@ class Venue {
       world.note(`${path}: ${error.code}`);
       world.check(
         "steady use fills no table",
-        !/personal.keys?\b/i.test(`${error.code} ${error.message}`),
+        error.code !== "PERSONAL_KEYS_FULL",
         () => `guest ${this.count}: ${error.message}`,
       );
       world.check(READABLE, world.nowMs < untilMs, () => `${path} fails for good: ${error.message}`);
