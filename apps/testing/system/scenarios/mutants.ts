@@ -5,6 +5,7 @@ export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
   {
     name: "a log that lets a command overtake its predecessor",
     scenario: "clients",
+    foundBy: 11,
     invariant: "commands take effect in the order of their calls",
     edits: [{ module: "/state-machine/exactly-once.js", from: "after > acknowledged &&", to: "false &&" }],
   },
@@ -41,6 +42,7 @@ export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
   {
     name: "a gateway that sends events while the subscriber's key is in doubt",
     scenario: "secrets",
+    foundBy: 28,
     invariant: "a principal receives only what it may ask for",
     edits: [{ module: "/access/key-watches.js", from: "this.#confirmedCount < this.newsCount", to: "false" }],
   },

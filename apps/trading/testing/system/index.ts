@@ -8,12 +8,14 @@ export const system: SystemSimulation = {
     {
       name: "a leader that frees a withdrawal when the bank refuses the repeat",
       scenario: "exchange",
+      foundBy: 2,
       invariant: "our books equal the provider's",
       edits: [{ module: "/effects/effect-runner.js", from: "effect.reports > 0 || ", to: "" }],
     },
     {
       name: "a leader that does not reckon with attempts of the one before",
       scenario: "exchange",
+      foundBy: 3,
       invariant: "our books equal the provider's",
       edits: [{ module: "/effects/effect-runner.js", from: " || effectId <= this.inheritedId", to: "" }],
     },
