@@ -9,7 +9,7 @@ import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-pro
 import { found } from "../../web/test/page-commands.ts";
 import { application } from "../application.ts";
 import { referenceOf } from "../payments/bank/transfer-reference.ts";
-import { type Office, officeFor } from "../site/office.ts";
+import { type Office, officeFor, unlessInactive } from "../site/office.ts";
 import { announceSeason, openVenue, type SeasonVenue } from "../testing/season.ts";
 import { SiteVisitor } from "./site-visitor.ts";
 
@@ -64,6 +64,10 @@ test("the office has no orders yet", async () => {
   await expect(office.query("ticketing.order", { orderId: "1" })).rejects.toMatchObject({
     code: "UNSUPPORTED",
   });
+});
+
+test("a refund cannot be begun yet, in the way that the payment service's adapter expects", async () => {
+  expect(await unlessInactive(office.command("ticketing.begin-refund", { refundId: "1" }))).toBeUndefined();
 });
 
 test("a guest buys tickets, and gets an email whose link opens them", async () => {

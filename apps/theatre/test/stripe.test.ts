@@ -5,7 +5,7 @@ import { LockstepClient } from "../client/index.ts";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { Stripe } from "stripe";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { runPayments } from "../payments/payment-runner.ts";
 import { StripeProvider } from "../payments/stripe/stripe-provider.ts";
 import { type ApiKey, signedBy, startPublicNode } from "../../host/test/public-node.ts";
@@ -382,4 +382,18 @@ test("a dispute whose notices are all lost makes the refund wait, and its end is
   stripe.decide(dispute, "won");
   await takeOver().catchUp({ signal: new AbortController().signal, onError: expect.unreachable as never });
   await vi.waitFor(() => expect(amountsOf(payment_intent)).toEqual([amount]), PATIENCE);
+});
+
+test("before version 5, a refund that finds one from the dashboard is left to the office", async () => {
+  const { paymentId, amount, payment_intent: reference } = await buy();
+  stripe.refundInDashboard(reference, 100);
+  const inactive = Object.assign(new Error("not active"), { code: "UNSUPPORTED" });
+  const command = client.command.bind(client);
+  const spy = vi.spyOn(client, "command");
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation((path, ...rest) =>
+    path === "ticketing.begin-refund" ? Promise.reject(inactive) : command(path, ...rest),
+  );
+  expect(await takeOver().refund({ refundId: "902", paymentId, reference, amount })).toBe(false);
+  expect(amountsOf(reference)).toEqual([100]);
 });

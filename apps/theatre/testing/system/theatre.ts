@@ -44,9 +44,10 @@ export const theatreScenario: SystemScenario = {
     const venue: Venue = { cluster, stripe, cancelledIds: new Set() };
     const guests: Guest[] = [];
     const badAddress = random.pick(BAD_ADDRESSES);
+    const badShare = badAddress.startsWith("slow") ? 0.6 : 0.3; // It takes three emails to occupy all connections.
     async function visit(): Promise<void> {
       const number = guests.length + 1;
-      const address = random.chance(0.3) ? badAddress : `guest${number}@example.org`;
+      const address = random.chance(badShare) ? badAddress : `guest${number}@example.org`;
       const guest = new Guest(venue, number, address, random.pick(SHOW_IDS));
       guests.push(guest);
       await guest.visit();
