@@ -177,7 +177,9 @@ export class EffectRunner {
   }
 
   isRunning(effect: Effect): boolean {
-    return this.provided.get(keyOf(effect))?.runs.has(effect.id) === true;
+    const run = this.provided.get(keyOf(effect))?.runs.get(effect.id);
+    // A run whose report is applied stays until the next turn, and a client may have seen its outcome by then.
+    return run !== undefined && (run.report === undefined || run.effect.reports === effect.reports);
   }
 
   /** Follows the running attempts, and begins those that are due. Called once per turn, while this node leads and applies. */
