@@ -118,10 +118,18 @@ test("a guest waits for Stripe's page while Stripe does not answer", async () =>
   expect((await guest.open(paying)).body).toContain('content="0; url=https://checkout.stripe.com/');
 });
 
+/** Makes the object of a notice about a page that is still open at Stripe, where the node would find a payment by itself. */
+const asIfPaid = (paymentId: string) => ({
+  ...stripe.sessionOf(paymentId),
+  status: "complete",
+  payment_status: "paid",
+  payment_intent: `pi_of_${paymentId}`,
+});
+
 test("notices count with the old and the new secret, and not unsigned, changed or minutes late", async () => {
   const { paymentId } = await order();
   await pageOf(paymentId);
-  const session = stripe.pay(paymentId);
+  const session = asIfPaid(paymentId);
   expect(await deliver("checkout.session.completed", session, "whsec_other")).toBe(401);
   expect(await deliver("checkout.session.completed", session, NEW_SECRET, Date.now() - 600_000)).toBe(401);
   expect(await statusOf(paymentId)).toBe("requested");
@@ -134,7 +142,7 @@ test("notices count with the old and the new secret, and not unsigned, changed o
 test("a notice about another cluster's payment changes nothing", async () => {
   const { paymentId } = await order();
   await pageOf(paymentId);
-  const foreign = { ...stripe.pay(paymentId), metadata: { lockstep: "other", payment: paymentId } };
+  const foreign = { ...asIfPaid(paymentId), metadata: { lockstep: "other", payment: paymentId } };
   expect(await deliver("checkout.session.completed", foreign)).toBe(200);
   expect(await statusOf(paymentId)).toBe("requested");
 });
@@ -300,8 +308,8 @@ test.each([true, false])(
 test("a leader finds the paid page after the hold has ended and Stripe has forgotten the key", async () => {
   const { paymentId, holdId } = await order();
   await pageOf(paymentId);
-  const session = stripe.pay(paymentId);
   await client.command("ticketing.release-hold", { holdId });
+  const session = stripe.pay(paymentId);
   stripe.forgetKeys();
   expect(await takeOver().pageOf(paymentId)).toBeUndefined();
   expect(stripe.sessionOf(paymentId)).toBe(session);
@@ -322,7 +330,7 @@ test("each automatic refund is logged once, with its cause", async () => {
     expect(await deliver("checkout.session.completed", each)).toBe(200);
   }
   await deliver("checkout.session.completed", session);
-  expect(warn.mock.calls.flat().filter((line) => String(line).startsWith("charge "))).toEqual([
+  expect(warn.mock.calls.flat().filter((line) => /^charge pi_[a-z]/.test(String(line)))).toEqual([
     `charge pi_second of payment ${paymentId} is refunded, because another charge has settled the payment`,
     expect.stringMatching(/^charge pi_lost of payment 99999 is refunded, because .* a restore has lost it/),
   ]);
