@@ -690,6 +690,10 @@ export const movedModules: Moves = {
   "cluster/log/file-lock#lockFile": INTERNAL,
   "cluster/members/membership-plans#MembershipWish": INTERNAL,
   "cluster/node/node-parts#NodeParts": INTERNAL,
+  "cluster/personal/keyring-keeper#KeyringPeers": "cluster/personal/keyring-repair",
+  "cluster/personal/tokens#revealInJson": gone(
+    "it decrypted unmarked texts too: see PersonalMessages.revealJson",
+  ),
   "cluster/raft/options#{ReadMode, RemovalMode}": INTERNAL,
   "cluster/raft/raft-log#{AppendKind, StableResult}": INTERNAL,
   "cluster/remote-services/link-messages#{LinkOpened, OpenLink}": INTERNAL,
