@@ -1,6 +1,6 @@
 import type { Batch } from "@lockstep/cluster/log/batches/batch";
 import type { ReplayLog } from "@lockstep/cluster/state-machine/replay";
-import type { Application } from "@lockstep/host/application";
+import { type Application, versionOf } from "@lockstep/host/application";
 import { backtest, type BacktestReport } from "@lockstep/host/backtest/backtest";
 import { backtestLines } from "@lockstep/host/backtest/report-text";
 import { ascii, defineExtension, table, u32 } from "@lockstep/host/extension";
@@ -22,7 +22,7 @@ const applicationWith = (extension: Feature): Application =>
 async function pastOf(
   application: Application & { activeVersions?: Record<string, number> },
 ): Promise<MachineRun> {
-  const { gateway, run } = await startExchangeInMemory(4, [], application);
+  const { gateway, run } = await startExchangeInMemory(versionOf(usual), [], application);
   for (let nth = 0; nth < 10; nth++) {
     const order = { accountId: 2 + (nth % 2), marketId: 1, side: nth % 2 === 0 ? "sell" : "buy" };
     const sent = gateway.app.cluster.send(OPERATOR, "exchange.place-order", {
