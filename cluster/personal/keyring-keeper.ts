@@ -50,6 +50,8 @@ export class KeyringKeeper {
   /** Keyring that this node proposes, and the members that have it. */
   private proposal: { readonly keyring: Keyring; readonly holders: Set<number> } | undefined;
   private readonly requests = new MemberRequests();
+  /** Apart from `requests`: a node without a keyring asks for it in every turn, and would leave no room for a proposal. */
+  private readonly offers = new MemberRequests();
   /** Keys that the log has destroyed, and the keyring has not. */
   private erased: number[] = [];
   private hasErased = false;
@@ -81,7 +83,8 @@ export class KeyringKeeper {
   get failure(): string | undefined {
     const { nodeId, nowMs, table } = this.parts;
     if (this.lackingSinceMs === undefined || nowMs() - this.lackingSinceMs < PATIENCE_MS) return undefined;
-    const ofMembers = Array.from(this.requests.failures, ([member, reason]) => `node ${member}: ${reason}`);
+    const failures = new Map([...this.requests.failures, ...this.offers.failures]);
+    const ofMembers = Array.from(failures, ([member, reason]) => `node ${member}: ${reason}`);
     const causes = [this.diskFailure ?? [], ofMembers].flat().join("; ");
     const cause = causes === "" ? "" : ` (${causes})`;
     if (table().keyringId === 0) return `the keyring for personal data has not reached a majority${cause}`;
@@ -112,7 +115,7 @@ export class KeyringKeeper {
     if (this.proposal === undefined) return undefined;
     const { keyring, holders } = this.proposal;
     for (const member of this.others().filter((each) => !holders.has(each))) {
-      this.requests.ask(member, () =>
+      this.offers.ask(member, () =>
         peers.give(member, keyring.bytesOf()).then(() => void holders.add(member)),
       );
     }

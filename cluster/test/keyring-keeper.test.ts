@@ -187,3 +187,16 @@ describe("a file of version 4, with zeros for destroyed keys", () => {
     expect(node.keeper.status?.lostKeys).toBe(lostKeys);
   });
 });
+
+it("a leader gets a new keyring to a majority while all nodes still ask for the lost one", async () => {
+  const { nodes, node, run } = await cluster(3);
+  for (const each of nodes) {
+    rmSync(dirname(each.path), { recursive: true });
+    each.keeper = each.start();
+  }
+  await run(4);
+  node.keeper.work();
+  expect(node.keeper.propose()).toBeUndefined();
+  await run(1);
+  expect(node.keeper.propose()).toBeDefined();
+});
