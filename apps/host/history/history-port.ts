@@ -52,7 +52,9 @@ export function withHistory(
     if (isFarBehind(history.figures, question)) onAnswer(undefined, 0);
     else history.ask(question, onAnswer);
   };
-  const refuse = (listener: AnswerListener, tag: number): void => {
+  /** @param obstacle reason why the history was not asked at all */
+  const refuse = (listener: AnswerListener, tag: number, obstacle: string | undefined): void => {
+    if (obstacle !== undefined) return listener.onAnswer(tag, Outcome.Overloaded, Buffer.from(obstacle), 0);
     const { lag, position, timeUs } = history.figures;
     if (lag === 0) return listener.onAnswer(tag, Outcome.Unknown, NO_REASON, 0);
     const delay: HistoryDelay = {
@@ -77,8 +79,8 @@ export function withHistory(
       const isForgotten = outcome === Outcome.Replied && isRejection(bytes, rejection);
       if (!isForgotten) return listener.onAnswer(tag, outcome, bytes, position);
       const refusal = bytes.slice();
-      askHistory({ message, ...caller, minPosition: position, timeoutMs }, (reply, at) => {
-        if (reply === undefined) return refuse(listener, tag);
+      askHistory({ message, ...caller, minPosition: position, timeoutMs }, (reply, at, obstacle) => {
+        if (reply === undefined) return refuse(listener, tag, obstacle);
         const isKnown = templateOf(reply) !== REJECTED;
         listener.onAnswer(tag, outcome, isKnown ? reply : refusal, isKnown ? at : position);
       });
@@ -97,10 +99,13 @@ export function withHistory(
     }
     const { consistency, minPosition = 0, timeoutMs } = options;
     const ask = (position: number): void =>
-      askHistory({ message: question, ...caller, minPosition: position, timeoutMs }, (reply, at) => {
-        if (reply === undefined) refuse(listener, tag);
-        else listener.onAnswer(tag, Outcome.Replied, reply, at);
-      });
+      askHistory(
+        { message: question, ...caller, minPosition: position, timeoutMs },
+        (reply, at, obstacle) => {
+          if (reply === undefined) refuse(listener, tag, obstacle);
+          else listener.onAnswer(tag, Outcome.Replied, reply, at);
+        },
+      );
     const question = message.slice();
     const isLocal = consistency === "local";
     const guard = guards.get(schemaId * TEMPLATES + view.getUint16(2, true));

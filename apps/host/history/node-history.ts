@@ -39,7 +39,7 @@ export interface HistoryQuestion {
 }
 
 /** @param message an SBE message, or undefined if no answer came in time */
-export type HistoryAnswer = (message: Uint8Array | undefined, position: number) => void;
+export type HistoryAnswer = (message: Uint8Array | undefined, position: number, obstacle?: string) => void;
 
 type Answer = Extract<FromHistory, { readonly id: number }>;
 type Question = Extract<
@@ -160,7 +160,8 @@ export class NodeHistory {
     const { personal } = this.options;
     const plain = question.message.slice();
     if (personal?.lacksKeysFor(viewOf(plain), 0) === true) {
-      return queueMicrotask(() => onAnswer(undefined, this.state.position));
+      const obstacle = personal.keeper.failure ?? "this node is fetching the keyring for personal data";
+      return queueMicrotask(() => onAnswer(undefined, this.state.position, obstacle));
     }
     const message = personal?.encryptQuery(plain) ?? plain;
     this.send({ kind: "query", ...question, message }, timeoutMs, (answer) => {

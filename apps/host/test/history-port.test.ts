@@ -56,3 +56,8 @@ test("the delay of a history without rows has no seconds", () => {
   const { text } = askStatement(0, (_question, onTimeout) => onTimeout(undefined, 0));
   expect(JSON.parse(text)).toEqual({ position: 0, behindCommands: APPLIED });
 });
+
+test("a query that the history cannot take, as without the keyring, is refused with the cause", () => {
+  const answer = askStatement(APPLIED, (_question, onAnswer) => onAnswer(undefined, 0, "no keyring"));
+  expect(answer).toEqual({ outcome: Outcome.Overloaded, text: "no keyring" });
+});
