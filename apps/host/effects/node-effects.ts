@@ -37,9 +37,7 @@ export class NodeEffects {
     private readonly app: FastifyInstance,
     private readonly node: RunningNode,
     private readonly application: Application,
-  ) {
-    app.addHook("onClose", async () => this.strayErrors.close());
-  }
+  ) {}
 
   /** True if this node may act on the outside now: it leads, and the cluster is no paused restore. */
   get mayAct(): boolean {

@@ -35,15 +35,12 @@ export class StrayErrors {
     contexts.run({ owner: this, onStray }, run);
   }
 
-  close(): void {
+  /** Not before that, even if the node stops: an error of its last attempts must not cut the stop short. */
+  #stopIfUnused(): void {
+    if (performance.now() < this.#untilMs) return;
     clearInterval(this.#lingering);
     this.#lingering = undefined;
     process.off("uncaughtExceptionMonitor", this.#onUncaught);
-  }
-
-  #stopIfUnused(): void {
-    if (performance.now() < this.#untilMs) return;
-    this.close();
     contexts.disable();
   }
 
