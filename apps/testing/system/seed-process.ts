@@ -14,6 +14,8 @@ if (edits.length > 0) register("./mutation.js", import.meta.url, { data: edits }
 installRuntime();
 const { runWorkersInline } = await import("./inline-workers.ts");
 runWorkersInline();
+// The first import of a module takes longer than later ones, which would change what the client sends in one frame.
+await import("@lockstep/gateway/client/binary/binary-commands");
 const { scenarios } = await (await import("./simulations.ts")).loadSimulation(applicationUrl);
 
 async function run(request: SystemRequest): Promise<SystemOutcome> {

@@ -67,7 +67,13 @@ async function runSeeds(options: SystemOptions, names: readonly string[], say: S
       if (outcome.violation !== undefined) {
         const notes = outcome.notes.map((note) => `  ${note}`);
         const details = options.keepGoing === true ? [] : ["what happened last (seconds):", ...notes];
-        say([`seed ${seed} fails: ${outcome.violation.message}`, repeat, ...details].join("\n"));
+        say(
+          [
+            `seed ${seed} of ${request.scenario} breaks an invariant, ${outcome.violation.message}`,
+            repeat,
+            ...details,
+          ].join("\n"),
+        );
         verdict = verdictOf(outcome.violation.invariant);
       } else if (isTwice && (await runner.run(request)).traceHash !== outcome.traceHash) {
         say(`seed ${seed} is not deterministic: a second run differs\n${repeat}`);

@@ -36,7 +36,11 @@ function replaceRandomness(): void {
     bytesOf(16)
       .toString("hex")
       .replace(/(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-8$4-");
-  replace(Math, "random", () => current!.random.math.nextUint32() / 2 ** 32);
+  replace(Math, "random", () => {
+    // Some libraries draw while they are loaded, which happens only in the first run of a process.
+    const isLoading = /Module\._compile|ModuleJob/.test(new Error("drawn").stack!);
+    return current!.random[isLoading ? "pools" : "math"].nextUint32() / 2 ** 32;
+  });
   replace(crypto, "randomBytes", (length: number, done?: (error: null, bytes: Buffer) => void) =>
     done === undefined ? bytesOf(length) : setImmediate(done, null, bytesOf(length)),
   );
