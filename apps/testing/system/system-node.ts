@@ -98,7 +98,11 @@ export class SystemNode {
 
   /** Ends its process at once. Writes that were not synced may be lost. */
   kill(): void {
-    if (this.#end() && this.#disk.log !== undefined) this.#disk.crash();
+    const { process } = this;
+    if (process === undefined) return;
+    this.world.note(`${this.name} ends`);
+    process.kill();
+    this.process = this.running = undefined;
   }
 
   /** Stops it as SIGTERM does. */
@@ -131,6 +135,7 @@ export class SystemNode {
       build: { commit: "simulated", version, node: "", contracts: fingerprintsOf(application) },
       openLog: (listener) => {
         disk.assess(options.cluster);
+        process.resources.add(() => disk.crash());
         return disk.open(options.cluster, listener, process);
       },
       openSnapshots: (makeMachine, listener) => disk.snapshots.open(process, makeMachine, listener, () => {}),
@@ -161,15 +166,5 @@ export class SystemNode {
     this.world.note(`${this.name} refuses to start: ${error.message}`);
     const isExplained = this.isDamaged && "code" in error && !("syscall" in error);
     this.world.check("a node starts, or names the cause", isExplained, () => `${this.name}: ${error.stack}`);
-  }
-
-  /** @returns false if it had no process */
-  #end(): boolean {
-    const { process } = this;
-    if (process === undefined) return false;
-    this.world.note(`${this.name} ends`);
-    process.kill();
-    this.process = this.running = undefined;
-    return true;
   }
 }

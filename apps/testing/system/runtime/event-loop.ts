@@ -91,9 +91,12 @@ export class VirtualProcess {
   }
 
   kill(): void {
+    const killer = current;
     this.isDead = true;
-    for (const release of this.resources) release();
+    // Releasing calls into its code. Whatever that plans must be its own, and so come to nothing.
+    for (const release of this.resources) enter(this, release);
     this.resources.clear();
+    current = killer;
   }
 
   #happen(run: () => void): void {

@@ -140,6 +140,11 @@ export class VirtualSocket extends Duplex {
     return this;
   }
 
+  /** A dead process hears nothing more of its sockets. */
+  override destroy(error?: Error): this {
+    return this.process.isDead ? this : super.destroy(error);
+  }
+
   destroySoon(): void {
     if (this.writableFinished) this.destroy();
     else this.end().once("finish", () => this.destroy());
