@@ -690,10 +690,6 @@ export const movedModules: Moves = {
   "cluster/log/file-lock#lockFile": INTERNAL,
   "cluster/members/membership-plans#MembershipWish": INTERNAL,
   "cluster/node/node-parts#NodeParts": INTERNAL,
-  "cluster/personal/keyring-keeper#KeyringPeers": "cluster/personal/keyring-repair",
-  "cluster/personal/tokens#revealInJson": gone(
-    "it decrypted unmarked texts too: see PersonalMessages.revealJson",
-  ),
   "cluster/raft/options#{ReadMode, RemovalMode}": INTERNAL,
   "cluster/raft/raft-log#{AppendKind, StableResult}": INTERNAL,
   "cluster/remote-services/link-messages#{LinkOpened, OpenLink}": INTERNAL,
@@ -705,13 +701,4 @@ export const movedModules: Moves = {
   "domain/contract/declaration/numbers#{messageFieldsOf, replyNameOf}":
     "domain/contract/declaration/declared-messages",
   "domain/contract/declaration/rows#{Row, RowType}": "domain/contract/declaration/row-type",
-  "domain/accounts/funding/deposit-references#REFERENCES_MAX": value(
-    "<<domain/accounts/accounts-limits#fundingLimits>>.referencesMax",
-    "number",
-  ),
-  "host/webhooks/reader-thread#{FromReader, ReaderThreadData, ToReader}": "host/webhooks/webhook-reader",
-  "theatre/payments/payment-runner#callEach": value(
-    "async (tasks, call, { signal, onError }) => { for (const task of tasks) if (!signal.aborted) await call(task).catch((error) => signal.aborted || onError(error)); }",
-    "<Task>(tasks: readonly Task[], call: (task: Task) => Promise<void>, options: { signal: AbortSignal; onError: (error: unknown) => void }) => Promise<void>",
-  ),
 };

@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { repositoryRoot } from "../application-folder.ts";
+import { publicModules } from "./public-modules.ts";
 import { parseSurfaces, readSurface, type Surface, writeSurface } from "./surface.ts";
 
 /** Has a file for each release, named after its commit. The files are generated, and never change. */
@@ -22,7 +23,13 @@ export function recordRelease(commit: string): string {
   try {
     git("archive", "--output", join(folder, "sources.tar"), commit);
     execFileSync("tar", ["-xf", "sources.tar"], { cwd: folder });
-    writeFileSync(path, writeSurface(readSurface(folder)));
+    rmSync(path, { force: true });
+    // Internal modules cannot be imported, so the release promises nothing about them.
+    const earlier = releasedSurface();
+    const offered = [...readSurface(folder)].filter(
+      ([name]) => earlier.has(name) || publicModules.includes(name.replace(/\/index$/, "")),
+    );
+    writeFileSync(path, writeSurface(new Map(offered)));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
