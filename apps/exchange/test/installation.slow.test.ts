@@ -128,3 +128,19 @@ test("a new project has no payment, PDF or wallet library, and is built, starts,
   );
   await folder.stopNodes();
 });
+
+test("that project simulates its own service", async () => {
+  const printed = await folder.runIn(
+    "tally",
+    "npm",
+    "run",
+    "simulate",
+    "--",
+    "--seeds",
+    "2",
+    "--threads",
+    "1",
+  );
+  expect(printed).toMatch(/^services: 1 seeds.* requests with a reply/m);
+  expect(printed).toMatch(/^clients: 1 seeds.* calls applied/m);
+});

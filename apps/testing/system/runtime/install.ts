@@ -24,7 +24,7 @@ export function installRuntime(): void {
   replaceProcess();
   replace(globalThis, "fetch", virtualFetch);
   syncBuiltinESMExports();
-  const require = createRequire(import.meta.resolve("@lockstep/gateway/gateway"));
+  const require = createRequire(import.meta.url);
   globalThis.WebSocket = require("ws") as typeof WebSocket; // Node's own has its own sockets and timers.
   // These watch the real process, and would keep every gateway in memory.
   replace(require("prom-client") as object, "collectDefaultMetrics", () => {});
