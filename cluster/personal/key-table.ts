@@ -37,7 +37,7 @@ export type KeyTableCopy = Pick<
   "keyringId" | "count" | "owners" | "uses" | "provisional" | "schemaIds" | "usesSinceUs" | "expiryCount"
 >;
 
-const TOKEN_NUMBERS = new RegExp(`${TOKEN_PREFIX}(\\d+):`, "g");
+const TOKEN_NUMBERS = new RegExp(`${TOKEN_PREFIX}(\\d{1,9}):`, "g");
 
 /** Names a key's owner by an id of a service. */
 export function ownerName(schemaId: number, field: string, id: number): string {
