@@ -12,6 +12,7 @@ export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
   {
     name: "a client that takes the refusal of a repeat for the outcome",
     scenario: "clients",
+    foundBy: 9,
     invariant: "what is refused is never applied",
     edits: [
       {
@@ -24,6 +25,7 @@ export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
   {
     name: "an HTTP client that takes the refusal of a repeat for the outcome",
     scenario: "clients",
+    foundBy: 3,
     invariant: "what is refused is never applied",
     edits: [{ module: "/requests/http-client.js", from: "leavesDoubt(reason.code)", to: "false" }],
   },

@@ -7,6 +7,7 @@ export const system: SystemSimulation = {
     {
       name: "a refund that trusts webhooks to tell of refunds in the dashboard",
       scenario: "theatre",
+      foundBy: 5,
       invariant: "our books equal the provider's",
       edits: [
         {
@@ -19,18 +20,21 @@ export const system: SystemSimulation = {
     {
       name: "an inquiry that holds back refunds as a chargeback does",
       scenario: "theatre",
+      foundBy: 3,
       invariant: "our books equal the provider's",
       edits: [{ module: "/stripe/stripe-reversals.js", from: "if (isInquiry(reversal))", to: "if (false)" }],
     },
     {
       name: "a leader that does not fetch undelivered events",
       scenario: "theatre",
+      foundBy: 2,
       invariant: "our books equal the provider's",
       edits: [{ module: "/payments/payments-plugin.js", from: "await provider.catchUp(catching);", to: "" }],
     },
     {
       name: "a mailer that finds a sending limit in the letters of an address",
       scenario: "theatre",
+      foundBy: 5,
       invariant: "one bad item delays nothing else",
       edits: [
         {
@@ -43,6 +47,7 @@ export const system: SystemSimulation = {
     {
       name: "emails to one slow address that take all connections",
       scenario: "theatre",
+      foundBy: 18,
       invariant: "one bad item delays nothing else",
       edits: [{ module: "/emails/email-effects.js", from: "sending.set(address, sent);", to: "" }],
     },

@@ -28,6 +28,7 @@ export const system: SystemSimulation = {
     {
       name: "an account that misses its fees, and money held for a withdrawal",
       scenario: "views",
+      foundBy: 4,
       invariant: "a view equals a fresh query",
       edits: [
         { module: "/client/own-account.js", from: "this.#askBalances(0), ", to: "" },
@@ -37,18 +38,21 @@ export const system: SystemSimulation = {
     {
       name: "an account that misses the conditions of icebergs and trailing stops",
       scenario: "views",
+      foundBy: 11,
       invariant: "a view equals a fresh query",
       edits: [{ module: "/client/own-account.js", from: ", this.#readConditions()", to: "" }],
     },
     {
       name: "a subscription that loses events if the connection ends before its first one",
       scenario: "views",
+      foundBy: 11,
       invariant: "a view equals a fresh query",
       edits: [{ module: "/requests/subscription.js", from: 'this.#place ??= message["place"];', to: "" }],
     },
     {
       name: "a follower that calls a new key unknown",
       scenario: "views",
+      foundBy: 2,
       invariant: "no assertion breaks",
       edits: [{ module: "/access/access-keys.js", from: "return ask(LINEARIZABLE);", to: "throw error;" }],
     },
