@@ -34,6 +34,7 @@ export const layers: readonly Layer[] = [
     uses: [],
     docs: [
       "theatre",
+      "operating/limits.md#Shows and sales",
       "operating/limits.md#Ticket office",
       "getting-started/web-ui.md#Pay by card",
       "operating/reconcile.md#Ticket office",
