@@ -1,5 +1,6 @@
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { syncDirectory, syncFile } from "../log/disk/directory.ts";
 
 /**
@@ -49,6 +50,10 @@ export class FileQuarantineMark implements QuarantineMark {
     try {
       this.stored = JSON.parse(readFileSync(this.path, "utf8")) as Quarantine;
     } catch (error) {
+      if (error instanceof SyntaxError) {
+        const advice = "the node was in quarantine, so start it with an empty directory";
+        throw new CodedError("FILE_DAMAGED", `${this.path} is damaged (${String(error)}): ${advice}`);
+      }
       if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
     }
   }

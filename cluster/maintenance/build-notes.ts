@@ -44,9 +44,10 @@ export function readBuildNotes(directory: string): BuildNote[] {
     .split("\n")
     .flatMap((line): BuildNote[] => {
       try {
-        return line === "" ? [] : [JSON.parse(line) as BuildNote];
+        const note = JSON.parse(line) as BuildNote;
+        return Array.isArray(note.contracts) ? [note] : [];
       } catch {
-        return [];
+        return []; // An empty line, or a damaged one.
       }
     });
 }

@@ -92,8 +92,18 @@ export function filledOf(services: readonly Service[], isExact: boolean): Filled
   );
 }
 
+/** @throws CodedError FILE_DAMAGED */
 export function readFilled(path: string): FilledNote | undefined {
-  return existsSync(path) ? (JSON.parse(readFileSync(path, "utf8")) as FilledNote) : undefined;
+  if (!existsSync(path)) return undefined;
+  const text = readFileSync(path, "utf8");
+  try {
+    const note = JSON.parse(text) as FilledNote;
+    if (typeof note.position === "number" && Object.values(note.services).every(Array.isArray)) return note;
+    throw new TypeError("it lacks a member");
+  } catch (error) {
+    const advice = "delete it, and start the build that ran last, which writes it again";
+    throw new CodedError("FILE_DAMAGED", `${path} is damaged (${String(error)}): ${advice}`);
+  }
 }
 
 export function writeFilled(path: string, note: FilledNote): void {
