@@ -3,7 +3,7 @@ import {
   type FieldDefinition,
   rejectedMessage,
 } from "@lockstep/domain/contract/contract";
-import { type UsualJson, Words } from "@lockstep/domain/contract/json/usual-json";
+import { type UsualJson, Words } from "@lockstep/domain/contract/wire/json/usual-json";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol, Rejection } from "@lockstep/domain/contract/protocol";
 import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";
@@ -12,7 +12,7 @@ import { layoutsOf } from "./websocket/message-layouts.ts";
 import { clusterRejections } from "./requests/cluster-rejections.ts";
 import { fieldReader, isValueOf } from "./http/field-reader.ts";
 import { exampleOf } from "./documentation/example.ts";
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { parametersToJson } from "./http/parameters.ts";
 import { Problem, problemBody, type ProblemBody } from "./problem.ts";
 

@@ -1,7 +1,7 @@
 import { Command } from "commander";
-import { loadApplication, usualApplication } from "@lockstep/host/application-folder";
-import { ownerOf } from "@lockstep/host/files/data-owner";
-import { refuseMissingValues } from "@lockstep/host/options/missing-values";
+import { loadApplication, usualApplication } from "@lockstep/host/node/application-folder";
+import { ownerOf } from "@lockstep/host/node/files/data-owner";
+import { refuseMissingValues } from "@lockstep/host/node/options/missing-values";
 import { addCommands, addProjectCommands, PROJECT_COMMANDS } from "./command-modules.ts";
 import { addNameOptions, namesGiven } from "./input/name-options.ts";
 import { NamedCluster } from "./connection/named-cluster.ts";

@@ -1,6 +1,6 @@
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { defineFeature, type Feature } from "@lockstep/host/feature";
-import type {} from "@lockstep/host/node-plugin"; // app.nodeOptions
+import type {} from "@lockstep/host/node/node-plugin"; // app.nodeOptions
 import { TRADING_COMMANDS } from "@lockstep/trading/feature";
 import { fixOptions } from "./fix-options.ts";
 

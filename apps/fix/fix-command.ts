@@ -3,7 +3,7 @@ import { createLogger } from "@lockstep/gateway/logger";
 import type { Command } from "commander";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
-import { commanderOption } from "@lockstep/host/options/node-option";
+import { commanderOption } from "@lockstep/host/node/options/node-option";
 import { PRIVATE_TAGS_HELP, RESET_TIME_HELP } from "./fix-options.ts";
 import { readTimeOfDay } from "./session/schedule.ts";
 import { setRuntimeFlags } from "./runtime-flags.ts";

@@ -1,9 +1,9 @@
-import { fromHome } from "@lockstep/host/options/home-path";
-import { integer, type NodeOption } from "@lockstep/host/options/node-option";
-import type {} from "@lockstep/host/options/options";
+import { fromHome } from "@lockstep/host/node/options/home-path";
+import { integer, type NodeOption } from "@lockstep/host/node/options/node-option";
+import type {} from "@lockstep/host/node/options/options";
 import { readTimeOfDay } from "./session/schedule.ts";
 
-declare module "@lockstep/host/options/options" {
+declare module "@lockstep/host/node/options/options" {
   interface NodeOptions {
     /** Port for FIX clients; undefined for none. */
     readonly fixPort?: number | undefined;

@@ -1,6 +1,6 @@
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import { reachable } from "@lockstep/host/options/members";
-import type { NodeOptions } from "@lockstep/host/options/options";
+import { reachable } from "@lockstep/host/node/options/members";
+import type { NodeOptions } from "@lockstep/host/node/options/options";
 import { Acceptor } from "./acceptor.ts";
 import { setRuntimeFlags } from "./runtime-flags.ts";
 

@@ -27,37 +27,37 @@ import {
   servicesModuleOf,
   versionOf,
 } from "./application.ts";
-import { ChangedAnswersError } from "./versions/changed-answer.ts";
-import { readableFormsOf } from "./forms/readable-forms.ts";
-import { claimDirectory } from "./files/data-owner.ts";
-import { DEVELOPER, developerOf } from "./demo/developer.ts";
-import { buildOf } from "./build.ts";
-import { codeFingerprintOf } from "./versions/code-fingerprint.ts";
-import { DemoFiller } from "./demo/demo-filler.ts";
-import { drain } from "./gateways/drain.ts";
-import { GatewayProcesses } from "./gateways/gateway-processes.ts";
-import { drainSecondsOf } from "./options/drain.ts";
-import { checkFounders, checkNoOtherNode } from "./options/founders.ts";
+import { ChangedAnswersError } from "./node/versions/changed-answer.ts";
+import { readableFormsOf } from "./node/forms/readable-forms.ts";
+import { claimDirectory } from "./node/files/data-owner.ts";
+import { DEVELOPER, developerOf } from "./node/developer.ts";
+import { buildOf } from "./node/build.ts";
+import { codeFingerprintOf } from "./node/versions/code-fingerprint.ts";
+import { DemoFiller } from "./features/demo/demo-filler.ts";
+import { drain } from "./node/gateways/drain.ts";
+import { GatewayProcesses } from "./node/gateways/gateway-processes.ts";
+import { drainSecondsOf } from "./node/options/drain.ts";
+import { checkFounders, checkNoOtherNode } from "./node/options/founders.ts";
 import { historyPlugin } from "./history/history-plugin.ts";
 import { withHistory } from "./history/history-port.ts";
 import { NodeHistory } from "./history/node-history.ts";
 import { withImpliedFeatures } from "./features/implied-features.ts";
-import { logNameOf } from "./jetstream/log-address.ts";
-import { checkNoOtherLog } from "./jetstream/node-directory.ts";
-import { openPublisher } from "./publish/node-publisher.ts";
-import { openSecretBox } from "./files/key-file.ts";
-import { checkKeyFile } from "./files/key-file-check.ts";
-import { sharedOptionsOf } from "./options/shared-options.ts";
-import { linkTargets } from "./options/links.ts";
-import { hostAndPort, reachable } from "./options/members.ts";
-import { writeAddresses } from "./node-addresses.ts";
-import { nodePlugin } from "./node-plugin.ts";
-import type { NodeOptions } from "./options/options.ts";
-import { originsOf } from "./options/origins.ts";
-import { watchFilledFields } from "./versions/filled-watch.ts";
-import { checkLostData } from "./versions/lost-data.ts";
-import { serviceVersionsOf } from "./versions/service-versions.ts";
-import { answerWhileStarting, LONG_BALANCED_START_MS } from "./demo/start-page.ts";
+import { logNameOf } from "./features/jetstream/log-address.ts";
+import { checkNoOtherLog } from "./features/jetstream/node-directory.ts";
+import { openPublisher } from "./features/publish/node-publisher.ts";
+import { openSecretBox } from "./node/files/key-file.ts";
+import { checkKeyFile } from "./node/files/key-file-check.ts";
+import { sharedOptionsOf } from "./node/options/shared-options.ts";
+import { linkTargets } from "./node/options/links.ts";
+import { hostAndPort, reachable } from "./node/options/members.ts";
+import { writeAddresses } from "./node/node-addresses.ts";
+import { nodePlugin } from "./node/node-plugin.ts";
+import type { NodeOptions } from "./node/options/options.ts";
+import { originsOf } from "./node/options/origins.ts";
+import { watchFilledFields } from "./node/versions/filled-watch.ts";
+import { checkLostData } from "./node/versions/lost-data.ts";
+import { serviceVersionsOf } from "./node/versions/service-versions.ts";
+import { answerWhileStarting, LONG_BALANCED_START_MS } from "./node/start-page.ts";
 
 const HISTORY_START_MS_MAX = 30_000;
 const HISTORY_STOP_MS_MAX = 2_000;
@@ -127,7 +127,7 @@ export async function startApplicationNode(
     address === undefined
       ? undefined
       : await (
-          await import("./jetstream/node-log.ts")
+          await import("./features/jetstream/node-log.ts")
         ).openNodeLog({
           address,
           name: logNameOf(application, options.cluster),

@@ -10,17 +10,17 @@ import type { ClientChannel } from "@lockstep/domain/contract/service";
 import type { Service } from "@lockstep/domain/contract/context";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { HistoryDefinition } from "@lockstep/cluster/history/history";
-import { fingerprintOf, shapeOf } from "./versions/contract-fingerprint.ts";
-import type { LinkOption } from "./options/links.ts";
+import { fingerprintOf, shapeOf } from "./node/versions/contract-fingerprint.ts";
+import type { LinkOption } from "./node/options/links.ts";
 import type { CommandGroup, Feature } from "./feature.ts";
-import type { EffectsLoader } from "./effects/effect-functions.ts";
-import type { Unit } from "./forms/units.ts";
-import type { NodeOption } from "./options/node-option.ts";
-import type { NodeOptions } from "./options/options.ts";
-import type { Mailer } from "./sign-in/email-routes.ts";
-import type { DeclaredService } from "./versions/lost-data.ts";
-import { isOfPackage } from "./versions/package-contracts.ts";
-import { TimeZone } from "./time-zone.ts";
+import type { EffectsLoader } from "./features/effects/effect-functions.ts";
+import type { Unit } from "./node/forms/units.ts";
+import type { NodeOption } from "./node/options/node-option.ts";
+import type { NodeOptions } from "./node/options/options.ts";
+import type { Mailer } from "./features/sign-in/email-routes.ts";
+import type { DeclaredService } from "./node/versions/lost-data.ts";
+import { isOfPackage } from "./node/versions/package-contracts.ts";
+import { TimeZone } from "./node/time-zone.ts";
 import type { Roles } from "@lockstep/domain/contract/roles";
 
 /**

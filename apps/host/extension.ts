@@ -1,4 +1,4 @@
-import { ContractMessages } from "@lockstep/domain/contract/codec/binding/contract-messages";
+import { ContractMessages } from "@lockstep/domain/contract/services/binding/contract-messages";
 import type { Contract, TypedContract } from "@lockstep/domain/contract/contract";
 import type { MessagesOf } from "@lockstep/domain/contract/contract-types";
 import type {
@@ -8,25 +8,25 @@ import type {
   Messages,
   StateFields,
   Texts,
-} from "@lockstep/domain/contract/declaration/declaration";
-import { withFormerMessages } from "@lockstep/domain/contract/declaration/former-messages";
+} from "@lockstep/domain/contract/services/declaration/declaration";
+import { withFormerMessages } from "@lockstep/domain/contract/services/declaration/former-messages";
 import type {
   AnyExtension,
   CustomFieldDefinitions,
   CustomValuesOf,
   HookHandlers,
-} from "@lockstep/domain/contract/extensions/extension-declaration";
+} from "@lockstep/domain/contract/services/extensions/extension-declaration";
 import {
   allCustomFields,
   schemaIdFor,
   withHooksAndFields,
   withImpliedRejections,
-} from "@lockstep/domain/contract/extensions/extension-numbers";
-import { RunningExtension } from "@lockstep/domain/contract/extensions/running-extension";
-import type { ApiOf } from "@lockstep/domain/contract/json/api-types";
+} from "@lockstep/domain/contract/services/extensions/extension-numbers";
+import { RunningExtension } from "@lockstep/domain/contract/services/extensions/running-extension";
+import type { ApiOf } from "@lockstep/domain/contract/wire/json/api-types";
 import { type Protocol, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
-import { defineEffects, type EffectCall } from "./effects/effect-functions.ts";
+import { defineEffects, type EffectCall } from "./features/effects/effect-functions.ts";
 import type { Feature } from "./feature.ts";
 import {
   noNumbers,
@@ -34,12 +34,17 @@ import {
   numbersMember,
   numbersPathOf,
   readNumbers,
-} from "./versions/numbers-file.ts";
+} from "./node/versions/numbers-file.ts";
 
-export { type EffectCall, EffectFailed, EffectPostponed, EffectUnknown } from "./effects/effect-functions.ts";
+export {
+  type EffectCall,
+  EffectFailed,
+  EffectPostponed,
+  EffectUnknown,
+} from "./features/effects/effect-functions.ts";
 export { Role } from "@lockstep/domain/contract/context";
 export { defineRoles } from "@lockstep/domain/contract/roles";
-export { renamedFrom, table } from "@lockstep/domain/contract/declaration/declaration";
+export { renamedFrom, table } from "@lockstep/domain/contract/services/declaration/declaration";
 export * from "@lockstep/domain/contract/fields";
 export { personOf } from "@lockstep/domain/contract/values/personal";
 

@@ -4,9 +4,9 @@ import { Ledger } from "@lockstep/domain/accounts/ledger";
 import { PrincipalRoles } from "@lockstep/domain/contract/principal-roles";
 import { type StatementLines, statementOf } from "@lockstep/domain/accounts/statement/statement";
 import type { Service } from "@lockstep/domain/contract/context";
-import type { Additions } from "@lockstep/domain/contract/extensions/extended-contract";
-import type { Extensible } from "@lockstep/domain/contract/extensions/extension-declaration";
-import { Extensions } from "@lockstep/domain/contract/extensions/extensions";
+import type { Additions } from "@lockstep/domain/contract/services/extensions/extended-contract";
+import type { Extensible } from "@lockstep/domain/contract/services/extensions/extension-declaration";
+import { Extensions } from "@lockstep/domain/contract/services/extensions/extensions";
 import type { Projection } from "@lockstep/domain/contract/projection";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
@@ -16,12 +16,12 @@ import { pagePlugin } from "@lockstep/web/page-plugin";
 import type { FastifyInstance } from "fastify";
 import type { Command } from "commander";
 import type { Application, FirstStepsAt, StateQuery } from "./application.ts";
-import { demoOf, type FeatureDemo } from "./demo/demo-data.ts";
-import { joinedRoles, withRoleNames } from "./features/application-roles.ts";
-import { checkSchemaIds, extendedProtocol } from "./features/extended-protocols.ts";
-import type { EffectsLoader } from "./effects/effect-functions.ts";
-import type { Unit } from "./forms/units.ts";
-import type { NodeOption } from "./options/node-option.ts";
+import { demoOf, type FeatureDemo } from "./features/demo/demo-data.ts";
+import { joinedRoles, withRoleNames } from "./node/application-roles.ts";
+import { checkSchemaIds, extendedProtocol } from "./node/extended-protocols.ts";
+import type { EffectsLoader } from "./features/effects/effect-functions.ts";
+import type { Unit } from "./node/forms/units.ts";
+import type { NodeOption } from "./node/options/node-option.ts";
 
 /**
  * Everything that a business or an adapter adds to an application, as one value. Routes and commands are loaded when

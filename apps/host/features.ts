@@ -2,4 +2,4 @@ export { defineRoles } from "@lockstep/domain/contract/roles";
 export { defineApplication, defineFeature, type Feature } from "./feature.ts";
 export { access } from "./features/access.ts";
 export { accounts } from "./features/accounts.ts";
-export { email } from "./features/email.ts";
+export { email } from "./features/email/feature.ts";

@@ -1,18 +1,18 @@
 import inspector from "node:inspector";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { type Application, type CoreChoice, coreChoices, withCore } from "./application.ts";
-import { startDemoProgram } from "./demo/demo-program.ts";
-import { keepTicksFast } from "./fast-ticks.ts";
+import { startDemoProgram } from "./features/demo/demo-program.ts";
+import { keepTicksFast } from "./node/fast-ticks.ts";
 import { withImpliedFeatures } from "./features/implied-features.ts";
-import { takeSecrets } from "./files/key-file.ts";
-import { startLocalCluster } from "./local-cluster/local-cluster.ts";
-import type { NetworkCommand } from "./local-cluster/node-control.ts";
-import { type Ready, readyText } from "./local-cluster/ready.ts";
-import { reopenLogOnSignals, type Running, stopOnSignals } from "./local-cluster/signals.ts";
-import { type NodeOptions, parseOptions } from "./options/options.ts";
-import { startError } from "./start-error.ts";
-import { checkLostData } from "./versions/lost-data.ts";
-import { keepNumbers } from "./versions/numbers-file.ts";
+import { takeSecrets } from "./node/files/key-file.ts";
+import { startLocalCluster } from "./node/local-cluster/local-cluster.ts";
+import type { NetworkCommand } from "./node/local-cluster/node-control.ts";
+import { type Ready, readyText } from "./node/local-cluster/ready.ts";
+import { reopenLogOnSignals, type Running, stopOnSignals } from "./node/local-cluster/signals.ts";
+import { type NodeOptions, parseOptions } from "./node/options/options.ts";
+import { startError } from "./node/start-error.ts";
+import { checkLostData } from "./node/versions/lost-data.ts";
+import { keepNumbers } from "./node/versions/numbers-file.ts";
 
 /**
  * Main program of an application, the only call of its `main.ts`. Runs a local cluster of processes, or one node, as

@@ -1,27 +1,32 @@
-import { ContractMessages } from "@lockstep/domain/contract/codec/binding/contract-messages";
+import { ContractMessages } from "@lockstep/domain/contract/services/binding/contract-messages";
 import type { Contract, EnumDefinition } from "@lockstep/domain/contract/contract";
 import type { MessagesOf } from "@lockstep/domain/contract/contract-types";
-import type { AnyDeclaration } from "@lockstep/domain/contract/declaration/any-declaration";
+import type { AnyDeclaration } from "@lockstep/domain/contract/services/declaration/any-declaration";
 import type {
   Declaration,
   DeclaredContract,
   Messages,
   StateFields,
-} from "@lockstep/domain/contract/declaration/declaration";
-import { declaredService } from "@lockstep/domain/contract/declaration/declared-service";
-import { withFormerMessages } from "@lockstep/domain/contract/declaration/former-messages";
-import { fromTheBeginning } from "@lockstep/domain/contract/declaration/from-the-beginning";
+} from "@lockstep/domain/contract/services/declaration/declaration";
+import { declaredService } from "@lockstep/domain/contract/services/declaration/declared-service";
+import { withFormerMessages } from "@lockstep/domain/contract/services/declaration/former-messages";
+import { fromTheBeginning } from "@lockstep/domain/contract/services/declaration/from-the-beginning";
 import { type Codecs, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
 import type { Application } from "./application.ts";
-import { defineEffects, type EffectCall } from "./effects/effect-functions.ts";
-import { withSignIn } from "./features/sign-in.ts";
-import { numbersFor, numbersMember, numbersPathOf } from "./versions/numbers-file.ts";
+import { defineEffects, type EffectCall } from "./features/effects/effect-functions.ts";
+import { withSignIn } from "./features/sign-in/with-sign-in.ts";
+import { numbersFor, numbersMember, numbersPathOf } from "./node/versions/numbers-file.ts";
 
-export { type EffectCall, EffectFailed, EffectPostponed, EffectUnknown } from "./effects/effect-functions.ts";
+export {
+  type EffectCall,
+  EffectFailed,
+  EffectPostponed,
+  EffectUnknown,
+} from "./features/effects/effect-functions.ts";
 export { Role } from "@lockstep/domain/contract/context";
 export { defineRoles } from "@lockstep/domain/contract/roles";
-export { renamedFrom, table } from "@lockstep/domain/contract/declaration/declaration";
+export { renamedFrom, table } from "@lockstep/domain/contract/services/declaration/declaration";
 export * from "@lockstep/domain/contract/fields";
 export { personOf } from "@lockstep/domain/contract/values/personal";
 

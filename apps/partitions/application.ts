@@ -15,7 +15,7 @@ import { ticketingService } from "@lockstep/domain/ticketing/ticketing-messages"
 import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import { application as exchange } from "@lockstep/exchange/application";
 import type { Application } from "@lockstep/host/application";
-import { defaultProviderPlugin } from "@lockstep/host/funding/default-provider";
+import { defaultProviderPlugin } from "@lockstep/host/features/funding/default-provider";
 import { partitionTargets } from "./partition-links.ts";
 
 const { projections = [], subjects = [], labelOf, report } = exchange;

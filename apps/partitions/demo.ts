@@ -11,7 +11,7 @@ import {
   traderAccountIds,
 } from "@lockstep/trading/demo/cast";
 import { ClusterChannel } from "@lockstep/host/cluster-channel";
-import { DEVELOPER } from "@lockstep/host/demo/developer";
+import { DEVELOPER } from "@lockstep/host/node/developer";
 import { application } from "./application.ts";
 
 const TIMEOUT_MS = 10_000;

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { runApplication } from "@lockstep/host/run-application";
-import { reopenLogOnSignals, type Running, stopOnSignals } from "@lockstep/host/local-cluster/signals";
-import { startError } from "@lockstep/host/start-error";
+import { reopenLogOnSignals, type Running, stopOnSignals } from "@lockstep/host/node/local-cluster/signals";
+import { startError } from "@lockstep/host/node/start-error";
 import { application } from "./application.ts";
 import { parsePartitionsOptions } from "./options.ts";
 import { nodeArguments } from "./partition-arguments.ts";

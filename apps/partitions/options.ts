@@ -1,9 +1,9 @@
 import { PARTITIONS_MAX } from "@lockstep/domain/partitions/partition-numbers";
-import { type LinkOption, parseLink } from "@lockstep/host/options/links";
-import { fromHome } from "@lockstep/host/options/home-path";
-import { DEFAULT_PORTS, type FirstPorts } from "@lockstep/host/options/members";
-import { refuseMissingValues } from "@lockstep/host/options/missing-values";
-import { parseOrigins } from "@lockstep/host/options/origins";
+import { type LinkOption, parseLink } from "@lockstep/host/node/options/links";
+import { fromHome } from "@lockstep/host/node/options/home-path";
+import { DEFAULT_PORTS, type FirstPorts } from "@lockstep/host/node/options/members";
+import { refuseMissingValues } from "@lockstep/host/node/options/missing-values";
+import { parseOrigins } from "@lockstep/host/node/options/origins";
 import { Command, InvalidArgumentError, Option } from "commander";
 
 /** Options for all partitions on this machine, or for a gateway to partitions that run elsewhere. */

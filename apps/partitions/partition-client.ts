@@ -10,7 +10,7 @@ import {
   type QueryOptions,
 } from "@lockstep/domain/contract/cluster-port";
 import { forwardQuery, type ForwardedAnswer } from "@lockstep/host/history/forwarded-queries";
-import type { LinkOption } from "@lockstep/host/options/links";
+import type { LinkOption } from "@lockstep/host/node/options/links";
 import { application } from "./application.ts";
 
 /** Principal of a gateway's own requests. */

@@ -3,7 +3,7 @@ import type { LinkTarget } from "@lockstep/cluster/remote-services/courier";
 import { PARTITIONS_MAX } from "@lockstep/domain/partitions/partition-numbers";
 import { partitionsContract } from "@lockstep/domain/partitions/partitions-contract";
 import { linkSchemaId } from "@lockstep/domain/partitions/peer-partitions";
-import type { LinkOption } from "@lockstep/host/options/links";
+import type { LinkOption } from "@lockstep/host/node/options/links";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
 const NAME = "partition-";

@@ -1,11 +1,11 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { runPrograms } from "@lockstep/host/demo/demo-program";
+import { runPrograms } from "@lockstep/host/features/demo/demo-program";
 import { application as exchange } from "@lockstep/exchange/application";
-import { openSecretBox } from "@lockstep/host/files/key-file";
-import { checkPlaces } from "@lockstep/host/local-cluster/local-ports";
-import type { Running } from "@lockstep/host/local-cluster/signals";
-import { answerWhileStarting } from "@lockstep/host/demo/start-page";
+import { openSecretBox } from "@lockstep/host/node/files/key-file";
+import { checkPlaces } from "@lockstep/host/node/local-cluster/local-ports";
+import type { Running } from "@lockstep/host/node/local-cluster/signals";
+import { answerWhileStarting } from "@lockstep/host/node/start-page";
 import { fillWithDemo, keepPurses } from "./demo.ts";
 import { startLocalPartitions } from "./local-partitions.ts";
 import type { PartitionsOptions } from "./options.ts";

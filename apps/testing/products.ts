@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Application } from "@lockstep/host/application";
-import { isInstalled, repositoryRoot } from "@lockstep/host/application-folder";
+import { isInstalled, repositoryRoot } from "@lockstep/host/node/application-folder";
 import { application as accountsOnly } from "./application.ts";
 
 /** Tests run sources; programs run compiled code. */

@@ -1,16 +1,16 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { Capture } from "@lockstep/cluster/time-travel/capture-file";
-import type { JsonObject } from "@lockstep/domain/contract/json/json";
+import type { JsonObject } from "@lockstep/domain/contract/wire/json/json";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { Application } from "@lockstep/host/application";
-import { type DecodedMessage, decodedMessageAt } from "@lockstep/host/decoded-message";
+import { type DecodedMessage, decodedMessageAt } from "@lockstep/host/node/decoded-message";
 import {
   type Answer,
   type ChangedAnswers,
   changedAnswers,
   changeOf,
-} from "@lockstep/host/dev/changed-answers";
-import { viewOf } from "@lockstep/domain/contract/codec/layout";
+} from "@lockstep/host/tools/dev/changed-answers";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import type { Vocabulary } from "./drawing/vocabulary.ts";
 import { MachineRun } from "./machine/machine-run.ts";
 import type { Tested } from "./machine/tested.ts";

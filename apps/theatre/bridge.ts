@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type {} from "@lockstep/host/node-plugin"; // app.effects
+import type {} from "@lockstep/host/node/node-plugin"; // app.effects
 import type { FastifyInstance } from "fastify";
 
 export const BRIDGE_MS = 200;

@@ -1,6 +1,6 @@
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
 import type { MessageProtocol, Protocol } from "@lockstep/domain/contract/protocol";
-import { TimeZone } from "@lockstep/host/time-zone";
+import { TimeZone } from "@lockstep/host/node/time-zone";
 
 /**
  * Lets gateways and tools refuse a hall's time zone that does not exist. The service itself checks only the form of the

@@ -1,5 +1,5 @@
 import type { Contract, FieldDefinition } from "@lockstep/domain/contract/contract";
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { MOMENT } from "@lockstep/domain/contract/values/moment";
 import { currencyOf } from "@lockstep/domain/contract/values/money";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";

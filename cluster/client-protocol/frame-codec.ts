@@ -9,7 +9,7 @@ import {
   padded,
   type PlacedField,
   valued,
-} from "@lockstep/domain/contract/codec/layout";
+} from "@lockstep/domain/contract/wire/codec/layout";
 import { u16, u32, u53, u8 } from "@lockstep/domain/contract/fields";
 import { readU53, writeU53 } from "@lockstep/domain/contract/values/integers";
 import {

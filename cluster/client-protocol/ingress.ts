@@ -19,7 +19,7 @@ import { ServedClient } from "./served-client.ts";
 import type { Acceptor, Connection, ConnectionListener } from "../transport/connection.ts";
 import { FrameReader, type FrameSink } from "../transport/frame-reader.ts";
 import { ChunkPool } from "../transport/outbox.ts";
-import { viewOf } from "@lockstep/domain/contract/codec/layout";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import type { RunEncryption } from "../personal/run-encryption.ts";
 
 /** Challenges clients and checks their proofs. */

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, unlinkSync } from "node:fs";
 import { join } from "node:path";
-import { block, constant, encode } from "@lockstep/domain/contract/codec/layout";
+import { block, constant, encode } from "@lockstep/domain/contract/wire/codec/layout";
 import { u32, u53 } from "@lockstep/domain/contract/fields";
 import { type AnswerNote, noteAt } from "./answer-notes.ts";
 

@@ -1,4 +1,4 @@
-import type { EncodedOutcome } from "@lockstep/domain/contract/effects/effect-types";
+import type { EncodedOutcome } from "@lockstep/domain/contract/services/effects/effect-types";
 import type { ServedService, ServiceTable } from "../state-machine/services/service-table.ts";
 import { type EffectReport, Verdict } from "../state-machine/system-messages.ts";
 import type { Effect } from "./effect-queue.ts";

@@ -1,4 +1,4 @@
-import type { EffectName } from "@lockstep/domain/contract/effects/effect-types";
+import type { EffectName } from "@lockstep/domain/contract/services/effects/effect-types";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import type { Effect } from "./effect-queue.ts";
 import type { EffectRunner } from "./effect-runner.ts";

@@ -1,4 +1,4 @@
-import type { EffectName } from "@lockstep/domain/contract/effects/effect-types";
+import type { EffectName } from "@lockstep/domain/contract/services/effects/effect-types";
 import { Timers } from "../state-machine/tables/timers.ts";
 
 /** An effect that has not ended. A change replaces it, so the runner keeps the one that it began with. */

@@ -1,5 +1,5 @@
-import type { EffectKind } from "@lockstep/domain/contract/effects/effect-kind";
-import type { EffectName, EffectPolicy } from "@lockstep/domain/contract/effects/effect-types";
+import type { EffectKind } from "@lockstep/domain/contract/services/effects/effect-kind";
+import type { EffectName, EffectPolicy } from "@lockstep/domain/contract/services/effects/effect-types";
 import type { Logger } from "../node/ports.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import {
@@ -9,7 +9,7 @@ import {
   Verdict,
 } from "../state-machine/system-messages.ts";
 import { type Effect, type EffectQueue, idempotencyKeyOf } from "./effect-queue.ts";
-import { hasPersonalFields } from "@lockstep/domain/contract/schema/personal-rules";
+import { hasPersonalFields } from "@lockstep/domain/contract/wire/schema/personal-rules";
 import type { PersonalData } from "../personal/personal-data.ts";
 import { redact } from "../personal/redaction.ts";
 

@@ -1,5 +1,5 @@
 import type { Context } from "@lockstep/domain/contract/context";
-import type { EffectName, EffectQueues } from "@lockstep/domain/contract/effects/effect-types";
+import type { EffectName, EffectQueues } from "@lockstep/domain/contract/services/effects/effect-types";
 import { type Effect, EffectQueue } from "./effect-queue.ts";
 
 /** Ids follow the position, so that a replay with a changed handler, as under `dev`, gives other commands' effects the same. */

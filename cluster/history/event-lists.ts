@@ -1,4 +1,4 @@
-import { viewOf } from "@lockstep/domain/contract/codec/layout";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { readU53 } from "@lockstep/domain/contract/values/integers";
 import type {
   RowKey,

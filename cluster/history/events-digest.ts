@@ -1,4 +1,4 @@
-import { viewOf } from "@lockstep/domain/contract/codec/layout";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import type { RowKey } from "@lockstep/domain/contract/projection";
 import { readU53 } from "@lockstep/domain/contract/values/integers";
 import { checksum } from "../checksum.ts";

@@ -1,4 +1,4 @@
-import { block, type ValueOf } from "@lockstep/domain/contract/codec/layout";
+import { block, type ValueOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { u32, u53 } from "@lockstep/domain/contract/fields";
 
 /**

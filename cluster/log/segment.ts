@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, rmSync, unlinkSync, writeFileSync } from "node:
 import { unlink } from "node:fs/promises";
 import { join } from "node:path";
 import * as lmdb from "lmdb";
-import { at, block, constant, encode, type ValueOf } from "@lockstep/domain/contract/codec/layout";
+import { at, block, constant, encode, type ValueOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { u32, u53 } from "@lockstep/domain/contract/fields";
 import { checkAddressSpace } from "./disk/address-space.ts";
 import { assert } from "../assert.ts";

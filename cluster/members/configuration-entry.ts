@@ -10,7 +10,7 @@ import {
   valued,
   type ValueOf,
   readEntries,
-} from "@lockstep/domain/contract/codec/layout";
+} from "@lockstep/domain/contract/wire/codec/layout";
 import { bool, u16, u32, u53, u8 } from "@lockstep/domain/contract/fields";
 import { assert } from "../assert.ts";
 import { BATCH_HEADER_BYTES } from "../log/batches/batch.ts";

@@ -1,5 +1,5 @@
-import { bytesAt, viewOf } from "@lockstep/domain/contract/codec/layout";
-import { EffectPostponed } from "@lockstep/domain/contract/effects/effect-errors";
+import { bytesAt, viewOf } from "@lockstep/domain/contract/wire/codec/layout";
+import { EffectPostponed } from "@lockstep/domain/contract/services/effects/effect-errors";
 import { parsedObject } from "@lockstep/domain/contract/values/custom-values";
 import { keyNumberOf } from "@lockstep/domain/contract/values/personal";
 import type { StateMachine } from "../state-machine/state-machine.ts";

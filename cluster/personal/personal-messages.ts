@@ -1,5 +1,5 @@
-import { isWritten } from "@lockstep/domain/contract/codec/growth";
-import { messageShape, type Shape } from "@lockstep/domain/contract/codec/shape";
+import { isWritten } from "@lockstep/domain/contract/wire/codec/growth";
+import { messageShape, type Shape } from "@lockstep/domain/contract/wire/codec/shape";
 import type {
   Contract,
   CustomField,
@@ -8,10 +8,10 @@ import type {
   VariableField,
 } from "@lockstep/domain/contract/contract";
 import { replyNames } from "@lockstep/domain/contract/define-contract";
-import { declaring } from "@lockstep/domain/contract/extensions/extended-contract";
-import { kebab } from "@lockstep/domain/contract/schema/names";
-import { contractSchema, effectSchema } from "@lockstep/domain/contract/schema/contract-schema";
-import { hasPersonalFields } from "@lockstep/domain/contract/schema/personal-rules";
+import { declaring } from "@lockstep/domain/contract/services/extensions/extended-contract";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
+import { contractSchema, effectSchema } from "@lockstep/domain/contract/wire/schema/contract-schema";
+import { hasPersonalFields } from "@lockstep/domain/contract/wire/schema/personal-rules";
 import { readU53 } from "@lockstep/domain/contract/values/integers";
 import { MESSAGE_HEADER_BYTES } from "../log/batches/batch.ts";
 import { type Reveal, revealedJson } from "./personal-texts.ts";

@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto";
-import { viewOf } from "@lockstep/domain/contract/codec/layout";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { storedBytesMax } from "@lockstep/domain/contract/values/personal";
 import { RefusalCode } from "../client-protocol/frame.ts";
 import { limits } from "../limits.ts";

@@ -6,7 +6,7 @@ import {
   type Layout,
   listOf,
   type ValueOf,
-} from "@lockstep/domain/contract/codec/layout";
+} from "@lockstep/domain/contract/wire/codec/layout";
 import { u32, u53 } from "@lockstep/domain/contract/fields";
 import { readU53, writeU53 } from "@lockstep/domain/contract/values/integers";
 import { assert } from "../assert.ts";

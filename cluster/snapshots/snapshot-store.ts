@@ -1,4 +1,4 @@
-import type { ValueOf } from "@lockstep/domain/contract/codec/layout";
+import type { ValueOf } from "@lockstep/domain/contract/wire/codec/layout";
 import type { snapshotHead } from "./snapshot-format.ts";
 import type { KnownConfiguration } from "../members/membership.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";

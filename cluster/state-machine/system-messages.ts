@@ -8,7 +8,7 @@ import {
   padded,
   valued,
   type ValueOf,
-} from "@lockstep/domain/contract/codec/layout";
+} from "@lockstep/domain/contract/wire/codec/layout";
 import { u16, u32, u53, u8 } from "@lockstep/domain/contract/fields";
 import { I53_NULL, readI53, writeI53 } from "@lockstep/domain/contract/values/integers";
 import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";

@@ -1,4 +1,4 @@
-import { encode } from "@lockstep/domain/contract/codec/layout";
+import { encode } from "@lockstep/domain/contract/wire/codec/layout";
 import { expect, test } from "vitest";
 import { encodeQuery, encodeQueryReply, frames } from "../client-protocol/frame-codec.ts";
 import { ErrorCode, MemberRole, RefusalCode } from "../client-protocol/frame.ts";

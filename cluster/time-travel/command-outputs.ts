@@ -1,4 +1,4 @@
-import { viewOf } from "@lockstep/domain/contract/codec/layout";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import type { Batch } from "../log/batches/batch.ts";
 import {
   type Outputs,

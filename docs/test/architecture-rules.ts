@@ -51,7 +51,7 @@ export const importRules: readonly ImportRule[] = [
       "fix/codec/*", // Messages as FIX clients write them.
       "fix/dictionary/fields",
       "gateway/http/bare-route", // Shows what the gateway's plugins cost.
-      "host/jetstream/node-log", // A baseline whose log is where an application's may be.
+      "host/features/jetstream/node-log", // A baseline whose log is where an application's may be.
       "host/application", // The load of effects runs a service of its own.
       "host/run-application",
       "host/service",

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { layerOf } from "../../apps/host/fork/layers.ts";
+import { layerOf } from "../../apps/host/tools/fork/layers.ts";
 import { violations } from "./architecture-rules.ts";
 import { cyclesOf, layerViolation, readDependencies } from "./import-graph.ts";
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { publicModules } from "../../apps/host/packaging/public-modules.ts";
-import { repositoryFiles } from "../../apps/host/fork/repository-files.ts";
+import { publicModules } from "../../apps/host/tools/packaging/public-modules.ts";
+import { repositoryFiles } from "../../apps/host/tools/fork/repository-files.ts";
 
 const pages = repositoryFiles(".", "*.md");
 

@@ -7,7 +7,7 @@ import { stateSlot } from "@lockstep/cluster/log/disk/state-file";
 import { sectionHead, snapshotHead } from "@lockstep/cluster/snapshots/snapshot-format";
 import { answerFileHeader } from "@lockstep/cluster/consistency/answer-files";
 import { entryHead, memberHead } from "@lockstep/cluster/members/configuration-entry";
-import type { PlacedField } from "@lockstep/domain/contract/codec/layout";
+import type { PlacedField } from "@lockstep/domain/contract/wire/codec/layout";
 import { expect, test } from "vitest";
 
 const page = readFileSync("docs/internals/formats.md", "utf8");

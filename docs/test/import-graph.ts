@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { parseSync } from "oxc-parser";
-import { FRAMEWORK, layerOf, layers } from "../../apps/host/fork/layers.ts";
-import { repositoryFiles } from "../../apps/host/fork/repository-files.ts";
+import { FRAMEWORK, layerOf, layers } from "../../apps/host/tools/fork/layers.ts";
+import { repositoryFiles } from "../../apps/host/tools/fork/repository-files.ts";
 
 /** A file's use of another file or folder of the repository. */
 export interface Dependency {

@@ -7,7 +7,7 @@ import {
   StoredEntity,
   type StoredIn,
   text,
-} from "../contract/state/stored-entity.ts";
+} from "../contract/services/state/stored-entity.ts";
 import { type AccessHandlers, type Decoder, encoders, RejectionCode } from "./access-messages.ts";
 import { type ApiKeyLimits, ApiKeys } from "./api-keys.ts";
 import { FixSessions } from "./fix-sessions.ts";

@@ -8,7 +8,7 @@ import {
   StoredEntity,
   type StoredIn,
   text,
-} from "../contract/state/stored-entity.ts";
+} from "../contract/services/state/stored-entity.ts";
 import { type Decoder, encoders, type Message, RejectionCode } from "./access-messages.ts";
 import { FORGOTTEN_KEYS, KEY_LIMITS } from "./access-versions.ts";
 import { hexText } from "../contract/values/hex.ts";

@@ -9,7 +9,7 @@ import {
   StoredEntity,
   type StoredField,
   text,
-} from "../contract/state/stored-entity.ts";
+} from "../contract/services/state/stored-entity.ts";
 import { Holdings } from "../contract/values/shares.ts";
 import { type Decoder, encoders, type Message, RejectionCode } from "./access-messages.ts";
 import { FIX_SERIES, FIX_SESSIONS, SHARES } from "./access-versions.ts";

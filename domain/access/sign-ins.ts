@@ -8,7 +8,7 @@ import {
   StoredEntity,
   type StoredIn,
   text,
-} from "../contract/state/stored-entity.ts";
+} from "../contract/services/state/stored-entity.ts";
 import { Holdings, isWithinShare } from "../contract/values/shares.ts";
 import { type Decoder, encoders, IdentityKind, RejectionCode } from "./access-messages.ts";
 import { SHARES, SIGN_INS } from "./access-versions.ts";

@@ -1,4 +1,4 @@
-import type { Refusal } from "../contract/declaration/declaration.ts";
+import type { Refusal } from "../contract/services/declaration/declaration.ts";
 
 /** Hooks of the accounts service. */
 export interface AccountsHooks {

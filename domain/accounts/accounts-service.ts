@@ -16,8 +16,8 @@ import {
   encoders,
   RejectionCode,
 } from "./accounts-messages.ts";
-import { Extensions } from "../contract/extensions/extensions.ts";
-import type { Hook } from "../contract/extensions/hook.ts";
+import { Extensions } from "../contract/services/extensions/extensions.ts";
+import type { Hook } from "../contract/services/extensions/hook.ts";
 import type { Withdrawal } from "./accounts-hooks.ts";
 import { accountsMaxWith, assetsMax, type FundingLimits, fundingLimits, hasRoom } from "./accounts-limits.ts";
 import { Funding, type FundingCopy } from "./funding/funding.ts";

@@ -1,6 +1,6 @@
 import { type ArrayCopier, Role, type StateReader, type StateWriter } from "../contract/context.ts";
 import { bytesOf, floatsOf, heap, type Memory, signed, unsigned } from "../contract/memory.ts";
-import { key, number, type StateOf, StoredEntity, text } from "../contract/state/stored-entity.ts";
+import { key, number, type StateOf, StoredEntity, text } from "../contract/services/state/stored-entity.ts";
 import { AMOUNT_MAX, type Accounts, AccountsRejection, EXTERNAL_ACCOUNT } from "./accounts.ts";
 import { invariant } from "../contract/values/invariant.ts";
 import { NumberList } from "./number-list.ts";

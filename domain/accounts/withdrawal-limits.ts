@@ -1,6 +1,12 @@
 import { DAY_US } from "../contract/values/wall-clock.ts";
 import type { Context, StateReader, StateWriter } from "../contract/context.ts";
-import { key, number, ownerKey, StoredEntity, type StoredIn } from "../contract/state/stored-entity.ts";
+import {
+  key,
+  number,
+  ownerKey,
+  StoredEntity,
+  type StoredIn,
+} from "../contract/services/state/stored-entity.ts";
 import { type Decoder, encoders, RejectionCode } from "./accounts-messages.ts";
 import { WITHDRAWAL_LIMITS } from "./accounts-versions.ts";
 import type { Ledger } from "./ledger.ts";

@@ -1,5 +1,5 @@
-import type { EffectKind } from "./effects/effect-kind.ts";
-import type { EffectQueues, EncodedOutcome } from "./effects/effect-types.ts";
+import type { EffectKind } from "./services/effects/effect-kind.ts";
+import type { EffectQueues, EncodedOutcome } from "./services/effects/effect-types.ts";
 import type { Memory } from "./memory.ts";
 import type { UnknownReason } from "./outcome.ts";
 import type { Person } from "./values/personal.ts";

@@ -7,11 +7,11 @@ import type {
   ReplyEncoder,
   TimerDecoder,
   TimerEncoder,
-} from "./codec/flyweights.ts";
-import type { OutcomeHandler } from "./codec/binding/service-types.ts";
+} from "./wire/codec/flyweights.ts";
+import type { OutcomeHandler } from "./services/binding/service-types.ts";
 import type { Context, Service } from "./context.ts";
 import type { builtInRejections, Contract, Field, Group } from "./contract.ts";
-import type { EffectOutcome, EffectStarter } from "./effects/effect-types.ts";
+import type { EffectOutcome, EffectStarter } from "./services/effects/effect-types.ts";
 import type { Optional } from "./fields.ts";
 import type { Handled, Lifecycle } from "./service.ts";
 

@@ -7,11 +7,11 @@ import type {
 } from "./contract.ts";
 import { REJECTED_TEMPLATE_ID, TIMER_FIELDS_BYTES_MAX, builtInRejections, resultNameOf } from "./contract.ts";
 import { ContractError } from "./errors/contract-error.ts";
-import { timerSchema } from "./schema/contract-schema.ts";
-import type { KnownMembers } from "./json/known-members.ts";
-import { inByteOrder, ordered, partOf } from "./schema/field-order.ts";
-import { reservedNames, reservedTypeNames } from "./schema/reserved-names.ts";
-import { checkPersonalFields } from "./schema/personal-rules.ts";
+import { timerSchema } from "./wire/schema/contract-schema.ts";
+import type { KnownMembers } from "./wire/json/known-members.ts";
+import { inByteOrder, ordered, partOf } from "./wire/schema/field-order.ts";
+import { reservedNames, reservedTypeNames } from "./wire/schema/reserved-names.ts";
+import { checkPersonalFields } from "./wire/schema/personal-rules.ts";
 
 /**
  * Completes a contract and checks it against the rules that keep messages readable for ever.

@@ -1,6 +1,6 @@
 import type { Context, Service, StateReader, StateWriter } from "./context.ts";
 import type { Contract, EventDefinition } from "./contract.ts";
-import { contractSchema } from "./schema/contract-schema.ts";
+import { contractSchema } from "./wire/schema/contract-schema.ts";
 import { readU53 } from "./values/integers.ts";
 import type { MessageBuffer } from "./message-buffer.ts";
 import type { Protocol } from "./protocol.ts";

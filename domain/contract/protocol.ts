@@ -1,19 +1,19 @@
-import { jsonEncoder } from "./codec/json-encoder.ts";
-import { messageJson } from "./codec/message-json.ts";
-import { messageText } from "./codec/message-text.ts";
-import type { ValuesEncoder } from "./codec/values-encoder.ts";
+import { jsonEncoder } from "./wire/codec/json-encoder.ts";
+import { messageJson } from "./wire/codec/message-json.ts";
+import { messageText } from "./wire/codec/message-text.ts";
+import type { ValuesEncoder } from "./wire/codec/values-encoder.ts";
 import type { Output } from "./context.ts";
 import type { Contract, MessageDefinition, RejectionDefinition } from "./contract.ts";
 import { rejectedMessage } from "./contract.ts";
 import { messagesOf } from "./define-contract.ts";
 import { MessageBuffer } from "./message-buffer.ts";
-import { upperSnake } from "./schema/names.ts";
-import type { JsonForm, JsonObject } from "./json/json.ts";
-import { jsonForm } from "./json/json.ts";
-import type { JsonSchema } from "./json/json-schema.ts";
-import { jsonSchema } from "./json/json-schema.ts";
-import type { UsualJson } from "./json/usual-json.ts";
-import { usualValues } from "./json/usual-values.ts";
+import { upperSnake } from "./wire/schema/names.ts";
+import type { JsonForm, JsonObject } from "./wire/json/json.ts";
+import { jsonForm } from "./wire/json/json.ts";
+import type { JsonSchema } from "./wire/json/json-schema.ts";
+import { jsonSchema } from "./wire/json/json-schema.ts";
+import type { UsualJson } from "./wire/json/usual-json.ts";
+import { usualValues } from "./wire/json/usual-values.ts";
 
 /** Codec of a message without its types, for code that serves any contract. */
 export interface MessageCodec {

@@ -1,26 +1,26 @@
 /**
  * Exports for the module of a service's messages. The later ones are for modules that older builds generated.
  */
-export { ContractMessages } from "./codec/binding/contract-messages.ts";
-export { serviceMaker } from "./codec/binding/contract-service.ts";
-export type * from "./codec/flyweights.ts";
+export { ContractMessages } from "./services/binding/contract-messages.ts";
+export { serviceMaker } from "./services/binding/contract-service.ts";
+export type * from "./wire/codec/flyweights.ts";
 export type * from "./contract-types.ts";
-export { MessageSet } from "./codec/binding/message-set.ts";
+export { MessageSet } from "./services/binding/message-set.ts";
 export type {
   OutcomeDecoders,
   OutcomeDispatcher,
   OutcomeValidator,
-} from "./codec/binding/service-binding.ts";
+} from "./services/binding/service-binding.ts";
 export {
   outcomeDecoders,
   outcomeDispatcher,
   outcomeValidator,
   serviceBinding,
-} from "./codec/binding/service-binding.ts";
-export type { Bound, Client, Outcomes, Reply } from "./codec/binding/service-types.ts";
-export { replyDecoder, typedClient } from "./codec/binding/typed-client.ts";
-export type { Validator } from "./codec/validator.ts";
-export type { Schema } from "./schema/schema.ts";
+} from "./services/binding/service-binding.ts";
+export type { Bound, Client, Outcomes, Reply } from "./services/binding/service-types.ts";
+export { replyDecoder, typedClient } from "./services/binding/typed-client.ts";
+export type { Validator } from "./wire/codec/validator.ts";
+export type { Schema } from "./wire/schema/schema.ts";
 export type {
   ArrayCopier,
   Caller,

@@ -1,7 +1,7 @@
 import type { Accounts } from "../accounts/accounts.ts";
 import type { ArrayCopier, Bound, Context, Service, StateReader, StateWriter } from "../contract/context.ts";
-import type { Extensions } from "../contract/extensions/extensions.ts";
-import { checkLayouts } from "../contract/schema/fixed-layouts.ts";
+import type { Extensions } from "../contract/services/extensions/extensions.ts";
+import { checkLayouts } from "../contract/wire/schema/fixed-layouts.ts";
 import type { Lifecycle } from "../contract/service.ts";
 import { type Decoder, encoders, exchangeService, RejectionCode } from "./exchange-messages.ts";
 import { AccountAgreements } from "./commands/account-agreements.ts";

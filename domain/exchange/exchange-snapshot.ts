@@ -11,8 +11,8 @@ import {
   type StoredField,
   type StateOf,
   text,
-} from "../contract/state/stored-entity.ts";
-import { partOf, StoredState } from "../contract/state/stored-state.ts";
+} from "../contract/services/state/stored-entity.ts";
+import { partOf, StoredState } from "../contract/services/state/stored-state.ts";
 import { bracketFields } from "./orders/brackets.ts";
 import {
   EXACT_BRACKET_LEGS,

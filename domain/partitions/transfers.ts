@@ -1,5 +1,5 @@
 import type { StateReader, StateWriter } from "../contract/context.ts";
-import { key, number, oneOf, StoredEntity, type StoredIn } from "../contract/state/stored-entity.ts";
+import { key, number, oneOf, StoredEntity, type StoredIn } from "../contract/services/state/stored-entity.ts";
 import { TransferStatus } from "./partitions-messages.ts";
 
 /** Most finished transfers that the service remembers and lists. */

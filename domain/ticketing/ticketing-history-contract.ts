@@ -15,7 +15,7 @@ import { ticketingContract } from "./ticketing-contract.ts";
 import { accountId, seatText, showId } from "./messages/ticketing-fields.ts";
 import { Role } from "../contract/context.ts";
 import { office } from "./ticketing-roles.ts";
-import { customFields } from "../contract/extensions/custom-field-messages.ts";
+import { customFields } from "../contract/services/extensions/custom-field-messages.ts";
 import { orderHistoryPart } from "./orders/order-history-part.ts";
 import { guestName } from "./messages/personal-fields.ts";
 

@@ -2,7 +2,7 @@ import { accountsContract } from "../accounts/accounts-contract.ts";
 import { decoders as accountsDecoders } from "../accounts/accounts-messages.ts";
 import type { Context } from "../contract/context.ts";
 import { PAGE_ROWS_MAX, readRows, tellGap } from "../contract/history-page.ts";
-import { KnownIds } from "../contract/json/known-ids.ts";
+import { KnownIds } from "../contract/wire/json/known-ids.ts";
 import {
   type History,
   on,

@@ -1,7 +1,7 @@
 import type { Accounts } from "../accounts/accounts.ts";
 import type { ArrayCopier, Bound, Context, StateReader, StateWriter } from "../contract/context.ts";
 import type { Lifecycle } from "../contract/service.ts";
-import { StoredState } from "../contract/state/stored-state.ts";
+import { StoredState } from "../contract/services/state/stored-state.ts";
 import { bankParts } from "./bank/transfer-book.ts";
 import type { TransferHandlers } from "./bank/transfer-handlers.ts";
 import type { InvoiceHandlers } from "./books/invoice-handlers.ts";
@@ -43,7 +43,7 @@ import type { TicketingQueries } from "./ticketing-queries.ts";
 import { ticketingState } from "./ticketing-snapshot.ts";
 import { EMAIL_EFFECTS, ORDERS, PAYMENT_CHECKS, REFUND_EFFECTS } from "./ticketing-versions.ts";
 import { createHandlers, type OfficeHandlers } from "./office/office-handlers.ts";
-import { Extensions } from "../contract/extensions/extensions.ts";
+import { Extensions } from "../contract/services/extensions/extensions.ts";
 import type { CustomFieldHandlers } from "./extensions/custom-field-handlers.ts";
 import { extensionParts } from "./extensions/extension-records.ts";
 import { orderParts } from "./orders/order-book.ts";

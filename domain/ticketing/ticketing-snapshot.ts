@@ -1,5 +1,5 @@
-import { number, since, StoredEntity } from "../contract/state/stored-entity.ts";
-import { partOf, StoredState } from "../contract/state/stored-state.ts";
+import { number, since, StoredEntity } from "../contract/services/state/stored-entity.ts";
+import { partOf, StoredState } from "../contract/services/state/stored-state.ts";
 import { afterSaleParts } from "./after-sale/after-sale-state.ts";
 import { numberParts } from "./books/number-series.ts";
 import { contactsPart } from "./customers/contacts.ts";

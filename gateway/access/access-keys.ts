@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { Role } from "@lockstep/domain/contract/context";
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
 import type { FastifyPluginAsync } from "fastify";
-import { masksByName } from "@lockstep/domain/contract/json/set-names";
+import { masksByName } from "@lockstep/domain/contract/wire/json/set-names";
 import type { GatewayCluster, Reply } from "../requests/gateway-cluster.ts";
 import { LINEARIZABLE } from "../requests/request-options.ts";
 import type { ReadOptions } from "../requests/requests.ts";

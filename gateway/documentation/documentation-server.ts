@@ -1,6 +1,6 @@
 import swagger from "@fastify/swagger";
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import apiReference from "@scalar/fastify-api-reference";
 import Fastify, { type FastifyInstance, type RouteOptions } from "fastify";
 import type { FastifySchema } from "fastify";

@@ -1,4 +1,4 @@
-import type { JsonSchema } from "@lockstep/domain/contract/json/json-schema";
+import type { JsonSchema } from "@lockstep/domain/contract/wire/json/json-schema";
 import type { FastifyInstance } from "fastify";
 import type { DevelopmentKey } from "../access/authenticator.ts";
 import { type ClusterPort, type ClusterStatus, NO_STATUS } from "../cluster-port.ts";

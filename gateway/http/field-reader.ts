@@ -1,5 +1,5 @@
 import { readI53, readU53 } from "@lockstep/domain/contract/values/integers";
-import { contractSchema } from "@lockstep/domain/contract/schema/contract-schema";
+import { contractSchema } from "@lockstep/domain/contract/wire/schema/contract-schema";
 import type { Contract } from "@lockstep/domain/contract/contract";
 import type { MessageProtocol } from "@lockstep/domain/contract/protocol";
 

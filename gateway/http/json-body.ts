@@ -1,6 +1,6 @@
 import { TextDecoder } from "node:util";
 import { gunzipSync } from "node:zlib";
-import { parseJson } from "@lockstep/domain/contract/json/parse-json";
+import { parseJson } from "@lockstep/domain/contract/wire/json/parse-json";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Problem } from "../problem.ts";
 import { decodeText } from "./decode-text.ts";

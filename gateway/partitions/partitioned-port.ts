@@ -13,7 +13,7 @@ import {
   type SubmitOptions,
   type Subscription,
 } from "../cluster-port.ts";
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import type { Fields, Join, PartitionRules, Way } from "./partition-rules.ts";
 import { PartitionChains } from "./partition-chains.ts";
 import { SpreadRequest, type SpreadRequestOptions } from "./spread-request.ts";

@@ -2,7 +2,7 @@ import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/err
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol } from "@lockstep/domain/contract/protocol";
 import { type Caller, type ClusterPort, Outcome, type QueryOptions } from "../cluster-port.ts";
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import type { Fields, PartitionAnswer } from "./partition-rules.ts";
 
 type Send = (port: ClusterPort, listener: Parameters<ClusterPort["query"]>[3]) => void;

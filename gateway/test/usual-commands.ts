@@ -1,6 +1,6 @@
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { AnyRequest } from "@lockstep/test-kit/drawing/any-request";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { expect } from "vitest";

@@ -1,9 +1,14 @@
-import { copyEmpty, emptyMessage } from "@lockstep/domain/contract/codec/empty-message";
-import { fieldSize, firstVersion, messageShape, type Shape } from "@lockstep/domain/contract/codec/shape";
+import { copyEmpty, emptyMessage } from "@lockstep/domain/contract/wire/codec/empty-message";
+import {
+  fieldSize,
+  firstVersion,
+  messageShape,
+  type Shape,
+} from "@lockstep/domain/contract/wire/codec/shape";
 import type { Contract, FieldDefinition } from "@lockstep/domain/contract/contract";
-import { fieldForm } from "@lockstep/domain/contract/json/json";
+import { fieldForm } from "@lockstep/domain/contract/wire/json/json";
 import type { MessageProtocol } from "@lockstep/domain/contract/protocol";
-import { contractSchema } from "@lockstep/domain/contract/schema/contract-schema";
+import { contractSchema } from "@lockstep/domain/contract/wire/schema/contract-schema";
 import { integerRange } from "@lockstep/domain/contract/values/integer-kinds";
 import { MOMENT } from "@lockstep/domain/contract/values/moment";
 import type { CommandLayout, FieldLayout, Layouts, Plain, ReplyLayout } from "../client/binary/layouts.ts";

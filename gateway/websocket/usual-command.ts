@@ -1,4 +1,4 @@
-import { UsualJson, Words } from "@lockstep/domain/contract/json/usual-json";
+import { UsualJson, Words } from "@lockstep/domain/contract/wire/json/usual-json";
 import type { Catalog, RequestEntry } from "../catalog.ts";
 import { isRequestId, type RequestId } from "./json-message.ts";
 

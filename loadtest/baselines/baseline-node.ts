@@ -9,7 +9,7 @@ import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { encoders, OrderStatus } from "@lockstep/domain/exchange/exchange-messages";
 import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
 import { createExchange } from "@lockstep/domain/exchange/exchange-service";
-import { openNodeLog } from "@lockstep/host/jetstream/node-log";
+import { openNodeLog } from "@lockstep/host/features/jetstream/node-log";
 import type { Service } from "@lockstep/domain/contract/context";
 import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
 

@@ -1,9 +1,9 @@
-import { copyEmpty, type EmptyBytes } from "@lockstep/domain/contract/codec/empty-message";
+import { copyEmpty, type EmptyBytes } from "@lockstep/domain/contract/wire/codec/empty-message";
 import { MESSAGE_HEADER_BYTES } from "@lockstep/cluster/log/batches/batch";
 import type { Output } from "@lockstep/domain/contract/context";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
-import { contractSchema } from "@lockstep/domain/contract/schema/contract-schema";
-import { checkLayouts } from "@lockstep/domain/contract/schema/fixed-layouts";
+import { contractSchema } from "@lockstep/domain/contract/wire/schema/contract-schema";
+import { checkLayouts } from "@lockstep/domain/contract/wire/schema/fixed-layouts";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeLayouts } from "@lockstep/domain/exchange/output/message-layout";
 

@@ -1,4 +1,4 @@
-import { parseJson } from "@lockstep/domain/contract/json/parse-json";
+import { parseJson } from "@lockstep/domain/contract/wire/json/parse-json";
 import { BinanceError } from "../requests/binance-error.ts";
 import { toBinanceError } from "../requests/to-binance-error.ts";
 import type { MarketStreams, StreamReader } from "./market-streams.ts";

@@ -1,4 +1,4 @@
-import { parseJson } from "@lockstep/domain/contract/json/parse-json";
+import { parseJson } from "@lockstep/domain/contract/wire/json/parse-json";
 import {
   type Authenticator,
   DEVELOPMENT_KEY_ID,

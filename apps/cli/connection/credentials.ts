@@ -1,5 +1,5 @@
 import type { Credentials } from "@lockstep/gateway/client";
-import { readTextFile } from "@lockstep/host/files/text-file";
+import { readTextFile } from "@lockstep/host/node/files/text-file";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
 /** Formats credentials for `readKeyFile`. */

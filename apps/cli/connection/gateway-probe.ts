@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeAddress } from "@lockstep/cluster/client/admin-messages";
-import { usualStartCommand } from "@lockstep/host/options/command-lines";
+import { usualStartCommand } from "@lockstep/host/node/options/command-lines";
 
 /** No gateway answers, or none that can say which cluster it belongs to. */
 export class NoGatewayError extends Error {

@@ -1,5 +1,5 @@
 import { KeyRights, type Message } from "@lockstep/domain/access/access-messages";
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { InvalidArgumentError } from "commander";
 
 const RIGHTS: ReadonlyMap<string, number> = new Map(

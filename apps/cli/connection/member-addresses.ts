@@ -1,6 +1,6 @@
 import type { MovedMember, NewMember } from "@lockstep/cluster/client/admin-messages";
-import { startCommandOf } from "@lockstep/host/options/command-lines";
-import { membersText, parseMembers } from "@lockstep/host/options/members";
+import { startCommandOf } from "@lockstep/host/node/options/command-lines";
+import { membersText, parseMembers } from "@lockstep/host/node/options/members";
 import { type Command, InvalidArgumentError } from "commander";
 import type { NamedCluster } from "./named-cluster.ts";
 import { askLeader } from "./native-client.ts";

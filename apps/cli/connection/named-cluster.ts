@@ -3,8 +3,8 @@ import { type Api, type Credentials, HttpClient, type LockstepApi } from "@locks
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { AdminRequest } from "@lockstep/cluster/client/admin-messages";
 import { type Application, dataDirectoryOf } from "@lockstep/host/application";
-import { nodeDirectoriesIn } from "@lockstep/host/node-addresses";
-import { shellWord } from "@lockstep/host/options/command-lines";
+import { nodeDirectoriesIn } from "@lockstep/host/node/node-addresses";
+import { shellWord } from "@lockstep/host/node/options/command-lines";
 import {
   addressesIn,
   clusterDirectoryIn,

@@ -2,7 +2,7 @@ import type { AdminReply, AdminRequest, NodeStatus } from "@lockstep/cluster/cli
 import { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import { nodeWorld } from "@lockstep/cluster/client/node-world";
 import { TcpDialer } from "@lockstep/cluster/transport/tcp";
-import { DEVELOPER } from "@lockstep/host/demo/developer";
+import { DEVELOPER } from "@lockstep/host/node/developer";
 import { replyWith } from "../output/refusal.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { readAddresses } from "@lockstep/host/node-addresses";
+import { readAddresses } from "@lockstep/host/node/node-addresses";
 import { isNodeRunning, runningNode } from "./running-node.ts";
 
 const RESTART_MS_MAX = 120_000;

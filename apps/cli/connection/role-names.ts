@@ -1,6 +1,6 @@
 import { Role } from "@lockstep/domain/contract/context";
 import type { SetNaming } from "@lockstep/domain/contract/contract";
-import { masksByName, namesOfBits } from "@lockstep/domain/contract/json/set-names";
+import { masksByName, namesOfBits } from "@lockstep/domain/contract/wire/json/set-names";
 import { roleNaming } from "@lockstep/domain/contract/roles";
 import { InvalidArgumentError } from "commander";
 

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { shellWord } from "@lockstep/host/options/command-lines";
-import { DEFAULT_PORTS, localMembers, membersText } from "@lockstep/host/options/members";
+import { shellWord } from "@lockstep/host/node/options/command-lines";
+import { DEFAULT_PORTS, localMembers, membersText } from "@lockstep/host/node/options/members";
 
 /** A node's process on this machine. */
 export interface RunningNode {

@@ -1,5 +1,5 @@
 import { Temporal } from "temporal-polyfill";
-import { TimeZone } from "@lockstep/host/time-zone";
+import { TimeZone } from "@lockstep/host/node/time-zone";
 import { cellsOf } from "../output/table-cells.ts";
 
 /**

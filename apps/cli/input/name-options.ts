@@ -1,7 +1,7 @@
 import { parseAddress } from "@lockstep/cluster/transport/tcp";
 import { type Application, dataDirectoryOf } from "@lockstep/host/application";
-import { applicationNames } from "@lockstep/host/application-folder";
-import { fromHome } from "@lockstep/host/options/home-path";
+import { applicationNames } from "@lockstep/host/node/application-folder";
+import { fromHome } from "@lockstep/host/node/options/home-path";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ClusterNames } from "../connection/named-cluster.ts";
 

@@ -1,5 +1,5 @@
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
-import { parseWithDecimals } from "@lockstep/domain/contract/json/parse-json";
+import { parseWithDecimals } from "@lockstep/domain/contract/wire/json/parse-json";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
 
 /** Fields of a request, by their names in the contract. */

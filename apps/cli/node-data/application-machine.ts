@@ -4,8 +4,8 @@ import { seedOf } from "@lockstep/cluster/members/cluster-id";
 import { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import type { Skips } from "@lockstep/cluster/state-machine/tables/skips";
 import { type Application, versionOf } from "@lockstep/host/application";
-import { OWNER_FILE } from "@lockstep/host/files/data-owner";
-import { serviceVersionsOf } from "@lockstep/host/versions/service-versions";
+import { OWNER_FILE } from "@lockstep/host/node/files/data-owner";
+import { serviceVersionsOf } from "@lockstep/host/node/versions/service-versions";
 
 /**
  * Creates state machines with the application's services and no commands applied, as the cluster's nodes create them.

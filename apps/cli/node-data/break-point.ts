@@ -2,7 +2,7 @@ import inspector from "node:inspector";
 import { withHandlers } from "@lockstep/cluster/time-travel/handlers";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
 import type { Service, Context } from "@lockstep/domain/contract/context";
-import { decodedMessageAt } from "@lockstep/host/decoded-message";
+import { decodedMessageAt } from "@lockstep/host/node/decoded-message";
 
 /** Position at which a replay stops for a debugger. */
 export interface BreakPoint {

@@ -1,7 +1,7 @@
 import { Batch } from "@lockstep/cluster/log/batches/batch";
 import { CommandCursor } from "@lockstep/cluster/log/batches/command-cursor";
 import { commandAt, indexOf, type Past, type PastLog } from "@lockstep/cluster/time-travel/past";
-import { decodedMessageAt } from "@lockstep/host/decoded-message";
+import { decodedMessageAt } from "@lockstep/host/node/decoded-message";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
 import { shownJson } from "../output/terminal-text.ts";
 

@@ -3,8 +3,8 @@ import { dirname, join, resolve } from "node:path";
 import { clientSecretPath, readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
 import type { LogInspection } from "@lockstep/cluster/log/log-inspection";
 import type { LogReader } from "@lockstep/cluster/log/log-reader";
-import { openSecretBox, secretBoxPath } from "@lockstep/host/files/key-file";
-import { type NodeAddresses, nodeDirectoriesIn, readAddresses } from "@lockstep/host/node-addresses";
+import { openSecretBox, secretBoxPath } from "@lockstep/host/node/files/key-file";
+import { type NodeAddresses, nodeDirectoriesIn, readAddresses } from "@lockstep/host/node/node-addresses";
 import type { SecretBox } from "@lockstep/gateway/access/secret-box";
 import { isNodeRunning } from "../connection/running-node.ts";
 

@@ -6,7 +6,7 @@ import type { Outputs } from "@lockstep/cluster/state-machine/tables/outputs";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import type { Past } from "@lockstep/cluster/time-travel/past";
 import type { Application } from "@lockstep/host/application";
-import { changedAnswerLines } from "@lockstep/host/versions/changed-answer";
+import { changedAnswerLines } from "@lockstep/host/node/versions/changed-answer";
 import type { ReplayComparison } from "./replay-comparison.ts";
 import { shownText } from "../output/terminal-text.ts";
 

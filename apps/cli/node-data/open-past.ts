@@ -9,7 +9,7 @@ import { Capture } from "@lockstep/cluster/time-travel/capture-file";
 import type { Past } from "@lockstep/cluster/time-travel/past";
 import { StoredPast } from "@lockstep/cluster/time-travel/stored-past";
 import type { Application } from "@lockstep/host/application";
-import { buildOf } from "@lockstep/host/build";
+import { buildOf } from "@lockstep/host/node/build";
 import type { NamedCluster } from "../connection/named-cluster.ts";
 import { checkDirectory } from "./node-directory.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";

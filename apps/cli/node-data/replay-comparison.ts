@@ -15,8 +15,8 @@ import { Skips } from "@lockstep/cluster/state-machine/tables/skips";
 import type { SnapshotInfo } from "@lockstep/cluster/snapshots/snapshot-store";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import type { Application } from "@lockstep/host/application";
-import { replayableOf } from "@lockstep/host/versions/service-versions";
-import { decodedMessageAt } from "@lockstep/host/decoded-message";
+import { replayableOf } from "@lockstep/host/node/versions/service-versions";
+import { decodedMessageAt } from "@lockstep/host/node/decoded-message";
 import { decodedCommandAt, messageText, senderText } from "./decoded-commands.ts";
 import { differenceText } from "../output/entity-text.ts";
 

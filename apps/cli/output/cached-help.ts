@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { applicationNames, isInstalled, repositoryRoot } from "@lockstep/host/application-folder";
+import { applicationNames, isInstalled, repositoryRoot } from "@lockstep/host/node/application-folder";
 
 const CACHE = join(repositoryRoot, isInstalled ? ".." : "node_modules", ".cache/lockstep/help.txt");
 /** Errors of an installation that this user may not change. */

@@ -1,6 +1,6 @@
 import type { EffectFigures } from "@lockstep/cluster/effects/effect-listing";
 import type { Application } from "@lockstep/host/application";
-import { toolCommandOf } from "@lockstep/host/options/command-lines";
+import { toolCommandOf } from "@lockstep/host/node/options/command-lines";
 
 /** Explains that a restored cluster is paused, and how to resume it. */
 export function pausedText(application: Application, options: string): string {

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { generateCodecs } from "@lockstep/domain/contract/generator/generate";
-import type { Schema } from "@lockstep/domain/contract/schema/schema";
+import type { Schema } from "@lockstep/domain/contract/wire/schema/schema";
 import { readSbeSchema } from "./read-sbe-schema.ts";
 import { readXmlFile } from "./xml-element.ts";
 

@@ -1,7 +1,7 @@
 import { dirname, join } from "node:path";
-import { propertyName } from "@lockstep/domain/contract/codec/shape";
-import { pascal } from "@lockstep/domain/contract/schema/names";
-import { sizeOf } from "@lockstep/domain/contract/schema/primitives";
+import { propertyName } from "@lockstep/domain/contract/wire/codec/shape";
+import { pascal } from "@lockstep/domain/contract/wire/schema/names";
+import { sizeOf } from "@lockstep/domain/contract/wire/schema/primitives";
 import type {
   Block,
   Composite,
@@ -11,7 +11,7 @@ import type {
   Message,
   Presence,
   Schema,
-} from "@lockstep/domain/contract/schema/schema";
+} from "@lockstep/domain/contract/wire/schema/schema";
 import { offsetOf, SbeTypes } from "./sbe-types.ts";
 import { parseXml, readXmlFile, SbeSchemaError, type XmlElement } from "./xml-element.ts";
 

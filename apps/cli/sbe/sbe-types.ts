@@ -1,4 +1,4 @@
-import { primitiveRange, primitiveSize, sizeOf } from "@lockstep/domain/contract/schema/primitives";
+import { primitiveRange, primitiveSize, sizeOf } from "@lockstep/domain/contract/wire/schema/primitives";
 import type {
   Composite,
   Encoding,
@@ -9,7 +9,7 @@ import type {
   Presence,
   Primitive,
   Type,
-} from "@lockstep/domain/contract/schema/schema";
+} from "@lockstep/domain/contract/wire/schema/schema";
 import type { XmlElement } from "./xml-element.ts";
 
 const presences = ["required", "optional", "constant"] as const;

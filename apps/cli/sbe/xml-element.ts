@@ -1,4 +1,4 @@
-import { readTextFile } from "@lockstep/host/files/text-file";
+import { readTextFile } from "@lockstep/host/node/files/text-file";
 import { XMLParser, XMLValidator } from "fast-xml-parser";
 
 /** An element of a schema file that knows its place, for error messages. */

@@ -12,10 +12,10 @@ import { Capture, writeCapture } from "@lockstep/cluster/time-travel/capture-fil
 import { machineAt, type Past } from "@lockstep/cluster/time-travel/past";
 import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import type { Application } from "@lockstep/host/application";
-import { buildOf } from "@lockstep/host/build";
-import { EDITIONS_FILE } from "@lockstep/host/versions/contract-editions";
-import { fingerprintOf, shapeOf } from "@lockstep/host/versions/contract-fingerprint";
-import { replayableOf } from "@lockstep/host/versions/service-versions";
+import { buildOf } from "@lockstep/host/node/build";
+import { EDITIONS_FILE } from "@lockstep/host/node/versions/contract-editions";
+import { fingerprintOf, shapeOf } from "@lockstep/host/node/versions/contract-fingerprint";
+import { replayableOf } from "@lockstep/host/node/versions/service-versions";
 import { BatchMaker } from "@lockstep/test-kit/drawing/batch-maker";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { machinesOf } from "../node-data/application-machine.ts";

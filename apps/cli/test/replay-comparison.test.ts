@@ -10,7 +10,7 @@ import { expect, test } from "vitest";
 import { readBatches } from "../../../cluster/log/stored-log.ts";
 import { BatchMaker, CLUSTER_ID } from "../../../cluster/test/state-machine-batches.ts";
 import { Note, note, Notes, openSession } from "../../../cluster/test/state-machine-notes.ts";
-import { replayableOf } from "@lockstep/host/versions/service-versions";
+import { replayableOf } from "@lockstep/host/node/versions/service-versions";
 import { SnapshotComparison } from "../node-data/replay-comparison.ts";
 
 const application: Application = {

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { contractSchema } from "@lockstep/domain/contract/schema/contract-schema";
+import { contractSchema } from "@lockstep/domain/contract/wire/schema/contract-schema";
 import { generateXml } from "@lockstep/domain/contract/generator/generate";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { describe, expect, test } from "vitest";

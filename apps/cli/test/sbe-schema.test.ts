@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Schema } from "@lockstep/domain/contract/schema/schema";
+import type { Schema } from "@lockstep/domain/contract/wire/schema/schema";
 import { describe, expect, test } from "vitest";
 import { readSbeSchema } from "../sbe/read-sbe-schema.ts";
 import { SbeSchemaError } from "../sbe/xml-element.ts";

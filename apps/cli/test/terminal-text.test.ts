@@ -1,6 +1,6 @@
 import type { Entity } from "@lockstep/cluster/time-travel/entity";
 import { application } from "@lockstep/test-kit/application";
-import { shellWord } from "@lockstep/host/options/command-lines";
+import { shellWord } from "@lockstep/host/node/options/command-lines";
 import { expect, test } from "vitest";
 import { withoutDefaults } from "../connection/running-node.ts";
 import { messageText } from "../node-data/decoded-commands.ts";

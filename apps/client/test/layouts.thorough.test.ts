@@ -1,6 +1,6 @@
-import { jsonEncoder } from "@lockstep/domain/contract/codec/json-encoder";
+import { jsonEncoder } from "@lockstep/domain/contract/wire/codec/json-encoder";
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
-import { jsonForm } from "@lockstep/domain/contract/json/json";
+import { jsonForm } from "@lockstep/domain/contract/wire/json/json";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { application } from "@lockstep/exchange/application";
 import { Catalog } from "@lockstep/gateway/catalog";

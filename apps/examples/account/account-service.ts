@@ -1,5 +1,10 @@
 import type { Context, StateReader, StateWriter } from "@lockstep/domain/contract/context";
-import { key, number, StoredEntity, type StoredIn } from "@lockstep/domain/contract/state/stored-entity";
+import {
+  key,
+  number,
+  StoredEntity,
+  type StoredIn,
+} from "@lockstep/domain/contract/services/state/stored-entity";
 import { type AccountHandlers, type Decoder, encoders, RejectionCode } from "./account-messages.ts";
 
 const balances = new StoredEntity("account", {

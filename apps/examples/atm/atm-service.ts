@@ -6,7 +6,7 @@ import {
   oneOf,
   StoredEntity,
   type StoredIn,
-} from "@lockstep/domain/contract/state/stored-entity";
+} from "@lockstep/domain/contract/services/state/stored-entity";
 import type { OutcomeUnknown } from "@lockstep/domain/contract/outcome";
 import {
   type AtmAccount,

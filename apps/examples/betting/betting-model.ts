@@ -5,7 +5,7 @@ import {
   type StateOf,
   StoredEntity,
   type StoredIn,
-} from "@lockstep/domain/contract/state/stored-entity";
+} from "@lockstep/domain/contract/services/state/stored-entity";
 import { Side } from "./betting-messages.ts";
 
 /** Bets that wait for others; `offered` is the part that is left. */

@@ -7,7 +7,7 @@ import {
   StoredEntity,
   type StoredIn,
   text,
-} from "@lockstep/domain/contract/state/stored-entity";
+} from "@lockstep/domain/contract/services/state/stored-entity";
 import {
   type BettingHandlers,
   type Decoder,

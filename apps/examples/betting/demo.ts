@@ -2,7 +2,7 @@ import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import type { ClientChannel } from "@lockstep/domain/contract/service";
 import type { Demo } from "@lockstep/host/application";
 import { accepted } from "@lockstep/host/cluster-channel";
-import { DEVELOPER_PRINCIPAL_ID } from "@lockstep/host/demo/developer";
+import { DEVELOPER_PRINCIPAL_ID } from "@lockstep/host/node/developer";
 import { BettingClient } from "./betting-messages.ts";
 
 const CURRENCY = "EUR";

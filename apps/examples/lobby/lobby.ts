@@ -1,4 +1,4 @@
-import type { CommandContext } from "@lockstep/domain/contract/declaration/declaration";
+import type { CommandContext } from "@lockstep/domain/contract/services/declaration/declaration";
 import type { FirstStepsAt } from "@lockstep/host/application";
 import {
   bool,

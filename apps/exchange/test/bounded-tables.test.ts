@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { boundsOf } from "@lockstep/cluster/state-machine/bounds";
 import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { Vocabulary } from "@lockstep/test-kit/drawing/vocabulary";
 import { newMachine } from "@lockstep/test-kit/machine/machine-run";
 import { expect, test } from "vitest";

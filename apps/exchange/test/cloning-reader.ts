@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { repositoryRoot } from "@lockstep/host/application-folder";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { onTestFinished } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { WorkFolder } from "../../host/test/work-folder.ts";

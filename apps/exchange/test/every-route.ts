@@ -7,7 +7,7 @@ import { GATEWAY, newSessionId } from "@lockstep/gateway/access/browser-sessions
 import type { DeclaredRoute } from "@lockstep/gateway/access/route-access";
 import { SessionCookie } from "@lockstep/gateway/access/session-cookie";
 import type { ApplicationNode } from "@lockstep/host/application-node";
-import { openSecretBox } from "@lockstep/host/files/key-file";
+import { openSecretBox } from "@lockstep/host/node/files/key-file";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import type { FastifyInstance, FastifyReply, LightMyRequestResponse } from "fastify";
 import { type ApiKey, signedBy, startPublicNode } from "../../host/test/public-node.ts";

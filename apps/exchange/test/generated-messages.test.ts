@@ -9,7 +9,7 @@ import { exchangeCodecs } from "@lockstep/domain/exchange/exchange-messages";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { ticketingCodecs } from "@lockstep/domain/ticketing/ticketing-messages";
 import { expect, test } from "vitest";
-import { checkGenerated } from "@lockstep/host/versions/generated-messages";
+import { checkGenerated } from "@lockstep/host/node/versions/generated-messages";
 
 /** Codecs as an earlier build generated them, without a note of their contract. */
 function generated(contract: Contract, codecs: Codecs): Protocol {

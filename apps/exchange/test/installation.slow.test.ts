@@ -2,11 +2,11 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
-import { repositoryRoot } from "@lockstep/host/application-folder";
-import { planAliases } from "@lockstep/host/packaging/aliases";
-import { movedModules } from "@lockstep/host/packaging/moved-modules";
-import { releasedSurface } from "@lockstep/host/packaging/releases";
-import { readSurface } from "@lockstep/host/packaging/surface";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import { planAliases } from "@lockstep/host/tools/packaging/aliases";
+import { movedModules } from "@lockstep/host/tools/packaging/moved-modules";
+import { releasedSurface } from "@lockstep/host/tools/packaging/releases";
+import { readSurface } from "@lockstep/host/tools/packaging/surface";
 import { WorkFolder } from "../../host/test/work-folder.ts";
 
 // What a newcomer does in the first minutes, with the packed packages. CI runs it for every commit, so nothing skips.

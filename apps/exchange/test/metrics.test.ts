@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { ApplicationNode } from "@lockstep/host/application-node";
-import { noteBackup } from "@lockstep/host/files/backup-note";
+import { noteBackup } from "@lockstep/host/node/files/backup-note";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { startNodeInProcess } from "../../host/test/node-in-process.ts";
 import { application } from "../application.ts";

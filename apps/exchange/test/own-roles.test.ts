@@ -2,9 +2,9 @@ import { roleParser, rolesText } from "@lockstep/cli/connection/role-names";
 import { contractText } from "@lockstep/cli/commands/services/contract-commands";
 import { accessContract } from "@lockstep/domain/access/access-contract";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
-import { contractShape } from "@lockstep/domain/contract/schema/contract-shape";
+import { contractShape } from "@lockstep/domain/contract/wire/schema/contract-shape";
 import type { Application } from "@lockstep/host/application";
-import { developerOf } from "@lockstep/host/demo/developer";
+import { developerOf } from "@lockstep/host/node/developer";
 import {
   access,
   accounts,
@@ -13,7 +13,7 @@ import {
   email,
   type Feature,
 } from "@lockstep/host/features";
-import { roleNamingOf } from "@lockstep/host/features/application-roles";
+import { roleNamingOf } from "@lockstep/host/node/application-roles";
 import { theatre } from "@lockstep/theatre/feature";
 import { trading } from "@lockstep/trading/feature";
 import { expect, test } from "vitest";

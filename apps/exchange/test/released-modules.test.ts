@@ -1,13 +1,13 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { repositoryRoot } from "@lockstep/host/application-folder";
-import { workspaceAliases } from "@lockstep/host/packaging/alias-sources";
-import { planAliases, unexportedPlaces } from "@lockstep/host/packaging/aliases";
-import { movedModules } from "@lockstep/host/packaging/moved-modules";
-import { partsOf } from "@lockstep/host/packaging/parts";
-import { releasedSurface } from "@lockstep/host/packaging/releases";
-import { readSurface, sourcesOf } from "@lockstep/host/packaging/surface";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import { workspaceAliases } from "@lockstep/host/tools/packaging/alias-sources";
+import { planAliases, unexportedPlaces } from "@lockstep/host/tools/packaging/aliases";
+import { movedModules } from "@lockstep/host/tools/packaging/moved-modules";
+import { partsOf } from "@lockstep/host/tools/packaging/parts";
+import { releasedSurface } from "@lockstep/host/tools/packaging/releases";
+import { readSurface, sourcesOf } from "@lockstep/host/tools/packaging/surface";
 
 describe("this build", () => {
   const { aliases, problems } = planAliases(releasedSurface(), readSurface(repositoryRoot), movedModules);

@@ -1,6 +1,6 @@
 import { Role } from "@lockstep/domain/contract/context";
 import type { CommandDefinition } from "@lockstep/domain/contract/contract";
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { application } from "../application.ts";

@@ -25,7 +25,7 @@ export const accounts: Feature = defineFeature({
   name: "accounts",
   services: ({ ledger, extensions }) => [createAccounts(ledger, extensions)],
   protocols: [protocol(accountsContract, accountsCodecs)],
-  plugins: async () => [(await import("../funding/default-provider.ts")).defaultProviderPlugin],
+  plugins: async () => [(await import("./funding/default-provider.ts")).defaultProviderPlugin],
   subjects: [accountSubject],
   // The key of a balance combines two numbers.
   labelOf: ({ kind, key }) =>

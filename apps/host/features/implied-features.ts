@@ -1,8 +1,8 @@
-import { moduleOfPart } from "../application-folder.ts";
+import { moduleOfPart } from "../node/application-folder.ts";
 import { type Application, hasKeys } from "../application.ts";
 import type { Feature } from "../feature.ts";
-import { isOfPackage } from "../versions/package-contracts.ts";
-import { withEmail } from "./sign-in.ts";
+import { isOfPackage } from "../node/versions/package-contracts.ts";
+import { withEmail } from "./sign-in/with-sign-in.ts";
 
 /**
  * Up to format version 3, the host had the options and units of Lockstep's own products, and an application got them by

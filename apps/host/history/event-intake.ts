@@ -3,7 +3,7 @@ import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
 import { continues } from "@lockstep/cluster/history/stretch-events";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { type Application, compiled } from "../application.ts";
-import { replayableOf } from "../versions/service-versions.ts";
+import { replayableOf } from "../node/versions/service-versions.ts";
 import type { FromTaker, ToTaker } from "./thread-messages.ts";
 
 export interface EventIntakeOptions {

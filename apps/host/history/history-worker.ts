@@ -1,5 +1,5 @@
 import { parentPort, workerData } from "node:worker_threads";
-import { viewOf } from "@lockstep/domain/contract/codec/layout";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { type Application, historyOf } from "../application.ts";
 import { CommitSchedule } from "./rows/commit-schedule.ts";
 import { EventIntake } from "./event-intake.ts";

@@ -13,7 +13,7 @@ import { contentsOf, type HistoryContents, DIGEST_MS_MAX, digestOfMember } from 
 import { removeCopies } from "./rows/history-directory.ts";
 import type { FromHistory, HistoryThreadData, PastPage, RowsState, ToHistory } from "./thread-messages.ts";
 import type { PersonalData } from "@lockstep/cluster/personal/personal-data";
-import { viewOf } from "@lockstep/domain/contract/codec/layout";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 
 export interface NodeHistoryOptions extends Pick<
   HistoryThreadData,

@@ -6,8 +6,8 @@ import { StateFile } from "@lockstep/cluster/log/disk/state-file";
 import { afterEach, expect, test } from "vitest";
 import type { Application } from "../application.ts";
 import { type ApplicationNode, startApplicationNode } from "../application-node.ts";
-import { checkFounders } from "../options/founders.ts";
-import { parseOptions } from "../options/options.ts";
+import { checkFounders } from "../node/options/founders.ts";
+import { parseOptions } from "../node/options/options.ts";
 
 let data: string | undefined;
 let node: ApplicationNode | undefined;

@@ -8,7 +8,7 @@ import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/proce
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { application } from "../../examples/appointments/appointments.ts";
-import { Outbox } from "../email/outbox.ts";
+import { Outbox } from "../features/email/outbox.ts";
 
 const DAY_MS = 86_400_000;
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Chance } from "../demo/chance.ts";
+import { Chance } from "../features/demo/chance.ts";
 
 test("seeds make the same bots again", () => {
   const draws = (seed: number): number[] => {

@@ -1,6 +1,6 @@
 import { cpSync, existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { repositoryRoot } from "../application-folder.ts";
+import { repositoryRoot } from "../node/application-folder.ts";
 import { WorkFolder } from "./work-folder.ts";
 
 /** A clone of the committed files in a directory of its own, with this clone's installed packages. */

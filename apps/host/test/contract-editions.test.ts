@@ -9,8 +9,8 @@ import { u32 } from "@lockstep/domain/contract/fields";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import type { Application } from "../application.ts";
-import { checkContracts, EDITIONS_FILE } from "../versions/contract-editions.ts";
-import { fingerprintOf, shapeOf } from "../versions/contract-fingerprint.ts";
+import { checkContracts, EDITIONS_FILE } from "../node/versions/contract-editions.ts";
+import { fingerprintOf, shapeOf } from "../node/versions/contract-fingerprint.ts";
 
 let data: string;
 beforeEach(() => {

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FileQuarantineMark, QUARANTINE_NAME } from "@lockstep/cluster/consistency/quarantine";
 import { expect, onTestFinished, test } from "vitest";
-import { readFilled } from "../versions/lost-data.ts";
+import { readFilled } from "../node/versions/lost-data.ts";
 
 function directoryWith(name: string, text: string): string {
   const directory = mkdtempSync(join(tmpdir(), "lockstep-damaged-"));

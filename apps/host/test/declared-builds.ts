@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { AnyDeclaration } from "@lockstep/domain/contract/declaration/any-declaration";
+import type { AnyDeclaration } from "@lockstep/domain/contract/services/declaration/any-declaration";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import type { Application } from "../application.ts";
 import { defineService } from "../service.ts";

@@ -18,13 +18,13 @@ import { testKit } from "@lockstep/test-kit/test-kit";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { application } from "../../examples/counter/counter.ts";
-import { repositoryRoot } from "../application-folder.ts";
-import type * as devLoop from "../dev/dev-loop.ts";
-import type * as sources from "../dev/source.ts";
+import { repositoryRoot } from "../node/application-folder.ts";
+import type * as devLoop from "../tools/dev/dev-loop.ts";
+import type * as sources from "../tools/dev/source.ts";
 
 /** Compiled modules, because they start compiled programs. */
-const { DevLoop } = (await import("../dist/dev/dev-loop.js")) as typeof devLoop;
-const { sourceAt } = (await import("../dist/dev/source.js")) as typeof sources;
+const { DevLoop } = (await import("../dist/tools/dev/dev-loop.js")) as typeof devLoop;
+const { sourceAt } = (await import("../dist/tools/dev/source.js")) as typeof sources;
 
 let folder = "";
 let file = "";

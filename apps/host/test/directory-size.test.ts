@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
-import { DirectorySize } from "../files/directory-size.ts";
+import { DirectorySize } from "../node/files/directory-size.ts";
 
 afterEach(stopProcesses);
 

@@ -7,7 +7,7 @@ import { ForcedRecovery } from "@lockstep/cluster/maintenance/forced-recovery";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { Application } from "../application.ts";
-import type { NodeOptions } from "../options/options.ts";
+import type { NodeOptions } from "../node/options/options.ts";
 import { startNodeInProcess } from "./node-in-process.ts";
 import { application } from "./pager.ts";
 

@@ -2,7 +2,7 @@ import { jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
 import { natsMissing, NatsServers } from "@lockstep/test-kit/processes/nats-servers";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
-import { JetStream } from "../publish/jet-stream.ts";
+import { JetStream } from "../features/publish/jet-stream.ts";
 import { OutputBuffer, RecordStamp } from "@lockstep/cluster/state-machine/tables/outputs";
 import { LAST_STEP } from "@lockstep/cluster/history/history";
 import type { Catalog } from "@lockstep/gateway/catalog";
@@ -13,8 +13,8 @@ import {
   OtherWriterError,
   type StreamEnd,
   type StreamMessage,
-} from "../publish/event-publisher.ts";
-import { parseStreamAddress } from "../publish/stream-address.ts";
+} from "../features/publish/event-publisher.ts";
+import { parseStreamAddress } from "../features/publish/stream-address.ts";
 
 /** Catalog in which every event belongs to the channel `clock.ticks`. */
 const catalog = {

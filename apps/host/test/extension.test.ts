@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { AccountsHooks } from "@lockstep/domain/accounts/accounts-hooks";
-import { contractShape } from "@lockstep/domain/contract/schema/contract-shape";
+import { contractShape } from "@lockstep/domain/contract/wire/schema/contract-shape";
 import { type ScenarioOptions, testKit } from "@lockstep/test-kit/test-kit";
 import { describe, expect, test } from "vitest";
 import { defineExtension, renamedFrom, Role, table, u8, u32, u53 } from "../extension.ts";

@@ -1,7 +1,7 @@
 import type { Batch } from "@lockstep/cluster/log/batches/batch";
 import { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { Skips } from "@lockstep/cluster/state-machine/tables/skips";
-import type { AnyHandler } from "@lockstep/domain/contract/declaration/any-declaration";
+import type { AnyHandler } from "@lockstep/domain/contract/services/declaration/any-declaration";
 import { Vocabulary } from "@lockstep/test-kit/drawing/vocabulary";
 import { MachineRun, newMachine } from "@lockstep/test-kit/machine/machine-run";
 import { testKit } from "@lockstep/test-kit/test-kit";

@@ -1,9 +1,9 @@
 import { expect, test, vi } from "vitest";
 import type { Application } from "../application.ts";
 import { access, accounts, defineApplication, defineFeature, type Feature } from "../features.ts";
-import { integer } from "../options/node-option.ts";
-import { parseOptions } from "../options/options.ts";
-import { sharedOptionsOf } from "../options/shared-options.ts";
+import { integer } from "../node/options/node-option.ts";
+import { parseOptions } from "../node/options/options.ts";
+import { sharedOptionsOf } from "../node/options/shared-options.ts";
 
 const applicationOf = (...features: readonly Feature[]): Application =>
   defineApplication({ name: "shop", description: "A shop.", module: import.meta.url, features });

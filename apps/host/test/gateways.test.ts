@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { defaultGateways } from "../options/gateways.ts";
-import { parseMembers } from "../options/members.ts";
+import { defaultGateways } from "../node/options/gateways.ts";
+import { parseMembers } from "../node/options/members.ts";
 
 test.each([
   [2, 0],

@@ -1,9 +1,9 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
-import type { JetStreamLog } from "../jetstream/jetstream-log.ts";
-import { parseLogAddress } from "../jetstream/log-address.ts";
-import { openLog } from "../jetstream/node-log.ts";
+import type { JetStreamLog } from "../features/jetstream/jetstream-log.ts";
+import { parseLogAddress } from "../features/jetstream/log-address.ts";
+import { openLog } from "../features/jetstream/node-log.ts";
 import { BatchMaker } from "@lockstep/test-kit/drawing/batch-maker";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";

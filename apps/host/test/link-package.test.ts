@@ -4,8 +4,8 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { repositoryRoot } from "../application-folder.ts";
-import { publicModules } from "../packaging/public-modules.ts";
+import { repositoryRoot } from "../node/application-folder.ts";
+import { publicModules } from "../tools/packaging/public-modules.ts";
 
 test("in a clone, each public module lockstep/NAME is the file of @lockstep/NAME", () => {
   const clone = mkdtempSync(join(tmpdir(), "lockstep-link-"));

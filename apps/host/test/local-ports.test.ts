@@ -6,8 +6,8 @@ import { DirectoryLock } from "@lockstep/cluster/log/disk/directory-lock";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { Application } from "../application.ts";
-import { startLocalCluster } from "../local-cluster/local-cluster.ts";
-import { localMembers } from "../options/members.ts";
+import { startLocalCluster } from "../node/local-cluster/local-cluster.ts";
+import { localMembers } from "../node/options/members.ts";
 
 const application = { name: "exchange", startCommand: "npm start" } as Application;
 

@@ -1,9 +1,9 @@
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
-import { parseMailServer } from "../options/mail-server.ts";
+import { parseMailServer } from "../node/options/mail-server.ts";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { addressProblem } from "../email/mailer.ts";
-import { openMailer } from "../email/open-mailer.ts";
-import { Outbox } from "../email/outbox.ts";
+import { addressProblem } from "../features/email/mailer.ts";
+import { openMailer } from "../features/email/open-mailer.ts";
+import { Outbox } from "../features/email/outbox.ts";
 import { type ReceivedEmail, TestMailServer } from "@lockstep/test-kit/providers/mail-server";
 
 let server: TestMailServer;

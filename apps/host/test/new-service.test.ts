@@ -2,8 +2,8 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { repositoryRoot } from "../application-folder.ts";
-import { writeService } from "../create/new-service.ts";
+import { repositoryRoot } from "../node/application-folder.ts";
+import { writeService } from "../tools/create/new-service.ts";
 
 let root: string;
 beforeEach(() => {

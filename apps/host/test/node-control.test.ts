@@ -1,7 +1,7 @@
 import type { FastifyRequest } from "fastify";
 import { afterEach, expect, test } from "vitest";
-import { NodeControl } from "../local-cluster/node-control.ts";
-import type { NodeOptions } from "../options/options.ts";
+import { NodeControl } from "../node/local-cluster/node-control.ts";
+import type { NodeOptions } from "../node/options/options.ts";
 
 const send = Object.getOwnPropertyDescriptor(process, "send");
 afterEach(() => {

@@ -1,7 +1,7 @@
 import { WebSocket } from "ws";
 import { TestClient } from "../../../gateway/test/websocket-client.ts";
 import { type ApplicationNode, type NodeParts, startApplicationNode } from "../application-node.ts";
-import type { NodeOptions } from "../options/options.ts";
+import type { NodeOptions } from "../node/options/options.ts";
 import type { Application } from "../application.ts";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { AnyDeclaration } from "@lockstep/domain/contract/declaration/any-declaration";
+import type { AnyDeclaration } from "@lockstep/domain/contract/services/declaration/any-declaration";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { application as appointments } from "../../examples/appointments/appointments.ts";
 import { application as auctionHouse } from "../../examples/auction-house/auction-house.ts";
@@ -11,7 +11,7 @@ import { application as lobby } from "../../examples/lobby/lobby.ts";
 import { application as wallet } from "../../examples/wallet/wallet.ts";
 import type { Application } from "../application.ts";
 import { u32, u53 } from "../service.ts";
-import { keepNumbers, type Numbered, numbersFor } from "../versions/numbers-file.ts";
+import { keepNumbers, type Numbered, numbersFor } from "../node/versions/numbers-file.ts";
 
 const examples: readonly Application[] = [appointments, auctionHouse, booking, counter, lobby, wallet];
 

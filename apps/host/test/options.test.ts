@@ -1,10 +1,10 @@
 import type { Application } from "../application.ts";
 import { describe, expect, test, vi } from "vitest";
-import { parseLogAddress } from "../jetstream/log-address.ts";
-import { localMembers, membersText, parseMembers } from "../options/members.ts";
-import { parseOptions, type ParsedOptions } from "../options/options.ts";
-import { parseOrigins } from "../options/origins.ts";
-import { parseProxies } from "../options/proxies.ts";
+import { parseLogAddress } from "../features/jetstream/log-address.ts";
+import { localMembers, membersText, parseMembers } from "../node/options/members.ts";
+import { parseOptions, type ParsedOptions } from "../node/options/options.ts";
+import { parseOrigins } from "../node/options/origins.ts";
+import { parseProxies } from "../node/options/proxies.ts";
 
 const application: Application = {
   name: "kiosk",

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { repositoryRoot } from "../application-folder.ts";
-import { librariesOf, numbersFilesOf, partsOf } from "../packaging/parts.ts";
-import { publicModules } from "../packaging/public-modules.ts";
-import { sampleSources } from "../packaging/sample-sources.ts";
-import { importedModule, sourcesOf } from "../packaging/surface.ts";
+import { repositoryRoot } from "../node/application-folder.ts";
+import { librariesOf, numbersFilesOf, partsOf } from "../tools/packaging/parts.ts";
+import { publicModules } from "../tools/packaging/public-modules.ts";
+import { sampleSources } from "../tools/packaging/sample-sources.ts";
+import { importedModule, sourcesOf } from "../tools/packaging/surface.ts";
 
 const read = (path: string): string => readFileSync(join(repositoryRoot, path), "utf8");
 
@@ -25,7 +25,7 @@ test("the framework needs no payment, PDF or wallet library", () => {
 
 test("the package has the numbers files of its services, and none of a test", () => {
   const host = partsOf(repositoryRoot).find(({ name }) => name === "host")!;
-  expect(numbersFilesOf(host)).toEqual(["webhooks/webhooks.numbers.json"]);
+  expect(numbersFilesOf(host)).toEqual(["features/webhooks/webhooks.numbers.json"]);
 });
 
 test("the manual lists the public modules, and each of them exists", () => {

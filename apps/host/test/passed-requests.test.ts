@@ -2,7 +2,7 @@ import { createServer, request, type Server } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterEach, expect, test } from "vitest";
-import { passToNode, trustPassedOnly } from "../gateways/passed-requests.ts";
+import { passToNode, trustPassedOnly } from "../node/gateways/passed-requests.ts";
 
 const servers: Server[] = [];
 afterEach(() => {

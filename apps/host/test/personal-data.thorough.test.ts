@@ -15,8 +15,8 @@ import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/progr
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { application } from "@lockstep/test-kit/club";
 import type { NodeParts } from "../application-node.ts";
-import { takeSecrets } from "../files/key-file.ts";
-import { serviceVersionsOf } from "../versions/service-versions.ts";
+import { takeSecrets } from "../node/files/key-file.ts";
+import { serviceVersionsOf } from "../node/versions/service-versions.ts";
 import { openWebSocket, startNodeInProcess } from "./node-in-process.ts";
 
 afterAll(stopProcesses);

@@ -1,7 +1,7 @@
 import { signRequest } from "@lockstep/gateway/access/request-signature";
 import type { Application } from "../application.ts";
 import type { ApplicationNode } from "../application-node.ts";
-import type { NodeOptions } from "../options/options.ts";
+import type { NodeOptions } from "../node/options/options.ts";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "./node-in-process.ts";
 

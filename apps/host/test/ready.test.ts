@@ -3,8 +3,8 @@ import { application as auction } from "@lockstep/auction/application";
 import { application as betting } from "@lockstep/betting/application";
 import { application as template } from "@lockstep/template/application";
 import { expect, test } from "vitest";
-import { DEFAULT_APPLICATION } from "../application-folder.ts";
-import { type Ready, readyText } from "../local-cluster/ready.ts";
+import { DEFAULT_APPLICATION } from "../node/application-folder.ts";
+import { type Ready, readyText } from "../node/local-cluster/ready.ts";
 
 /** Stands for the application of `npm start`, whichever a fork has kept. */
 const usual = { ...auction, name: DEFAULT_APPLICATION, dataDirectory: "data" };

@@ -1,15 +1,18 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
-import type { AnyDeclaration, AnyHandler } from "@lockstep/domain/contract/declaration/any-declaration";
-import type { Table } from "@lockstep/domain/contract/declaration/declaration";
+import type {
+  AnyDeclaration,
+  AnyHandler,
+} from "@lockstep/domain/contract/services/declaration/any-declaration";
+import type { Table } from "@lockstep/domain/contract/services/declaration/declaration";
 import { command, query } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { describe, expect, test } from "vitest";
 import type { Application } from "../application.ts";
 import type { ApplicationNode } from "../application-node.ts";
 import { group, renamedFrom, table, u8, u32, u53, utf8 } from "../service.ts";
-import { checkLostData, FILLED_FILE } from "../versions/lost-data.ts";
+import { checkLostData, FILLED_FILE } from "../node/versions/lost-data.ts";
 import { project } from "./declared-builds.ts";
 import { startNodeInProcess } from "./node-in-process.ts";
 

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { repositoryRoot } from "../application-folder.ts";
-import { sampleFiles, samples } from "../create/samples.ts";
-import { templateFiles } from "../create/template.ts";
+import { repositoryRoot } from "../node/application-folder.ts";
+import { sampleFiles, samples } from "../tools/create/samples.ts";
+import { templateFiles } from "../tools/create/template.ts";
 
 const inOneFile = Object.entries(samples).filter(([name]) => name !== "classes");
 

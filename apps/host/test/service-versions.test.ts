@@ -8,9 +8,9 @@ import type { Contract } from "@lockstep/domain/contract/contract";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import type { Application } from "../application.ts";
-import { checkContracts, EDITIONS_FILE } from "../versions/contract-editions.ts";
-import { fingerprintOf, shapeOf } from "../versions/contract-fingerprint.ts";
-import { noteJointVersion, serviceVersionsOf } from "../versions/service-versions.ts";
+import { checkContracts, EDITIONS_FILE } from "../node/versions/contract-editions.ts";
+import { fingerprintOf, shapeOf } from "../node/versions/contract-fingerprint.ts";
+import { noteJointVersion, serviceVersionsOf } from "../node/versions/service-versions.ts";
 
 let data: string;
 beforeEach(() => {

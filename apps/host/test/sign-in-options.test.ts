@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { localPath } from "../sign-in/page-address.ts";
-import { parseIssuer } from "../sign-in/provider-options.ts";
+import { localPath } from "../features/sign-in/page-address.ts";
+import { parseIssuer } from "../features/sign-in/provider-options.ts";
 
 test.each([
   ["/staff/", "/staff/"],

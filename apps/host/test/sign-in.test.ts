@@ -12,9 +12,9 @@ import { createGateway, type Gateway } from "@lockstep/gateway/gateway";
 import { pino } from "pino";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { MemoryCluster } from "../../../gateway/test/memory-cluster.ts";
-import type {} from "../node-plugin.ts"; // app.secretFor
-import type { ProviderOptions } from "../sign-in/provider-options.ts";
-import { signInPlugin } from "../sign-in/sign-in-plugin.ts";
+import type {} from "../node/node-plugin.ts"; // app.secretFor
+import type { ProviderOptions } from "../features/sign-in/provider-options.ts";
+import { signInPlugin } from "../features/sign-in/sign-in-plugin.ts";
 
 const ANN = "ann@example.org";
 const HOST = "localhost:8080";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { scopeOf, without } from "../email/smtp-refusal.ts";
+import { scopeOf, without } from "../features/email/smtp-refusal.ts";
 
 const from = "office@theatre.example";
 /** Addresses that contain the words by which servers speak of limits and relays. */

@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { startError } from "../start-error.ts";
+import { startError } from "../node/start-error.ts";
 
 test("an error of the system is told with its code, once, and without a stack", () => {
   const path = import.meta.filename;

@@ -1,6 +1,6 @@
 import { freePorts } from "@lockstep/cluster/transport/free-ports";
 import { expect, test } from "vitest";
-import { answerWhileStarting } from "../demo/start-page.ts";
+import { answerWhileStarting } from "../node/start-page.ts";
 import { until } from "@lockstep/test-kit/until";
 
 test("a node that waits for others is alive and takes no requests, until its gateway listens", async () => {

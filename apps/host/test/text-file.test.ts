@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import AdmZip from "adm-zip";
 import { afterAll, expect, test } from "vitest";
-import { readTextFile } from "../files/text-file.ts";
+import { readTextFile } from "../node/files/text-file.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "lockstep-text-"));
 afterAll(() => rmSync(folder, { recursive: true }));

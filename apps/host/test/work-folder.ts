@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { setTimeout } from "node:timers/promises";
 import { until } from "@lockstep/test-kit/until";
-import { repositoryRoot } from "../application-folder.ts";
+import { repositoryRoot } from "../node/application-folder.ts";
 
 /** Settings of this test run and of the developer's shell, which the commands must not inherit. */
 const OWN_SETTINGS = /^(VITEST|SLOW_TESTS|NODE_ENV|TEST|DEV|PROD|MODE|LOCKSTEP_|npm_|INIT_CWD)/;

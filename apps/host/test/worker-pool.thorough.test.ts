@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { WorkerPool } from "../workers/worker-pool.ts";
+import { WorkerPool } from "../node/workers/worker-pool.ts";
 
 const tasks = new URL("worker-tasks.mjs", import.meta.url);
 

@@ -1,6 +1,6 @@
 import { Role, type Service } from "@lockstep/domain/contract/context";
-import { kebab } from "@lockstep/domain/contract/schema/names";
-import { hasPersonalFields } from "@lockstep/domain/contract/schema/personal-rules";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
+import { hasPersonalFields } from "@lockstep/domain/contract/wire/schema/personal-rules";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { type ClusterPort, Outcome } from "@lockstep/gateway/cluster-port";
 import { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";

@@ -6,7 +6,7 @@ import {
   REPLIES_FRAME_HEADER_BYTES,
 } from "@lockstep/cluster/state-machine/tables/outputs";
 import { BatchMaker, CLUSTER_ID, type MadeRun } from "../drawing/batch-maker.ts";
-import { guardHandlers } from "@lockstep/host/dev/determinism-guard";
+import { guardHandlers } from "@lockstep/host/node/determinism-guard";
 import type { Skips } from "@lockstep/cluster/state-machine/tables/skips";
 import { EACH_ITS_OWN, REMOVED } from "@lockstep/cluster/state-machine/services/service-versions";
 import { StateMachine } from "@lockstep/cluster/state-machine/state-machine";

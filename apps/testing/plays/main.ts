@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { loadApplication } from "@lockstep/host/application-folder";
+import { loadApplication } from "@lockstep/host/node/application-folder";
 import { hasModule, importFrom, productFolders } from "../products.ts";
 import { PlayRun } from "./play-run.ts";
 import type { Play } from "./stage.ts";

@@ -1,8 +1,8 @@
 import { clientSecretPath } from "@lockstep/cluster/client-protocol/client-secret";
 import type { Application } from "@lockstep/host/application";
 import { ClusterChannel } from "@lockstep/host/cluster-channel";
-import { DEVELOPER } from "@lockstep/host/demo/developer";
-import { type LinkOption, linkText } from "@lockstep/host/options/links";
+import { DEVELOPER } from "@lockstep/host/node/developer";
+import { type LinkOption, linkText } from "@lockstep/host/node/options/links";
 import { ClusterProcesses } from "../processes/cluster-processes.ts";
 import { LoopbackPorts } from "../processes/node-network.ts";
 

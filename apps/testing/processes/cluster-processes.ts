@@ -13,7 +13,7 @@ import { TcpDialer } from "@lockstep/cluster/transport/tcp";
 import { Role } from "@lockstep/domain/contract/context";
 import type { Application } from "@lockstep/host/application";
 import { ClusterChannel } from "@lockstep/host/cluster-channel";
-import { DEVELOPER } from "@lockstep/host/demo/developer";
+import { DEVELOPER } from "@lockstep/host/node/developer";
 import { application as accountsOnly } from "../application.ts";
 import { until } from "../until.ts";
 import { LoopbackPorts, type NodeNetwork } from "./node-network.ts";

@@ -5,7 +5,7 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { freePorts } from "@lockstep/cluster/transport/free-ports";
-import { repositoryRoot } from "@lockstep/host/application-folder";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { until } from "../until.ts";
 import { makeDirectory, Program } from "./program.ts";
 

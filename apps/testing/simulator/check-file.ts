@@ -1,8 +1,8 @@
 import { checkHistory, type HistoryReport } from "../checkers/history-check.ts";
 import type { SearchBounds } from "../checkers/linearizability/linearization-search.ts";
 import { parseHistory } from "../checkers/history-file.ts";
-import { parseJson } from "@lockstep/domain/contract/json/parse-json";
-import { readTextFile } from "@lockstep/host/files/text-file";
+import { parseJson } from "@lockstep/domain/contract/wire/json/parse-json";
+import { readTextFile } from "@lockstep/host/node/files/text-file";
 import { modelOf } from "../models/models.ts";
 
 /** Limits of the search for one object: a search that reaches one is undecided, which is not a pass. */

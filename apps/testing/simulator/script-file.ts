@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { repositoryRoot } from "@lockstep/host/application-folder";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { productFolders } from "../products.ts";
 import { SCRIPT_FORMAT, type TroubleScript } from "./faults/trouble-action.ts";
-import { parseJson } from "@lockstep/domain/contract/json/parse-json";
-import { readTextFile } from "@lockstep/host/files/text-file";
+import { parseJson } from "@lockstep/domain/contract/wire/json/parse-json";
+import { readTextFile } from "@lockstep/host/node/files/text-file";
 import { WORKLOADS } from "./workloads/workloads.ts";
 
 /** The file is not a script of this build's format. */

@@ -1,5 +1,5 @@
 import { HistoryFileError } from "../checkers/history-file.ts";
-import { TextFileError } from "@lockstep/host/files/text-file";
+import { TextFileError } from "@lockstep/host/node/files/text-file";
 import { simulateSystem } from "../system/simulate-system.ts";
 import { checkHistoryFile, describeReport } from "./check-file.ts";
 import { minimise } from "./minimise.ts";

@@ -1,5 +1,5 @@
 import { EventThread, type EventThreadOptions } from "@lockstep/host/history/event-thread";
-import { type ReaderThreadData, readWebhook } from "@lockstep/host/webhooks/webhook-reader";
+import { type ReaderThreadData, readWebhook } from "@lockstep/host/features/webhooks/webhook-reader";
 
 /** The private members of `EventThread` by which it starts its thread and hears from it. */
 interface Launcher {

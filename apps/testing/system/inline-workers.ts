@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { compiledUrl, type RunOptions, WorkerPool } from "@lockstep/host/workers/worker-pool";
+import { compiledUrl, type RunOptions, WorkerPool } from "@lockstep/host/node/workers/worker-pool";
 
 /** Runs the tasks of `app.workers` in the simulated process itself, on copies of their input. */
 export function runWorkersInline(): void {

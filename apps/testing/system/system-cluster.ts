@@ -5,7 +5,7 @@ import type { Api } from "@lockstep/gateway/client/api";
 import { LockstepClient, type LockstepClientOptions } from "@lockstep/gateway/client/client";
 import type { LockstepError } from "@lockstep/gateway/client/lockstep-error";
 import { HttpClient } from "@lockstep/gateway/client/requests/http-client";
-import { openSecretBox } from "@lockstep/host/files/key-file";
+import { openSecretBox } from "@lockstep/host/node/files/key-file";
 import { type Deployment, SystemNode } from "./system-node.ts";
 import type { World } from "./world.ts";
 

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { setTimeout as importedSetTimeout } from "node:timers";
 import { expect, test, vi } from "vitest";
 import type { Context } from "@lockstep/domain/contract/context";
-import { DeterminismError, guardHandlers } from "@lockstep/host/dev/determinism-guard";
+import { DeterminismError, guardHandlers } from "@lockstep/host/node/determinism-guard";
 import { Note, note, Notes } from "../../../cluster/test/state-machine-notes.ts";
 
 const nobody = {} as Context;

@@ -1,7 +1,7 @@
 import type { Application } from "@lockstep/host/application";
 import { defineExtension, u32, utf8 } from "@lockstep/host/extension";
 import { access, defineApplication, type Feature } from "@lockstep/host/features";
-import { webhooks } from "@lockstep/host/webhooks/feature";
+import { webhooks } from "@lockstep/host/features/webhooks/feature";
 
 export const ticker: Feature = defineExtension(access, {
   name: "ticker",

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmdirSync, writeFileSync } from "node:fs";
 import { cpus, loadavg, release } from "node:os";
 import { join } from "node:path";
-import { repositoryRoot } from "@lockstep/host/application-folder";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { type Options, parseOptions } from "./options.ts";
 import { type NotRun, reportText, resultLine } from "./report.ts";
 import { type Result, runScenario } from "./run-scenario.ts";

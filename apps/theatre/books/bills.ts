@@ -1,7 +1,7 @@
 import type { ticketing, ticketingHistory } from "../client/index.ts";
 import { referenceOf } from "../payments/bank/transfer-reference.ts";
 import type { Venue } from "../site/venue.ts";
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { Language, Texts } from "../site/language.ts";
 import type { Office } from "../site/office.ts";
 import type { Asset } from "../site/programme.ts";

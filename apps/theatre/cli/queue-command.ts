@@ -2,7 +2,7 @@ import { type Entity, valuesOf, visitEntities } from "@lockstep/cluster/time-tra
 import { machineAt, positionsOf } from "@lockstep/cluster/time-travel/past";
 import { drawnPlace } from "@lockstep/domain/ticketing/fairness/draw";
 import type { Command } from "commander";
-import { replayableOf } from "@lockstep/host/versions/service-versions";
+import { replayableOf } from "@lockstep/host/node/versions/service-versions";
 import { commandsIn } from "@lockstep/cli/node-data/decoded-commands";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { withPast } from "@lockstep/cli/node-data/open-past";

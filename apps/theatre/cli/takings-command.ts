@@ -7,7 +7,7 @@ import {
   writeAmount,
 } from "../client/index.ts";
 import { csvTable } from "@lockstep/gateway/http/csv";
-import { TimeZone } from "@lockstep/host/time-zone";
+import { TimeZone } from "@lockstep/host/node/time-zone";
 import type { Command } from "commander";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { momentOf } from "@lockstep/cli/input/moment-option";

@@ -1,4 +1,4 @@
-import { toolCommandOf } from "@lockstep/host/options/command-lines";
+import { toolCommandOf } from "@lockstep/host/node/options/command-lines";
 import { Assets, type HttpClient, type ticketing, writeAmount } from "../client/index.ts";
 import { type Command, InvalidArgumentError } from "commander";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";

@@ -1,6 +1,6 @@
 import { workerData } from "node:worker_threads";
-import { connectBots } from "@lockstep/host/demo/bots";
-import type { NodeOptions } from "@lockstep/host/options/options";
+import { connectBots } from "@lockstep/host/features/demo/bots";
+import type { NodeOptions } from "@lockstep/host/node/options/options";
 import { runPayments } from "../payments/payment-runner.ts";
 import { SandboxProvider } from "../payments/sandbox-provider.ts";
 import { startTheatregoers } from "./theatregoers.ts";

@@ -1,5 +1,5 @@
 import type { LockstepClient } from "../client/index.ts";
-import type { Chance } from "@lockstep/host/demo/chance";
+import type { Chance } from "@lockstep/host/features/demo/chance";
 
 /** Share of sold seats from which on tickets are returned, so that the show is never sold out for a visitor. */
 const SOLD_SHARE_MAX = 0.6;

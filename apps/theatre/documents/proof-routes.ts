@@ -2,7 +2,7 @@ import { Role } from "@lockstep/domain/contract/context";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/gateway/http-server"; // request.principal
 import { Problem } from "@lockstep/gateway/problem";
-import type {} from "@lockstep/host/node-plugin"; // app.secretFor
+import type {} from "@lockstep/host/node/node-plugin"; // app.secretFor
 import type { FastifyRequest } from "fastify";
 import type { ProofChecker } from "./proof-of-work.ts";
 

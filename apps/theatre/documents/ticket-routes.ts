@@ -1,6 +1,6 @@
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/gateway/http-server"; // request.principal
-import type {} from "@lockstep/host/node-plugin"; // app.secretFor
+import type {} from "@lockstep/host/node/node-plugin"; // app.secretFor
 import { Problem } from "@lockstep/gateway/problem";
 import { renderSVG } from "uqr";
 import { TicketCodes } from "./ticket-codes.ts";

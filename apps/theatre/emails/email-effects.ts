@@ -5,9 +5,9 @@ import {
   type EffectCall,
   EffectFailed,
   EffectPostponed,
-} from "@lockstep/host/effects/effect-functions";
-import { EmailRefusedError, SendingLimitError } from "@lockstep/host/email/mailer";
-import { without } from "@lockstep/host/email/smtp-refusal";
+} from "@lockstep/host/features/effects/effect-functions";
+import { EmailRefusedError, SendingLimitError } from "@lockstep/host/features/email/mailer";
+import { without } from "@lockstep/host/features/email/smtp-refusal";
 import type { FastifyInstance } from "fastify";
 import { bridge, BRIDGE_MS, inNode } from "../bridge.ts";
 import type { Site } from "../site/site.ts";

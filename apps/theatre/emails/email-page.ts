@@ -1,4 +1,4 @@
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { Venue } from "../site/venue.ts";
 
 export type EmailLine = readonly [text: string, amount: string];

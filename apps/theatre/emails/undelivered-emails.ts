@@ -1,6 +1,6 @@
 import type { GatewayCluster } from "@lockstep/gateway/gateway-plugin";
-import { type EmailSection, timeText } from "@lockstep/host/email/outbox-routes";
-import { html } from "@lockstep/host/pages/html";
+import { type EmailSection, timeText } from "@lockstep/host/features/email/outbox-routes";
+import { html } from "@lockstep/host/features/pages/html";
 import type { ticketing } from "../client/index.ts";
 
 /** Lists the emails to guests that wait, or that could not be delivered. */

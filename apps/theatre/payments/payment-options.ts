@@ -1,9 +1,9 @@
-import { fromHome } from "@lockstep/host/options/home-path";
-import { checkedBy, type NodeOption } from "@lockstep/host/options/node-option";
-import type {} from "@lockstep/host/options/options";
+import { fromHome } from "@lockstep/host/node/options/home-path";
+import { checkedBy, type NodeOption } from "@lockstep/host/node/options/node-option";
+import type {} from "@lockstep/host/node/options/options";
 import { parsePaymentService } from "./payment-service.ts";
 
-declare module "@lockstep/host/options/options" {
+declare module "@lockstep/host/node/options/options" {
   interface NodeOptions {
     /** Service that takes card payments (payment-service.ts); undefined for none. */
     readonly payments?: string | undefined;

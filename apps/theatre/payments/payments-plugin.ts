@@ -1,9 +1,9 @@
 import { Role } from "@lockstep/domain/contract/context";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
-import { defineEffects, EffectFailed } from "@lockstep/host/effects/effect-functions";
+import { defineEffects, EffectFailed } from "@lockstep/host/features/effects/effect-functions";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { sharedPlugin } from "@lockstep/gateway/shared-plugin";
-import type {} from "@lockstep/host/node-plugin"; // app.nodeOptions
+import type {} from "@lockstep/host/node/node-plugin"; // app.nodeOptions
 import { bridge, inNode } from "../bridge.ts";
 import { parsePaymentService } from "./payment-service.ts";
 import { officeFor } from "../site/office.ts";

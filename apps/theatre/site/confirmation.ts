@@ -1,4 +1,4 @@
-import { type Content, type Html, html } from "@lockstep/host/pages/html";
+import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 
 /**
  * Puts the buttons of an action that cannot be undone behind a question, on pages that work without scripts. They appear

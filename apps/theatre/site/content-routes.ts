@@ -2,7 +2,7 @@ import { join, resolve, sep } from "node:path";
 import type { FastifyInstance, FastifyReply } from "fastify";
 import { Role } from "@lockstep/domain/contract/context";
 import { Problem } from "@lockstep/gateway/problem";
-import { staffPages } from "@lockstep/host/pages/staff-pages";
+import { staffPages } from "@lockstep/host/features/pages/staff-pages";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { SiteContent, SiteValues } from "../client/site-content.ts";
 import { unlessInactive } from "./office.ts";

@@ -1,7 +1,7 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type {} from "@lockstep/gateway/http/problem-answers"; // app.errorPage
 import { toProblem } from "@lockstep/gateway/requests/to-problem";
-import { html } from "@lockstep/host/pages/html";
+import { html } from "@lockstep/host/features/pages/html";
 import type { Texts } from "./language.ts";
 import { notice } from "./layout.ts";
 import type { Site } from "./site.ts";

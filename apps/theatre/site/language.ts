@@ -1,4 +1,4 @@
-import { TimeZone } from "@lockstep/host/time-zone";
+import { TimeZone } from "@lockstep/host/node/time-zone";
 import Negotiator from "negotiator";
 import { en as emailTexts } from "../emails/texts/en.ts";
 import { en as afterSaleTexts } from "./after-sale/texts/en.ts";

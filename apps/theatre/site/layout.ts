@@ -1,5 +1,5 @@
 import type { Venue } from "./venue.ts";
-import { type Content, Html, html } from "@lockstep/host/pages/html";
+import { type Content, Html, html } from "@lockstep/host/features/pages/html";
 import type { Language } from "./language.ts";
 
 /** Visit of a page: the venue, and the visitor's language. */

@@ -1,4 +1,4 @@
-import { limitEmails } from "@lockstep/host/sign-in/email-limit";
+import { limitEmails } from "@lockstep/host/features/sign-in/email-limit";
 import type { FastifyInstance } from "fastify";
 import { calendarOf, passesOf, printTickets } from "../documents/printed-tickets.ts";
 import { purchasesOf } from "./guest-tickets.ts";

@@ -1,6 +1,6 @@
 import type { accounts, ticketing } from "../client/index.ts";
 import { priceRange, shownPrice } from "@lockstep/domain/ticketing/prices/shown-price";
-import { TimeZone } from "@lockstep/host/time-zone";
+import { TimeZone } from "@lockstep/host/node/time-zone";
 import { LOCAL, type Office, unlessInactive, unlessUnknown } from "./office.ts";
 import { LATE_US, Season, type ShowDate } from "./season.ts";
 

@@ -1,7 +1,7 @@
 import type { CustomValues } from "@lockstep/domain/contract/contract";
-import { rejectionOf } from "@lockstep/domain/contract/extensions/custom-field-rules";
-import { failureOf } from "@lockstep/domain/contract/extensions/extension-numbers";
-import { upperSnake } from "@lockstep/domain/contract/schema/names";
+import { rejectionOf } from "@lockstep/domain/contract/services/extensions/custom-field-rules";
+import { failureOf } from "@lockstep/domain/contract/services/extensions/extension-numbers";
+import { upperSnake } from "@lockstep/domain/contract/wire/schema/names";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/gateway-plugin";
 import type { ticketing } from "../client/index.ts";
 import type { Language } from "./language.ts";

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { Bills } from "../books/bills.ts";
-import { html } from "@lockstep/host/pages/html";
+import { html } from "@lockstep/host/features/pages/html";
 import { PAGE } from "./route-options.ts";
 import type { Site } from "./site.ts";
 import { purchasesOf } from "./guest-tickets.ts";

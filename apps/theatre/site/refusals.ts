@@ -1,5 +1,5 @@
 import { RejectedError } from "@lockstep/gateway/problem";
-import { type Html } from "@lockstep/host/pages/html";
+import { type Html } from "@lockstep/host/features/pages/html";
 import type { Texts } from "./language.ts";
 import { notice, type Visit } from "./layout.ts";
 import type { Performance } from "./programme.ts";

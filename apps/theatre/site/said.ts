@@ -1,4 +1,4 @@
-import type { Html } from "@lockstep/host/pages/html";
+import type { Html } from "@lockstep/host/features/pages/html";
 import type { FastifyRequest } from "fastify";
 import { notice } from "./layout.ts";
 import type { Site } from "./site.ts";

@@ -1,4 +1,4 @@
-import { TimeZone } from "@lockstep/host/time-zone";
+import { TimeZone } from "@lockstep/host/node/time-zone";
 import type { Venue } from "./venue.ts";
 
 /** A show as the programme lists it. Sales change none of these facts. */

@@ -1,4 +1,4 @@
-import { TimeZone } from "@lockstep/host/time-zone";
+import { TimeZone } from "@lockstep/host/node/time-zone";
 import { createRequire } from "node:module";
 import type { Ajv, SchemaObject } from "ajv";
 import { folderError } from "./folder-error.ts";

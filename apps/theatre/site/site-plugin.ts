@@ -1,5 +1,5 @@
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import type {} from "@lockstep/host/node-plugin"; // app.secretFor
+import type {} from "@lockstep/host/node/node-plugin"; // app.secretFor
 import { provideEmailEffects } from "../emails/email-effects.ts";
 import { giftRoutes } from "./after-sale/gift-routes.ts";
 import { Gifts } from "./after-sale/gifts.ts";

@@ -4,10 +4,10 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { Role } from "@lockstep/domain/contract/context";
 import { cookieOf, secureAttribute } from "@lockstep/gateway/access/session-cookie";
 import { ANONYMOUS } from "@lockstep/gateway/gateway-plugin";
-import type {} from "@lockstep/host/node-plugin"; // app.secretFor
-import type { WorkerPool } from "@lockstep/host/workers/worker-pool";
+import type {} from "@lockstep/host/node/node-plugin"; // app.secretFor
+import type { WorkerPool } from "@lockstep/host/node/workers/worker-pool";
 import { assetTags } from "@lockstep/web/page-assets";
-import type { Mailer } from "@lockstep/host/email/mailer";
+import type { Mailer } from "@lockstep/host/features/email/mailer";
 import type { HostedPayments } from "../payments/payment-provider.ts";
 import type {} from "../payments/payments-plugin.ts"; // app.payments
 import { ProofOfWork } from "../documents/proof-of-work.ts";

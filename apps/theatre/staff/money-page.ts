@@ -3,7 +3,7 @@ import type { Receipt } from "../books/bills.ts";
 import type { NamedShow } from "../books/show-names.ts";
 import { referenceOf } from "../payments/bank/transfer-reference.ts";
 import { confirmed, NO_DEFAULT_BUTTON } from "../site/confirmation.ts";
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import { BANK_PATH, STATEMENT_FORM } from "./bank/transfer-pages.ts";
 import { staffTable } from "./staff-table.ts";
 import type { VenueClock } from "./venue-clock.ts";

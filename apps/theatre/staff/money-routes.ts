@@ -2,11 +2,11 @@ import type { FastifyReply, FastifyRequest } from "fastify";
 import { Role } from "@lockstep/domain/contract/context";
 import { ANONYMOUS, type GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { Problem } from "@lockstep/gateway/problem";
-import type {} from "@lockstep/host/node-plugin"; // app.nodeOptions
+import type {} from "@lockstep/host/node/node-plugin"; // app.nodeOptions
 import { allPages } from "../books/all-pages.ts";
 import { Bills, type Issuer } from "../books/bills.ts";
 import { LiveVenue } from "../site/live-venue.ts";
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import { Language } from "../site/language.ts";
 import { type Office, officeFor } from "../site/office.ts";
 import { acceptForms, FORM_ROUTE, once, textOf } from "./staff-forms.ts";
@@ -15,7 +15,7 @@ import { bookkeeperOf, BOX_OFFICE, mayRead } from "./money-access.ts";
 import { moneyFacts } from "./money-facts.ts";
 import { booksForm, moneyPage } from "./money-page.ts";
 import { monthFile } from "./month-file.ts";
-import { explainErrors, sendPage, staffPages } from "@lockstep/host/pages/staff-pages";
+import { explainErrors, sendPage, staffPages } from "@lockstep/host/features/pages/staff-pages";
 
 const ERASED =
   "The guest's data has been erased. An unassigned bank transfer keeps its payer's name until you assign or dismiss it.";

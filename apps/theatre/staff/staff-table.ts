@@ -1,4 +1,4 @@
-import { type Content, type Html, html } from "@lockstep/host/pages/html";
+import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 
 /** Columns with amounts, which are aligned right. */
 const AMOUNTS = new Set([

@@ -1,5 +1,5 @@
 import { beginOf, DAY_US, type WallClock } from "@lockstep/domain/contract/values/wall-clock";
-import { TimeZone } from "@lockstep/host/time-zone";
+import { TimeZone } from "@lockstep/host/node/time-zone";
 
 interface TimeRange {
   readonly fromUs: number;

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { Activation } from "@lockstep/cluster/members/activation";
 import { Role } from "@lockstep/domain/contract/context";
 import type { ApplicationNode } from "@lockstep/host/application-node";
-import { Outbox } from "@lockstep/host/email/outbox";
+import { Outbox } from "@lockstep/host/features/email/outbox";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";

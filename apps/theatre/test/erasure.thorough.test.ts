@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { allProtocolsOf, type Application } from "@lockstep/host/application";
-import { editionOf, noteEdition } from "@lockstep/host/versions/contract-editions";
+import { editionOf, noteEdition } from "@lockstep/host/node/versions/contract-editions";
 import { filesWith } from "@lockstep/test-kit/files-with";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";

@@ -5,7 +5,7 @@ import { type ApplicationNode, startApplicationNode } from "@lockstep/host/appli
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
-import { Outbox, type StoredEmail } from "@lockstep/host/email/outbox";
+import { Outbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
 import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
 
 /** Time for a node to start, with its demo, on a busy machine. */

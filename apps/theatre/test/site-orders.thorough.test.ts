@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
 import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
-import { Outbox, type StoredEmail } from "@lockstep/host/email/outbox";
+import { Outbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";

@@ -1,13 +1,13 @@
 import { PersonalMessages } from "@lockstep/cluster/personal/personal-messages";
 import { encrypted, revealed } from "@lockstep/cluster/personal/personal-texts";
-import { viewOf } from "@lockstep/domain/contract/codec/layout";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import type { Fields } from "@lockstep/domain/contract/contract";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { defineExtension, personal, utf8 } from "@lockstep/host/extension";
 import { access, accounts, defineApplication, email } from "@lockstep/host/features";
-import { revealedMessage } from "@lockstep/host/publish/event-publisher";
-import { revealedMoment } from "@lockstep/host/time-machine/revealed-past";
+import { revealedMessage } from "@lockstep/host/features/publish/event-publisher";
+import { revealedMoment } from "@lockstep/host/history/time-machine/revealed-past";
 import { expect, test } from "vitest";
 import { theatre } from "../feature.ts";
 

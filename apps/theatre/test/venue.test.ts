@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { expect, test } from "vitest";
 import { type Venue, readVenue } from "../site/venue.ts";
-import { html } from "@lockstep/host/pages/html";
-import { TimeZone } from "@lockstep/host/time-zone";
+import { html } from "@lockstep/host/features/pages/html";
+import { TimeZone } from "@lockstep/host/node/time-zone";
 import { chooseLanguage, type Language } from "../site/language.ts";
 import { type Letterhead, ticketDocument } from "../documents/ticket-document.ts";
 

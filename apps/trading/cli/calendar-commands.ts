@@ -1,5 +1,5 @@
 import { type HttpClient, LockstepError, Markets } from "../client/index.ts";
-import { readTextFile } from "@lockstep/host/files/text-file";
+import { readTextFile } from "@lockstep/host/node/files/text-file";
 import type { Command } from "commander";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import {
@@ -12,7 +12,7 @@ import {
 } from "@lockstep/cli/input/calendar";
 import { refusalText } from "@lockstep/cli/output/rejection-text";
 import { textTable } from "@lockstep/cli/output/text-table";
-import { TimeZone } from "@lockstep/host/time-zone";
+import { TimeZone } from "@lockstep/host/node/time-zone";
 import { disambiguation, printNotes } from "@lockstep/cli/input/zone-options";
 
 interface CalendarOptions {

@@ -3,7 +3,7 @@ import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import type { EventCursor } from "@lockstep/domain/contract/cluster-port";
 import { ExchangeClient } from "@lockstep/domain/exchange/exchange-messages";
 import { accepted, type ClusterChannel } from "@lockstep/host/cluster-channel";
-import { DEVELOPER } from "@lockstep/host/demo/developer";
+import { DEVELOPER } from "@lockstep/host/node/developer";
 
 /**
  * Deposit of each asset, in minor units: more than an hour of trading in any share needs, and far below the limit of

@@ -5,8 +5,8 @@ import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import type { Application } from "@lockstep/host/application";
 import { ClusterChannel, accepted } from "@lockstep/host/cluster-channel";
-import { DEVELOPER } from "@lockstep/host/demo/developer";
-import { readTextFile } from "@lockstep/host/files/text-file";
+import { DEVELOPER } from "@lockstep/host/node/developer";
+import { readTextFile } from "@lockstep/host/node/files/text-file";
 import {
   CENT,
   LobsterError,

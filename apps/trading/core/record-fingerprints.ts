@@ -1,7 +1,7 @@
 // Last step of `npm run record:core`, after the tests that compare the core with the classes have passed.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { repositoryRoot } from "@lockstep/host/application-folder";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { takeFingerprints } from "./mirrored-code.ts";
 
 const path = "apps/trading/core/fingerprints.ts";

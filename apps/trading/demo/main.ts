@@ -1,4 +1,4 @@
-import { connectBots } from "@lockstep/host/demo/bots";
+import { connectBots } from "@lockstep/host/features/demo/bots";
 import { startTraders } from "./traders.ts";
 
 /** Keeps the demo's lively markets moving. `npm start` runs it in a thread beside the nodes. */

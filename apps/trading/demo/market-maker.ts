@@ -1,5 +1,5 @@
 import type { exchange, LockstepClient } from "../client/index.ts";
-import type { Chance } from "@lockstep/host/demo/chance";
+import type { Chance } from "@lockstep/host/features/demo/chance";
 
 interface Quotes {
   readonly marketId: number;

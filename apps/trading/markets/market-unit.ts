@@ -1,5 +1,5 @@
-import { amountForm } from "@lockstep/host/forms/amounts";
-import type { Conversion, Unit } from "@lockstep/host/forms/units";
+import { amountForm } from "@lockstep/host/node/forms/amounts";
+import type { Conversion, Unit } from "@lockstep/host/node/forms/units";
 import { Market } from "../client/market.ts";
 import type { exchangeHistory } from "../client/trading-api.ts";
 import { ReferenceData } from "./reference-data.ts";

@@ -1,7 +1,7 @@
 import { RejectedError } from "@lockstep/gateway/problem";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { ReadOptions } from "@lockstep/gateway/requests/requests";
-import { CachedList } from "@lockstep/host/forms/cached-list";
+import { CachedList } from "@lockstep/host/node/forms/cached-list";
 import { type Asset, type exchangeHistory, Market, Markets, type MarketTerms } from "../client/index.ts";
 
 type FormerMarket = exchangeHistory.FormerMarketList["markets"][number];

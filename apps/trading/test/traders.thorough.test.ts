@@ -2,7 +2,7 @@ import { type exchange, LockstepClient } from "../client/index.ts";
 import type { ApplicationNode } from "@lockstep/host/application-node";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { makerAccountId, purseDollars } from "../demo/cast.ts";
-import { Chance } from "@lockstep/host/demo/chance";
+import { Chance } from "@lockstep/host/features/demo/chance";
 import { fillPurses, startTraders } from "../demo/traders.ts";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
 import { application } from "../application.ts";

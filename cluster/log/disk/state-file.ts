@@ -10,7 +10,7 @@ import {
   writeSync,
 } from "node:fs";
 import { dirname } from "node:path";
-import { at, block, constant, listOf } from "@lockstep/domain/contract/codec/layout";
+import { at, block, constant, listOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { u16, u32, u53 } from "@lockstep/domain/contract/fields";
 import { assert } from "../../assert.ts";
 import { formatOf, seal } from "../../checksum.ts";

@@ -1,4 +1,4 @@
-import { block, encode, type ValueOf } from "@lockstep/domain/contract/codec/layout";
+import { block, encode, type ValueOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { u32, u53 } from "@lockstep/domain/contract/fields";
 import type { Snapshot } from "../../raft/storage.ts";
 import type { SnapshotInfo } from "../snapshot-store.ts";

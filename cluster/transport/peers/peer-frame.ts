@@ -6,7 +6,7 @@ import {
   listOf,
   padded,
   readEntries,
-} from "@lockstep/domain/contract/codec/layout";
+} from "@lockstep/domain/contract/wire/codec/layout";
 import { u16, u32, u53 } from "@lockstep/domain/contract/fields";
 import { assert } from "../../assert.ts";
 import { checksum } from "../../checksum.ts";

@@ -1,4 +1,4 @@
-import { block, bytesAt, listOf, padded } from "@lockstep/domain/contract/codec/layout";
+import { block, bytesAt, listOf, padded } from "@lockstep/domain/contract/wire/codec/layout";
 import { u32, u53 } from "@lockstep/domain/contract/fields";
 import { readU53, writeU53 } from "@lockstep/domain/contract/values/integers";
 import { assert } from "../../assert.ts";

@@ -1,4 +1,4 @@
-import { at, block, padded } from "@lockstep/domain/contract/codec/layout";
+import { at, block, padded } from "@lockstep/domain/contract/wire/codec/layout";
 import { u32, u53, u8 } from "@lockstep/domain/contract/fields";
 import { checksum } from "../../checksum.ts";
 import {

@@ -1,6 +1,6 @@
 import type { ArrayCopier, Bound, Context, StateReader, StateWriter } from "../../contract/context.ts";
-import type { Extensions } from "../../contract/extensions/extensions.ts";
-import type { Hook } from "../../contract/extensions/hook.ts";
+import type { Extensions } from "../../contract/services/extensions/extensions.ts";
+import type { Hook } from "../../contract/services/extensions/hook.ts";
 import { cutToBytes } from "../../contract/values/text.ts";
 import type { Withdrawal as HookedWithdrawal } from "../accounts-hooks.ts";
 import { type FundingLimits, fundingLimits } from "../accounts-limits.ts";

@@ -7,7 +7,7 @@ import {
   StoredEntity,
   type StoredIn,
   text,
-} from "../../contract/state/stored-entity.ts";
+} from "../../contract/services/state/stored-entity.ts";
 import { type FundingLimits, fundingLimits } from "../accounts-limits.ts";
 import { WithdrawalStatus } from "../accounts-messages.ts";
 import { FUNDING } from "../accounts-versions.ts";

@@ -1,5 +1,5 @@
 import { MessageBuffer } from "../../contract/message-buffer.ts";
-import type { FixedLayout } from "../../contract/schema/fixed-layouts.ts";
+import type { FixedLayout } from "../../contract/wire/schema/fixed-layouts.ts";
 import { encoders, type StatementReason } from "./statement-messages.ts";
 
 const TWO_TO_32 = 4_294_967_296;

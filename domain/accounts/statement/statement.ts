@@ -18,7 +18,7 @@ import {
   ProjectionHandlers,
 } from "../../contract/projection.ts";
 import { protocol } from "../../contract/protocol.ts";
-import { checkLayouts } from "../../contract/schema/fixed-layouts.ts";
+import { checkLayouts } from "../../contract/wire/schema/fixed-layouts.ts";
 import { BalanceRows } from "./balance-rows.ts";
 import { ClosingBalances } from "./closing-balances.ts";
 import { statementContract } from "./statement-contract.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { accountsContract } from "../accounts-contract.ts";
 import type { Contract } from "../../contract/contract.ts";
-import { contractShape } from "../../contract/schema/contract-shape.ts";
+import { contractShape } from "../../contract/wire/schema/contract-shape.ts";
 
 test("a right that API keys need for a command leaves the shape as it is, so stored data opens", () => {
   const { Deposit, ...others } = accountsContract.commands;

@@ -1,5 +1,5 @@
 import type { CalledContract, Contract } from "../contract.ts";
-import { camel, serviceName } from "../schema/names.ts";
+import { camel, serviceName } from "../wire/schema/names.ts";
 
 /** Writes the imports from the modules of the called services. */
 export function callImports(contract: Contract): string[] {

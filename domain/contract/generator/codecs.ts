@@ -1,10 +1,16 @@
-import type { Direction } from "../codec/encoder.ts";
-import type { Shape } from "../codec/shape.ts";
-import { compositeShape, entriesBelow, messageShape, propertyName, storedFields } from "../codec/shape.ts";
+import type { Direction } from "../wire/codec/encoder.ts";
+import type { Shape } from "../wire/codec/shape.ts";
+import {
+  compositeShape,
+  entriesBelow,
+  messageShape,
+  propertyName,
+  storedFields,
+} from "../wire/codec/shape.ts";
 import { ContractError } from "../errors/contract-error.ts";
-import { pascal } from "../schema/names.ts";
-import { reservedTypeNames } from "../schema/reserved-names.ts";
-import type { Enumeration, Field, FlagSet, Schema } from "../schema/schema.ts";
+import { pascal } from "../wire/schema/names.ts";
+import { reservedTypeNames } from "../wire/schema/reserved-names.ts";
+import type { Enumeration, Field, FlagSet, Schema } from "../wire/schema/schema.ts";
 import { Interfaces } from "./interfaces.ts";
 import { plainMembers, plainName } from "./plain-interface.ts";
 import { scalarType } from "./scalar-type.ts";

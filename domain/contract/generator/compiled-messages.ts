@@ -1,7 +1,7 @@
 import type { Contract } from "../contract.ts";
-import { contractSchema } from "../schema/contract-schema.ts";
-import { pascal } from "../schema/names.ts";
-import type { Block, Enumeration, Field, Group, Message, Primitive } from "../schema/schema.ts";
+import { contractSchema } from "../wire/schema/contract-schema.ts";
+import { pascal } from "../wire/schema/names.ts";
+import type { Block, Enumeration, Field, Group, Message, Primitive } from "../wire/schema/schema.ts";
 
 /** Instructions that store and load a value, and its type in the program, by primitive. */
 const accesses: Partial<Record<Primitive, readonly [store: string, type: string, load: string]>> = {

@@ -1,7 +1,7 @@
-import { directionOf } from "../codec/binding/contract-messages.ts";
-import { contractSchema, timerSchema } from "../schema/contract-schema.ts";
+import { directionOf } from "../services/binding/contract-messages.ts";
+import { contractSchema, timerSchema } from "../wire/schema/contract-schema.ts";
 import type { Contract } from "../contract.ts";
-import type { Schema } from "../schema/schema.ts";
+import type { Schema } from "../wire/schema/schema.ts";
 import { callImports } from "./calls.ts";
 import { codecs } from "./codecs.ts";
 import { generateSbeXml } from "./sbe-xml.ts";

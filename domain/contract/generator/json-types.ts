@@ -1,6 +1,6 @@
 import type { CommandDefinition, Contract, FieldDefinition, QueryDefinition } from "../contract.ts";
 import { messagesOf, replyNames } from "../define-contract.ts";
-import { kebab, camel, serviceName } from "../schema/names.ts";
+import { kebab, camel, serviceName } from "../wire/schema/names.ts";
 import { Interfaces } from "./interfaces.ts";
 import { docLines, documented, indented } from "./source.ts";
 

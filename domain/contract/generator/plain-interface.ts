@@ -1,6 +1,6 @@
-import { isArray, mayLack, type Part, propertyName, type Shape, storedFields } from "../codec/shape.ts";
-import { pascal } from "../schema/names.ts";
-import type { Field } from "../schema/schema.ts";
+import { isArray, mayLack, type Part, propertyName, type Shape, storedFields } from "../wire/codec/shape.ts";
+import { pascal } from "../wire/schema/names.ts";
+import type { Field } from "../wire/schema/schema.ts";
 import { scalarType } from "./scalar-type.ts";
 import { documented } from "./source.ts";
 

@@ -1,4 +1,4 @@
-import { primitiveRange, sizeOf } from "../schema/primitives.ts";
+import { primitiveRange, sizeOf } from "../wire/schema/primitives.ts";
 import type {
   Block,
   Composite,
@@ -8,7 +8,7 @@ import type {
   FlagSet,
   Schema,
   Type,
-} from "../schema/schema.ts";
+} from "../wire/schema/schema.ts";
 
 /**
  * Writes the schema file of Simple Binary Encoding 1.0, from which tools of other languages make codecs of

@@ -1,6 +1,6 @@
-import { isNumber } from "../codec/scalar.ts";
-import { pascal } from "../schema/names.ts";
-import type { Encoding, Enumeration, FlagSet } from "../schema/schema.ts";
+import { isNumber } from "../wire/codec/scalar.ts";
+import { pascal } from "../wire/schema/names.ts";
+import type { Encoding, Enumeration, FlagSet } from "../wire/schema/schema.ts";
 
 /** TypeScript type of a scalar, as source. */
 export function scalarType(type: Encoding | Enumeration | FlagSet): string {

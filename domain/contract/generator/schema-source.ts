@@ -1,4 +1,4 @@
-import type { Schema } from "../schema/schema.ts";
+import type { Schema } from "../wire/schema/schema.ts";
 import { literal } from "./source.ts";
 
 /** Writes a schema as a constant: one line for each type and message, without texts for people. */

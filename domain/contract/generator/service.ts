@@ -1,6 +1,6 @@
 import type { Contract } from "../contract.ts";
 import { replyNames } from "../define-contract.ts";
-import { camel, serviceName } from "../schema/names.ts";
+import { camel, serviceName } from "../wire/schema/names.ts";
 import { calledOutcomes, calledServices } from "./calls.ts";
 import { docLines, indented } from "./source.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { contractChanges } from "../schema/contract-changes.ts";
-import { contractShape } from "../schema/contract-shape.ts";
+import { contractChanges } from "../wire/schema/contract-changes.ts";
+import { contractShape } from "../wire/schema/contract-shape.ts";
 import type { Contract, FieldDefinition } from "../contract.ts";
 import { defineContract } from "../define-contract.ts";
 import { ascii, bool, enumOf, since, u32, u53, unicodeSince } from "../fields.ts";

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { jsonEncoder } from "../codec/json-encoder.ts";
+import { jsonEncoder } from "../wire/codec/json-encoder.ts";
 import { ContractError } from "../errors/contract-error.ts";
-import { jsonForm } from "../json/json.ts";
+import { jsonForm } from "../wire/json/json.ts";
 import { MessageBuffer } from "../message-buffer.ts";
 import { type Protocol, protocol } from "../protocol.ts";
 import { arbitraryPallet } from "./fixtures/arbitrary-pallet.ts";

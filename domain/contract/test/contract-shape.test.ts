@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Contract } from "../contract.ts";
-import { contractShape } from "../schema/contract-shape.ts";
+import { contractShape } from "../wire/schema/contract-shape.ts";
 import { warehouseContract } from "./fixtures/warehouse-contract.ts";
 
 type Path = readonly (string | number)[];

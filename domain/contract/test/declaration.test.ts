@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { ContractMessages } from "../codec/binding/contract-messages.ts";
+import { ContractMessages } from "../services/binding/contract-messages.ts";
 import type { Service } from "../context.ts";
 import type { Contract, Fields } from "../contract.ts";
-import type { AnyDeclaration } from "../declaration/any-declaration.ts";
-import { type Table, table } from "../declaration/declaration.ts";
-import { declaredContract } from "../declaration/declared-contract.ts";
-import { declaredService } from "../declaration/declared-service.ts";
-import { numbered, type Numbers } from "../declaration/numbers.ts";
+import type { AnyDeclaration } from "../services/declaration/any-declaration.ts";
+import { type Table, table } from "../services/declaration/declaration.ts";
+import { declaredContract } from "../services/declaration/declared-contract.ts";
+import { declaredService } from "../services/declaration/declared-service.ts";
+import { numbered, type Numbers } from "../services/declaration/numbers.ts";
 import {
   ascii,
   bool,
@@ -22,8 +22,8 @@ import {
   utf8,
   whenAbsent,
 } from "../fields.ts";
-import { contractChanges } from "../schema/contract-changes.ts";
-import { contractShape } from "../schema/contract-shape.ts";
+import { contractChanges } from "../wire/schema/contract-changes.ts";
+import { contractShape } from "../wire/schema/contract-shape.ts";
 import { Scenario } from "./scenario.ts";
 import { StateRecorder, StateReplayer } from "./state-record.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseJson, parseWithDecimals, writtenDecimal } from "../json/parse-json.ts";
+import { parseJson, parseWithDecimals, writtenDecimal } from "../wire/json/parse-json.ts";
 
 test.each([
   '{"a":1,"b":{"a":2,"c":[{"a":3},{"a":4}]},"d":"a:\\"b\\":"}',

@@ -1,4 +1,4 @@
-import { guardHandlers } from "@lockstep/host/dev/determinism-guard";
+import { guardHandlers } from "@lockstep/host/node/determinism-guard";
 import { expect } from "vitest";
 import type { Context, Output, RecordOutput, Service } from "../context.ts";
 import type { Contract } from "../contract.ts";

@@ -1,6 +1,6 @@
 import { expect, expectTypeOf, test } from "vitest";
 import type { ArrayCopier } from "../context.ts";
-import { f64, StoredRows, tableOf, u8 } from "../state/stored-columns.ts";
+import { f64, StoredRows, tableOf, u8 } from "../services/state/stored-columns.ts";
 import {
   flag,
   key,
@@ -13,8 +13,8 @@ import {
   StoredEntity,
   type StoredIn,
   text,
-} from "../state/stored-entity.ts";
-import { partOf, StoredState } from "../state/stored-state.ts";
+} from "../services/state/stored-entity.ts";
+import { partOf, StoredState } from "../services/state/stored-state.ts";
 import { StateRecorder, StateReplayer } from "./state-record.ts";
 
 const lots = new StoredEntity("lot", {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { type Bounds, type Page, table } from "../declaration/declaration.ts";
-import { type Row, RowType } from "../declaration/row-type.ts";
-import { Rows } from "../declaration/rows.ts";
+import { type Bounds, type Page, table } from "../services/declaration/declaration.ts";
+import { type Row, RowType } from "../services/declaration/row-type.ts";
+import { Rows } from "../services/declaration/rows.ts";
 import { group, optional, u32, utf8 } from "../fields.ts";
 
 const fields = { room: utf8(9, "a room"), at: u32("a time"), rank: optional(u32("a rank")) };

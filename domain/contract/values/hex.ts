@@ -1,5 +1,5 @@
 import { invariant } from "./invariant.ts";
-import type { StoredField } from "../state/stored-entity.ts";
+import type { StoredField } from "../services/state/stored-entity.ts";
 
 /** Writes each byte as two lower-case hexadecimal digits. */
 export function hexOfBytes(bytes: Uint8Array): string {

@@ -1,6 +1,6 @@
 import type { IntegerKind } from "../contract.ts";
-import { U64_LIMIT } from "../schema/primitives.ts";
-import type { Primitive } from "../schema/schema.ts";
+import { U64_LIMIT } from "../wire/schema/primitives.ts";
+import type { Primitive } from "../wire/schema/schema.ts";
 
 const U53_LIMIT = 9_007_199_254_740_991n;
 

@@ -8,7 +8,7 @@ import {
   since,
   StoredEntity,
   type StoredIn,
-} from "../../contract/state/stored-entity.ts";
+} from "../../contract/services/state/stored-entity.ts";
 import { encoders, type Message, type Side } from "../exchange-messages.ts";
 import { ALGO_RULES } from "../exchange-versions.ts";
 import type { OrderPool } from "../orders/order-pool.ts";

@@ -1,7 +1,7 @@
 import type { Ledger } from "../../accounts/ledger.ts";
 import type { Context } from "../../contract/context.ts";
 import type { FieldDefinition } from "../../contract/contract.ts";
-import { pascal } from "../../contract/schema/names.ts";
+import { pascal } from "../../contract/wire/schema/names.ts";
 import { NO_CUSTOM_VALUES } from "../../contract/values/custom-values.ts";
 import { type Decoder, decoders, type OrderStatus } from "../exchange-messages.ts";
 import { incomingOrder } from "../extensions/hook-subjects.ts";

@@ -1,7 +1,7 @@
 import type { AccountsHooks } from "../../accounts/accounts-hooks.ts";
 import type { CustomValues } from "../../contract/contract.ts";
-import type { Refusal } from "../../contract/declaration/declaration.ts";
-import type { Extensible } from "../../contract/extensions/extension-declaration.ts";
+import type { Refusal } from "../../contract/services/declaration/declaration.ts";
+import type { Extensible } from "../../contract/services/extensions/extension-declaration.ts";
 import { EXTENSIONS } from "../exchange-versions.ts";
 
 /** Hooks of the exchange. Amounts are minor units of the market's quote asset. */

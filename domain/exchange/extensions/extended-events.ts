@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
-import type { Refusal } from "../../contract/declaration/declaration.ts";
-import { upperSnake } from "../../contract/schema/names.ts";
+import type { Refusal } from "../../contract/services/declaration/declaration.ts";
+import { upperSnake } from "../../contract/wire/schema/names.ts";
 import {
   encoders,
   type Message,

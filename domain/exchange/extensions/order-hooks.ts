@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
-import type { CustomFields } from "../../contract/extensions/custom-fields.ts";
-import type { Extensions } from "../../contract/extensions/extensions.ts";
-import type { Hook } from "../../contract/extensions/hook.ts";
+import type { CustomFields } from "../../contract/services/extensions/custom-fields.ts";
+import type { Extensions } from "../../contract/services/extensions/extensions.ts";
+import type { Hook } from "../../contract/services/extensions/hook.ts";
 import { customValuesOf } from "../../contract/values/custom-values.ts";
 import { OrderStatus, RejectionCode } from "../exchange-messages.ts";
 import { EXTENSIONS } from "../exchange-versions.ts";

@@ -1,4 +1,4 @@
-import { KnownIds } from "../../contract/json/known-ids.ts";
+import { KnownIds } from "../../contract/wire/json/known-ids.ts";
 import type { EventTime, History, Table } from "../../contract/projection.ts";
 import { SECOND_US } from "../../contract/values/wall-clock.ts";
 import { Candles, type Execution } from "./candles.ts";

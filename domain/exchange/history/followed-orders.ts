@@ -1,5 +1,5 @@
 import type { ChannelEvents, EventCursor, KeptEvent } from "../../contract/projection.ts";
-import { pascal } from "../../contract/schema/names.ts";
+import { pascal } from "../../contract/wire/schema/names.ts";
 import { type CancelReason, decoders, type Message, OrderStatus } from "../exchange-messages.ts";
 import { evolve, isClosed, type LivingOrder, type OrderEvent } from "../order-life.ts";
 

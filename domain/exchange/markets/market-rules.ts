@@ -1,4 +1,4 @@
-import { flag, number, since, type StateOf, text } from "../../contract/state/stored-entity.ts";
+import { flag, number, since, type StateOf, text } from "../../contract/services/state/stored-entity.ts";
 import { WIDER_STATE } from "../exchange-versions.ts";
 import { PRICE_TICKS_MAX } from "./price-ladder.ts";
 

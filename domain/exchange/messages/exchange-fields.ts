@@ -1,5 +1,5 @@
 import type { Fields } from "../../contract/contract.ts";
-import { customFields as customFieldsSince } from "../../contract/extensions/custom-field-messages.ts";
+import { customFields as customFieldsSince } from "../../contract/services/extensions/custom-field-messages.ts";
 import {
   ascii,
   bool,

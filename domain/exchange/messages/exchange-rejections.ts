@@ -1,5 +1,5 @@
 import type { RejectionDefinition } from "../../contract/contract.ts";
-import { undeclaredCustomField } from "../../contract/extensions/custom-field-messages.ts";
+import { undeclaredCustomField } from "../../contract/services/extensions/custom-field-messages.ts";
 
 /** Rejections of the exchange, besides those of the accounts. */
 export const exchangeRejections = {

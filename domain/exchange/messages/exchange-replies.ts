@@ -1,6 +1,6 @@
 import type { MessageDefinition } from "../../contract/contract.ts";
 import { bool, enumOf, group, id, optional, since, u16, u32, u53 } from "../../contract/fields.ts";
-import { customFieldList } from "../../contract/extensions/custom-field-messages.ts";
+import { customFieldList } from "../../contract/services/extensions/custom-field-messages.ts";
 import { EXTENSIONS } from "../exchange-versions.ts";
 import { BOOK_LEVELS_MAX } from "../exchange-limits.ts";
 import {

@@ -1,4 +1,4 @@
-import { number, numbers, oneOf, type StateOf } from "../../contract/state/stored-entity.ts";
+import { number, numbers, oneOf, type StateOf } from "../../contract/services/state/stored-entity.ts";
 import type { SelfTradePrevention, Side } from "../exchange-messages.ts";
 
 /** Fields of a bracket, in the order of snapshots. */

@@ -1,4 +1,4 @@
-import type { FixedLayout } from "../../contract/schema/fixed-layouts.ts";
+import type { FixedLayout } from "../../contract/wire/schema/fixed-layouts.ts";
 import { encoders as exchangeEncoders } from "../exchange-messages.ts";
 
 /**

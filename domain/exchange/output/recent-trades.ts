@@ -1,6 +1,6 @@
 import type { ArrayCopier } from "../../contract/context.ts";
 import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
-import { number, type StateOf } from "../../contract/state/stored-entity.ts";
+import { number, type StateOf } from "../../contract/services/state/stored-entity.ts";
 import type { Market } from "../markets/market.ts";
 import type { OrderPool } from "../orders/order-pool.ts";
 

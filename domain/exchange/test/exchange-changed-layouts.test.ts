@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { statementContract } from "../../accounts/statement/statement-contract.ts";
 import { statementLineLayout } from "../../accounts/statement/statement-line.ts";
-import { ContractMessages } from "../../contract/codec/binding/contract-messages.ts";
+import { ContractMessages } from "../../contract/services/binding/contract-messages.ts";
 import type { Contract, FieldDefinition, Fields } from "../../contract/contract.ts";
 import { optional, since, u32, utf8 } from "../../contract/fields.ts";
 import { generateCompiledMessages } from "../../contract/generator/compiled-messages.ts";
-import { inByteOrder } from "../../contract/schema/field-order.ts";
-import { checkLayouts } from "../../contract/schema/fixed-layouts.ts";
+import { inByteOrder } from "../../contract/wire/schema/field-order.ts";
+import { checkLayouts } from "../../contract/wire/schema/fixed-layouts.ts";
 import { exchangeContract } from "../exchange-contract.ts";
 import { exchangeLayouts } from "../output/message-layout.ts";
 import { alice, bob, ExchangeScenario, orderIdOf } from "./exchange-scenario.ts";

@@ -1,6 +1,6 @@
 import type { Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
-import { Extensions } from "../../contract/extensions/extensions.ts";
+import { Extensions } from "../../contract/services/extensions/extensions.ts";
 import { ExtensionFees } from "../extensions/extension-fees.ts";
 import { OrderHooks } from "../extensions/order-hooks.ts";
 import { AccountTerms } from "../orders/account-terms.ts";

@@ -1,5 +1,5 @@
-import { key, list, number, StoredEntity, text } from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+import { key, list, number, StoredEntity, text } from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { PaymentsCopy } from "../payments/payment-book.ts";
 import { storedSeries } from "../series/series-handlers.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";

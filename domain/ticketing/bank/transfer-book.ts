@@ -6,8 +6,8 @@ import {
   type StoredIn,
   text,
   type Unchanged,
-} from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+} from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { BANK_TRANSFERS } from "../ticketing-versions.ts";
 

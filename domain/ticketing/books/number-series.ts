@@ -1,5 +1,5 @@
-import { key, number, StoredEntity } from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+import { key, number, StoredEntity } from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { BOOKS } from "../ticketing-versions.ts";
 

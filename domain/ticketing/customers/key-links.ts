@@ -1,5 +1,5 @@
-import { key, list, StoredEntity, text } from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+import { key, list, StoredEntity, text } from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { isEncrypted, personOf } from "../../contract/values/personal.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { PERSONAL_DATA } from "../ticketing-versions.ts";

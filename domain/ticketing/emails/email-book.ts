@@ -9,8 +9,8 @@ import {
   type StoredIn,
   text,
   type Unchanged,
-} from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+} from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { Holdings } from "../../contract/values/shares.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { effects } from "../ticketing-messages.ts";

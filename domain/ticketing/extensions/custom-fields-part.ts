@@ -1,4 +1,4 @@
-import { customFieldList, customFields } from "../../contract/extensions/custom-field-messages.ts";
+import { customFieldList, customFields } from "../../contract/services/extensions/custom-field-messages.ts";
 import { bool, group, id, optional, personal } from "../../contract/fields.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { accountId, holdId, showId } from "../messages/ticketing-fields.ts";

@@ -1,5 +1,12 @@
-import { key, list, number, numbers, StoredEntity, text } from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+import {
+  key,
+  list,
+  number,
+  numbers,
+  StoredEntity,
+  text,
+} from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 
 /** Prices and answers that a hold has from extensions. */

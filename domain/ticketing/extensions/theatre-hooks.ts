@@ -1,6 +1,6 @@
 import type { CustomValues } from "../../contract/contract.ts";
-import type { Refusal } from "../../contract/declaration/declaration.ts";
-import type { Extensible } from "../../contract/extensions/extension-declaration.ts";
+import type { Refusal } from "../../contract/services/declaration/declaration.ts";
+import type { Extensible } from "../../contract/services/extensions/extension-declaration.ts";
 
 // Hooks of the ticket office, and the plain values that they get. Amounts are minor units of the show's asset.
 

@@ -1,5 +1,5 @@
-import { key, number, StoredEntity, text } from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+import { key, number, StoredEntity, text } from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { partOfShows, type TicketingState } from "../office/ticketing-state.ts";
 import { LAPSED_VOUCHERS, WIDER_STATE } from "../ticketing-versions.ts";
 import { voucherFields } from "./vouchers.ts";

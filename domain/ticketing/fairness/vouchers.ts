@@ -1,4 +1,4 @@
-import { flag, number, since, type StateOf, text } from "../../contract/state/stored-entity.ts";
+import { flag, number, since, type StateOf, text } from "../../contract/services/state/stored-entity.ts";
 import { WITHDRAWN_VOUCHERS } from "../ticketing-versions.ts";
 
 export const voucherFields = {

@@ -1,4 +1,4 @@
-import { number, type StateOf } from "../../contract/state/stored-entity.ts";
+import { number, type StateOf } from "../../contract/services/state/stored-entity.ts";
 
 /** Party that waits for seats. */
 export const partyFields = {

@@ -1,6 +1,6 @@
 import { NumberList } from "../../accounts/number-list.ts";
 import type { ArrayCopier } from "../../contract/context.ts";
-import { key, number, type StateOf } from "../../contract/state/stored-entity.ts";
+import { key, number, type StateOf } from "../../contract/services/state/stored-entity.ts";
 import { drawnPlace } from "./draw.ts";
 
 const termFields = { drawAt: number, admissionsPerSecond: number, admissionUs: number };

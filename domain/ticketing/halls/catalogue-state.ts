@@ -1,6 +1,13 @@
-import { StoredRows } from "../../contract/state/stored-columns.ts";
-import { flag, key, number, ownerKey, StoredEntity, text } from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+import { StoredRows } from "../../contract/services/state/stored-columns.ts";
+import {
+  flag,
+  key,
+  number,
+  ownerKey,
+  StoredEntity,
+  text,
+} from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { Chart, type ChartRow, type ChartSection, rowFields, sectionFields } from "./chart.ts";
 import { type SeatColumns, seatFields } from "./chart-seats.ts";

@@ -1,4 +1,4 @@
-import { i32, tableOf, u8 } from "../../contract/state/stored-columns.ts";
+import { i32, tableOf, u8 } from "../../contract/services/state/stored-columns.ts";
 
 /** Fields of a seat, besides its label, in the order of snapshots. */
 export const seatFields = {

@@ -1,4 +1,4 @@
-import { number, oneOf, type StateOf, text } from "../../contract/state/stored-entity.ts";
+import { number, oneOf, type StateOf, text } from "../../contract/services/state/stored-entity.ts";
 import { SectionKind } from "../ticketing-messages.ts";
 import { ChartSeats } from "./chart-seats.ts";
 

@@ -1,5 +1,13 @@
 import type { Accounts } from "../../accounts/accounts.ts";
-import { flag, key, number, oneOf, since, type StateOf, text } from "../../contract/state/stored-entity.ts";
+import {
+  flag,
+  key,
+  number,
+  oneOf,
+  since,
+  type StateOf,
+  text,
+} from "../../contract/services/state/stored-entity.ts";
 import { Vouchers } from "../fairness/vouchers.ts";
 import { WaitingList } from "../fairness/waiting-list.ts";
 import type { WaitingRoom } from "../fairness/waiting-room.ts";

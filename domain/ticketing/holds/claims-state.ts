@@ -1,5 +1,5 @@
-import { StoredRows } from "../../contract/state/stored-columns.ts";
-import type { StatePart } from "../../contract/state/stored-state.ts";
+import { StoredRows } from "../../contract/services/state/stored-columns.ts";
+import type { StatePart } from "../../contract/services/state/stored-state.ts";
 import { noSeat } from "../halls/show.ts";
 import { noSection } from "../office/office-change.ts";
 import { ticketFields, TicketFlag, type TicketsCopy } from "../tickets/ticket-table.ts";

@@ -1,5 +1,12 @@
 import type { ArrayCopier } from "../../contract/context.ts";
-import { copyTable, f64, i32, type TableOf, tableOf, u8 } from "../../contract/state/stored-columns.ts";
+import {
+  copyTable,
+  f64,
+  i32,
+  type TableOf,
+  tableOf,
+  u8,
+} from "../../contract/services/state/stored-columns.ts";
 import {
   FieldList,
   number,
@@ -7,7 +14,7 @@ import {
   since,
   type StateOf,
   type Unchanged,
-} from "../../contract/state/stored-entity.ts";
+} from "../../contract/services/state/stored-entity.ts";
 import { isWithinShare } from "../../contract/values/shares.ts";
 import { noSeat, type Show } from "../halls/show.ts";
 import { HoldStatus } from "../ticketing-messages.ts";

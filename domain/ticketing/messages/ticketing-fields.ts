@@ -16,7 +16,7 @@ import {
 } from "../../contract/fields.ts";
 import type { FixedText } from "../../contract/contract.ts";
 import { ALL_ALPHABETS, CUSTOM_FIELDS, ORDERS } from "../ticketing-versions.ts";
-import { customFields } from "../../contract/extensions/custom-field-messages.ts";
+import { customFields } from "../../contract/services/extensions/custom-field-messages.ts";
 
 /** Builds a field for the name of a row or a seat on a ticket. */
 export const seatText = (doc: string): FixedText => unicodeSince(ALL_ALPHABETS, ascii(8, doc));

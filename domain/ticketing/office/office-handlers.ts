@@ -38,7 +38,7 @@ import { TicketingQueries } from "../ticketing-queries.ts";
 import { TicketRefunds } from "../tickets/ticket-refunds.ts";
 import { Till } from "../tickets/till.ts";
 import type { BoxOffice } from "./box-office.ts";
-import type { Extensions } from "../../contract/extensions/extensions.ts";
+import type { Extensions } from "../../contract/services/extensions/extensions.ts";
 import { CustomFieldHandlers } from "../extensions/custom-field-handlers.ts";
 import { HoldReview } from "../extensions/hold-review.ts";
 import { OfficeHooks } from "../extensions/office-hooks.ts";

@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
-import { number, StoredEntity } from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+import { number, StoredEntity } from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { clockId } from "../../contract/values/restored-ids.ts";
 import { PARTITION_IDS } from "../../partitions/partition-numbers.ts";
 import type { BoxOffice } from "./box-office.ts";

@@ -4,8 +4,8 @@ import {
   StoredEntity,
   type StoredFields,
   type Unchanged,
-} from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+} from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { BoxOffice } from "./box-office.ts";
 import type { Catalogue } from "../halls/catalogue.ts";
 import type { Show } from "../halls/show.ts";

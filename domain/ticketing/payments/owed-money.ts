@@ -1,5 +1,5 @@
-import { key, number, ownerKey, StoredEntity } from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+import { key, number, ownerKey, StoredEntity } from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { ASSETS_MAX } from "../../accounts/owed-money.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { REFUND_METHODS } from "../ticketing-versions.ts";

@@ -12,7 +12,7 @@ import {
   type StoredIn,
   text,
   type Unchanged,
-} from "../../contract/state/stored-entity.ts";
+} from "../../contract/services/state/stored-entity.ts";
 import { PARTITION_IDS } from "../../partitions/partition-numbers.ts";
 import { PaymentStatus } from "../ticketing-messages.ts";
 import { Reversals } from "./reversals.ts";

@@ -6,8 +6,8 @@ import {
   type StateOf,
   StoredEntity,
   text,
-} from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+} from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { ReversalStatus } from "../ticketing-messages.ts";
 import { REFUND_EFFECTS } from "../ticketing-versions.ts";

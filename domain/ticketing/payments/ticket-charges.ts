@@ -7,8 +7,8 @@ import {
   type StateOf,
   StoredEntity,
   text,
-} from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+} from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { TicketCosts } from "../after-sale/ticket-costs.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { RefundWay } from "../ticketing-messages.ts";

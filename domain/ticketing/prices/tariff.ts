@@ -1,4 +1,4 @@
-import { number, type StateOf, text } from "../../contract/state/stored-entity.ts";
+import { number, type StateOf, text } from "../../contract/services/state/stored-entity.ts";
 import { categoriesMax } from "../ticketing-limits.ts";
 import { shareOf } from "./share.ts";
 

@@ -1,4 +1,4 @@
-import { key, number, type StateOf } from "../../contract/state/stored-entity.ts";
+import { key, number, type StateOf } from "../../contract/services/state/stored-entity.ts";
 
 /** Time for which a customer has kept a seat without buying it. */
 export const unpaidFields = {

@@ -7,7 +7,7 @@ import {
   type StoredIn,
   text,
   type Unchanged,
-} from "../../contract/state/stored-entity.ts";
+} from "../../contract/services/state/stored-entity.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { SHORTER_SERIES } from "../ticketing-versions.ts";

@@ -6,8 +6,8 @@ import {
   type StateOf,
   StoredEntity,
   text,
-} from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+} from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { Show, showFields } from "../halls/show.ts";
 import { noFee, normalPriceType, priceFields, PriceList, Tariff } from "../prices/tariff.ts";
 import { unpaidFields } from "../seating/unpaid-seats.ts";

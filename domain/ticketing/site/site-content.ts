@@ -8,8 +8,8 @@ import {
   type StoredField,
   text,
   type Unchanged,
-} from "../../contract/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/state/stored-state.ts";
+} from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { base64Decode, base64Encode } from "../../contract/values/base64.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import type { SiteTopic } from "../ticketing-messages.ts";

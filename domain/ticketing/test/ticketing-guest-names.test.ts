@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { jsonForm } from "../../contract/json/json.ts";
+import { jsonForm } from "../../contract/wire/json/json.ts";
 import { ticketingContract } from "../ticketing-contract.ts";
 
 test("a name is stored in one way, however its accents are written", () => {

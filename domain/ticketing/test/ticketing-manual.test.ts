@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { Ledger } from "../../accounts/ledger.ts";
-import { jsonForm } from "../../contract/json/json.ts";
+import { jsonForm } from "../../contract/wire/json/json.ts";
 import { demoHall } from "../halls/demo-hall.ts";
 import { ticketingContract } from "../ticketing-contract.ts";
 import { BoxOfficeHost } from "./ticketing-host.ts";

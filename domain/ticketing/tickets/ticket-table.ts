@@ -1,6 +1,14 @@
 import type { ArrayCopier, Context } from "../../contract/context.ts";
-import { copyTable, f64, i32, type TableOf, tableOf, u32, u8 } from "../../contract/state/stored-columns.ts";
-import { since } from "../../contract/state/stored-entity.ts";
+import {
+  copyTable,
+  f64,
+  i32,
+  type TableOf,
+  tableOf,
+  u32,
+  u8,
+} from "../../contract/services/state/stored-columns.ts";
+import { since } from "../../contract/services/state/stored-entity.ts";
 import { normalPriceType } from "../prices/tariff.ts";
 import { RefundWay, TicketStatus } from "../ticketing-messages.ts";
 import { KEPT_AMOUNTS, LATE_SCANS, ORDERS, RESALE_CAPS, WIDER_STATE } from "../ticketing-versions.ts";

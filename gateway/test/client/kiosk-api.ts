@@ -1,4 +1,4 @@
-import type { ApiOf } from "@lockstep/domain/contract/json/api-types";
+import type { ApiOf } from "@lockstep/domain/contract/wire/json/api-types";
 import type { kioskContract } from "../fixtures/kiosk-contract.ts";
 
 /** Messages of the service in the gateway's tests. */

@@ -5,9 +5,9 @@ import { AccessClient, RejectionCode, Roles } from "@lockstep/domain/access/acce
 import type { SetNaming } from "@lockstep/domain/contract/contract";
 import type { SecretBox } from "@lockstep/gateway/access/secret-box";
 import { accepted, ClusterChannel } from "@lockstep/host/cluster-channel";
-import { DEVELOPER } from "@lockstep/host/demo/developer";
-import { roleNamingOf } from "@lockstep/host/features/application-roles";
-import { shellWord } from "@lockstep/host/options/command-lines";
+import { DEVELOPER } from "@lockstep/host/node/developer";
+import { roleNamingOf } from "@lockstep/host/node/application-roles";
+import { shellWord } from "@lockstep/host/node/options/command-lines";
 import type { Command } from "commander";
 import { keyFileText } from "../../connection/credentials.ts";
 import type { NamedCluster } from "../../connection/named-cluster.ts";

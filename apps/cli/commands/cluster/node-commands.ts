@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { startCommandOf, toolCommandOf } from "@lockstep/host/options/command-lines";
+import { startCommandOf, toolCommandOf } from "@lockstep/host/node/options/command-lines";
 import type { Command } from "commander";
 import { acceptAnswers } from "@lockstep/cluster/maintenance/answer-acceptance";
 import { renewNode } from "@lockstep/cluster/maintenance/node-renewal";

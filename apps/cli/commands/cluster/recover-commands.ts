@@ -4,12 +4,12 @@ import { backUp, type BackupReport, readBack } from "@lockstep/cluster/maintenan
 import { ForcedRecovery, type ForcedRecoveryPlan } from "@lockstep/cluster/maintenance/forced-recovery";
 import { pointText } from "@lockstep/cluster/maintenance/restore-point";
 import { keyringFault } from "@lockstep/cluster/personal/stored-keys";
-import { hasPersonalFields } from "@lockstep/domain/contract/schema/personal-rules";
+import { hasPersonalFields } from "@lockstep/domain/contract/wire/schema/personal-rules";
 import type { Application } from "@lockstep/host/application";
-import { noteBackup } from "@lockstep/host/files/backup-note";
+import { noteBackup } from "@lockstep/host/node/files/backup-note";
 import { CarriedRows } from "@lockstep/host/history/rows/carried-rows";
-import { shellWord, startCommandOf, toolCommandOf } from "@lockstep/host/options/command-lines";
-import { nodeDirectoriesIn } from "@lockstep/host/node-addresses";
+import { shellWord, startCommandOf, toolCommandOf } from "@lockstep/host/node/options/command-lines";
+import { nodeDirectoriesIn } from "@lockstep/host/node/node-addresses";
 import { type Command, Option } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { exactTimeOf } from "../../input/exact-time-option.ts";

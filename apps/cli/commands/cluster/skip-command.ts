@@ -1,8 +1,8 @@
 import { skipAtNextStart } from "@lockstep/cluster/maintenance/offline-skip";
 import { NoAnswerError } from "@lockstep/cluster/client/cluster-client";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
-import { commandText } from "@lockstep/host/options/command-text";
-import { nodeDirectoriesIn } from "@lockstep/host/node-addresses";
+import { commandText } from "@lockstep/host/node/options/command-text";
+import { nodeDirectoriesIn } from "@lockstep/host/node/node-addresses";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { askLeader } from "../../connection/native-client.ts";

@@ -1,8 +1,8 @@
 import { dirname, resolve } from "node:path";
 import type { ServiceVersions, VersionReport } from "@lockstep/cluster/client/admin-messages";
 import { NOT_ADDED, REMOVED } from "@lockstep/cluster/state-machine/services/service-versions";
-import { toolCommandOf } from "@lockstep/host/options/command-lines";
-import { noteJointVersion } from "@lockstep/host/versions/service-versions";
+import { toolCommandOf } from "@lockstep/host/node/options/command-lines";
+import { noteJointVersion } from "@lockstep/host/node/versions/service-versions";
 import { type Command, InvalidArgumentError } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { textTable } from "../../output/text-table.ts";

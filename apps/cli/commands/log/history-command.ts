@@ -1,11 +1,11 @@
-import { decodedMessageAt } from "@lockstep/host/decoded-message";
+import { decodedMessageAt } from "@lockstep/host/node/decoded-message";
 import { idOf } from "@lockstep/cluster/time-travel/entity";
 import { findTouches, type Touch } from "@lockstep/cluster/time-travel/history";
 import { type Past, positionsOf } from "@lockstep/cluster/time-travel/past";
 import { idFrom, type SubjectEntities } from "@lockstep/cluster/time-travel/subject";
 import type { Application } from "@lockstep/host/application";
 import type { Command } from "commander";
-import { replayableOf } from "@lockstep/host/versions/service-versions";
+import { replayableOf } from "@lockstep/host/node/versions/service-versions";
 import {
   type DecodedCommand,
   decodedCommandAt,

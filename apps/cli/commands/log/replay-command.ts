@@ -10,7 +10,7 @@ import {
   type StateQuery,
   withCore,
 } from "@lockstep/host/application";
-import { replayableOf } from "@lockstep/host/versions/service-versions";
+import { replayableOf } from "@lockstep/host/node/versions/service-versions";
 import { type Command, Option } from "commander";
 import {
   type BreakPoint,

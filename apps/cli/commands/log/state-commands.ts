@@ -6,7 +6,7 @@ import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine
 import type { Application } from "@lockstep/host/application";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
-import { replayableOf } from "@lockstep/host/versions/service-versions";
+import { replayableOf } from "@lockstep/host/node/versions/service-versions";
 import {
   countLines,
   differenceJson,

@@ -1,15 +1,15 @@
 import type { Contract, FieldDefinition, SetNaming } from "@lockstep/domain/contract/contract";
 import { Role } from "@lockstep/domain/contract/context";
-import { masksByName, offeredNames } from "@lockstep/domain/contract/json/set-names";
-import { roleNamingOf } from "@lockstep/host/features/application-roles";
+import { masksByName, offeredNames } from "@lockstep/domain/contract/wire/json/set-names";
+import { roleNamingOf } from "@lockstep/host/node/application-roles";
 import { replyNames } from "@lockstep/domain/contract/define-contract";
 import { generateXml } from "@lockstep/domain/contract/generator/generate";
 import { generateApplicationTypes } from "@lockstep/domain/contract/generator/json-types";
-import { camel, kebab, upperSnake } from "@lockstep/domain/contract/schema/names";
+import { camel, kebab, upperSnake } from "@lockstep/domain/contract/wire/schema/names";
 import { allProtocolsOf, type Application, versionOf } from "@lockstep/host/application";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
-import { nearestNames } from "@lockstep/host/forms/nearest-names";
+import { nearestNames } from "@lockstep/host/node/forms/nearest-names";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
 /** Adds `lockstep contract`, which shows an application's requests and answers without a cluster. */

@@ -1,7 +1,7 @@
 import { createInterface } from "node:readline/promises";
 import { basename, join } from "node:path";
-import { DevLoop } from "@lockstep/host/dev/dev-loop";
-import { sourceAt } from "@lockstep/host/dev/source";
+import { DevLoop } from "@lockstep/host/tools/dev/dev-loop";
+import { sourceAt } from "@lockstep/host/tools/dev/source";
 import type { Command } from "commander";
 
 /** Adds `lockstep dev`, which runs a service while a developer writes it. */

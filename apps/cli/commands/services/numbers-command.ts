@@ -1,5 +1,5 @@
-import { checkLostData } from "@lockstep/host/versions/lost-data";
-import { keepNumbers } from "@lockstep/host/versions/numbers-file";
+import { checkLostData } from "@lockstep/host/node/versions/lost-data";
+import { keepNumbers } from "@lockstep/host/node/versions/numbers-file";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 

@@ -2,9 +2,9 @@ import { spawnSync } from "node:child_process";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { fileURLToPath } from "node:url";
-import { compiledModule, isInstalled, usualApplication } from "@lockstep/host/application-folder";
-import { writeProject } from "@lockstep/host/create/new-project";
-import { allSamples, USUAL_SAMPLE } from "@lockstep/host/create/samples";
+import { compiledModule, isInstalled, usualApplication } from "@lockstep/host/node/application-folder";
+import { writeProject } from "@lockstep/host/tools/create/new-project";
+import { allSamples, USUAL_SAMPLE } from "@lockstep/host/tools/create/samples";
 import type { Command } from "commander";
 
 const samples = allSamples();

@@ -1,8 +1,8 @@
 import { Catalog, type RequestEntry } from "@lockstep/gateway/catalog";
 import { ClusterChannel } from "@lockstep/host/cluster-channel";
 import { allProtocolsOf } from "@lockstep/host/application";
-import { developerOf } from "@lockstep/host/demo/developer";
-import { roleNamingOf } from "@lockstep/host/features/application-roles";
+import { developerOf } from "@lockstep/host/node/developer";
+import { roleNamingOf } from "@lockstep/host/node/application-roles";
 import { type Api, LockstepError } from "@lockstep/gateway/client";
 import type { Command } from "commander";
 import type { Caller } from "@lockstep/domain/contract/cluster-port";

@@ -1,4 +1,4 @@
-import { generateProjectMessages } from "@lockstep/host/create/generate-messages";
+import { generateProjectMessages } from "@lockstep/host/tools/create/generate-messages";
 import type { Command } from "commander";
 import { generateFromSbe } from "../../sbe/generate-from-sbe.ts";
 

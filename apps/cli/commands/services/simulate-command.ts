@@ -4,7 +4,7 @@ import {
   isInstalled,
   moduleOfPart,
   usualApplication,
-} from "@lockstep/host/application-folder";
+} from "@lockstep/host/node/application-folder";
 import { type Command, InvalidArgumentError } from "commander";
 
 /** The test kit imports the CLI, so the CLI knows it only by this. */

@@ -1,4 +1,4 @@
-import { ContractMessages } from "@lockstep/domain/contract/codec/binding/contract-messages";
+import { ContractMessages } from "@lockstep/domain/contract/services/binding/contract-messages";
 import { type Client, typedClient } from "@lockstep/domain/contract/runtime";
 import type { Application } from "@lockstep/host/application";
 import { accepted } from "@lockstep/host/cluster-channel";

@@ -5,7 +5,7 @@ import {
   since,
   StoredEntity,
   type StoredIn,
-} from "@lockstep/domain/contract/state/stored-entity";
+} from "@lockstep/domain/contract/services/state/stored-entity";
 import { type Decoder, encoders, type PointsHandlers, RejectionCode } from "./points-messages.ts";
 
 const LARGE_CENTS = 5_000;

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { repositoryRoot } from "@lockstep/host/application-folder";
+import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import type { View } from "@lockstep/test-kit/system/checkers/views";
 import type { SignedKey, WatchTools } from "@lockstep/test-kit/torture/load/watchers";
 import { type Balance, LockstepClient, type OpenOrder, type OrderBook } from "@lockstep/trading/client";

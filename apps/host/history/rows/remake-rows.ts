@@ -4,7 +4,7 @@ import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
 import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { type Application, compiled, historyOf } from "../../application.ts";
-import { replayableOf } from "../../versions/service-versions.ts";
+import { replayableOf } from "../../node/versions/service-versions.ts";
 import { CommitSchedule } from "./commit-schedule.ts";
 import { emptyHistoryDirectory } from "./history-directory.ts";
 

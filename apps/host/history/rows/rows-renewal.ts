@@ -6,7 +6,7 @@ import { History } from "@lockstep/cluster/history/history";
 import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
 import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
 import { type Application, compiled, historyOf } from "../../application.ts";
-import { replayableOf } from "../../versions/service-versions.ts";
+import { replayableOf } from "../../node/versions/service-versions.ts";
 import { emptyHistoryDirectory, keepRows, makingDirectory } from "./history-directory.ts";
 import type { KeptRows } from "./kept-rows.ts";
 import { copyFromMember, type MemberCopyOptions } from "./member-copy.ts";

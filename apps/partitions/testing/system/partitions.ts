@@ -1,7 +1,7 @@
 import { clientSecretPath } from "@lockstep/cluster/client-protocol/client-secret";
 import type { LockstepError } from "@lockstep/gateway/client/lockstep-error";
 import { HttpClient } from "@lockstep/gateway/client/requests/http-client";
-import { openSecretBox } from "@lockstep/host/files/key-file";
+import { openSecretBox } from "@lockstep/host/node/files/key-file";
 import type { Random } from "@lockstep/test-kit/drawing/random";
 import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
 import { type AnyApi, SystemCluster } from "@lockstep/test-kit/system/system-cluster";

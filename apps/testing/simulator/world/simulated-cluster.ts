@@ -21,7 +21,7 @@ import { ClusterHistory } from "../history/cluster-history.ts";
 import type { ClusterSimulationOptions } from "../cluster-simulation.ts";
 import { ClusterTrouble, type TroubledCluster } from "../faults/cluster-trouble.ts";
 import { CommandHistory } from "../history/command-history.ts";
-import { guardHandlers } from "@lockstep/host/dev/determinism-guard";
+import { guardHandlers } from "@lockstep/host/node/determinism-guard";
 import { BootstrapTrouble } from "../faults/bootstrap-trouble.ts";
 import { EventHistory } from "../history/event-history.ts";
 import { EventQueue } from "./event-queue.ts";

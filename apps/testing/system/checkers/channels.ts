@@ -1,4 +1,4 @@
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { Signer } from "@lockstep/gateway/client/requests/credentials";
 import type { Application } from "@lockstep/host/application";
 import { InvariantViolation } from "../../simulator/history/violation.ts";

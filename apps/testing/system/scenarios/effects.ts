@@ -1,6 +1,6 @@
 import type { Application } from "@lockstep/host/application";
 import { access, defineApplication } from "@lockstep/host/features";
-import { webhooks } from "@lockstep/host/webhooks/feature";
+import { webhooks } from "@lockstep/host/features/webhooks/feature";
 import { TestWebhookReceiver } from "../../providers/webhook-receiver.ts";
 import { ticker } from "../../ticker/application.ts";
 import { runReadersInline } from "../inline-readers.ts";

@@ -2,7 +2,7 @@ import type { Context, StateReader, StateWriter } from "@lockstep/domain/contrac
 import { Role } from "@lockstep/domain/contract/context";
 import type { CustomField } from "@lockstep/domain/contract/contract";
 import { defineContract } from "@lockstep/domain/contract/define-contract";
-import { customFields } from "@lockstep/domain/contract/extensions/custom-field-messages";
+import { customFields } from "@lockstep/domain/contract/services/extensions/custom-field-messages";
 import { bool, group, personal, u32, utf8 } from "@lockstep/domain/contract/fields";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import * as codec from "@lockstep/domain/contract/runtime";

@@ -1,7 +1,7 @@
 import { createServer } from "node:http";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
-import { kebab } from "@lockstep/domain/contract/schema/names";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import type { LockstepError } from "@lockstep/gateway/client/lockstep-error";
 import { HttpClient } from "@lockstep/gateway/client/requests/http-client";
 import { type Application, hasKeys } from "@lockstep/host/application";

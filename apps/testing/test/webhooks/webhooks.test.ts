@@ -1,9 +1,9 @@
 import { Role } from "@lockstep/domain/contract/context";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { expect, test } from "vitest";
-import { messageIdOf, retryAfterMs } from "@lockstep/host/webhooks/standard-webhooks";
-import { targetOf } from "@lockstep/host/webhooks/webhooks-plugin";
-import { webhooksService } from "@lockstep/host/webhooks/webhooks-service";
+import { messageIdOf, retryAfterMs } from "@lockstep/host/features/webhooks/standard-webhooks";
+import { targetOf } from "@lockstep/host/features/webhooks/webhooks-plugin";
+import { webhooksService } from "@lockstep/host/features/webhooks/webhooks-service";
 import { application } from "../../ticker/application.ts";
 
 const catalog = new Catalog(application.protocols);

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { type AccessMessages, accessCodecs, Roles } from "@lockstep/domain/access/access-messages";
 import { HttpClient } from "@lockstep/gateway/client/requests/http-client";
-import { openSecretBox } from "@lockstep/host/files/key-file";
+import { openSecretBox } from "@lockstep/host/node/files/key-file";
 import type { Random } from "../../drawing/random.ts";
 import { requestEncoder } from "../../drawing/request-encoder.ts";
 import { checkView, type View } from "../../system/checkers/views.ts";

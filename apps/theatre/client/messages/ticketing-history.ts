@@ -1,4 +1,4 @@
-import type { ApiOf, JsonNamesOf, JsonOf } from "@lockstep/domain/contract/json/api-types";
+import type { ApiOf, JsonNamesOf, JsonOf } from "@lockstep/domain/contract/wire/json/api-types";
 import type { ticketingHistoryContract } from "@lockstep/domain/ticketing/ticketing-history-contract";
 
 type Contract = typeof ticketingHistoryContract;

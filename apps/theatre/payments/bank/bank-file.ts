@@ -1,4 +1,4 @@
-import { filesIn, type PackedFile, TextFileError, textIn } from "@lockstep/host/files/text-file";
+import { filesIn, type PackedFile, TextFileError, textIn } from "@lockstep/host/node/files/text-file";
 import { type BankEntry, BankFileError, isIncoming, type StatementLine } from "./bank-entry.ts";
 import { linesInCamt } from "./camt-file.ts";
 import { corrected, detectColumns } from "./column-detection.ts";

@@ -1,7 +1,7 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import type { PaymentService } from "../payment-service.ts";
-import type { NodeOptions } from "@lockstep/host/options/options";
-import { secretOf } from "@lockstep/host/options/secret";
+import type { NodeOptions } from "@lockstep/host/node/options/options";
+import { secretOf } from "@lockstep/host/node/options/secret";
 import { Stripe } from "stripe";
 
 /** Repetitions by the library of a request that got no answer, with the same idempotency key. */

@@ -1,6 +1,6 @@
 import { confirmed, NO_DEFAULT_BUTTON } from "../confirmation.ts";
 import type { TicketsOfPerformance } from "../guest-tickets.ts";
-import { type Content, type Html, html } from "@lockstep/host/pages/html";
+import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import type { Page, Visit } from "../layout.ts";
 import { type Paged, pager } from "../pages/listings.ts";
 import type { Performance } from "../programme.ts";

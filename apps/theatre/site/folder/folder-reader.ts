@@ -1,6 +1,6 @@
 import { type Dirent, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { textIn, TextFileError } from "@lockstep/host/files/text-file";
+import { textIn, TextFileError } from "@lockstep/host/node/files/text-file";
 
 /** A file or directory in the venue's folder. */
 export interface Entry {

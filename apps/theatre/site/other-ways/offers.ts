@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import type { ticketing } from "../../client/index.ts";
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { Visit } from "../layout.ts";
 import { complaintOf, type Contact, contactFields, contactIn, isComplete } from "../pages/contact.ts";
 import { answerProved } from "../proved-request.ts";

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import type { ticketing } from "../../client/index.ts";
 import { connectionOf } from "@lockstep/gateway/http/connection-of";
-import { type Content, type Html, html } from "@lockstep/host/pages/html";
+import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import type { Page, Visit } from "../layout.ts";
 import { answerProved } from "../proved-request.ts";
 import { explain } from "../refusals.ts";

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { RejectedError } from "@lockstep/gateway/problem";
 import type { Guest } from "../guests.ts";
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { Visit } from "../layout.ts";
 import {
   complaintOf,

@@ -1,5 +1,5 @@
 import type { ticketing } from "../../client/index.ts";
-import { type Content, type Html, html } from "@lockstep/host/pages/html";
+import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import { returnableUntil, returnFee } from "../after-sale/returns.ts";
 import { type Page, paragraphs, type Visit } from "../layout.ts";
 import { inLanguage } from "../venue.ts";

@@ -1,5 +1,5 @@
-import { addressProblem } from "@lockstep/host/email/mailer";
-import { type Html, html } from "@lockstep/host/pages/html";
+import { addressProblem } from "@lockstep/host/features/email/mailer";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { Visit } from "../layout.ts";
 import { utf8Length } from "@lockstep/domain/contract/values/text";
 

@@ -1,4 +1,4 @@
-import { type Content, type Html, html } from "@lockstep/host/pages/html";
+import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import type { Visit } from "../layout.ts";
 import type { Listing, Sale } from "../programme.ts";
 import type { ShowDate } from "../season.ts";

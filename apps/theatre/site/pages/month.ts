@@ -1,5 +1,5 @@
 import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
-import { type Content, type Html, html } from "@lockstep/host/pages/html";
+import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import type { Page, Visit } from "../layout.ts";
 import type { Listing } from "../programme.ts";
 import { isBookable, saleLabel } from "./listings.ts";

@@ -1,4 +1,4 @@
-import { type Content, html } from "@lockstep/host/pages/html";
+import { type Content, html } from "@lockstep/host/features/pages/html";
 import type { ticketing } from "../../client/index.ts";
 import { confirmed } from "../confirmation.ts";
 import type { Page, Visit } from "../layout.ts";

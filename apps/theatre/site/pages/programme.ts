@@ -1,5 +1,5 @@
 import type { ticketing } from "../../client/index.ts";
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import { type Page, paragraphs, type Visit } from "../layout.ts";
 import { seriesList } from "../other-ways/subscriptions.ts";
 import { type Listing, type Performance, saleOf } from "../programme.ts";

@@ -1,4 +1,4 @@
-import { html } from "@lockstep/host/pages/html";
+import { html } from "@lockstep/host/features/pages/html";
 import type { Page, Visit } from "../layout.ts";
 
 /**

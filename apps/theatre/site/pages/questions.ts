@@ -1,5 +1,5 @@
 import type { CustomValues } from "@lockstep/domain/contract/contract";
-import { html, type Html } from "@lockstep/host/pages/html";
+import { html, type Html } from "@lockstep/host/features/pages/html";
 import type { Question } from "../questions.ts";
 
 /** Fields of a form for the questions of extensions, with the answers so far. */

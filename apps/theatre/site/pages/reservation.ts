@@ -1,4 +1,4 @@
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { Visit } from "../layout.ts";
 import type { Reservation } from "../reservations.ts";
 

@@ -1,5 +1,5 @@
 import type { ticketing } from "../../client/index.ts";
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { Visit } from "../layout.ts";
 import { type Performance, priceOf, type Seat, type Section } from "../programme.ts";
 

@@ -1,7 +1,7 @@
 import type { ticketing } from "../../client/index.ts";
 import { priceRange } from "@lockstep/domain/ticketing/prices/shown-price";
-import { TimeZone } from "@lockstep/host/time-zone";
-import { type Content, type Html, html } from "@lockstep/host/pages/html";
+import { TimeZone } from "@lockstep/host/node/time-zone";
+import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import { notice, type Page, paragraphs, type Visit } from "../layout.ts";
 import { type Offer, offersForm } from "../other-ways/offers.ts";
 import { type Waiting, waitingForm } from "../other-ways/waiting-list.ts";

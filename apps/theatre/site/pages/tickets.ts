@@ -1,6 +1,6 @@
 import { PASSES_MAX } from "../../documents/printed-tickets.ts";
 import { renderSVG } from "uqr";
-import { Html, html } from "@lockstep/host/pages/html";
+import { Html, html } from "@lockstep/host/features/pages/html";
 import { notice, type Page, type Visit } from "../layout.ts";
 import { isOwnTicket, type Purchases, type TicketsOfPerformance } from "../guest-tickets.ts";
 import type { Reservation } from "../reservations.ts";

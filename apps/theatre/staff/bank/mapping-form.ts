@@ -1,4 +1,4 @@
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import {
   COLUMN_ROLES,
   type ColumnMapping,

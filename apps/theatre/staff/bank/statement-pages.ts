@@ -1,4 +1,4 @@
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { EntryKind, StatementLine } from "../../payments/bank/bank-entry.ts";
 import type { Statement } from "../../payments/bank/bank-file.ts";
 import type { TablePreview } from "../../payments/bank/column-mapping.ts";

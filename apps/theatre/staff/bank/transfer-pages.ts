@@ -1,4 +1,4 @@
-import { type Html, html } from "@lockstep/host/pages/html";
+import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { accounts, ticketing } from "../../client/index.ts";
 import { receivedFor } from "../../payments/bank/match-transfers.ts";
 import { referenceOf } from "../../payments/bank/transfer-reference.ts";

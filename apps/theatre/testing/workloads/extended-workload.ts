@@ -2,7 +2,7 @@ import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
 import { PrincipalRoles } from "@lockstep/domain/contract/principal-roles";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
 import type { Service } from "@lockstep/domain/contract/context";
-import { Extensions } from "@lockstep/domain/contract/extensions/extensions";
+import { Extensions } from "@lockstep/domain/contract/services/extensions/extensions";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { ticketingService } from "@lockstep/domain/ticketing/ticketing-messages";
 import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";

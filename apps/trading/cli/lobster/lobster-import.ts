@@ -11,7 +11,7 @@ import {
   Side,
   TimeInForce,
 } from "@lockstep/domain/exchange/exchange-messages";
-import { DEVELOPER } from "@lockstep/host/demo/developer";
+import { DEVELOPER } from "@lockstep/host/node/developer";
 import { LobsterAgreement, type LobsterCommand, type LobsterStep, type LobsterTop } from "./lobster.ts";
 
 /** Time limit of a command. It is longer than a node's restart, after which commands in flight get their answers. */

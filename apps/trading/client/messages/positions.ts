@@ -1,4 +1,4 @@
-import type { ApiOf, JsonNamesOf, JsonOf } from "@lockstep/domain/contract/json/api-types";
+import type { ApiOf, JsonNamesOf, JsonOf } from "@lockstep/domain/contract/wire/json/api-types";
 import type { positionsContract } from "@lockstep/domain/exchange/positions/positions-contract";
 
 type Contract = typeof positionsContract;

@@ -162,7 +162,9 @@ test("a debugger attaches, is stopped just before the command, and two steps lea
   const client = await InspectorClient.attach(/ws:\/\/\S+/.exec(program.stderr)![0]);
   await client.send("Runtime.enable");
   await client.send("Debugger.enable");
-  await client.send("Debugger.setBlackboxPatterns", { patterns: ["-messages\\.js$", "/contract/codec/"] });
+  await client.send("Debugger.setBlackboxPatterns", {
+    patterns: ["-messages\\.js$", "/contract/wire/codec/"],
+  });
   await client.send("Runtime.runIfWaitingForDebugger");
 
   const stopped = await client.nextPause();

@@ -1,8 +1,8 @@
 import type { Batch } from "@lockstep/cluster/log/batches/batch";
 import type { ReplayLog } from "@lockstep/cluster/state-machine/replay";
 import { type Application, versionOf } from "@lockstep/host/application";
-import { backtest, type BacktestReport } from "@lockstep/host/backtest/backtest";
-import { backtestLines } from "@lockstep/host/backtest/report-text";
+import { backtest, type BacktestReport } from "@lockstep/host/tools/backtest/backtest";
+import { backtestLines } from "@lockstep/host/tools/backtest/report-text";
 import { ascii, defineExtension, table, u32 } from "@lockstep/host/extension";
 import { defineApplication, type Feature } from "@lockstep/host/features";
 import { Vocabulary } from "@lockstep/test-kit/drawing/vocabulary";

@@ -1,7 +1,7 @@
 import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
 import type { Service } from "@lockstep/domain/contract/context";
-import { Extensions } from "@lockstep/domain/contract/extensions/extensions";
+import { Extensions } from "@lockstep/domain/contract/services/extensions/extensions";
 import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
 import { decodeExchangeReply } from "@lockstep/domain/exchange/exchange-messages";
 import { createExchange } from "@lockstep/domain/exchange/exchange-service";

@@ -1,5 +1,5 @@
 import type { Service } from "@lockstep/domain/contract/context";
-import { Extensions } from "@lockstep/domain/contract/extensions/extensions";
+import { Extensions } from "@lockstep/domain/contract/services/extensions/extensions";
 import { PrincipalRoles } from "@lockstep/domain/contract/principal-roles";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";

@@ -1,0 +1,175 @@
+import type { Attempt, AttemptEnd } from "@lockstep/cluster/effects/effect-runner";
+import type { RunningNode } from "@lockstep/cluster/node/start-node";
+import { Role } from "@lockstep/domain/contract/context";
+import { patiently } from "@lockstep/gateway/requests/patiently";
+import type { FastifyInstance } from "fastify";
+import { type Application, servicesModuleOf } from "../../application.ts";
+import {
+  attempt,
+  type EffectCall,
+  type EffectFunction,
+  type EffectFunctions,
+  endOf,
+} from "./effect-functions.ts";
+import { StrayErrors } from "./stray-errors.ts";
+import type { ThreadAttempt } from "./thread-attempt.ts";
+
+const OPERATOR = { principalId: 0, roles: Role.Operator };
+
+/** Methods of `app.effects` for plugins. */
+export type Effects = Pick<NodeEffects, "mayAct" | "isPaused" | "provide" | "provideDefault">;
+
+/** Effects of a gateway that has no node: plugins may provide functions, but only nodes run them. */
+export const NO_EFFECTS: Effects = {
+  mayAct: false,
+  isPaused: false,
+  provide: () => undefined,
+  provideDefault: () => undefined,
+};
+
+/** Connects the functions of effects with the node that runs them. */
+export class NodeEffects {
+  private readonly provided = new Set<string>();
+  private readonly defaults: EffectFunctions[] = [];
+  private readonly strayErrors = new StrayErrors();
+
+  constructor(
+    private readonly app: FastifyInstance,
+    private readonly node: RunningNode,
+    private readonly application: Application,
+  ) {}
+
+  /** True if this node may act on the outside now: it leads, and the cluster is no paused restore. */
+  get mayAct(): boolean {
+    const { nodeState, report } = this.node.node;
+    return nodeState.isLeader && !report.isPaused;
+  }
+
+  /** True on every node of a restored cluster, until an operator resumes its effects. */
+  get isPaused(): boolean {
+    return this.node.node.report.isPaused;
+  }
+
+  /** Provides the functions that the application and its features list. */
+  async load(): Promise<void> {
+    for (const [loader, load] of (this.application.effects ?? []).entries()) {
+      this.connect(await load(), loader);
+    }
+  }
+
+  /** Provides functions that need something of a plugin, such as a connection. They run in the main thread. */
+  provide(functions: EffectFunctions): void {
+    this.connect(functions, undefined);
+  }
+
+  /** Provides functions for those effects that have no other when the node is ready. */
+  provideDefault(functions: EffectFunctions): void {
+    this.defaults.push(functions);
+  }
+
+  /** Called when all plugins have provided their functions. */
+  complete(): void {
+    for (const { contract, functions } of this.defaults) {
+      const open = Object.entries(functions).filter(
+        ([name]) => !this.provided.has(`${contract.name}.${name}`),
+      );
+      this.provide({ contract, functions: Object.fromEntries(open) });
+    }
+    this.node.node.effects.complete();
+  }
+
+  /** @param loader index in the application's `effects`, by which a thread finds the functions */
+  private connect({ contract, functions }: EffectFunctions, loader: number | undefined): void {
+    for (const [name, effect] of Object.entries(functions)) {
+      if (typeof effect.run !== "function") throw new TypeError(`the effect ${name} needs a function run`);
+      if (effect.worker === true && loader === undefined) {
+        throw new RangeError(
+          `${name} cannot run in a worker thread: list it in a feature's effects, or call app.workers.run`,
+        );
+      }
+      this.provided.add(`${contract.name}.${name}`);
+      this.node.node.effects.provide(
+        { schemaId: contract.schemaId, name },
+        {
+          // An attempt that waited for a thread would use up its time.
+          ...(effect.worker === true && { concurrency: this.app.workers.threadsMax }),
+          ...effect,
+          begin: (begun, onEnd) => this.begin({ name, effect, loader }, begun, onEnd),
+        },
+      );
+    }
+  }
+
+  private begin(
+    { name, effect, loader }: { name: string; effect: EffectFunction; loader: number | undefined },
+    begun: Attempt,
+    onEnd: (end: AttemptEnd) => void,
+  ): (reason: string) => void {
+    const aborting = new AbortController();
+    const { signal } = aborting;
+    let end: (ended: AttemptEnd) => void;
+    // The first end counts, and reaches the runner outside of the function's context.
+    void new Promise<AttemptEnd>((resolve) => (end = resolve)).then(onEnd);
+    const onStray = (error: unknown): void => {
+      const facts = { effect: name, effectId: begun.effectId, ...placeOf(error) };
+      this.app.log.error(facts, "an effect's function has left an error uncaught");
+      end(endOf(error));
+      abort("the function has left an error uncaught");
+    };
+    const contained = (run: () => void): void =>
+      this.strayErrors.contain(effect.timeoutMs ?? 0, onStray, run);
+    // The signal's listeners are the function's code, too.
+    const abort = (reason: string): void =>
+      effect.worker === true
+        ? aborting.abort(new Error(reason))
+        : contained(() => aborting.abort(new Error(reason)));
+    // The function begins after the node's turn.
+    setImmediate(() => {
+      if (signal.aborted) return;
+      if (effect.worker === true) void this.inThread(loader!, name, begun, signal).then(end);
+      else contained(() => void this.here(effect, begun, signal).then(end));
+    });
+    return abort;
+  }
+
+  private here(
+    effect: EffectFunction,
+    { fields, ...facts }: Attempt,
+    signal: AbortSignal,
+  ): Promise<AttemptEnd> {
+    const { nodeOptions: options, secretFor, personalData } = this.app;
+    return attempt(effect, fields, {
+      ...facts,
+      signal,
+      options,
+      secretFor,
+      query: this.query,
+      revealJson: personalData?.revealEvent,
+    });
+  }
+
+  private inThread(loader: number, name: string, begun: Attempt, signal: AbortSignal): Promise<AttemptEnd> {
+    const { workers, nodeOptions: options } = this.app;
+    const input: ThreadAttempt = { module: servicesModuleOf(this.application), loader, name, begun, options };
+    const onAsk = (question: unknown): Promise<unknown> => this.query(...(question as [string, object]));
+    return workers
+      .run<AttemptEnd>(new URL("thread-attempt.ts", import.meta.url), "attemptInThread", input, {
+        signal,
+        onAsk,
+      })
+      .catch(endOf);
+  }
+
+  private readonly query: EffectCall["query"] = (path, fields = {}) =>
+    patiently(
+      async () =>
+        (await this.app.cluster.query(OPERATOR, path, fields, { consistency: "local" })).body as never,
+    );
+}
+
+/** Describes an error without its message, which may quote personal fields. The runner logs that redacted, if the attempt still runs. */
+function placeOf(error: unknown): object {
+  if (!(error instanceof Error)) return {};
+  const stack = error.stack?.split("\n").filter((line) => /^\s+at /.test(line));
+  return { error: error.name, code: (error as NodeJS.ErrnoException).code, stack: stack?.join("\n") };
+}

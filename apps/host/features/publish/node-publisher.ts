@@ -1,0 +1,30 @@
+import { compiledBeside } from "@lockstep/cluster/compiled-beside";
+import type { Logger } from "@lockstep/cluster/node/ports";
+import type { RunningNode } from "@lockstep/cluster/node/start-node";
+import { type Application, servicesModuleOf } from "../../application.ts";
+import { EventThread } from "../../history/event-thread.ts";
+import type { PublishThreadData } from "./publish-worker.ts";
+
+export interface PublisherOptions {
+  readonly application: Application;
+  /** Value of `--publish`. */
+  readonly address: string;
+  /** The node's data directory. */
+  readonly directory: string;
+  readonly node: RunningNode;
+  readonly logger: Logger;
+}
+
+/** Starts a thread that publishes a node's events to other programs. */
+export function openPublisher(options: PublisherOptions): EventThread<never, never> {
+  const { application, address, directory, node, logger } = options;
+  const data: PublishThreadData = {
+    address,
+    clusterId: node.status().clusterId,
+    directory,
+    application: servicesModuleOf(application).url,
+  };
+  const path = compiledBeside(import.meta.url, "publish-worker.js");
+  const thread = { name: "publishing", path, data: () => data, feed: node.openFeed(), gatherMs: 0, logger };
+  return new EventThread(thread, () => {});
+}

@@ -1,0 +1,90 @@
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as wait } from "node:timers/promises";
+import { parentPort, workerData } from "node:worker_threads";
+import { LAST_STEP } from "@lockstep/cluster/history/history";
+import { Catalog } from "@lockstep/gateway/catalog";
+import type { EventCursor } from "@lockstep/domain/contract/projection";
+import type { Application } from "../../application.ts";
+import { EventIntake } from "../../history/event-intake.ts";
+import type { FromTaker, TakerThreadData, ToTaker } from "../../history/thread-messages.ts";
+import { EventPublisher, revealedMessage } from "./event-publisher.ts";
+import { JetStream } from "./jet-stream.ts";
+import { parseStreamAddress } from "./stream-address.ts";
+import { StoredKeys } from "@lockstep/cluster/personal/stored-keys";
+import { PersonalMessages } from "@lockstep/cluster/personal/personal-messages";
+
+/** Main module of the thread that publishes a node's events to other programs. */
+export interface PublishThreadData extends TakerThreadData {
+  readonly address: string;
+  readonly clusterId: number;
+}
+
+const NOTE_MS = 1_000;
+
+const data = workerData as PublishThreadData;
+const port = parentPort!;
+const { application } = (await import(data.application)) as { application: Application };
+const tell = (word: FromTaker, memory: ArrayBuffer[] = []): void => port.postMessage(word, memory);
+const notice = (text: string): void => tell({ kind: "notice", text });
+/** File with the place of the last published event, for a stream that drops old messages. */
+const notePath = join(data.directory, "published");
+let notedMs = 0;
+
+const stream = await JetStream.open(parseStreamAddress(data.address), data.clusterId);
+const keys = new StoredKeys(data.directory);
+const personal = new PersonalMessages(application.protocols.map(({ contract }) => contract));
+const publisher = new EventPublisher({
+  stream: {
+    end: () => stream.end(),
+    append(messages, afterSequence) {
+      keys.refresh();
+      const plain = messages.map((each) => revealedMessage(each, personal, keys.reveal));
+      return stream.append(plain, afterSequence);
+    },
+  },
+  catalog: new Catalog(application.protocols),
+  logId: String(data.clusterId),
+  place: readNote(),
+  notice,
+  wait: (ms) => wait(ms),
+});
+const intake = new EventIntake({
+  ...data,
+  application,
+  taker: publisher,
+  tell,
+  async onTaken() {
+    await publisher.flush();
+    if (performance.now() - notedMs > NOTE_MS) writeNote();
+  },
+  async onGap(throughPosition) {
+    await publisher.waitForOthers(throughPosition);
+    return false;
+  },
+});
+
+port.on("message", (word: ToTaker) => {
+  if (word.kind === "stop") void stop();
+  else void intake.hear(word);
+});
+await publisher.begin();
+intake.begin();
+
+async function stop(): Promise<void> {
+  intake.stop();
+  port.close();
+  await stream.close();
+  process.exit(); // Ends this thread only, and with it waits for servers that are down.
+}
+
+function readNote(): EventCursor {
+  if (!existsSync(notePath)) return { position: 0, step: LAST_STEP };
+  return JSON.parse(readFileSync(notePath, "utf8")) as EventCursor;
+}
+
+function writeNote(): void {
+  notedMs = performance.now();
+  writeFileSync(`${notePath}.tmp`, JSON.stringify(publisher.cursor));
+  renameSync(`${notePath}.tmp`, notePath);
+}

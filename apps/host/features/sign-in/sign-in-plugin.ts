@@ -1,0 +1,51 @@
+import type {} from "@lockstep/gateway/access/authentication-plugin"; // app.browserSessions
+import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import type {} from "../../node/node-plugin.ts"; // app.secretFor
+import { type Mailer, emailRoutes } from "./email-routes.ts";
+import { PageAddress } from "./page-address.ts";
+import { passkeyRoutes } from "./passkey-routes.ts";
+import type { ProviderOptions } from "./provider-options.ts";
+import { providerRoutes } from "./provider-routes.ts";
+import { sessionRoutes } from "./session-routes.ts";
+
+export interface SignInOptions {
+  /** Name of the application, for emails and passkeys. */
+  readonly title: string;
+  /** Returns the title, if it can change while the node runs. */
+  readonly currentTitle?: () => Promise<string>;
+  /** Undefined if the nodes send no emails. */
+  readonly mailer?: Mailer | undefined;
+  /** Undefined if the venue has no OpenID Connect provider. */
+  readonly provider?: ProviderOptions | undefined;
+  /** Address of the pages that people type, such as `https://tickets.example`; undefined for those of the nodes. */
+  readonly publicUrl?: string | undefined;
+  /** Path of the page with the sign-in form, for requests that name none; `/` by default. */
+  readonly page?: string | undefined;
+  /** Returns the addresses of the nodes' gateways. */
+  readonly nodeUrls: () => readonly string[];
+}
+
+/**
+ * People sign in: by a code in an email, by passkey, or at the venue's provider. Each way proves an identity, and ends in
+ * the same browser session. The log knows whose identity it is, and which roles the person has.
+ */
+export function signInPlugin({
+  title,
+  currentTitle = async () => title,
+  mailer,
+  provider,
+  publicUrl,
+  page,
+  nodeUrls,
+}: SignInOptions): GatewayPlugin {
+  return async (app) => {
+    const sessions = app.browserSessions;
+    if (sessions === undefined) return; // The application has no access service, and so no principals.
+    const address = new PageAddress(publicUrl, nodeUrls);
+    const providerName = provider && new URL(provider.issuer).host;
+    sessionRoutes(app, sessions, { mail: mailer !== undefined, passkey: true, provider: providerName });
+    if (mailer !== undefined) emailRoutes(app, sessions, { mailer, title: currentTitle, address, page });
+    passkeyRoutes(app, sessions, currentTitle);
+    if (provider !== undefined) providerRoutes(app, sessions, provider, address);
+  };
+}

@@ -1,0 +1,42 @@
+import { Catalog } from "@lockstep/gateway/catalog";
+import type { Application } from "../../application.ts";
+import { EventIntake } from "../../history/event-intake.ts";
+import type { FromTaker, TakerThreadData, ToTaker } from "../../history/thread-messages.ts";
+import { type Batch, type ChannelChoice, ChannelReader } from "./channel-reader.ts";
+
+export interface ReaderThreadData extends TakerThreadData {
+  readonly choice: ChannelChoice;
+}
+
+export type FromReader = { readonly kind: "batch"; readonly batch: Batch };
+/** The log has the last batch. */
+export type ToReader = { readonly kind: "queued" };
+
+/**
+ * Reads one webhook's events, from memory or from the log. It knows no thread, so that the simulation can run it too.
+ *
+ * @param tell sends a message to the node
+ * @returns the listener for the node's messages
+ */
+export async function readWebhook(
+  data: ReaderThreadData,
+  tell: (word: FromTaker | FromReader, memory?: ArrayBuffer[]) => void,
+): Promise<(word: Exclude<ToTaker, { readonly kind: "stop" }> | ToReader) => void> {
+  const { application } = (await import(data.application)) as { application: Application };
+  const reader = new ChannelReader(new Catalog(application.protocols), data.choice);
+  let onQueued = (): void => {};
+  const intake = new EventIntake({
+    ...data,
+    application,
+    taker: reader,
+    tell,
+    async onTaken() {
+      for (let batch = reader.nextBatch(); batch !== undefined; batch = reader.nextBatch()) {
+        tell({ kind: "batch", batch });
+        await new Promise<void>((resolve) => (onQueued = resolve));
+      }
+    },
+  });
+  intake.begin();
+  return (word) => (word.kind === "queued" ? onQueued() : void intake.hear(word));
+}

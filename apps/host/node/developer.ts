@@ -1,0 +1,17 @@
+import { Role } from "@lockstep/domain/contract/context";
+import type { Caller } from "@lockstep/domain/contract/cluster-port";
+import type { Application } from "../application.ts";
+import { ownRoleBits } from "./application-roles.ts";
+
+export const DEVELOPER_PRINCIPAL_ID = 1;
+
+/** Principal of the development key and of tools on the native port; it has all roles. */
+export const DEVELOPER: Caller = {
+  principalId: DEVELOPER_PRINCIPAL_ID,
+  roles: Role.Trader | Role.MarketMaker | Role.Operator | Role.Viewer,
+};
+
+/** Returns that principal with the roles that an application has defined itself, too. */
+export function developerOf(application: Application): Caller {
+  return { ...DEVELOPER, roles: DEVELOPER.roles | ownRoleBits(application) };
+}

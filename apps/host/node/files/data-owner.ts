@@ -1,0 +1,83 @@
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { checkSpace } from "@lockstep/cluster/log/disk/disk-space";
+import { keepFilesPrivate } from "@lockstep/cluster/log/disk/private-files";
+import { activatedVersions } from "@lockstep/cluster/maintenance/activated-versions";
+import type { Application } from "../../application.ts";
+import { checkContracts, ContractChangedError } from "../versions/contract-editions.ts";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+
+/** File that names the application whose logs lie in the folders beside it. */
+export const OWNER_FILE = "application";
+
+/**
+ * Claims a directory for this application. Another application would misread the logs in it, and so would this one with
+ * changed contracts.
+ *
+ * @throws NoSpaceError, OtherApplicationError, StaleMessagesError, ContractChangedError, and the system's errors
+ */
+export async function claimDirectory(directory: string, application: Application): Promise<void> {
+  keepFilesPrivate();
+  makeDirectory(directory);
+  checkSpace(directory);
+  const { name } = application;
+  const owner = ownerOf(directory);
+  if (owner !== undefined && owner !== name) {
+    throw new CodedError(
+      "OTHER_APPLICATION",
+      `${directory} holds logs of ${owner}, not of ${name}: choose another directory with --data`,
+    );
+  }
+  if (owner === undefined) writeFileSync(join(directory, OWNER_FILE), `${name}\n`);
+  try {
+    checkContracts(directory, application);
+  } catch (error) {
+    if (!(error instanceof ContractChangedError)) throw error;
+    // A build whose version was never activated has left only the note of its contracts.
+    const activeVersionOf = await activeVersionsIn(directory);
+    if (activeVersionOf === undefined) throw error;
+    checkContracts(directory, application, activeVersionOf);
+  }
+}
+
+/** Reads the active versions from the nodes' logs, by schema id; undefined if a log cannot be read. */
+async function activeVersionsIn(directory: string): Promise<((schemaId: number) => number) | undefined> {
+  const nodes = readdirSync(directory).filter((name) => /^node-\d+$/.test(name));
+  try {
+    const versions = await Promise.all(nodes.map((name) => activatedVersions(join(directory, name))));
+    return (schemaId) =>
+      Math.max(1, ...versions.map((activated) => activated.get(schemaId) ?? activated.get(0) ?? 1));
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Creates the directory.
+ *
+ * @throws the system's error, also for a read-only disk, where a recursive mkdir reports only a missing directory
+ */
+function makeDirectory(directory: string): void {
+  try {
+    mkdirSync(directory, { recursive: true });
+  } catch (error) {
+    let parent = dirname(resolve(directory));
+    while (!existsSync(parent)) parent = dirname(parent);
+    accessSync(parent, constants.W_OK);
+    throw error;
+  }
+}
+
+/** Name of the application whose logs are in the directory; undefined if the directory is new. */
+export function ownerOf(directory: string): string | undefined {
+  const path = join(directory, OWNER_FILE);
+  return existsSync(path) ? readFileSync(path, "utf8").trim() : undefined;
+}

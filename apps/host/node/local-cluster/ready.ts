@@ -1,0 +1,84 @@
+import { resolve } from "node:path";
+import { Catalog } from "@lockstep/gateway/catalog";
+import { isInstalled, repositoryRoot } from "../application-folder.ts";
+import { type Application, dataDirectoryOf } from "../../application.ts";
+import { shellWord, toolCommandOf } from "../options/command-lines.ts";
+import type { NodeOptions } from "../options/options.ts";
+import { ownFirst } from "../versions/package-contracts.ts";
+
+/** Report of a node that is up, sent to the process that started it. */
+export interface Ready {
+  readonly nodeId: number;
+  /** URL of its gateway. */
+  readonly url: string;
+  readonly nativeAddress: string;
+  /** Undefined in production. */
+  readonly developmentKey: string | undefined;
+  readonly position: number;
+  readonly halted: string | undefined;
+}
+
+/** Text for the terminal: addresses, and first steps to try. */
+export function readyText(
+  application: Application,
+  nodes: readonly Ready[],
+  { data, members, site }: Pick<NodeOptions, "data" | "members" | "site">,
+): string {
+  const { url, developmentKey } = nodes[0]!;
+  const tool = toolCommandOf(application);
+  const first =
+    developmentKey === undefined
+      ? [`${tool} create-key 1`]
+      : (application.firstSteps?.({ url, developmentKey, tool, site }) ?? usualFirstSteps(application, tool));
+  const steps = [...settings(application, data), ...first, ...(nodes.length > 1 ? [`${tool} status`] : [])];
+  const rows = [
+    ["in a browser", `${url}/`],
+    ["HTTP and WebSocket", ...nodes.map((node) => `${node.url}/v1`)],
+    ["API documentation", `${url}/docs`],
+    ["manual", `${url}/manual`],
+    ["native protocol", ...nodes.map((node) => node.nativeAddress)],
+    ["development key", developmentKey ?? "none, in production"],
+  ];
+  return `
+${headline(application, nodes, members !== undefined)}
+
+${rows.map(([name, ...values]) => `  ${name!.padEnd(21)}${values.join("  ")}`).join("\n")}
+
+Try:
+${steps.map((step) => `  ${step}`).join("\n")}
+
+Ctrl-C stops ${nodes.length === 1 ? "it" : "all of them"}.
+`;
+}
+
+/** Default first steps: list the contract, then send its first command and query. They work for any contract. */
+function usualFirstSteps({ protocols }: Application, tool: string): string[] {
+  const { requests } = new Catalog(ownFirst(protocols));
+  const steps = (["command", "query"] as const).flatMap((kind) => {
+    const first = requests.find((request) => request.kind === kind);
+    if (first === undefined) return [];
+    const fields =
+      Object.keys(first.example).length === 0 ? "" : ` ${shellWord(JSON.stringify(first.example))}`;
+    return [`${tool} ${kind === "command" ? "send" : "ask"} ${first.name}${fields}`];
+  });
+  return [`${tool} contract`, ...steps];
+}
+
+/** Settings that point the tools to this cluster; none if it is their default one. */
+function settings(application: Application, data: string): string[] {
+  const usual = resolve(isInstalled ? "" : repositoryRoot, dataDirectoryOf(application));
+  return resolve(data) === usual ? [] : [`export LOCKSTEP_DATA=${shellWord(resolve(data))}`];
+}
+
+function headline({ name }: Application, nodes: readonly Ready[], isMember: boolean): string {
+  if (nodes.length > 1) {
+    const halted = nodes.find((node) => node.halted !== undefined)?.halted;
+    const state = halted === undefined ? "ready" : `up, but HALTED: ${halted}`;
+    return `Lockstep ${name}: nodes ${nodes.map(({ nodeId }) => nodeId).join(", ")} are ${state}.`;
+  }
+  const { nodeId, position, halted } = nodes[0]!;
+  if (halted !== undefined) {
+    return `Lockstep ${name}: node ${nodeId} is up, but HALTED: ${halted.replace(/\.$/, "")}.`;
+  }
+  return `Lockstep ${name}: node ${nodeId} is ready (position ${position})${isMember ? ", and is connecting to the others" : ""}.`;
+}

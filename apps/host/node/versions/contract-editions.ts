@@ -1,0 +1,172 @@
+import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { readBuildNotes } from "@lockstep/cluster/maintenance/build-notes";
+import type { Contract, MessageDefinition } from "@lockstep/domain/contract/contract";
+import { type ContractChange, contractChanges } from "@lockstep/domain/contract/wire/schema/contract-changes";
+import { type Application, serviceVersionOf, versionOf } from "../../application.ts";
+import { fingerprintOf, shapeOf } from "./contract-fingerprint.ts";
+import { checkGenerated } from "./generated-messages.ts";
+
+/**
+ * File beside the nodes' directories, with a line of JSON for every edition of a contract whose messages their logs may
+ * contain.
+ */
+export const EDITIONS_FILE = "contracts.jsonl";
+
+const CHANGES_SHOWN_MAX = 3;
+
+/** A contract as it was when a build that has it started. */
+export interface ContractEdition {
+  readonly schemaId: number;
+  /** The highest version of any service that the build supported. */
+  readonly version: number;
+  /** The highest version of this service; undefined in notes of builds that count all services with one number. */
+  readonly serviceVersion?: number | undefined;
+  /** The highest version that ran in such builds, as an operator stated it. */
+  readonly jointVersion?: number | undefined;
+  readonly fingerprint: string;
+  /** Shape from `contractShape`; undefined in notes of earlier builds, so that the changed fields are unknown. */
+  readonly shape?: string;
+}
+
+/**
+ * Refuses contracts that would misread what the nodes in a directory have stored, and notes new contracts.
+ *
+ * @param activeVersionOf the highest version of a service that a log there has activated, by schema id: nothing is
+ * stored of
+ *   later ones. By default any that a build had may have been active
+ * @throws StaleMessagesError, ContractChangedError, and the system's errors
+ */
+export function checkContracts(
+  directory: string,
+  application: Application,
+  activeVersionOf: (schemaId: number) => number = () => Infinity,
+): void {
+  const known = readEditions(directory);
+  for (const protocol of application.protocols) {
+    checkGenerated(protocol); // The note must describe the contract that the generated codecs write.
+    const { contract } = protocol;
+    const edition = editionOf(application, contract);
+    const earlier = known.filter(({ schemaId }) => schemaId === contract.schemaId);
+    const same = earlier.filter(({ fingerprint }) => fingerprint === edition.fingerprint);
+    const last = earlier.at(-1);
+    if (last !== undefined && last.fingerprint !== edition.fingerprint) {
+      checkAgainst(last, contract, edition.shape, directory, activeVersionOf(contract.schemaId));
+    }
+    const isNoted = same.some(
+      (one) => one.shape !== undefined && one.serviceVersion === edition.serviceVersion,
+    );
+    if (!isNoted) noteEdition(directory, edition);
+  }
+}
+
+/** Describes a contract as this build has it. */
+export function editionOf(
+  application: Application,
+  contract: Contract,
+): Required<Omit<ContractEdition, "jointVersion">> {
+  const shape = shapeOf(contract);
+  return {
+    schemaId: contract.schemaId,
+    version: versionOf(application),
+    serviceVersion: serviceVersionOf(application, contract),
+    fingerprint: fingerprintOf(shape),
+    shape,
+  };
+}
+
+/** Appends the edition on a line of its own, even behind a line that a crash cut off. */
+export function noteEdition(directory: string, edition: ContractEdition): void {
+  appendFileSync(join(directory, EDITIONS_FILE), `\n${JSON.stringify(edition)}\n`);
+}
+
+/** @throws ContractChangedError */
+function checkAgainst(
+  last: ContractEdition,
+  contract: Contract,
+  shape: string,
+  directory: string,
+  activeVersion: number,
+): void {
+  if (last.shape === undefined) {
+    // Other versions cannot be compared; a lower one may be the build from before an upgrade.
+    if (Math.max(1, contract.version) !== last.version) return;
+    if (fingerprintOf(shapeOf(asOfVersion(contract, last.version))) === last.fingerprint) return;
+    throw new ContractChangedError(directory, contract, last, []);
+  }
+  const version = contractVersionIn(last)!;
+  const own = Math.max(1, contract.version);
+  const common = Math.min(own, version, activeVersion);
+  const changes =
+    own < version ? contractChanges(shape, last.shape, common) : contractChanges(last.shape, shape, common);
+  const isOtherVersion = own !== version || common < own;
+  const refused = isOtherVersion ? changes.filter(({ isMisread }) => isMisread) : changes;
+  if (refused.length > 0) throw new ContractChangedError(directory, contract, last, refused);
+}
+
+/** The contract's own version, from 1; undefined when the build noted only its fingerprint. */
+export function contractVersionIn({ shape }: ContractEdition): number | undefined {
+  return shape === undefined ? undefined : Math.max(1, (JSON.parse(shape) as Contract).version);
+}
+
+/** The contract without messages that came with a later version. */
+function asOfVersion(contract: Contract, version: number): Contract {
+  const older = <Definition extends MessageDefinition>(of: Record<string, Definition>): typeof of =>
+    Object.fromEntries(Object.entries(of).filter(([, { since = 0 }]) => since <= version));
+  const { commands, queries, replies, events, timers, effects = {} } = contract;
+  return {
+    ...contract,
+    commands: older(commands),
+    queries: older(queries),
+    replies: older(replies),
+    events: older(events),
+    timers: older(timers),
+    effects: older(effects),
+  };
+}
+
+/** Reads the editions, oldest first. @param directory holds the nodes' directories */
+export function readEditions(directory: string): ContractEdition[] {
+  const path = join(directory, EDITIONS_FILE);
+  const lines = existsSync(path) ? readFileSync(path, "utf8").split("\n") : [];
+  const noted = lines.flatMap((line): ContractEdition[] => {
+    try {
+      const edition = JSON.parse(line) as ContractEdition;
+      return fingerprintOf(edition.shape!) === edition.fingerprint ? [edition] : [];
+    } catch {
+      return []; // An empty line, or one that a crash cut off.
+    }
+  });
+  const nodes = readdirSync(directory).filter((name) => /^node-\d+$/.test(name));
+  const before = nodes
+    .flatMap((name) => readBuildNotes(join(directory, name)))
+    .flatMap(({ version, contracts }) =>
+      contracts.map(({ version: serviceVersion, ...contract }) => ({ ...contract, version, serviceVersion })),
+    )
+    .filter(({ fingerprint }) => !noted.some((one) => one.fingerprint === fingerprint));
+  return [...before, ...noted];
+}
+
+/** The log has messages that the contract in its present form would misread. */
+export class ContractChangedError extends Error {
+  override readonly name = "ContractChangedError";
+  readonly code = "CONTRACT_CHANGED";
+
+  constructor(
+    directory: string,
+    { name, version }: Contract,
+    written: ContractEdition,
+    changes: readonly ContractChange[],
+  ) {
+    const shown = changes.slice(0, CHANGES_SHOWN_MAX).map(({ path, what }) => `${path} ${what}`);
+    if (changes.length > shown.length) shown.push(`${changes.length - shown.length} more`);
+    const found = shown.length > 0 ? shown.join("; ") : "the build that wrote it did not record the fields";
+    const next = (contractVersionIn(written) ?? written.version) + 1;
+    super(
+      `the contract ${name}, version ${version}, differs from the contract that ${directory} was written with (${found}): ` +
+        `stored messages would be misread. Revert the change, or make it version ${next} of the contract, with ` +
+        `since(${next}, …) for each new field, at the end of its kind (docs/building/versions.md), or start with an empty ` +
+        "directory with --data",
+    );
+  }
+}

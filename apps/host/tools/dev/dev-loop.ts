@@ -1,0 +1,214 @@
+import { type ChildProcess, fork } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, type FSWatcher, mkdirSync, rmSync, watch } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { acceptAnswers } from "@lockstep/cluster/maintenance/answer-acceptance";
+import { compileCacheIn } from "../../node/local-cluster/compile-cache.ts";
+import type { Ready } from "../../node/local-cluster/ready.ts";
+import type { DevReport, DevRequest } from "./dev-process.ts";
+import type { Source } from "./source.ts";
+
+/** Rows for queries about the past, in the node's directory. */
+const HISTORY = "history";
+/** Editors write a file in several steps. */
+const SETTLED_MS = 50;
+const SOURCE_FILE = /\.m?ts$/;
+/** Options that keep the log complete, so that each build can answer all commands. */
+const NO_SNAPSHOTS = ["--snapshot-commands", "0", "--snapshot-bytes", "0", "--snapshot-minutes", "0"];
+
+export interface DevOptions {
+  /** Directory for the node's data. */
+  readonly data: string;
+  /** Further options of the node. */
+  readonly options: readonly string[];
+  readonly print: (line: string) => void;
+  /**
+   * Asks the developer, until the signal withdraws the question.
+   *
+   * @param isYes the answer if the developer gives none
+   * @returns true for yes
+   */
+  readonly ask: (question: string, signal: AbortSignal, isYes: boolean) => Promise<boolean>;
+}
+
+type Report = { readonly ready: Ready } | DevReport;
+
+/** Runs one node of an application, and answers all past commands again with each change of its source. */
+export class DevLoop {
+  private readonly recording: string;
+  private node: ChildProcess | undefined;
+  /** Process that has loaded everything but the developer's code. */
+  private spare: ChildProcess | undefined;
+  /** Watchers by folder. */
+  private readonly watchers = new Map<string, FSWatcher>();
+  private settling: NodeJS.Timeout | undefined;
+  private question = new AbortController();
+  private work: Promise<void> = Promise.resolve();
+
+  constructor(
+    private readonly source: Source,
+    private readonly options: DevOptions,
+  ) {
+    this.recording = join(options.data, "past.capture");
+  }
+
+  /** Watches the source, and starts the node. */
+  async start(): Promise<void> {
+    mkdirSync(this.options.data, { recursive: true });
+    this.spare = this.fork(); // It loads while the compiler runs.
+    this.changed();
+    await this.work;
+  }
+
+  /** Records the past for the next start, and stops the node. */
+  async stop(): Promise<void> {
+    for (const watcher of this.watchers.values()) watcher.close();
+    clearTimeout(this.settling);
+    this.question.abort();
+    await this.work;
+    if (this.node !== undefined) await this.request(this.node, { record: this.recording });
+    this.spare?.kill();
+    await this.stopNode();
+  }
+
+  /** Watches the folders that the source has now: a change may import from another one. */
+  private watch(): void {
+    const onChange = (_event: string, file: string | null): void => {
+      if (file === null || !SOURCE_FILE.test(file)) return;
+      clearTimeout(this.settling);
+      this.settling = setTimeout(() => this.changed(), SETTLED_MS);
+    };
+    for (const folder of this.source.folders) {
+      if (!this.watchers.has(folder)) this.watchers.set(folder, watch(folder, onChange));
+    }
+  }
+
+  /** Tries the changed source after the running trial. */
+  private changed(): void {
+    this.question.abort();
+    this.question = new AbortController();
+    const { signal } = this.question;
+    this.work = this.work
+      .then(() => this.try(signal))
+      .catch((error: Error) => this.options.print(error.message));
+  }
+
+  private async try(signal: AbortSignal): Promise<void> {
+    const { source, recording } = this;
+    const { print, ask } = this.options;
+    if (signal.aborted) return; // The source has changed again.
+    const startedMs = performance.now();
+    this.watch();
+    const [errors] = await Promise.all([
+      source.compile(),
+      this.node === undefined ? undefined : this.request(this.node, { record: recording }),
+    ]);
+    const isRunning = this.node !== undefined;
+    const rest = isRunning ? "the last version keeps running" : "fix them and save";
+    if (errors !== "") return print(`${errors}\n${source.name} has errors: ${rest}.`);
+    const next = this.takeSpare();
+    if (existsSync(recording)) {
+      const report = await this.request(next, { compare: recording });
+      if (!("answers" in report)) {
+        this.replaceSpare(next);
+        return print("failed" in report ? report.failed : "comparing the replies failed");
+      }
+      const { compared, count, changed } = report.answers;
+      const seconds = ((performance.now() - startedMs) / 1_000).toFixed(1);
+      print(`${source.name} answers ${compared - count} of ${compared} commands as before (${seconds} s).`);
+      for (const line of changed) print(`  ${line}`);
+      if (count > changed.length) print(`  and ${count - changed.length} more`);
+      for (const line of report.backtests) print(line);
+      for (const line of report.lost) print(line);
+      const isLosing = report.lost.length > 0;
+      const question = isLosing
+        ? "Use the state of the new code, without that data?"
+        : "Use the state of the new code?";
+      if ((count > 0 || isLosing) && !(await ask(question, signal, !isLosing))) {
+        this.replaceSpare(next);
+        if (signal.aborted) return;
+        return print(
+          isRunning
+            ? "The old code keeps running with its own state."
+            : "No node runs: undo the change, and save.",
+        );
+      }
+    }
+    await this.adopt(next);
+  }
+
+  /** Lets a process with the compiled code run the node. It answers the whole log again. */
+  private async adopt(next: ChildProcess): Promise<void> {
+    const { data, options, print } = this.options;
+    await this.stopNode();
+    const directory = join(data, "node-1");
+    if (existsSync(directory)) await answerAnew(directory);
+    rmSync(join(directory, HISTORY), { recursive: true, force: true }); // The rows come from the old events.
+    const run = [...NO_SNAPSHOTS, "--activate", "auto", "--log-level", "error", ...options];
+    const report = await this.request(next, { run });
+    this.replaceSpare();
+    if ("ready" in report) {
+      this.node = next;
+      const { url, developmentKey, halted } = report.ready;
+      if (halted !== undefined) print(halted);
+      return print(
+        `${this.source.name} runs at ${url}/ (key ${developmentKey}). Save a change to apply all past commands with it.`,
+      );
+    }
+    next.kill();
+    print("failed" in report ? report.failed : "the node did not start");
+  }
+
+  private takeSpare(): ChildProcess {
+    const { spare } = this;
+    this.spare = undefined;
+    return spare?.connected === true ? spare : this.fork();
+  }
+
+  /** Starts the process for the next change. @param used process that has loaded code which does not run */
+  private replaceSpare(used?: ChildProcess): void {
+    used?.kill();
+    this.spare = this.fork();
+  }
+
+  private async stopNode(): Promise<void> {
+    const { node } = this;
+    this.node = undefined;
+    if (node === undefined || node.exitCode !== null) return;
+    node.kill("SIGTERM");
+    await once(node, "exit");
+  }
+
+  private request(node: ChildProcess, message: Omit<DevRequest, "module">): Promise<Report> {
+    return request(node, { ...message, module: this.source.module });
+  }
+
+  private fork(): ChildProcess {
+    const program = fileURLToPath(new URL("./dev-process.js", import.meta.url));
+    return fork(program, [this.options.data], {
+      execArgv: ["--enable-source-maps"],
+      env: { ...compileCacheIn(this.options.data), ...process.env, LOCKSTEP_DEV: "1" },
+    });
+  }
+}
+
+/** Lets the next build answer the whole log of a stopped node, if it has any command. */
+async function answerAnew(directory: string): Promise<void> {
+  await acceptAnswers(directory, 1).catch((error: Error & { readonly code?: string }) => {
+    if (error.code !== "ANSWER_ACCEPTANCE") throw error;
+  });
+}
+
+/** Sends a request, and waits for the next report of the process, or for its end. */
+function request(node: ChildProcess, message: DevRequest): Promise<Report> {
+  node.send(message);
+  return new Promise((resolve) => {
+    const ended = (): void => resolve({ failed: "the process exited" });
+    node.once("exit", ended);
+    node.once("message", (message: Report) => {
+      node.off("exit", ended);
+      resolve(message);
+    });
+  });
+}

@@ -1,0 +1,129 @@
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, sep } from "node:path";
+import { repositoryRoot } from "../../node/application-folder.ts";
+import { aliasSources } from "./alias-sources.ts";
+import { type Alias, planAliases, unexportedPlaces } from "./aliases.ts";
+import { movedModules } from "./moved-modules.ts";
+import { modulesOf, numbersFilesOf, type Part, partsOf, SCOPE } from "./parts.ts";
+import { publicModules } from "./public-modules.ts";
+import { releasedSurface } from "./releases.ts";
+import { sampleSources } from "./sample-sources.ts";
+import { importedModule, readSurface, relativeImport } from "./surface.ts";
+
+/**
+ * Build step of `npm pack`: puts the compiled parts of the clone into `dist`, as one package. Users import from
+ * `dist/public`, which has a short file for each public module and for each module of an earlier release.
+ */
+const output = join(repositoryRoot, "dist");
+const PUBLIC = "public";
+const { name } = JSON.parse(readFileSync(join(repositoryRoot, "package.json"), "utf8")) as { name: string };
+const ownImports = (text: string): string => text.replaceAll(SCOPE, `${name}/`);
+
+const present = readSurface(repositoryRoot);
+const released = releasedSurface();
+// A test reports what has vanished without a row; a fork may have deleted it on purpose.
+const { aliases } = planAliases(released, present, movedModules);
+const unexported = unexportedPlaces(aliases);
+
+rmSync(output, { recursive: true, force: true });
+for (const part of partsOf(repositoryRoot)) copyCompiled(part);
+for (const module of [...released.keys(), ...publicModules]) writePublic(module);
+aliases.forEach(writeAlias);
+cpSync(join(repositoryRoot, "apps/web/dist/page"), join(output, "web/page"), { recursive: true });
+copySamples(join(output, "samples"));
+copyExamples(join(repositoryRoot, "apps/examples"), join(output, "examples"));
+
+/** Copies the compiled output of existing sources, and their numbers files; output of deleted sources is left out. */
+function copyCompiled(part: Part): void {
+  for (const path of numbersFilesOf(part)) cpSync(join(part.folder, path), join(output, part.name, path));
+  for (const path of modulesOf(part)) {
+    const module = `${part.name}/${path}`;
+    const [compiled, to] = [join(part.folder, "dist", path), join(output, module)];
+    const read = (extension: string): string =>
+      ownImports(withRelativeImports(module, readFileSync(compiled + extension, "utf8")));
+    const added = unexported
+      .filter((place) => place.module === module)
+      .map(({ name }) => `export { ${name} };\n`);
+    const end = `${added.join("")}//# sourceMappingURL=${basename(to)}.js.map`;
+    write(`${to}.js`, read(".js").replace(/\/\/# sourceMappingURL=\S+\s*$/, end));
+    write(`${to}.d.ts`, read(".d.ts"));
+    write(`${to}.js.map`, sourceMap(`${compiled}.js.map`, join(part.folder, `${path}.ts`)));
+  }
+}
+
+/** Lets a module import and augment others directly, because the package's name leads only to public ones. */
+function withRelativeImports(module: string, text: string): string {
+  const statements =
+    /(?<=(?:^(?:import|export|declare module|\})\b[^\n"`]*|\bimport\()")@lockstep\/[^"\n]+(?=")/gm;
+  return text.replaceAll(statements, (specifier) =>
+    relativeImport(module, importedModule(module, specifier)),
+  );
+}
+
+function writePublic(module: string): void {
+  const own = importedModule("", SCOPE + module);
+  // A fork has no client of both businesses, but one of its own.
+  const clients = [...present.keys()].filter((each) => each.endsWith("/client/index"));
+  const targets = present.has(own) ? [own] : own === "client/index" ? clients : [];
+  if (targets.length === 0) return;
+  const lines = targets.map((target) => {
+    const from = `from "${relativeImport(`${PUBLIC}/${module}`, target)}";\n`;
+    return `export * ${from}${present.get(target)!.has("default") ? `export { default } ${from}` : ""}`;
+  });
+  for (const extension of [".js", ".d.ts"]) write(join(output, PUBLIC, module + extension), lines.join(""));
+}
+
+function writeAlias(alias: Alias): void {
+  const file = `${PUBLIC}/${alias.module}`;
+  const { code, types } = aliasSources(
+    alias,
+    file,
+    (module, name) => present.get(module)?.get(name) === "value",
+  );
+  write(join(output, `${file}.js`), code);
+  write(join(output, `${file}.d.ts`), types);
+}
+
+/** Adds the source text to a source map, because the package has no sources. */
+function sourceMap(path: string, source: string): string {
+  const map = JSON.parse(readFileSync(path, "utf8")) as object;
+  return JSON.stringify({
+    ...map,
+    sources: [basename(source)],
+    sourcesContent: [readFileSync(source, "utf8")],
+  });
+}
+
+/** Writes the samples of `npx lockstep create`, and the list of the products' starters among them. */
+function copySamples(to: string): void {
+  const all = sampleSources(repositoryRoot);
+  for (const { like, files } of all) {
+    for (const { path, text } of files) write(join(to, like, path), ownImports(text));
+  }
+  const starters = all.flatMap(({ like, starter }) =>
+    starter === undefined ? [] : [[like, starter] as const],
+  );
+  write(join(to, "starters.json"), JSON.stringify(Object.fromEntries(starters)));
+}
+
+/** Copies the examples as sources, for reading and copying: the manual takes its snippets from them. */
+function copyExamples(folder: string, to: string): void {
+  const examples = readdirSync(folder);
+  const paths = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(
+    (path) => path.endsWith(".ts") && !/(^|[/\\])(dist|node_modules)[/\\]/.test(path),
+  );
+  for (const path of paths) {
+    // In the clone, examples import each other by package names.
+    const up = "../".repeat(path.split(sep).length - 1);
+    const text = readFileSync(join(folder, path), "utf8").replaceAll(
+      new RegExp(`"${SCOPE}(${examples.join("|")})/(.+)"`, "g"),
+      `"${up}$1/$2.ts"`,
+    );
+    write(join(to, path), ownImports(text));
+  }
+}
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text);
+}

@@ -1,0 +1,37 @@
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { repositoryRoot } from "../../node/application-folder.ts";
+import { publicModules } from "./public-modules.ts";
+import { parseSurfaces, readSurface, type Surface, writeSurface } from "./surface.ts";
+
+/** Has a file for each release, named after its commit. The files are generated, and never change. */
+const RECORDS = join(repositoryRoot, "apps/host/tools/packaging/releases");
+
+/** Returns every module and export that any release has offered. */
+export function releasedSurface(): Surface {
+  return parseSurfaces(readdirSync(RECORDS).map((file) => readFileSync(join(RECORDS, file), "utf8")));
+}
+
+/** Records what the package of a commit offers. @returns the path of the record */
+export function recordRelease(commit: string): string {
+  const git = (...args: readonly string[]): string =>
+    execFileSync("git", args, { cwd: repositoryRoot, encoding: "utf8" }).trim();
+  const path = join(RECORDS, `${git("rev-parse", "--verify", `${commit}^{commit}`).slice(0, 7)}.txt`);
+  const folder = mkdtempSync(join(tmpdir(), "lockstep-release-"));
+  try {
+    git("archive", "--output", join(folder, "sources.tar"), commit);
+    execFileSync("tar", ["-xf", "sources.tar"], { cwd: folder });
+    rmSync(path, { force: true });
+    // Internal modules cannot be imported, so the release promises nothing about them.
+    const earlier = releasedSurface();
+    const offered = [...readSurface(folder)].filter(
+      ([name]) => earlier.has(name) || publicModules.includes(name.replace(/\/index$/, "")),
+    );
+    writeFileSync(path, writeSurface(new Map(offered)));
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+  return path;
+}

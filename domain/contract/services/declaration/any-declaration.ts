@@ -1,0 +1,51 @@
+import type { ChannelDefinition, FieldDefinition, Fields, SetDefinition } from "../../contract.ts";
+import type { Indexes, KeyField, Refusal, TableField } from "./declaration.ts";
+import type { Enums } from "./field-values.ts";
+
+/** Declaration without the types of its handlers, for code that works with every declaration. */
+export interface AnyDeclaration {
+  readonly name: string;
+  readonly doc: string;
+  readonly state: Readonly<Record<string, FieldDefinition | AnyTable>>;
+  readonly commands?: Readonly<
+    Record<string, AnyRequest & { readonly example?: Readonly<Record<string, unknown>> }>
+  >;
+  readonly queries?: Readonly<Record<string, AnyRequest>>;
+  readonly events?: Readonly<Record<string, AnyEvent>>;
+  readonly timers?: Readonly<Record<string, AnyMessage & { readonly handle: AnyHandler }>>;
+  readonly effects?: Readonly<Record<string, AnyEffect>>;
+  readonly channels?: Readonly<Record<string, ChannelDefinition>>;
+  readonly rejections?: Readonly<Record<string, string>>;
+  readonly enums?: Enums;
+  readonly sets?: Readonly<Record<string, SetDefinition>>;
+  /** Lowest version; see `Declaration.version`. */
+  readonly version?: number;
+  readonly dropped?: readonly string[];
+}
+
+export type AnyTable = TableField<KeyField, Fields, Indexes>;
+export type AnyHandler = (fields: object, context: object) => object | Refusal | undefined;
+
+interface AnyMessage {
+  readonly doc?: string;
+  readonly fields?: Fields;
+  readonly renamedFrom?: string;
+}
+
+export interface AnyEvent extends AnyMessage {
+  readonly channel?: string;
+  readonly private?: boolean;
+}
+
+interface AnyEffect extends AnyMessage {
+  readonly result?: Fields;
+  readonly orderBy?: string;
+  readonly queueMax?: number;
+  readonly handle?: AnyHandler;
+}
+
+interface AnyRequest extends AnyMessage {
+  readonly roles?: number;
+  readonly reply?: Fields;
+  readonly handle: AnyHandler;
+}

@@ -1,0 +1,108 @@
+import type { ContractMessages } from "../binding/contract-messages.ts";
+import { serviceMaker } from "../binding/contract-service.ts";
+import type { Decoder, ReplyEncoder, TimerDecoder } from "../../wire/codec/flyweights.ts";
+import type { Context, Service } from "../../context.ts";
+import { builtInRejections, type Contract, resultNameOf } from "../../contract.ts";
+import type { Lifecycle } from "../../service.ts";
+import type { AnyDeclaration } from "./any-declaration.ts";
+import { replyNameOf } from "./declared-messages.ts";
+import { DeclaredState } from "./declared-state.ts";
+import { type FormerReader, formerMessages } from "./former-messages.ts";
+import type { Numbers } from "./numbers.ts";
+import { fieldsReader } from "./row-functions.ts";
+import { Turn } from "./turn.ts";
+
+type Fields = Readonly<Record<string, unknown>>;
+type Handler = (message: Decoder<Fields>, context: Context) => void;
+
+/** Makes a new, empty service of a declaration. */
+export function declaredService(
+  declaration: AnyDeclaration,
+  numbers: Numbers,
+  messages: ContractMessages<Contract>,
+  turn: Turn = new Turn(messages, new DeclaredState(declaration, numbers)),
+): Service {
+  const { commands = {}, queries = {}, timers = {} } = declaration;
+  const state = turn.model;
+  const handlers: Record<string, Handler> = {};
+  for (const [name, { fields, handle }] of Object.entries(commands)) {
+    const reply = new (messages.encoder<ReplyEncoder<Fields>>(replyNameOf(name)))();
+    const read = fieldsReader(fields);
+    handlers[`on${name}`] = (message, context) => turn.run(name, handle, read(message), context, reply);
+  }
+  for (const [name, { fields, handle }] of Object.entries(timers)) {
+    const read = fieldsReader(fields);
+    handlers[`on${name}`] = (message, context) => {
+      const { key } = message as TimerDecoder<Fields>;
+      turn.run(name, handle, { ...read(message), key }, context, undefined);
+    };
+  }
+  for (const [name, { fields, handle }] of Object.entries(queries)) {
+    const reply = new (messages.encoder<ReplyEncoder<Fields>>(replyNameOf(name)))();
+    const read = fieldsReader(fields);
+    handlers[`on${name}`] = (message, context) => turn.answer(handle, read(message), context, reply);
+  }
+  const former = formerMessages(declaration, numbers);
+  for (const [name, { handle = () => undefined }] of Object.entries(declaration.effects ?? {})) {
+    const outcomeName = `${name}Outcome`;
+    handlers[`on${outcomeName}`] = (outcome, context) =>
+      turn.run(outcomeName, handle, outcome, context, undefined);
+    for (const { id, name: message, read } of former) {
+      if (message === name || message === resultNameOf(name)) {
+        messages.effectKinds.get(name)!.formerReaders.set(id, read);
+      }
+    }
+  }
+  const lifecycle: Lifecycle = {
+    takeSnapshot: (writer, version) => state.takeSnapshot(writer, version),
+    loadSnapshot: (reader, version) => state.loadSnapshot(reader, version),
+    copyState: (copy) => state.copyState(copy),
+    adoptState: (copied) => state.adoptState(copied),
+  };
+  const service = serviceMaker<Lifecycle>(messages)({ ...handlers, ...lifecycle });
+  service.filledFields = (isExact) => state.filledFields(isExact);
+  return readingFormer(service, former, { declaration, messages, turn });
+}
+
+interface Present {
+  readonly declaration: AnyDeclaration;
+  readonly messages: ContractMessages<Contract>;
+  readonly turn: Turn;
+}
+
+/** Lets the service handle commands and timers of earlier versions from its log. */
+function readingFormer(
+  service: Service,
+  former: readonly FormerReader[],
+  { declaration, messages, turn }: Present,
+): Service {
+  if (former.length === 0) return service;
+  const { commands = {}, timers = {} } = declaration;
+  const readers = new Map(former.map((reader) => [reader.id, reader]));
+  const onCommand = service.onCommand.bind(service);
+  const onTimer = service.onTimer.bind(service);
+  const replies = new Map<string, ReplyEncoder<Fields>>();
+  return Object.assign(service, {
+    onCommand(view, offset, length, context) {
+      const reader = readers.get(view.getUint16(offset + 2, true));
+      const command = reader && commands[reader.name];
+      if (command === undefined) return onCommand(view, offset, length, context);
+      const { name, read } = reader!;
+      const { roles = 0, handle } = command;
+      if (roles !== 0 && (context.roles & roles) === 0) {
+        return context.reject(builtInRejections.Forbidden.code);
+      }
+      const reply = replies.get(name) ?? new (messages.encoder<ReplyEncoder<Fields>>(replyNameOf(name)))();
+      replies.set(name, reply);
+      turn.run(name, handle, read(view, offset), context, reply);
+    },
+    onTimer(kind, key, payload, context) {
+      const reader = readers.get(kind);
+      if (reader === undefined) return onTimer(kind, key, payload, context);
+      const timer = timers[reader.name]; // `undefined` if the declaration no longer has the timer.
+      if (timer !== undefined) {
+        turn.run(reader.name, timer.handle, { ...reader.read(payload, 0), key }, context, undefined);
+      }
+    },
+  } satisfies Partial<Service>);
+}

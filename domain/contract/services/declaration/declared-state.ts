@@ -1,0 +1,233 @@
+import type { ArrayCopier, StateReader, StateWriter } from "../../context.ts";
+import type { Fields } from "../../contract.ts";
+import {
+  key,
+  StoredEntity,
+  type StoredField,
+  type StoredFields,
+  storedAs,
+  text,
+} from "../state/stored-entity.ts";
+import { partOf, type StatePart, StoredState } from "../state/stored-state.ts";
+import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
+import { defaultOf, defaultOfForm, type Enums, storedFieldOf, valueCheck } from "./field-values.ts";
+import { FilledMessages } from "./lost-fields.ts";
+import type { Numbers, PartNumber, PartNumbers } from "./numbers.ts";
+import { storedName } from "./renames.ts";
+import { type Row, RowType } from "./row-type.ts";
+import { type Key, Rows } from "./rows.ts";
+
+/** State of a service that is declared by its fields. */
+export class DeclaredState {
+  /** Tables by name. */
+  readonly tables: Readonly<Record<string, Rows>>;
+  /** Values and tables by name, as handlers see them. */
+  values: Readonly<Row>;
+  readonly filledMessages: FilledMessages;
+  private readonly type: RowType;
+  /** Declared tables, by their index among the parts of the state. */
+  private readonly tablePlaces: readonly (readonly [place: number, table: Rows])[];
+  private readonly allTables: readonly Rows[];
+  private readonly stored: StoredState<DeclaredState>;
+  /** Values before the present command, if its handler has asked for them. */
+  private before: Readonly<Row> | undefined;
+
+  constructor(declaration: AnyDeclaration, numbers: Numbers) {
+    const { state, enums = {} } = declaration;
+    const places = numbers.state;
+    this.tables = Object.fromEntries(
+      Object.entries(places).flatMap(([name, { form, fields = {}, since = 0 }]): [string, Rows][] => {
+        if (!isTable(form)) return [];
+        const declared = state[name] as AnyTable | undefined;
+        const type = new RowType(name, declared?.fields ?? {}, fields, enums);
+        const isKey = declared && valueCheck({ ...declared.key, optional: false }, enums);
+        return [[name, new Rows(type, since, isKey, declared?.indexes)]];
+      }),
+    );
+    this.allTables = Object.values(this.tables);
+    this.tablePlaces = Object.keys(places).flatMap((name, at) =>
+      state[name]?.kind === "table" ? [[at, this.tables[name]!] as const] : [],
+    );
+    this.filledMessages = new FilledMessages(declaration, numbers);
+    this.type = new RowType("state", state as Fields, places, enums, this.tables);
+    this.values = Object.freeze(this.type.complete({}));
+    this.stored = new StoredState(storedParts(places, state, enums));
+  }
+
+  /** State that the handler of a command may change, until `keep` or `drop`. */
+  get draft(): Row {
+    if (this.before === undefined) {
+      this.before = this.values;
+      this.values = this.type.draft(this.values);
+    }
+    return this.values as Row;
+  }
+
+  /** Lets a query read the state. */
+  read<Answer>(answer: (state: Readonly<Row>) => Answer): Answer {
+    for (const table of this.allTables) table.isReading = true;
+    try {
+      return answer(this.values);
+    } finally {
+      for (const table of this.allTables) table.isReading = false;
+    }
+  }
+
+  /** Checks the changes of a command. @throws ContractError for a value that its field cannot hold */
+  check(version: number): void {
+    if (this.before !== undefined) this.type.check(this.values as Row, this.before, version);
+    for (const table of this.allTables) table.check(version);
+  }
+
+  /**
+   * Drops the copies of the values and of each table, if the command has only read them: that is cheaper than checking and
+   * freezing them.
+   *
+   * @returns true if changes remain
+   */
+  dropUnchanged(): boolean {
+    if (this.type.isUnchanged(this.values, this.before)) {
+      this.values = this.before!;
+      this.before = undefined;
+    }
+    let hasChanges = this.before !== undefined;
+    for (const table of this.allTables) {
+      if (table.isUnchanged) table.drop();
+      else hasChanges = true;
+    }
+    return hasChanges;
+  }
+
+  /** Keeps the changes of a command, which are checked. */
+  keep(): void {
+    for (const table of this.allTables) table.keep();
+    if (this.before !== undefined) Object.freeze(this.values);
+    this.before = undefined;
+  }
+
+  /** Takes back the changes of a command. */
+  drop(): void {
+    if (this.before !== undefined) this.values = this.before;
+    this.before = undefined;
+    for (const table of this.allTables) table.drop();
+  }
+
+  /** Returns to the state of a new service. */
+  clear(): void {
+    for (const table of this.allTables) table.clear();
+    this.restore({});
+  }
+
+  /** Lists the places of the declared fields and tables that have data; see `Service.filledFields`. */
+  filledFields(isExact: boolean): string[] {
+    if (isExact) {
+      this.type.scan([this.values]);
+      for (const table of this.allTables) table.type.scan(Array.from(table.all(), ([, row]) => row));
+    }
+    const ofTables = this.tablePlaces.flatMap(([place, { size, type }]) =>
+      size === 0 ? [] : [`${place}`, ...type.filled().map((column) => `${place}.${column}`)],
+    );
+    const ofState = [...this.type.filled(), ...ofTables].map((place) => `state.${place}`);
+    return [...ofState, ...this.filledMessages.places];
+  }
+
+  takeSnapshot(writer: StateWriter, version: number): void {
+    this.stored.write(this, writer, version);
+  }
+
+  loadSnapshot(reader: StateReader, version: number): void {
+    this.stored.read(this, reader, version);
+  }
+
+  copyState(copy: ArrayCopier): unknown {
+    return this.stored.copy(this, copy);
+  }
+
+  adoptState(copied: unknown): void {
+    this.stored.adopt(this, copied as readonly unknown[]);
+  }
+
+  /** Sets the values of a snapshot. */
+  restore(values: Row): void {
+    this.values = Object.freeze(this.type.restored(values));
+  }
+}
+
+const isTable = (form: string): boolean => form.startsWith("table");
+
+/** Describes snapshots: the values, then each table. */
+function storedParts(
+  places: PartNumbers,
+  state: AnyDeclaration["state"],
+  enums: Enums,
+): StatePart<DeclaredState>[] {
+  const values = Object.entries(places).filter(([, { form }]) => !isTable(form));
+  const tables = Object.entries(places).filter(([, { form }]) => isTable(form));
+  const since = Math.min(...values.map(([, value]) => value.since ?? 0));
+  const entity = new StoredEntity("state", storedFields(Object.fromEntries(values), state as Fields, enums));
+  const ofValues = partOf<DeclaredState, StoredFields>(
+    entity,
+    ({ values: all }) => [Object.fromEntries(values.map(([name]) => [name, all[name]]))],
+    (owner, all) => owner.restore(all),
+    { since },
+  );
+  return [
+    ...(values.length === 0 ? [] : [ofValues]),
+    ...tables.map(([name, table]) =>
+      storedTable(name, table, (state[name] as AnyTable | undefined)?.fields, enums),
+    ),
+  ];
+}
+
+function storedTable(
+  name: string,
+  part: PartNumber,
+  declared: Fields = {},
+  enums: Enums,
+): StatePart<DeclaredState> {
+  const { form, since = 0, fields = {} } = part;
+  const isText = form === "table by text";
+  const keys: StoredFields = isText ? { [ENTITY]: key, [KEY]: storedAs("key", text) } : { [KEY]: key };
+  const entity = new StoredEntity(storedName(name, part), {
+    ...keys,
+    ...storedFields(fields, declared, enums),
+  });
+  return partOf<DeclaredState, StoredFields>(
+    entity,
+    (owner) =>
+      Array.from(owner.tables[name]!.all(), ([rowKey, row]) => ({
+        ...row,
+        [KEY]: rowKey,
+        ...(isText ? { [ENTITY]: numberOf(rowKey as string) } : {}),
+      })),
+    (owner, row) => owner.tables[name]!.restore(row[KEY] as Key, row),
+    { since },
+  );
+}
+
+/** Members beside a row's fields: its key, and the number by which snapshots have a row with a text as its key. */
+const KEY = "(key)";
+const ENTITY = "(entity)";
+
+function storedFields(places: PartNumbers, declared: Fields, enums: Enums): StoredFields {
+  return Object.fromEntries(
+    Object.entries(places).map(([name, part]): [string, StoredField<unknown>] => {
+      const { form, since, fields = {} } = part;
+      const field = declared[name];
+      const inner = storedFields(fields, field?.kind === "group" ? field.fields : {}, enums);
+      const stored = storedAs(storedName(name, part), storedFieldOf(storedName(name, part), form, inner));
+      const fallback = field === undefined ? defaultOfForm(form) : defaultOf(field, enums);
+      return [name, since === undefined ? stored : { ...stored, since, fallback }];
+    }),
+  );
+}
+
+/** Hashes a text to 53 bits (FNV-1a, twice), so that a row keeps its number while others come and go. */
+function numberOf(text: string): number {
+  let [high, low] = [0x811c9dc5, 0x01000193];
+  for (let at = 0; at < text.length; at++) {
+    high = Math.imul(high ^ text.charCodeAt(at), 0x01000193);
+    low = Math.imul(low ^ text.charCodeAt(at), 0x85ebca6b);
+  }
+  return (high >>> 0) * 2 ** 21 + (low >>> 11);
+}

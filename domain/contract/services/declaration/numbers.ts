@@ -1,0 +1,169 @@
+import type { CustomField, FieldDefinition, Fields } from "../../contract.ts";
+import { partOf } from "../../wire/schema/field-order.ts";
+import { storedForm } from "./field-values.ts";
+import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
+import { messageFieldsOf } from "./declared-messages.ts";
+import { retired, storedName, withRenames } from "./renames.ts";
+
+/**
+ * Numbers of a service's messages and fields, as the file beside it keeps them. A number belongs to its name for ever: a part
+ * that the declaration no longer has keeps its number.
+ */
+export interface Numbers {
+  readonly schemaId: number;
+  /** Counts the changes of the contract; each part has the version that added it as `since`. */
+  readonly version: number;
+  /** Identifies the contract of this version. */
+  readonly contract?: string;
+  readonly messages: Readonly<Record<string, MessageNumbers>>;
+  /** Messages of earlier versions whose bytes the present messages cannot extend. The service still reads them. */
+  readonly former: readonly FormerMessage[];
+  readonly rejections: Readonly<Record<string, number>>;
+  /** Fields and tables of the state, in the order of snapshots. */
+  readonly state: PartNumbers;
+  /** Hooks of an extension, with the version from which each runs. */
+  readonly hooks?: Readonly<Record<string, number>>;
+  /** Custom fields of an extension, as each version that has changed them declares them. */
+  readonly customFields?: readonly {
+    readonly since: number;
+    readonly fields: readonly Omit<CustomField, "doc">[];
+  }[];
+}
+
+export interface MessageNumbers {
+  readonly id: number;
+  readonly since?: number;
+  /** Fields in the order of their bytes, within each kind. */
+  readonly fields: PartNumbers;
+  /** Names before its renames, the first one first. */
+  readonly formerNames?: readonly string[];
+}
+
+export interface FormerMessage extends MessageNumbers {
+  readonly name: string;
+}
+
+export type PartNumbers = Readonly<Record<string, PartNumber>>;
+
+export interface PartNumber {
+  /** Form of its bytes: `u53`, `ascii 12`, `u8 Drink`; with `?` if it is optional. In the state, its form in snapshots. */
+  readonly form: string;
+  readonly since?: number;
+  /** Fields of a list's entries, or of a table. */
+  readonly fields?: PartNumbers;
+  /** Names of a message's field before its renames, the first one first. */
+  readonly formerNames?: readonly string[];
+  /** Name of a part of the state in snapshots, if it has been renamed, or if its name was taken. */
+  readonly storedAs?: string;
+}
+
+const FIRST_REJECTION = 10;
+
+/** Gives a number to each part that has none. @returns `before` itself if no part is new or renamed */
+export function numbered(declaration: AnyDeclaration, before: Numbers): Numbers {
+  const known = withRenames(declaration, before);
+  const { enums = {}, sets = {}, state, rejections = {} } = declaration;
+  const isFirst = known.version === 0;
+  const version = known.version + 1;
+  const since = isFirst ? {} : { since: version };
+  const formOf = (field: FieldDefinition): string => messageForm(field, { ...enums, ...sets });
+  const former = [...known.former];
+  const messages: Record<string, MessageNumbers> = { ...known.messages };
+  const newId = (): number => {
+    return 1 + Math.max(0, ...[...Object.values(messages), ...former].map(({ id }) => id));
+  };
+  for (const [name, fields] of messageFieldsOf(declaration)) {
+    const last = messages[name];
+    if (last !== undefined && canGrow(last.fields, fields, formOf)) {
+      messages[name] = { ...last, fields: numberedFields(fields, last.fields, since, formOf) };
+      continue;
+    }
+    if (last !== undefined) former.push({ name, ...last });
+    messages[name] = { id: newId(), ...since, fields: numberedFields(fields, {}, {}, formOf) };
+  }
+  const codes: Record<string, number> = { ...known.rejections };
+  for (const name of Object.keys(rejections)) {
+    codes[name] ??= Math.max(FIRST_REJECTION - 1, ...Object.values(codes)) + 1;
+  }
+  const next = {
+    ...known,
+    version,
+    messages,
+    former,
+    rejections: codes,
+    state: numberedFields(state, known.state, since, stateForm),
+  };
+  const isSame = JSON.stringify({ ...next, version: known.version }) === JSON.stringify(before);
+  return isSame ? before : next;
+}
+
+/** True if readers of either form can read both: the fields are the same, with new ones behind them. */
+function canGrow(known: PartNumbers, fields: Fields, formOf: (field: FieldDefinition) => string): boolean {
+  const isKept = Object.entries(known).every(([name, { form, fields: inner }]) => {
+    const field = fields[name];
+    if (field === undefined || formOf(field) !== form) return false;
+    return field.kind !== "group" || canGrow(inner ?? {}, field.fields, formOf);
+  });
+  // The bytes have lists before texts.
+  const hasText = Object.keys(known).some((name) => fields[name] !== undefined && partOf(fields[name]) === 2);
+  const getsList = Object.entries(fields).some(
+    ([name, { kind }]) => kind === "group" && known[name] === undefined,
+  );
+  return isKept && !(hasText && getsList);
+}
+
+type Part = FieldDefinition | AnyTable;
+
+/** Appends new parts. A part that has changed its form is a new one, and the old one keeps its place under another name. */
+function numberedFields<Given extends Part>(
+  parts: Readonly<Record<string, Given>>,
+  known: PartNumbers,
+  since: { readonly since?: number },
+  formOf: (part: Given) => string,
+): PartNumbers {
+  const changed = Object.keys(known).filter(
+    (name) => parts[name] !== undefined && formOf(parts[name]) !== known[name]!.form,
+  );
+  const result = { ...changed.reduce((places, name) => retired(places, name, since.since), known) };
+  // Snapshots tell the rows of two tables apart by the tables' names.
+  const isTaken = (name: string): boolean =>
+    Object.entries(result).some(
+      ([other, one]) => one.form.startsWith("table") && storedName(other, one) === name,
+    );
+  for (const [name, part] of Object.entries(parts)) {
+    const last = result[name];
+    const inner =
+      part.kind === "group" || part.kind === "table"
+        ? (part.fields as Readonly<Record<string, Given>>)
+        : undefined;
+    result[name] = {
+      ...(last ?? { form: formOf(part), ...since }),
+      ...(last === undefined &&
+        part.kind === "table" &&
+        isTaken(name) && { storedAs: `${name} ${since.since}` }),
+      ...(inner === undefined
+        ? {}
+        : { fields: numberedFields(inner, last?.fields ?? {}, last === undefined ? {} : since, formOf) }),
+    };
+  }
+  return result;
+}
+
+function messageForm(
+  field: FieldDefinition,
+  types: Readonly<Record<string, { readonly encoding: string }>>,
+): string {
+  const { kind } = field;
+  const form =
+    kind === "ascii"
+      ? `${kind} ${field.length}`
+      : kind === "enum" || kind === "set"
+        ? `${types[field.of]?.encoding} ${field.of}`
+        : kind;
+  return field.optional === true ? `${form}?` : form;
+}
+
+function stateForm(part: Part): string {
+  if (part.kind === "table") return storedForm(part.key) === "text" ? "table by text" : "table";
+  return part.optional === true ? `${storedForm(part)}?` : storedForm(part);
+}

@@ -1,0 +1,266 @@
+import { ContractError } from "../../errors/contract-error.ts";
+import type { Bounds, Indexes, Page, Table } from "./declaration.ts";
+import { type PendingRows, RowIndex } from "./row-index.ts";
+import type { Row, RowType } from "./row-type.ts";
+
+export type Key = number | string;
+
+/** Place of a row, which a command changes at most until its end. */
+interface Slot {
+  readonly key: Key;
+  /** Row as handlers see it; undefined if the present command has deleted it. */
+  row: Row | undefined;
+  /** Row before the present command; undefined for a new one. */
+  before: Row | undefined;
+  /** True if the present command has asked for the row, or has set or deleted it. */
+  isTouched: boolean;
+  /** Slot that the command has touched next. */
+  next: Slot | undefined;
+}
+
+/**
+ * Table of a state. A handler that gets a row gets a copy, which takes the row's place until the command ends. `keep` writes its values
+ * into the row, so only a handler that succeeds can change the state, and the copy dies young, which costs the garbage collector
+ * nothing.
+ */
+export class Rows implements Table<Key, Row, Indexes> {
+  /** True while a query runs, which gets frozen copies. */
+  isReading = false;
+  readonly type: RowType;
+  /** First version that has the table. */
+  private readonly since: number;
+  private readonly slots = new Map<Key, Slot>();
+  private count = 0;
+  private countBefore = 0;
+  /** Slots that the present command has touched, in a chain. */
+  private first: Slot | undefined;
+  private last: Slot | undefined;
+  /** Keys in their order; undefined after a change that has disturbed it. */
+  private sorted: Key[] | undefined = [];
+
+  private readonly isKey: (key: unknown) => boolean;
+  private readonly declaredIndexes: ReadonlyMap<string, RowIndex>;
+  /** Index of the keys alone, from the first call of `range` on. */
+  private keyIndex: RowIndex | undefined;
+  /** All indexes; undefined if there is none. They follow from the rows, so no snapshot has them. */
+  private indexes: readonly RowIndex[] | undefined;
+
+  constructor(
+    type: RowType,
+    since: number,
+    isKey: (key: unknown) => boolean = () => true,
+    indexes: Indexes = {},
+  ) {
+    this.declaredIndexes = new Map(
+      Object.entries(indexes).map(([name, fields]) => [name, new RowIndex(`${type.path}.${name}`, fields)]),
+    );
+    if (this.declaredIndexes.size > 0) this.indexes = [...this.declaredIndexes.values()];
+    this.isKey = isKey;
+    this.type = type;
+    this.since = since;
+  }
+
+  get size(): number {
+    return this.count;
+  }
+
+  has(key: Key): boolean {
+    return this.slots.get(key)?.row !== undefined;
+  }
+
+  get(key: Key): Row | undefined {
+    const slot = this.slots.get(key);
+    if (slot?.row === undefined) return undefined;
+    if (this.isReading) return Object.freeze(this.type.draft(slot.row));
+    if (slot.isTouched) return slot.row;
+    this.touch(slot);
+    slot.row = this.type.draft(slot.row);
+    return slot.row;
+  }
+
+  set(key: Key, given: Readonly<Row>): Row {
+    this.checkWriting();
+    if (!this.isKey(key)) {
+      throw new ContractError("OUT_OF_RANGE", this.type.path, key, "a value of its key's field");
+    }
+    const slot = this.slots.get(key) ?? this.newSlot(key);
+    if (!slot.isTouched) this.touch(slot);
+    if (slot.row === undefined) {
+      this.count++;
+      this.addKey(key);
+    }
+    slot.row = this.type.complete(given);
+    return slot.row;
+  }
+
+  delete(key: Key): boolean {
+    const slot = this.slots.get(key);
+    if (slot?.row === undefined) return false;
+    this.checkWriting();
+    if (!slot.isTouched) this.touch(slot);
+    slot.row = undefined;
+    this.count--;
+    this.sorted = undefined;
+    return true;
+  }
+
+  *keys(): IterableIterator<Key> {
+    this.sorted ??= this.sortedKeys();
+    const { sorted } = this;
+    const { length } = sorted; // The iteration leaves out rows that the handler adds meanwhile.
+    for (let at = 0; at < length; at++) if (this.has(sorted[at]!)) yield sorted[at]!;
+  }
+
+  *entries(): IterableIterator<[Key, Row]> {
+    for (const key of this.keys()) yield [key, this.get(key)!];
+  }
+
+  *values(): IterableIterator<Row> {
+    for (const key of this.keys()) yield this.get(key)!;
+  }
+
+  [Symbol.iterator](): IterableIterator<[Key, Row]> {
+    return this.entries();
+  }
+
+  find(name: string, where: Readonly<Row> = {}, page: Page = {}): [Key, Row][] {
+    const index = this.declaredIndexes.get(name);
+    if (index === undefined) {
+      throw new ContractError("OUT_OF_RANGE", `an index of ${this.type.path}`, name, "a declared index");
+    }
+    return this.rowsOf(index.keys(index.conditionsOf(where), page, this.pending()));
+  }
+
+  range(keys: Bounds<Key> = {}, page: Page = {}): [Key, Row][] {
+    this.keyIndex ??= this.newKeyIndex();
+    return this.rowsOf(this.keyIndex.keys([keys], page, this.pending()));
+  }
+
+  /** Lists the rows themselves, for snapshots. Later commands change them. */
+  *all(): Iterable<[Key, Row]> {
+    for (const { key, row } of this.slots.values()) yield [key, row!];
+  }
+
+  /** Adds a row of a snapshot. */
+  restore(key: Key, row: Row): void {
+    const slot = this.slots.get(key) ?? this.newSlot(key);
+    if (slot.row === undefined) {
+      this.count = ++this.countBefore;
+      this.addKey(key);
+    }
+    const before = slot.row;
+    slot.row = this.type.restored(row);
+    for (const index of this.indexes ?? []) index.update(key, before, slot.row);
+  }
+
+  /** Removes all rows, between two commands. */
+  clear(): void {
+    this.slots.clear();
+    for (const index of this.indexes ?? []) index.clear();
+    this.count = this.countBefore = 0;
+    this.sorted = [];
+  }
+
+  /** Checks the changes of a command. @throws ContractError */
+  check(version: number): void {
+    if (version < this.since) this.drop();
+    for (let slot = this.first; slot !== undefined; slot = slot.next) {
+      if (slot.row !== undefined) this.type.check(slot.row, slot.before, version);
+    }
+  }
+
+  /** True if the present command has changed no row. */
+  get isUnchanged(): boolean {
+    for (let slot = this.first; slot !== undefined; slot = slot.next) {
+      if (slot.row === undefined || !this.type.isUnchanged(slot.row, slot.before)) return false;
+    }
+    return true;
+  }
+
+  /** Keeps the changes of a command. */
+  keep(): void {
+    if (this.indexes !== undefined) this.updateIndexes(this.indexes);
+    for (let slot = this.first; slot !== undefined; slot = this.release(slot)) {
+      if (slot.row === undefined) this.slots.delete(slot.key);
+      else slot.row = this.type.store(slot.row, slot.before);
+    }
+    this.countBefore = this.count;
+  }
+
+  /** Takes back the changes of a command. */
+  drop(): void {
+    for (let slot = this.first; slot !== undefined; slot = this.release(slot)) {
+      if (slot.before === undefined || slot.row === undefined) this.sorted = undefined;
+      if (slot.before === undefined) this.slots.delete(slot.key);
+      slot.row = slot.before;
+    }
+    this.count = this.countBefore;
+  }
+
+  private updateIndexes(indexes: readonly RowIndex[]): void {
+    for (let slot = this.first; slot !== undefined; slot = slot.next) {
+      for (const index of indexes) index.update(slot.key, slot.before, slot.row);
+    }
+  }
+
+  private newKeyIndex(): RowIndex {
+    const index = new RowIndex(this.type.path, []);
+    for (const { key, row, before, isTouched } of this.slots.values()) {
+      index.update(key, undefined, isTouched ? before : row);
+    }
+    this.indexes = [...(this.indexes ?? []), index];
+    return index;
+  }
+
+  private pending(): PendingRows {
+    const rows = new Map<Key, Row | undefined>();
+    for (let slot = this.first; slot !== undefined; slot = slot.next) rows.set(slot.key, slot.row);
+    return rows;
+  }
+
+  private rowsOf(keys: readonly Key[]): [Key, Row][] {
+    return keys.map((key) => [key, this.get(key)!]);
+  }
+
+  private touch(slot: Slot): void {
+    slot.isTouched = true;
+    slot.before = slot.row;
+    if (this.last === undefined) this.first = slot;
+    else this.last.next = slot;
+    this.last = slot;
+  }
+
+  /** Ends the command for the first slot of the chain. @returns the next one */
+  private release(slot: Slot): Slot | undefined {
+    const { next } = slot;
+    slot.isTouched = false;
+    slot.before = undefined;
+    slot.next = undefined;
+    this.first = next;
+    if (next === undefined) this.last = undefined;
+    return next;
+  }
+
+  private newSlot(key: Key): Slot {
+    const slot: Slot = { key, row: undefined, before: undefined, isTouched: false, next: undefined };
+    this.slots.set(key, slot);
+    return slot;
+  }
+
+  private checkWriting(): void {
+    if (!this.isReading) return;
+    throw new TypeError("a query cannot change the state: only handlers of commands and timers can");
+  }
+
+  private sortedKeys(): Key[] {
+    const keys = [...this.slots.values()].flatMap(({ key, row }) => (row === undefined ? [] : [key]));
+    return keys.sort((one, other) => (one < other ? -1 : 1));
+  }
+
+  private addKey(key: Key): void {
+    const { sorted } = this;
+    if (sorted === undefined) return;
+    if (sorted.length > 0 && key <= sorted.at(-1)!) this.sorted = undefined;
+    else sorted.push(key);
+  }
+}

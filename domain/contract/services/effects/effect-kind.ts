@@ -1,0 +1,121 @@
+import { MessageSet } from "../binding/message-set.ts";
+import type { Encoder } from "../../wire/codec/flyweights.ts";
+import type { Context } from "../../context.ts";
+import { type Contract, EFFECT_QUEUE_DEFAULT, type EffectDefinition, resultNameOf } from "../../contract.ts";
+import { MessageBuffer } from "../../message-buffer.ts";
+import { effectSchema } from "../../wire/schema/contract-schema.ts";
+import type { EffectName, EffectOutcome, EffectStarter, EncodedOutcome } from "./effect-types.ts";
+
+type Values = Readonly<Record<string, unknown>>;
+type Reader = (view: DataView, offset: number) => Values;
+
+/** Makes the kinds of effects of a contract, by name. */
+export function effectKindsOf(contract: Contract): ReadonlyMap<string, EffectKind> {
+  const definitions = Object.entries(contract.effects ?? {});
+  if (definitions.length === 0) return new Map();
+  const messages = new MessageSet({ ...effectSchema(contract), isActivated: true });
+  return new Map(
+    definitions.map(([name, definition]) => [
+      name,
+      new EffectKind(contract.schemaId, name, definition, messages),
+    ]),
+  );
+}
+
+/** One kind of effect: starts effects, and converts their fields and results. Cold path: plain values. */
+export class EffectKind implements EffectName, EffectStarter<Values> {
+  readonly queueMax: number;
+  /** Readers of the forms that a declared service had in earlier versions, by template id. */
+  readonly formerReaders: Map<number, Reader> = new Map();
+  private readonly buffer = new MessageBuffer();
+  private readonly encoders = new Map<string, Encoder<Values>>();
+  private readonly readers = new Map<string, Reader>();
+
+  constructor(
+    readonly schemaId: number,
+    readonly name: string,
+    readonly definition: EffectDefinition,
+    messages: MessageSet,
+  ) {
+    this.queueMax = definition.queueMax ?? EFFECT_QUEUE_DEFAULT;
+    for (const message of [name, resultNameOf(name)]) {
+      const codec = messages.codec(message);
+      this.encoders.set(message, new (messages.encoder<Encoder<Values>>(message))());
+      this.readers.set(message, (view, offset) => codec.decode(view, offset) as Values);
+    }
+  }
+
+  start(context: Context, fields: Values): number {
+    return this.prepare(context, fields)(context);
+  }
+
+  /** Encodes the fields now. @returns a function that starts the effect, and cannot fail @throws ContractError */
+  prepare(context: Context, fields: Values): (context: Context) => number {
+    // Under `dev`, `context.version` is the newest one for past commands too, which must not start new kinds.
+    const version = context.versionOf?.(this.schemaId) ?? context.version;
+    const { since = 0, orderBy } = this.definition;
+    const message = this.encode(this.name, fields, version);
+    if (version < since) return () => 0;
+    const orderKey =
+      orderBy === undefined
+        ? ""
+        : String((this.decodeFields(message)[orderBy] as string | number | undefined) ?? "");
+    return (later) => later.effects?.start(this, message, orderKey, later) ?? 0;
+  }
+
+  count({ effects }: Context): number {
+    return effects?.countOf(this) ?? 0;
+  }
+
+  hasRoom({ effects }: Context, count: number = 1): boolean {
+    return effects === undefined || (!effects.isFull && effects.countOf(this) + count <= this.queueMax);
+  }
+
+  cancel({ effects }: Context, effectId: number): boolean {
+    return effects?.cancel(this, effectId) ?? false;
+  }
+
+  retry(context: Context, effectId: number): boolean {
+    return context.effects?.retry(this, effectId, context) ?? false;
+  }
+
+  decodeFields(message: Uint8Array): Values {
+    return this.decode(this.name, message);
+  }
+
+  /** @param version the active one @throws ContractError */
+  encodeResult(result: object | undefined | void, version: number): Uint8Array {
+    const hasFields = Object.keys(this.definition.result ?? {}).length > 0;
+    return this.encode(resultNameOf(this.name), (hasFields ? (result ?? {}) : {}) as Values, version);
+  }
+
+  /** True if the message is a result of this kind, in the present form or an earlier one. */
+  isResult(message: Uint8Array): boolean {
+    const { id, resultId = id } = this.definition;
+    const templateId = viewOf(message).getUint16(2, true);
+    return templateId === resultId || this.formerReaders.has(templateId);
+  }
+
+  decodeOutcome(outcome: EncodedOutcome): EffectOutcome<Values, Values> {
+    const { effectId, attempts } = outcome;
+    const common = { effectId, attempts, fields: this.decodeFields(outcome.fields) };
+    return outcome.status === "succeeded"
+      ? { ...common, status: outcome.status, result: this.decode(resultNameOf(this.name), outcome.result) }
+      : { ...common, status: outcome.status, reason: outcome.reason };
+  }
+
+  private encode(message: string, values: Values, version: number): Uint8Array {
+    this.encoders.get(message)!.claim(this.buffer, version).set(values);
+    return this.buffer.copy();
+  }
+
+  private decode(name: string, message: Uint8Array): Values {
+    const view = viewOf(message);
+    const read = this.formerReaders.get(view.getUint16(2, true)) ?? this.readers.get(name)!;
+    return read(view, 0);
+  }
+}
+
+function viewOf({ buffer, byteOffset, byteLength }: Uint8Array): DataView {
+  return new DataView(buffer, byteOffset, byteLength);
+}

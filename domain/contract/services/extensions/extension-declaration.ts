@@ -1,0 +1,75 @@
+import type { CustomValues, Field, FixedText, NamedField, VariableField } from "../../contract.ts";
+import type { Flat } from "../../contract-types.ts";
+import type { AnyDeclaration, AnyHandler } from "../declaration/any-declaration.ts";
+import type { CommandContext, Refusal } from "../declaration/declaration.ts";
+
+/**
+ * Everything that a product offers to extensions.
+ *
+ * @typeParam Hooks interface with a method for each hook. It returns `Refusal` if the hook may reject, and a number if it has a result
+ */
+export interface Extensible<Hooks = {}> {
+  /** Names of the services that call the hooks. Their contracts get the rejections and custom fields of extensions. */
+  readonly services: readonly string[];
+  readonly hooks: readonly string[];
+  /** Versions of these services, by name, that must be active before an extension is added. */
+  readonly needs?: Readonly<Record<string, number>>;
+  /** Carries the types of the hooks. No value has it. */
+  readonly types?: Hooks;
+}
+
+/** Kinds of custom fields. A field is required unless it is `optional` or has a value `whenAbsent`. */
+export type CustomFieldDefinitions = Readonly<
+  Record<
+    string,
+    | Field<"u8" | "u16" | "u32" | "i32" | "u53" | "i53">
+    | Field<"bool">
+    | FixedText
+    | VariableField<"utf8">
+    | NamedField<"enum", string>
+  >
+>;
+
+/** Values of declared custom fields, as hooks and JSON have them: an enum's value is its name. */
+export type CustomValuesOf<F, N> = Flat<{ readonly [Name in keyof F]?: CustomValue<F[Name], N> }>;
+
+type CustomValue<Of, N> = Of extends { readonly kind: "enum"; readonly of: infer Name extends keyof N }
+  ? Uncapitalize<keyof (N[Name] extends { readonly values: infer Values } ? Values : never) & string>
+  : Of extends Field<"bool">
+    ? boolean
+    : Of extends Field<"ascii" | "utf8">
+      ? string
+      : number;
+
+/** Gives every `customFields` within a type the declared values. */
+type WithCustomFields<Type, Values> = Type extends object
+  ? {
+      [Name in keyof Type]: Name extends "customFields"
+        ? CustomValues extends Type[Name]
+          ? Values
+          : Type[Name]
+        : WithCustomFields<Type[Name], Values>;
+    }
+  : Type;
+
+/** Handlers of a product's hooks, as an extension writes them. */
+export type HookHandlers<Hooks, Values, S, E, T, TN, R, N, XN = never, X = {}> = {
+  readonly [Name in keyof Hooks]?: Hooks[Name] extends (subject: infer Subject) => infer Answer
+    ? (
+        subject: WithCustomFields<Subject, Values>,
+        context: Omit<
+          CommandContext<S, E, T, TN, R, N, XN, X>,
+          "nextId" | "random" | (Refusal extends Answer ? never : "reject")
+        >,
+      ) => Answer | void | undefined
+    : never;
+};
+
+/** Declaration of an extension without its types. */
+export interface AnyExtension extends AnyDeclaration {
+  /** Name of the feature that it extends. */
+  readonly product: string;
+  readonly needs: Readonly<Record<string, number>>;
+  readonly hooks: Readonly<Record<string, AnyHandler>>;
+  readonly customFields: CustomFieldDefinitions;
+}

@@ -1,0 +1,74 @@
+import type { CustomField } from "../../contract.ts";
+import type { Numbers } from "../declaration/numbers.ts";
+import { ContractError } from "../../errors/contract-error.ts";
+import { serviceName } from "../../wire/schema/names.ts";
+import { customFieldsOf, rejectionOf, rejectionTextOf } from "./custom-field-rules.ts";
+import type { AnyExtension } from "./extension-declaration.ts";
+
+const SCHEMA_ID_MIN = 200;
+const SCHEMA_IDS = 450;
+const CODES = 100;
+
+/** Derives a first schema id from the name, so that extensions from several authors rarely collide. */
+export function schemaIdFor(name: string): number {
+  let hash = 0x811c9dc5; // FNV-1a
+  for (let at = 0; at < name.length; at++) hash = Math.imul(hash ^ name.charCodeAt(at), 0x01000193);
+  return SCHEMA_ID_MIN + ((hash >>> 0) % SCHEMA_IDS);
+}
+
+/** Returns the code of an extension's rejection in its product's contract: 31210 is code 10 of schema 312. */
+export function codeInProduct(schemaId: number, code: number): number {
+  if (code >= CODES) throw new ContractError("BAD_CONTRACT", "rejections", code, `a code below ${CODES}`);
+  if (schemaId < SCHEMA_ID_MIN || schemaId >= SCHEMA_ID_MIN + SCHEMA_IDS) {
+    const expected = `an extension's id, from ${SCHEMA_ID_MIN} to ${SCHEMA_ID_MIN + SCHEMA_IDS - 1}`;
+    throw new ContractError("BAD_CONTRACT", "schemaId", schemaId, expected);
+  }
+  return schemaId * CODES + code;
+}
+
+/** Name of the rejection after an exception: `DailyLimitFailed`. */
+export function failureOf(extension: Pick<AnyExtension, "name">): string {
+  return `${serviceName(extension)}Failed`;
+}
+
+/** Lists the custom fields of all versions, each as it was declared last. */
+export function allCustomFields({ customFields, enums = {} }: AnyExtension, numbers: Numbers): CustomField[] {
+  const former = (numbers.customFields ?? []).flatMap(({ fields }) =>
+    fields.map((field) => ({ ...field, doc: "no longer declared" })),
+  );
+  const byName = new Map(
+    [...former, ...customFieldsOf(customFields, enums)].map((field) => [field.name, field]),
+  );
+  return [...byName.values()];
+}
+
+/** Adds the rejections that every extension has: of its failure, and of each custom field. */
+export function withImpliedRejections(extension: AnyExtension, known: Numbers): AnyExtension {
+  const ofFields = allCustomFields(extension, known).map((field) => [
+    rejectionOf(field),
+    rejectionTextOf(field),
+  ]);
+  const rejections: Record<string, string> = {
+    [failureOf(extension)]: `the extension ${extension.name} has failed; the node's log has the cause`,
+    ...Object.fromEntries(ofFields),
+    ...extension.rejections,
+  };
+  return { ...extension, rejections };
+}
+
+/** Notes new hooks and changed custom fields as parts of the next version. @returns `known` itself if there are none */
+export function withHooksAndFields(
+  { hooks, customFields, enums = {} }: AnyExtension,
+  known: Numbers,
+  since: number,
+): Numbers {
+  const newHooks = Object.keys(hooks).filter((name) => known.hooks?.[name] === undefined);
+  const fields = customFieldsOf(customFields, enums).map(({ doc: _doc, ...field }) => field);
+  const hasOtherFields = JSON.stringify(fields) !== JSON.stringify(known.customFields?.at(-1)?.fields ?? []);
+  if (newHooks.length === 0 && !hasOtherFields) return known;
+  return {
+    ...known,
+    hooks: { ...known.hooks, ...Object.fromEntries(newHooks.map((name) => [name, since])) },
+    ...(hasOtherFields && { customFields: [...(known.customFields ?? []), { since, fields }] }),
+  };
+}

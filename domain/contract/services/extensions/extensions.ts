@@ -1,0 +1,83 @@
+import type { Context } from "../../context.ts";
+import { CustomFields } from "./custom-fields.ts";
+import { Hook, type HookOwner, type HookResult } from "./hook.ts";
+
+/**
+ * Events and timers that hooks may add to one position of the log. A position has 65,536 steps, and a mass cancel calls a
+ * hook 10,000 times.
+ */
+export const HOOK_OUTPUTS_MAX = 12_288;
+
+/** Connects the hooks of one state machine's products with its extensions. Products take their hooks when they are made. */
+export class Extensions {
+  private readonly all: HookOwner[] = [];
+  private readonly hooks = new Map<string, Hook<never>>();
+  private readonly fields = new Map<string, CustomFields>();
+  private outputsPosition = 0;
+  private outputsCount = 0;
+
+  /** @param name unique among the hooks of all products */
+  hook<Subject extends object>(name: string, result?: HookResult<Subject>): Hook<Subject> {
+    if (!this.hooks.has(name)) this.hooks.set(name, new Hook(name, this, result) as Hook<never>);
+    return this.hooks.get(name) as unknown as Hook<Subject>;
+  }
+
+  /** @param product name of the feature */
+  customFieldsOf(product: string): CustomFields {
+    if (!this.fields.has(product)) this.fields.set(product, new CustomFields());
+    return this.fields.get(product)!;
+  }
+
+  /** Keeps the changes that hooks have made since `ask`, and sends their events and timers. */
+  keep(context: Context): void {
+    for (const extension of this.all) extension.keep(context);
+  }
+
+  /** Takes those changes back: the product has rejected the request after all, or it was a query. */
+  drop(): void {
+    for (const extension of this.all) extension.drop();
+  }
+
+  /** Adds an extension, or replaces the one with its name. */
+  add(extension: HookOwner): void {
+    const at = this.all.findIndex(({ name }) => name === extension.name);
+    this.all[at < 0 ? this.all.length : at] = extension;
+  }
+
+  /** Makes a registry with the same hooks and no extensions, for a trial that the product does not notice. */
+  forTrial(): Extensions {
+    const trial = new Extensions();
+    for (const [name, { result }] of this.hooks) trial.hook(name, result);
+    return trial;
+  }
+
+  /** Connects the hooks and fields of the extensions' active versions. */
+  connect(): void {
+    for (const [name, hook] of this.hooks) {
+      hook.set(this.all.flatMap((extension) => extension.handlerOf(name) ?? []));
+    }
+    for (const [product, fields] of this.fields) {
+      fields.set(
+        this.all.flatMap((extension) => (extension.product === product ? extension.customFields : [])),
+      );
+    }
+  }
+
+  /** @throws RangeError if the position has no room for the pending events and timers */
+  checkOutputs({ position }: Context): void {
+    const pending = this.all.reduce((sum, extension) => sum + extension.pendingCount, 0);
+    const sent = position === this.outputsPosition ? this.outputsCount : 0;
+    if (sent + pending <= HOOK_OUTPUTS_MAX) return;
+    throw new RangeError(`hooks may send at most ${HOOK_OUTPUTS_MAX} events and timers within one command`);
+  }
+
+  /** True if hooks have sent events or timers within the present command. */
+  haveSent({ position }: Context): boolean {
+    return position === this.outputsPosition && this.outputsCount > 0;
+  }
+
+  countOutputs(count: number, { position }: Context): void {
+    this.outputsCount = (position === this.outputsPosition ? this.outputsCount : 0) + count;
+    this.outputsPosition = position;
+  }
+}

@@ -1,0 +1,115 @@
+import type { ContractMessages } from "../binding/contract-messages.ts";
+import type { Context, OptionalService, Service } from "../../context.ts";
+import { builtInRejections, type Contract } from "../../contract.ts";
+import type { AnyHandler } from "../declaration/any-declaration.ts";
+import { Refusal } from "../declaration/declaration.ts";
+import { declaredService } from "../declaration/declared-service.ts";
+import { DeclaredState } from "../declaration/declared-state.ts";
+import type { Numbers } from "../declaration/numbers.ts";
+import { Turn } from "../declaration/turn.ts";
+import { rejectionOf } from "./custom-field-rules.ts";
+import type { ActiveField } from "./custom-fields.ts";
+import type { AnyExtension } from "./extension-declaration.ts";
+import { codeInProduct, failureOf } from "./extension-numbers.ts";
+import type { Extensions } from "./extensions.ts";
+import type { HookHandler, HookOwner } from "./hook.ts";
+
+/** An extension in one state machine: a declared service, whose hooks run inside the commands of its product. */
+export class RunningExtension implements OptionalService, HookOwner {
+  readonly name: string;
+  readonly product: string;
+  readonly needs: OptionalService["needs"];
+  readonly service: Service;
+  readonly failure: Refusal;
+  /** Active version; 0 until the log adds the extension, and after its removal. */
+  private version = 0;
+  private isPending = false;
+  private readonly turn: Turn;
+
+  constructor(
+    private readonly declaration: AnyExtension,
+    private readonly numbers: Numbers,
+    private readonly messages: ContractMessages<Contract>,
+    readonly extensions: Extensions,
+  ) {
+    this.name = declaration.name;
+    this.product = declaration.product;
+    this.needs = declaration.needs;
+    this.failure = new Refusal(failureOf(declaration), undefined);
+    this.turn = new Turn(messages, new DeclaredState(declaration, numbers), this.failure.name);
+    this.service = Object.assign(declaredService(declaration, numbers, messages, this.turn), {
+      optional: this,
+      violations: () =>
+        this.isPending ? [`the changes of a hook of ${this.name} were neither kept nor dropped`] : [],
+    });
+    extensions.add(this);
+  }
+
+  /** Makes a new, empty instance in another registry. */
+  twinIn(extensions: Extensions): RunningExtension {
+    return new RunningExtension(this.declaration, this.numbers, this.messages, extensions);
+  }
+
+  switchTo(version: number): void {
+    this.version = version;
+    if (version === 0) this.turn.model.clear();
+    this.extensions.connect();
+  }
+
+  handlerOf(hook: string): HookHandler | undefined {
+    const handle = this.declaration.hooks[hook];
+    const isActive = handle !== undefined && this.version >= this.numbers.hooks![hook]!;
+    return isActive
+      ? {
+          extension: this,
+          call: (subject, context, mayReject) => this.call(handle, subject, context, mayReject),
+        }
+      : undefined;
+  }
+
+  get customFields(): ActiveField[] {
+    const { fields = [] } = this.numbers.customFields?.findLast(({ since }) => since <= this.version) ?? {};
+    return fields.map((field) => ({
+      ...field,
+      doc: this.declaration.customFields[field.name]?.doc ?? field.name,
+      code: this.codeOf({ name: rejectionOf(field) }),
+    }));
+  }
+
+  codeOf(refusal: Pick<Refusal, "name">): number {
+    if (refusal.name === "Overloaded") return builtInRejections.Overloaded.code;
+    return codeInProduct(this.numbers.schemaId, this.turn.codeOf(refusal));
+  }
+
+  get pendingCount(): number {
+    return this.turn.waitingCount;
+  }
+
+  /** Calls a hook, whose changes are then pending. A refusal counts even if the hook forgets to return it. */
+  private call(handle: AnyHandler, subject: object, context: Context, mayReject: boolean): unknown {
+    const { turn } = this;
+    this.isPending = true;
+    const answer = turn.callUnchecked(handle, subject, context, this.version);
+    this.isPending = turn.model.dropUnchanged() || turn.waitingCount > 0; // Most hooks only read.
+    if (this.isPending && !(answer instanceof Refusal)) turn.check();
+    if (turn.waitingCount > 0) this.extensions.checkOutputs(context);
+    return answer instanceof Promise
+      ? answer
+      : (turn.refusal ?? (mayReject ? turn.overload() : undefined) ?? answer);
+  }
+
+  keep(context: Context): void {
+    if (!this.isPending) return;
+    this.isPending = false;
+    const { turn } = this;
+    if (turn.waitingCount === 0) return turn.keep(context);
+    this.extensions.countOutputs(turn.waitingCount, context);
+    context.asService!(this.numbers.schemaId, turn.keep);
+  }
+
+  drop(): void {
+    if (!this.isPending) return;
+    this.isPending = false;
+    this.turn.drop();
+  }
+}
