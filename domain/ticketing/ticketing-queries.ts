@@ -1,6 +1,6 @@
 import { type Context, Role } from "../contract/context.ts";
 import type { Chart } from "./halls/chart.ts";
-import { noSlot, type HoldTable } from "./holds/hold-table.ts";
+import { noSlot } from "./holds/hold-table.ts";
 import { noSection } from "./office/office-change.ts";
 import { nameSeat, seatNameOf } from "./seating/seat-names.ts";
 import { holdFee, seatPrice } from "./prices/seat-price.ts";
@@ -19,31 +19,24 @@ import {
 } from "./ticketing-messages.ts";
 import { door } from "./ticketing-roles.ts";
 import { DOOR_READS_TICKETS, HOLD_FEES } from "./ticketing-versions.ts";
-import type { TicketTable } from "./tickets/ticket-table.ts";
-import type { PaymentBook } from "./payments/payment-book.ts";
-import type { Permissions } from "./office/permissions.ts";
-import type { Catalogue } from "./halls/catalogue.ts";
+import type { Office } from "./office/office.ts";
 
 const ticketReaders: number = door | Role.Viewer;
 
 /** Most entries of one list. A query for the next page names the last entry. */
 const listMax = 100;
 
-interface Parts {
-  readonly catalogue: Catalogue;
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly payments: PaymentBook;
-  readonly permissions: Permissions;
-}
-
 /** Answers the queries of the box office. Cold path. */
 export class TicketingQueries {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "catalogue" | "shows" | "holds" | "tickets" | "payments" | "permissions"
+    >,
+  ) {}
 
   onShows(query: Decoder<"Shows">, context: Context): void {
-    const { catalogue } = this.parts;
+    const { catalogue } = this.office;
     const after = query.hasAfterShowId ? query.afterShowId : 0;
     const ids = [...catalogue.shows.keys()].filter((id) => id > after).sort((a, b) => a - b);
     new encoders.ShowList().reply(context).set({
@@ -53,20 +46,20 @@ export class TicketingQueries {
   }
 
   onShow(query: Decoder<"Show">, context: Context): void {
-    const show = this.parts.catalogue.shows.get(query.showId);
+    const show = this.office.catalogue.shows.get(query.showId);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, query.showId);
     new encoders.ShowDetails().reply(context).set(detailsOf(show, context.now));
   }
 
   onFreePlaces({ showId }: Decoder<"FreePlaces">, context: Context): void {
-    const show = this.parts.catalogue.shows.get(showId);
+    const show = this.office.catalogue.shows.get(showId);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
     const sections = Array.from(show.sectionFree, (free) => ({ freeCount: Math.max(0, free) }));
     new encoders.FreePlaceList().reply(context).set({ showId, sections });
   }
 
   onHalls({ hasAfterChartId, afterChartId }: Decoder<"Halls">, context: Context): void {
-    const { charts, plans } = this.parts.catalogue;
+    const { charts, plans } = this.office.catalogue;
     const after = hasAfterChartId ? afterChartId : 0;
     const ids = [...plans.keys()].filter((id) => id > after).sort((a, b) => a - b);
     const halls = ids.slice(0, listMax).map((id) => charts.get(id)!);
@@ -82,7 +75,7 @@ export class TicketingQueries {
 
   onNextPrices(query: Decoder<"NextPrices">, context: Context): void {
     const { showId, afterUs = context.now } = query.toObject();
-    const show = this.parts.catalogue.shows.get(showId);
+    const show = this.office.catalogue.shows.get(showId);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
     const { lists } = show.tariff;
     const times = lists
@@ -94,12 +87,12 @@ export class TicketingQueries {
   }
 
   onNextShowId(_query: Decoder<"NextShowId">, context: Context): void {
-    const { shows, pastShowIds } = this.parts.catalogue;
+    const { shows, pastShowIds } = this.office.catalogue;
     new encoders.FreeShowId().reply(context).showId = 1 + Math.max(pastShowIds.highest(), ...shows.keys());
   }
 
   onChart(query: Decoder<"Chart">, context: Context): void {
-    const chart = this.parts.catalogue.charts.get(query.chartId);
+    const chart = this.office.catalogue.charts.get(query.chartId);
     if (chart === undefined) return context.reject(RejectionCode.UnknownChart, query.chartId);
     new encoders.ChartDetails().reply(context).set({
       chartId: chart.id,
@@ -119,7 +112,7 @@ export class TicketingQueries {
   }
 
   onSectionSeats(query: Decoder<"SectionSeats">, context: Context): void {
-    const chart = this.parts.catalogue.charts.get(query.chartId);
+    const chart = this.office.catalogue.charts.get(query.chartId);
     if (chart === undefined) return context.reject(RejectionCode.UnknownChart, query.chartId);
     const section = query.sectionNumber - 1;
     if (chart.sections[section]?.kind !== SectionKind.Seated) {
@@ -142,7 +135,7 @@ export class TicketingQueries {
 
   onSeatMap(query: Decoder<"SeatMap">, context: Context): void {
     const { showSectionId } = query;
-    const show = this.parts.catalogue.shows.get(Math.floor(showSectionId / 1_000));
+    const show = this.office.catalogue.shows.get(Math.floor(showSectionId / 1_000));
     if (show === undefined) {
       return context.reject(RejectionCode.UnknownShow, Math.floor(showSectionId / 1_000));
     }
@@ -169,7 +162,7 @@ export class TicketingQueries {
   }
 
   onHold(query: Decoder<"Hold">, context: Context): void {
-    const { holds, payments } = this.parts;
+    const { holds, payments } = this.office;
     const slot = holds.find(query.holdId);
     // Holds of other customers look like unknown ones. Ids are consecutive, so any other reply would disclose
     // the holders.
@@ -212,7 +205,7 @@ export class TicketingQueries {
 
   onHolds(query: Decoder<"Holds">, context: Context): void {
     const { accountId } = query;
-    const { holds } = this.parts;
+    const { holds } = this.office;
     if (!this.mayRead(accountId, context)) return;
     const after = query.hasAfterHoldId ? query.afterHoldId : 0;
     const slots = holds
@@ -234,7 +227,7 @@ export class TicketingQueries {
 
   onTicket(query: Decoder<"Ticket">, context: Context): void {
     const { ticketId } = query;
-    const { tickets } = this.parts;
+    const { tickets } = this.office;
     const isThere = tickets.has(ticketId);
     if (isThere && this.isOwn(tickets.accountOf(ticketId), context)) {
       new encoders.TicketDetails()
@@ -250,7 +243,7 @@ export class TicketingQueries {
 
   onTickets(query: Decoder<"Tickets">, context: Context): void {
     const { accountId } = query;
-    const { tickets } = this.parts;
+    const { tickets } = this.office;
     if (!this.mayRead(accountId, context)) return;
     const found: number[] = [];
     const next = (ticketId: number): number => tickets.nextOf("accountId", accountId, ticketId);
@@ -265,7 +258,7 @@ export class TicketingQueries {
 
   /** Finds the index range of a section's seats, without a search in large sealed charts. */
   private seatsOfSection(chart: Chart, section: number): { firstSeat: number; endSeat: number } {
-    const plan = this.parts.catalogue.plans.get(chart.id);
+    const plan = this.office.catalogue.plans.get(chart.id);
     if (plan !== undefined) {
       const { sectionFirstRow, rowFirstSeat } = plan;
       const firstSeat = rowFirstSeat[sectionFirstRow[section]];
@@ -278,12 +271,12 @@ export class TicketingQueries {
   }
 
   private isOwn(accountId: number, context: Context): boolean {
-    return this.parts.permissions.mayRead(accountId, context) === 0;
+    return this.office.permissions.mayRead(accountId, context) === 0;
   }
 
   /** Rejects unless the caller may act for the account. */
   private mayRead(accountId: number, context: Context): boolean {
-    const code = this.parts.permissions.mayRead(accountId, context);
+    const code = this.office.permissions.mayRead(accountId, context);
     if (code !== 0) context.reject(code, accountId);
     return code === 0;
   }
@@ -291,7 +284,7 @@ export class TicketingQueries {
   private priceParts(
     ticketId: number,
   ): Pick<Message<"TicketDetails">, "priceType" | "feeAmount" | "taxAmount"> {
-    const { tickets, shows } = this.parts;
+    const { tickets, shows } = this.office;
     const { showId, price, fee, priceType } = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const taxAmount = taxIn(price[at] - fee[at], shows.get(showId[at])!.terms.taxPpm);
@@ -299,7 +292,7 @@ export class TicketingQueries {
   }
 
   private ticketOf(ticketId: number): Message<"TicketDetails"> {
-    const { tickets, shows } = this.parts;
+    const { tickets, shows } = this.office;
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const { chart } = shows.get(page.showId[at])!.plan;

@@ -21,13 +21,10 @@ export const ticketingState = new StoredState<TicketingState>([
       lastTicketId: since(WIDER_STATE, number, 0),
       outageWatchDueAt: since(WIDER_STATE, number, 0),
     }),
-    ({ office: { holds, tickets }, handlers: { outageWatch } }) => [
+    ({ office: { holds, tickets, outageWatch } }) => [
       { lastHoldId: holds.lastId, lastTicketId: tickets.lastId, outageWatchDueAt: outageWatch.dueAt },
     ],
-    (
-      { office: { holds, tickets }, handlers: { outageWatch } },
-      { lastHoldId, lastTicketId, outageWatchDueAt },
-    ) => {
+    ({ office: { holds, tickets, outageWatch } }, { lastHoldId, lastTicketId, outageWatchDueAt }) => {
       holds.lastId = lastHoldId;
       tickets.lastId = lastTicketId;
       outageWatch.dueAt = outageWatchDueAt;

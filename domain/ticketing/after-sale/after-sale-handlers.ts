@@ -1,65 +1,55 @@
-import { AccountsRejection, type Accounts } from "../../accounts/accounts.ts";
+import { AccountsRejection } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
-import { cashIn, type OfficeChange } from "../office/office-change.ts";
-import { noPlaces, type Payment, type PaymentBook } from "../payments/payment-book.ts";
-import type { Charge, TicketCharges } from "../payments/ticket-charges.ts";
+import { cashIn } from "../office/office-change.ts";
+import { noPlaces, type Payment } from "../payments/payment-book.ts";
+import type { Charge } from "../payments/ticket-charges.ts";
 import { type SeatName, seatNameOf } from "../seating/seat-names.ts";
 import { noSeat, type Show } from "../halls/show.ts";
-import { TicketFlag, ticketTime, type TicketTable } from "../tickets/ticket-table.ts";
+import { TicketFlag, ticketTime } from "../tickets/ticket-table.ts";
 import { type Decoder, encoders, RefundWay, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
 import { RESALE_CAPS, REFUND_METHODS } from "../ticketing-versions.ts";
 import { quoteExchange } from "./exchange-quote.ts";
 import { selectTickets } from "./ticket-selection.ts";
-import type { EmailHandlers } from "../emails/email-handlers.ts";
-import type { PaymentRequests } from "../payments/payment-requests.ts";
-import type { TicketCosts } from "./ticket-costs.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
-import type { TicketRefunds } from "../tickets/ticket-refunds.ts";
-import type { ReceiptBook } from "../books/receipt-book.ts";
-import type { TicketMoney } from "../payments/ticket-money.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { ExtensionRecords } from "../extensions/extension-records.ts";
-import type { OfficeHooks } from "../extensions/office-hooks.ts";
 import { placeOf } from "../extensions/hook-subjects.ts";
-import type { OrderPlacement } from "../orders/order-placement.ts";
+import type { Office } from "../office/office.ts";
 
 const listMax = 100;
 
-interface Parts {
-  readonly accounts: Accounts;
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly tickets: TicketTable;
-  readonly payments: PaymentBook;
-  readonly offers: Map<number, number>;
-  readonly ticketCosts: TicketCosts;
-  readonly charges: TicketCharges;
-  readonly change: OfficeChange;
-  readonly permissions: Permissions;
-  readonly receipts: ReceiptBook;
-  readonly emailHandlers: EmailHandlers;
-  readonly events: OfficeEvents;
-  readonly checks: HoldChecks;
-  readonly money: TicketMoney;
-  readonly refunds: TicketRefunds;
-  readonly paymentRequests: PaymentRequests;
-  readonly records: ExtensionRecords;
-  readonly hooks: OfficeHooks;
-  readonly placement: OrderPlacement;
-}
-
 /** Handles returned, given and resold tickets. Cold path. */
 export class AfterSaleHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "accounts"
+      | "shows"
+      | "tickets"
+      | "payments"
+      | "offers"
+      | "ticketCosts"
+      | "charges"
+      | "change"
+      | "permissions"
+      | "receipts"
+      | "emailHandlers"
+      | "events"
+      | "checks"
+      | "money"
+      | "refunds"
+      | "paymentRequests"
+      | "records"
+      | "hooks"
+      | "placement"
+    >,
+  ) {}
 
   /** Takes tickets back. @returns the show with the free places; undefined if the command was rejected */
   return(command: Decoder<"ReturnTickets">, context: Context): Show | undefined {
     const { keptAmount = 0, tickets } = command.toObject();
-    const selected = selectTickets(this.parts, tickets, false, context);
+    const selected = selectTickets(this.office, tickets, false, context);
     if (selected === undefined) return undefined;
-    const { refunds, change, events } = this.parts;
+    const { refunds, change, events } = this.office;
     const code = refunds.return(selected.ticketIds, keptAmount, context);
     if (code !== 0) {
       context.reject(code, change.refusedValue);
@@ -78,9 +68,9 @@ export class AfterSaleHandlers {
 
   onTransferTickets(command: Decoder<"TransferTickets">, context: Context): void {
     const { toAccountId, tickets } = command.toObject();
-    const selected = selectTickets(this.parts, tickets, true, context);
+    const selected = selectTickets(this.office, tickets, true, context);
     if (selected === undefined) return;
-    const { accounts } = this.parts;
+    const { accounts } = this.office;
     if (!accounts.hasAccount(toAccountId)) return context.reject(RejectionCode.UnknownAccount, toAccountId);
     const used = selected.ticketIds.find((ticketId) => this.isUsed(ticketId));
     if (used !== undefined) return context.reject(RejectionCode.TicketUsed, used);
@@ -91,17 +81,17 @@ export class AfterSaleHandlers {
     if (isOther && ticketCount > left && !isOffice(context)) {
       return context.reject(RejectionCode.AccountLimit, left);
     }
-    const orderId = this.parts.placement.open(toAccountId, show.terms.id, context);
+    const orderId = this.office.placement.open(toAccountId, show.terms.id, context);
     const moved = { accountId: toAccountId, ticketCount, amount: 0, orderId: orderId || undefined };
     new encoders.TicketsMoved().reply(context).set(moved);
     for (const ticketId of selected.ticketIds) this.hand(ticketId, toAccountId, orderId, 0, context);
-    if (orderId !== 0) this.parts.emailHandlers.newCodes(selected.ticketIds, context);
+    if (orderId !== 0) this.office.emailHandlers.newCodes(selected.ticketIds, context);
   }
 
   onOfferTicket({ ticketId, price }: Decoder<"OfferTicket">, context: Context): void {
-    const selected = selectTickets(this.parts, [{ ticketId }], true, context);
+    const selected = selectTickets(this.office, [{ ticketId }], true, context);
     if (selected === undefined) return;
-    const { tickets, offers } = this.parts;
+    const { tickets, offers } = this.office;
     const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
     const paid = Math.max(0, page.price[at] - page.resaleDiscount[at]);
     if (this.isUsed(ticketId)) return context.reject(RejectionCode.TicketUsed, ticketId);
@@ -114,7 +104,7 @@ export class AfterSaleHandlers {
   /** Sells an offered ticket. The buyer pays the holder; the payee of the show keeps its money. */
   onBuyOffer(command: Decoder<"BuyOffer">, context: Context): void {
     const { ticketId, accountId, price, cardToken = "", isByCard = false } = command.toObject();
-    const { accounts, checks, change, shows, tickets, offers, events, payments, hooks } = this.parts;
+    const { accounts, checks, change, shows, tickets, offers, events, payments, hooks } = this.office;
     if (change.isRefused(checks.owner(accountId, context), context)) return;
     const offered = offers.get(ticketId) ?? 0;
     if (offered === 0 || offered !== price) return context.reject(RejectionCode.NotOffered, offered);
@@ -132,7 +122,7 @@ export class AfterSaleHandlers {
     if (change.isRefused(this.approveResale(show, ticketId, accountId, price, context), context)) return;
     if (context.version >= REFUND_METHODS) {
       hooks.keep(context);
-      const orderId = this.parts.placement.open(accountId, show.terms.id, context);
+      const orderId = this.office.placement.open(accountId, show.terms.id, context);
       if (isRequested) {
         return this.requestPayment(ticketId, show, { accountId, amount: price, cardToken, orderId }, context);
       }
@@ -166,7 +156,7 @@ export class AfterSaleHandlers {
     price: number,
     context: Context,
   ): number {
-    const { hooks, tickets, checks } = this.parts;
+    const { hooks, tickets, checks } = this.office;
     if (!hooks.reviewsHolds) return 0;
     const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
     const places = [placeOf(show, page.seat[at], page.section[at], page.priceType[at], price)];
@@ -188,7 +178,7 @@ export class AfterSaleHandlers {
     asked: Pick<Payment, "accountId" | "amount" | "cardToken" | "orderId">,
     context: Context,
   ): void {
-    const { paymentRequests } = this.parts;
+    const { paymentRequests } = this.office;
     const { accountId, amount } = asked;
     const places = [{ ...noPlaces, showId: terms.id, amount }];
     const payment = paymentRequests.add({ ...asked, assetId: terms.assetId, places, offeredId: ticketId });
@@ -202,13 +192,13 @@ export class AfterSaleHandlers {
    * the method of its own card payment, or on its account. @returns false if the ticket is no longer for sale
    */
   resell(ticketId: number, paid: Charge, context: Context): boolean {
-    const { offers, tickets, shows, charges, money, events, receipts, emailHandlers } = this.parts;
+    const { offers, tickets, shows, charges, money, events, receipts, emailHandlers } = this.office;
     const show = shows.get(tickets.showOf(ticketId));
     const isOffered = offers.get(ticketId) === paid.amount && !this.isUsed(ticketId);
     if (show === undefined || !isOffered || show.phase === SalePhase.Cancelled) return false;
     if (money.collect(show, paid) !== 0) return false;
     // A payment from before version 4 has no order yet.
-    const orderId = paid.orderId || this.parts.placement.open(paid.accountId, show.terms.id, context);
+    const orderId = paid.orderId || this.office.placement.open(paid.accountId, show.terms.id, context);
     const charge = { ...paid, orderId };
     const sellerId = tickets.accountOf(ticketId);
     const onAccount = {
@@ -235,23 +225,23 @@ export class AfterSaleHandlers {
   }
 
   onOffers({ showId }: Decoder<"Offers">, context: Context): void {
-    const { shows, tickets } = this.parts;
+    const { shows, tickets } = this.office;
     if (!shows.has(showId)) return context.reject(RejectionCode.UnknownShow, showId);
-    const ids = [...this.parts.offers.keys()]
+    const ids = [...this.office.offers.keys()]
       .filter((id) => tickets.showOf(id) === showId)
       .sort((a, b) => a - b);
     new encoders.OfferList().reply(context).set({
       showId,
       offers: ids.slice(0, listMax).map((ticketId) => ({
         ticketId,
-        price: this.parts.offers.get(ticketId)!,
+        price: this.office.offers.get(ticketId)!,
         ...this.placeOf(ticketId),
       })),
     });
   }
 
   onExchangePrice(query: Decoder<"ExchangePrice">, context: Context): void {
-    quoteExchange(this.parts, query, context);
+    quoteExchange(this.office, query, context);
   }
 
   /** Gives a ticket to another account. Its old codes are void. @param price 0 for a gift */
@@ -262,7 +252,7 @@ export class AfterSaleHandlers {
     price: number,
     context: Context,
   ): void {
-    const { shows, tickets, ticketCosts, charges, offers } = this.parts;
+    const { shows, tickets, ticketCosts, charges, offers } = this.office;
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const show = shows.get(page.showId[at])!;
@@ -273,7 +263,7 @@ export class AfterSaleHandlers {
     }
     if (context.version >= REFUND_METHODS) charges.keep(ticketId);
     else ticketCosts.handOver(ticketId, fromAccountId, price, page.price[at]);
-    this.parts.placement.moveTicket(ticketId, orderId, toAccountId, context);
+    this.office.placement.moveTicket(ticketId, orderId, toAccountId, context);
     tickets.replaceCode(ticketId, ticketTime(context));
     show.vouchers.keep(show.customerOf(fromAccountId));
     if (price > 0 && context.version >= RESALE_CAPS) page.resaleDiscount[at] = page.price[at] - price;
@@ -281,16 +271,16 @@ export class AfterSaleHandlers {
     const event = { ticketId, showId: show.terms.id, ...this.placeOf(ticketId) };
     new encoders.TicketHanded().publish(context).set({ ...event, accountId: fromAccountId, isGone: true });
     new encoders.TicketHanded().publish(context).set({ ...event, accountId: toAccountId, isGone: false });
-    if (price > 0) this.parts.hooks.sold("resale", show, [ticketId], price, context);
+    if (price > 0) this.office.hooks.sold("resale", show, [ticketId], price, context);
   }
 
   private isUsed(ticketId: number): boolean {
-    const { tickets } = this.parts;
+    const { tickets } = this.office;
     return tickets.pageOf(ticketId).enteredAt[tickets.rowOf(ticketId)] !== 0;
   }
 
   private placeOf(ticketId: number): { sectionNumber: number; seat?: number } & Partial<SeatName> {
-    const { tickets, shows } = this.parts;
+    const { tickets, shows } = this.office;
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const sectionNumber = page.section[at] + 1;

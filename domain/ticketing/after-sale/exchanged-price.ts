@@ -5,10 +5,11 @@ import { partOf } from "../prices/share.ts";
 import type { PriceList } from "../prices/tariff.ts";
 import { readSeatNames } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import type { TicketPage, TicketTable } from "../tickets/ticket-table.ts";
+import type { TicketPage } from "../tickets/ticket-table.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS } from "../ticketing-versions.ts";
 import type { SelectedTickets } from "./ticket-selection.ts";
+import type { Office } from "../office/office.ts";
 
 interface NamedPlaces {
   readonly sectionNumber?: number | undefined;
@@ -40,18 +41,13 @@ export function readPlaces(
   return { show, area, seats: Int32Array.from(picked).sort() };
 }
 
-interface PriceParts {
-  readonly tickets: TicketTable;
-  readonly change: OfficeChange;
-}
-
 /**
  * Calculates what each ticket costs more at another place, below 0 if it costs less. Fees stay.
  *
  * @returns undefined if a ticket's price type has no price there: `change` has the reason
  */
 export function exchangedDifferences(
-  { change, tickets }: PriceParts,
+  { change, tickets }: Pick<Office, "tickets" | "change">,
   { ticketIds, show: from }: SelectedTickets,
   wanted: WantedPlaces,
   context: Context,

@@ -1,11 +1,11 @@
-import { EXTERNAL_ACCOUNT, type Accounts } from "../../accounts/accounts.ts";
+import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSlot, type HoldTable } from "../holds/hold-table.ts";
-import { noSection, type OfficeChange } from "../office/office-change.ts";
+import { noSlot } from "../holds/hold-table.ts";
+import { noSection } from "../office/office-change.ts";
 import { wheelchairsAmong } from "../seating/kept-seats.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import { TicketFlag, type TicketTable } from "../tickets/ticket-table.ts";
+import { TicketFlag } from "../tickets/ticket-table.ts";
 import { exchangedDifferences, exchangedPrice, readPlaces, type WantedPlaces } from "./exchanged-price.ts";
 import {
   type Decoder,
@@ -16,57 +16,45 @@ import {
   RejectionCode,
   TicketStatus,
 } from "../ticketing-messages.ts";
-import { noPlaces, type Payment, type PaymentBook } from "../payments/payment-book.ts";
-import { type Charge, divide, rebook, type TicketCharges } from "../payments/ticket-charges.ts";
+import { noPlaces, type Payment } from "../payments/payment-book.ts";
+import { type Charge, divide, rebook } from "../payments/ticket-charges.ts";
 import { REFUND_METHODS } from "../ticketing-versions.ts";
 import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
-import type { EmailHandlers } from "../emails/email-handlers.ts";
-import type { PaymentRequests } from "../payments/payment-requests.ts";
-import type { TicketCosts } from "./ticket-costs.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
-import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
-import type { ReceiptBook } from "../books/receipt-book.ts";
-import type { TicketMoney } from "../payments/ticket-money.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { WaitingListHandlers } from "../fairness/waiting-list-handlers.ts";
-import type { ExtensionRecords } from "../extensions/extension-records.ts";
-import type { OfficeHooks } from "../extensions/office-hooks.ts";
 import { exchangeDraft } from "../extensions/exchange-review.ts";
-import type { OrderBook } from "../orders/order-book.ts";
-import type { OrderTimeline } from "../orders/order-timeline.ts";
-
-interface Parts {
-  readonly accounts: Accounts;
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly payments: PaymentBook;
-  readonly offers: Map<number, number>;
-  readonly ticketCosts: TicketCosts;
-  readonly charges: TicketCharges;
-  readonly change: OfficeChange;
-  readonly permissions: Permissions;
-  readonly receipts: ReceiptBook;
-  readonly emailHandlers: EmailHandlers;
-  readonly events: OfficeEvents;
-  readonly checks: HoldChecks;
-  readonly holdLifecycle: HoldLifecycle;
-  readonly waitingListHandlers: WaitingListHandlers;
-  readonly money: TicketMoney;
-  readonly paymentRequests: PaymentRequests;
-  readonly records: ExtensionRecords;
-  readonly hooks: OfficeHooks;
-  readonly orders: OrderBook;
-  readonly timeline: OrderTimeline;
-}
+import type { Office } from "../office/office.ts";
 
 /**
  * Exchanges tickets for other places in one step. The old places are given up only if the new ones are
  * available.
  */
 export class TicketExchange {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "accounts"
+      | "shows"
+      | "holds"
+      | "tickets"
+      | "payments"
+      | "offers"
+      | "ticketCosts"
+      | "charges"
+      | "change"
+      | "permissions"
+      | "receipts"
+      | "emailHandlers"
+      | "events"
+      | "checks"
+      | "holdLifecycle"
+      | "waitingListHandlers"
+      | "money"
+      | "paymentRequests"
+      | "records"
+      | "hooks"
+      | "orders"
+      | "timeline"
+    >,
+  ) {}
 
   /** Charges of the exchanged tickets, and the method of the last additional payment. */
   private booked: readonly (readonly Charge[])[] = [];
@@ -80,8 +68,8 @@ export class TicketExchange {
       context.reject(code, value);
     };
     const { showId, sectionNumber, tickets: given, seats, seatNames, ...payment } = command.toObject();
-    const { shows, checks, change, tickets, hooks } = this.parts;
-    const selected = selectTickets(this.parts, given, true, context);
+    const { shows, checks, change, tickets, hooks } = this.office;
+    const selected = selectTickets(this.office, given, true, context);
     if (selected === undefined) return undefined;
     const { ticketIds, accountId } = selected;
     const show = shows.get(showId);
@@ -134,9 +122,9 @@ export class TicketExchange {
     wanted: WantedPlaces,
     context: Context,
   ): WantedPlaces | undefined {
-    const { hooks } = this.parts;
+    const { hooks } = this.office;
     if (!hooks.reviewsHolds) return wanted;
-    const draft = exchangeDraft(this.parts, selected, wanted, context);
+    const draft = exchangeDraft(this.office, selected, wanted, context);
     const extras = draft && hooks.review(draft, context);
     return extras && { ...wanted, prices: extras.prices };
   }
@@ -151,7 +139,7 @@ export class TicketExchange {
     cardToken: string,
     context: Context,
   ): boolean {
-    const { change, checks, holdLifecycle, holds, payments, paymentRequests, events } = this.parts;
+    const { change, checks, holdLifecycle, holds, payments, paymentRequests, events } = this.office;
     const amount = change.paidAmount;
     const underWay = payments.underWayForTicket(ticketIds[0], accountId);
     const code =
@@ -175,7 +163,7 @@ export class TicketExchange {
       priceList: show === from ? 0 : show.tariff.at(context.now),
       seats: [...seats],
     };
-    const orderId = this.parts.tickets.orderOf(ticketIds[0]);
+    const orderId = this.office.tickets.orderOf(ticketIds[0]);
     const asked = {
       accountId,
       assetId,
@@ -199,7 +187,7 @@ export class TicketExchange {
 
   /** Ends the hold of an exchange whose payment has an outcome. */
   giveUp({ exchangedIds, places }: Payment, context: Context): void {
-    const { holds, holdLifecycle, change, events } = this.parts;
+    const { holds, holdLifecycle, change, events } = this.office;
     const slot = exchangedIds.length === 0 ? noSlot : holds.find(places[0].holdId);
     if (slot === noSlot || holds.status[slot] !== HoldStatus.Pending) return;
     holdLifecycle.voidHold(slot, context);
@@ -213,7 +201,7 @@ export class TicketExchange {
     charge: Charge,
     context: Context,
   ): boolean {
-    const { shows, tickets, checks, change, records, waitingListHandlers } = this.parts;
+    const { shows, tickets, checks, change, records, waitingListHandlers } = this.office;
     const [{ showId, area, seats, priceList }] = places;
     const show = shows.get(showId);
     const from = shows.get(tickets.showOf(exchangedIds[0]));
@@ -242,7 +230,7 @@ export class TicketExchange {
 
   /** Frees the old seats during the checks, because the customer may choose one of them again. */
   private release({ show, ticketIds, accountId }: SelectedTickets): void {
-    const { tickets } = this.parts;
+    const { tickets } = this.office;
     for (const ticketId of ticketIds) {
       const page = tickets.pageOf(ticketId);
       const at = tickets.rowOf(ticketId);
@@ -257,7 +245,7 @@ export class TicketExchange {
 
   /** Puts the tickets on the places in their columns. */
   private occupy({ ticketIds, accountId }: SelectedTickets): void {
-    const { tickets, shows } = this.parts;
+    const { tickets, shows } = this.office;
     for (const ticketId of ticketIds) {
       const page = tickets.pageOf(ticketId);
       const at = tickets.rowOf(ticketId);
@@ -276,7 +264,7 @@ export class TicketExchange {
     wanted: WantedPlaces,
     context: Context,
   ): number {
-    const { checks, change, tickets } = this.parts;
+    const { checks, change, tickets } = this.office;
     const { show, area, seats } = wanted;
     const count = ticketIds.length;
     const isSamePayee = show.terms.payeeAccountId === from.terms.payeeAccountId;
@@ -303,7 +291,7 @@ export class TicketExchange {
    * window.
    */
   private sourceOf({ ticketIds, accountId, show }: SelectedTickets, isByCard?: boolean): Charge {
-    const { accounts, checks, tickets } = this.parts;
+    const { accounts, checks, tickets } = this.office;
     const methods = ticketIds.map((id) => tickets.refundMethodOf(id));
     const isTerminal = isByCard ?? methods.every((way) => way === RefundWay.Terminal);
     const hasAccount =
@@ -326,9 +314,9 @@ export class TicketExchange {
     context: Context,
     expected?: number,
   ): number {
-    const { change, charges, money, tickets } = this.parts;
+    const { change, charges, money, tickets } = this.office;
     const { ticketIds, show: from } = selected;
-    const differences = exchangedDifferences(this.parts, selected, wanted, context);
+    const differences = exchangedDifferences(this.office, selected, wanted, context);
     if (differences === undefined) return change.refusedCode;
     const difference = differences.reduce((sum, one) => sum + one, 0);
     if ((expected ?? difference) !== difference) return change.refuse(RejectionCode.PriceChanged);
@@ -365,9 +353,9 @@ export class TicketExchange {
    */
   private settle(selected: SelectedTickets, wanted: WantedPlaces, context: Context): number {
     const { ticketIds, accountId, show: from } = selected;
-    const { accounts, change, checks, tickets } = this.parts;
+    const { accounts, change, checks, tickets } = this.office;
     const { payeeAccountId, assetId } = from.terms;
-    const differences = exchangedDifferences(this.parts, selected, wanted, context);
+    const differences = exchangedDifferences(this.office, selected, wanted, context);
     if (differences === undefined) return change.refusedCode;
     const difference = differences.reduce((sum, one) => sum + one, 0);
     change.paidAmount = difference;
@@ -390,7 +378,7 @@ export class TicketExchange {
   }
 
   private publishPayment(accountId: number, from: Show, show: Show, context: Context): void {
-    const { change, events, receipts } = this.parts;
+    const { change, events, receipts } = this.office;
     const difference = change.paidAmount;
     if (context.version >= REFUND_METHODS) {
       if (difference > 0) events.charged({ ...this.source!, amount: difference }, show, context);
@@ -405,7 +393,7 @@ export class TicketExchange {
   }
 
   private publishFreed({ show, ticketIds }: SelectedTickets, context: Context): void {
-    const { change, tickets, events } = this.parts;
+    const { change, tickets, events } = this.office;
     change.show = show;
     change.count = 0;
     change.area = noSection;
@@ -421,7 +409,7 @@ export class TicketExchange {
 
   private move(selected: SelectedTickets, wanted: WantedPlaces, context: Context): void {
     const { change, tickets, offers, ticketCosts, charges, events, emailHandlers, records, hooks } =
-      this.parts;
+      this.office;
     const { show, area, seats } = wanted;
     const difference = change.paidAmount;
     for (const [nth, ticketId] of selected.ticketIds.entries()) {
@@ -475,9 +463,9 @@ export class TicketExchange {
         area === noSection ? { seat: seats[nth], ...seatNameOf(show.plan.chart, seats[nth]) } : {};
       new encoders.TicketHanded().publish(context).set({ ...handed, ...place });
       events.places(ticketId, 1, context);
-      this.parts.timeline.ofTickets(ticketId, 1, OrderStep.Exchanged, context);
+      this.office.timeline.ofTickets(ticketId, 1, OrderStep.Exchanged, context);
       const orderIds = [tickets.orderOf(ticketId), ...charges.of(ticketId).map(({ orderId }) => orderId)];
-      for (const orderId of orderIds) this.parts.orders.keepWith(orderId, show.terms.id);
+      for (const orderId of orderIds) this.office.orders.keepWith(orderId, show.terms.id);
     }
     emailHandlers.newCodes(selected.ticketIds, context);
     hooks.sold("exchange", show, selected.ticketIds, difference, context);

@@ -2,20 +2,13 @@ import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { RejectionCode, TicketStatus } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { Permissions } from "../office/permissions.ts";
+import type { Office } from "../office/office.ts";
 
 /** Valid tickets of one account and show. */
 export interface SelectedTickets {
   readonly ticketIds: readonly number[];
   readonly accountId: number;
   readonly show: Show;
-}
-
-interface SelectionParts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly tickets: TicketTable;
-  readonly permissions: Permissions;
 }
 
 /**
@@ -25,7 +18,7 @@ interface SelectionParts {
  * their show
  */
 export function selectTickets(
-  { tickets, shows, permissions }: SelectionParts,
+  { tickets, shows, permissions }: Pick<Office, "shows" | "tickets" | "permissions">,
   given: readonly { readonly ticketId: number }[],
   areOwn: boolean,
   context: Context,

@@ -1,35 +1,29 @@
 import type { Context } from "../../contract/context.ts";
-import type { Payment, PaymentBook } from "../payments/payment-book.ts";
-import type { PaymentHandlers } from "../payments/payment-handlers.ts";
+import type { Payment } from "../payments/payment-book.ts";
 import { type Decoder, encoders, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
 import { layoutsMax, listedMax } from "./bank-part.ts";
-import type { Transfer, TransferBook } from "./transfer-book.ts";
+import type { Transfer } from "./transfer-book.ts";
+import type { Office } from "../office/office.ts";
 
 /** Most transfers that wait for a clerk. */
 export const openTransfersMax = 5_000;
-
-interface Parts {
-  readonly payments: PaymentBook;
-  readonly transfers: TransferBook;
-  readonly paymentHandlers: PaymentHandlers;
-}
 
 /**
  * Reconciles bank transfers with invoices. The money of a transfer is always in one of three places: used, promised to
  * an unpaid invoice, or open. Cold path.
  */
 export class TransferHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "payments" | "transfers" | "paymentHandlers">) {}
 
   onRecordTransfer(command: Decoder<"RecordTransfer">, context: Context): void {
     const { transferId } = command;
     this.record(command, context);
     // The log has the payer of a known or rejected transfer, too.
-    if (!this.parts.transfers.open.has(transferId)) context.erase?.({ transferId });
+    if (!this.office.transfers.open.has(transferId)) context.erase?.({ transferId });
   }
 
   private record(command: Decoder<"RecordTransfer">, context: Context): void {
-    const { transfers } = this.parts;
+    const { transfers } = this.office;
     const { contentId, invoices: named, ...arrived } = command.toObject();
     const { transferId, assetId, amount } = arrived;
     const knownId = transfers.find({ transferId, contentId });
@@ -48,7 +42,7 @@ export class TransferHandlers {
   }
 
   onAssignTransfer({ transferId, paymentId, amount }: Decoder<"AssignTransfer">, context: Context): void {
-    const { transfers } = this.parts;
+    const { transfers } = this.office;
     const [transfer, invoice] = [transfers.open.get(transferId), this.unpaid(paymentId)];
     if (transfer === undefined) return context.reject(RejectionCode.UnknownTransfer, transferId);
     if (invoice === undefined) return context.reject(RejectionCode.InvoiceNotOpen, paymentId);
@@ -64,19 +58,19 @@ export class TransferHandlers {
   }
 
   onDismissTransfer({ transferId }: Decoder<"DismissTransfer">, context: Context): void {
-    const transfer = this.parts.transfers.open.get(transferId);
+    const transfer = this.office.transfers.open.get(transferId);
     if (transfer === undefined) return context.reject(RejectionCode.UnknownTransfer, transferId);
     this.use(transfer, this.openOf(transfer), context);
     this.reply(transferId, { wasKnown: true }, context);
   }
 
   onTransfer(query: Decoder<"Transfer">, context: Context): void {
-    const knownId = this.parts.transfers.find(query.toObject());
+    const knownId = this.office.transfers.find(query.toObject());
     this.reply(knownId ?? query.transferId, { wasKnown: knownId !== undefined }, context);
   }
 
   onOpenTransfers(query: Decoder<"OpenTransfers">, context: Context): void {
-    const { open } = this.parts.transfers;
+    const { open } = this.office.transfers;
     const { transferId } = query.toObject();
     const asked = [...open.values()].filter((each) => (transferId ?? each.transferId) === each.transferId);
     new encoders.TransferList().reply(context).set({
@@ -87,7 +81,7 @@ export class TransferHandlers {
   }
 
   onStoreBankLayout(command: Decoder<"StoreBankLayout">, context: Context): void {
-    const { layouts } = this.parts.transfers;
+    const { layouts } = this.office.transfers;
     const { layoutId, mapping } = command.toObject();
     layouts.delete(layoutId);
     layouts.set(layoutId, mapping);
@@ -100,7 +94,7 @@ export class TransferHandlers {
   }
 
   private listLayouts(context: Context): void {
-    const layouts = Array.from(this.parts.transfers.layouts, ([layoutId, mapping]) => ({
+    const layouts = Array.from(this.office.transfers.layouts, ([layoutId, mapping]) => ({
       layoutId,
       mapping,
     }));
@@ -109,7 +103,7 @@ export class TransferHandlers {
 
   /** Sets the money of a transfer for an invoice, and captures the invoice if it is complete. @returns its status */
   private assign(transferId: number, invoice: Payment, amount: number, context: Context): PaymentStatus {
-    const { paymentHandlers, transfers } = this.parts;
+    const { paymentHandlers, transfers } = this.office;
     const { paymentId } = invoice;
     const transfer = transfers.open.get(transferId)!;
     const others = this.livePartsOf(transfer).filter((part) => part.paymentId !== paymentId);
@@ -124,7 +118,7 @@ export class TransferHandlers {
 
   /** Counts money as used, and erases the details of a transfer that has no other. */
   private use(transfer: Transfer, amount: number, context: Context): void {
-    const { open } = this.parts.transfers;
+    const { open } = this.office.transfers;
     const usedAmount = transfer.usedAmount + amount;
     const { transferId } = transfer;
     if (usedAmount < transfer.amount) {
@@ -136,13 +130,13 @@ export class TransferHandlers {
   }
 
   private unpaid(paymentId: number): Payment | undefined {
-    const payment = this.parts.payments.open.get(paymentId);
+    const payment = this.office.payments.open.get(paymentId);
     return payment?.invoiceNumber === 0 ? undefined : payment;
   }
 
   private dueOf({ paymentId, amount }: Payment): number {
     let due = amount;
-    for (const transfer of this.parts.transfers.open.values()) due -= partOf(transfer, paymentId);
+    for (const transfer of this.office.transfers.open.values()) due -= partOf(transfer, paymentId);
     return due;
   }
 
@@ -158,13 +152,13 @@ export class TransferHandlers {
   }
 
   private promised(): { transferId: number; paymentId: number; amount: number }[] {
-    return [...this.parts.transfers.open.values()].flatMap((transfer) =>
+    return [...this.office.transfers.open.values()].flatMap((transfer) =>
       this.livePartsOf(transfer).map((part) => ({ ...part, transferId: transfer.transferId })),
     );
   }
 
   private reply(transferId: number, facts: { wasKnown: boolean; isLate?: boolean }, context: Context): void {
-    const transfer = this.parts.transfers.open.get(transferId);
+    const transfer = this.office.transfers.open.get(transferId);
     const openAmount = transfer === undefined ? 0 : this.openOf(transfer);
     new encoders.TransferState().reply(context).set({ transferId, openAmount, isLate: false, ...facts });
   }

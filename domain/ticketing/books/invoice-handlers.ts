@@ -1,36 +1,28 @@
 import type { Context } from "../../contract/context.ts";
-import { noSlot, type HoldTable } from "../holds/hold-table.ts";
-import type { PaidPlaces, Payment, PaymentBook } from "../payments/payment-book.ts";
+import { noSlot } from "../holds/hold-table.ts";
+import type { PaidPlaces, Payment } from "../payments/payment-book.ts";
 import { holdFee, holdTax } from "../prices/seat-price.ts";
 import { type Decoder, encoders, HoldStatus, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
-import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
-import type { PaymentRequests } from "../payments/payment-requests.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { OfficeChange } from "../office/office-change.ts";
-import { nameIn, type OrderPlacement } from "../orders/order-placement.ts";
+import { nameIn } from "../orders/order-placement.ts";
+import type { Office } from "../office/office.ts";
 
 const listMax = 500;
-
-interface Parts {
-  readonly holds: HoldTable;
-  readonly payments: PaymentBook;
-  readonly change: OfficeChange;
-  readonly events: OfficeEvents;
-  readonly holdLifecycle: HoldLifecycle;
-  readonly paymentRequests: PaymentRequests;
-  readonly placement: OrderPlacement;
-}
 
 /** Writes invoices for schools and groups. An invoice is a payment whose money comes by bank transfer. Cold path. */
 export class InvoiceHandlers {
   private readonly details = new encoders.InvoiceDetails();
   private readonly list = new encoders.InvoiceList();
 
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "holds" | "payments" | "change" | "events" | "holdLifecycle" | "paymentRequests" | "placement"
+    >,
+  ) {}
 
   onWriteInvoice(command: Decoder<"WriteInvoice">, context: Context): void {
     const { holdId, others, payBy, recipient } = command.toObject();
-    const { change, holds, holdLifecycle, paymentRequests, payments, events } = this.parts;
+    const { change, holds, holdLifecycle, paymentRequests, payments, events } = this.office;
     if (recipient.trim() === "") return context.reject(RejectionCode.NameEmpty);
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
     const asked = paymentRequests.ask(holdIds, context);
@@ -50,7 +42,7 @@ export class InvoiceHandlers {
       invoiceNumber,
       payeeAccountId: payees[0],
       writtenAt: context.now,
-      orderId: this.parts.placement.checkOut(holdIds, nameIn(recipient), context),
+      orderId: this.office.placement.checkOut(holdIds, nameIn(recipient), context),
       recipient,
     });
     this.details.reply(context).set(this.describe(invoice));
@@ -58,7 +50,7 @@ export class InvoiceHandlers {
   }
 
   onCancelInvoice({ paymentId }: Decoder<"CancelInvoice">, context: Context): void {
-    const { payments } = this.parts;
+    const { payments } = this.office;
     const invoice = payments.open.get(paymentId);
     if (invoice === undefined || invoice.invoiceNumber === 0) {
       return context.reject(RejectionCode.UnknownPayment, paymentId);
@@ -70,7 +62,7 @@ export class InvoiceHandlers {
 
   /** Cancels the unpaid invoices with seats of a cancelled show, because no transfer can buy these. */
   cancelOfShow(showId: number, context: Context): void {
-    const { payments } = this.parts;
+    const { payments } = this.office;
     const invoices = [...payments.open.values()].filter(({ invoiceNumber, places }) => {
       return invoiceNumber > 0 && places.some((place) => place.showId === showId);
     });
@@ -80,11 +72,11 @@ export class InvoiceHandlers {
   }
 
   cancel(invoice: Payment, context: Context): void {
-    this.publish(this.parts.payments.change(invoice, { status: PaymentStatus.Failed }), context);
+    this.publish(this.office.payments.change(invoice, { status: PaymentStatus.Failed }), context);
   }
 
   onInvoice({ paymentId }: Decoder<"Invoice">, context: Context): void {
-    const invoice = this.parts.payments.get(paymentId);
+    const invoice = this.office.payments.get(paymentId);
     if (invoice === undefined || invoice.invoiceNumber === 0) {
       return context.reject(RejectionCode.UnknownPayment, paymentId);
     }
@@ -92,12 +84,12 @@ export class InvoiceHandlers {
   }
 
   onOpenInvoices(_query: Decoder<"OpenInvoices">, context: Context): void {
-    const invoices = [...this.parts.payments.open.values()].filter(({ invoiceNumber }) => invoiceNumber > 0);
+    const invoices = [...this.office.payments.open.values()].filter(({ invoiceNumber }) => invoiceNumber > 0);
     this.list.reply(context).set({ invoices: invoices.slice(0, listMax).map((each) => this.describe(each)) });
   }
 
   private withTax(places: PaidPlaces): PaidPlaces {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     const slot = holds.find(places.holdId);
     const show = holds.showAt(slot);
     const [feeAmount, taxAmount] = [holdFee(show, holds, slot), holdTax(show, holds, slot)];
@@ -105,7 +97,7 @@ export class InvoiceHandlers {
   }
 
   private publish(invoice: Payment, context: Context): void {
-    this.parts.paymentRequests.publish(invoice, context);
+    this.office.paymentRequests.publish(invoice, context);
     const isCancelled = invoice.status === PaymentStatus.Failed;
     new encoders.InvoiceChanged().publish(context).set({ ...this.describe(invoice), isCancelled });
   }
@@ -118,7 +110,7 @@ export class InvoiceHandlers {
 
   /** @returns 0 if the hold has ended */
   private deadlineOf(holdId: number): number {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     const slot = holds.find(holdId);
     return slot !== noSlot && holds.status[slot] === HoldStatus.Pending ? holds.deadline[slot] : 0;
   }

@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import type { DueRefund, PaymentBook } from "../payments/payment-book.ts";
+import type { DueRefund } from "../payments/payment-book.ts";
 import { Takings } from "../shows/takings.ts";
 import {
   type Decoder,
@@ -9,33 +9,21 @@ import {
   ReversalStatus,
   SalePhase,
 } from "../ticketing-messages.ts";
-import type { Accounts } from "../../accounts/accounts.ts";
-import type { Contacts } from "../customers/contacts.ts";
-import type { RefundHandlers } from "../payments/refund-handlers.ts";
-import type { Show } from "../halls/show.ts";
-import type { ReceiptBook } from "./receipt-book.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { OrderBook } from "../orders/order-book.ts";
+import type { Office } from "../office/office.ts";
 
 const listMax = 500;
-
-interface Parts {
-  readonly accounts: Accounts;
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly tickets: TicketTable;
-  readonly payments: PaymentBook;
-  readonly contacts: Contacts;
-  readonly receipts: ReceiptBook;
-  readonly refundHandlers: RefundHandlers;
-  readonly orders: OrderBook;
-}
 
 /** Lists the money that guests have not got back yet, and notes what the office has paid itself. Cold path. */
 export class OwedMoneyHandlers {
   private readonly list = new encoders.OwedMoneyList();
   private readonly noted = new encoders.RefundNoted();
 
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "accounts" | "shows" | "tickets" | "payments" | "contacts" | "receipts" | "refundHandlers" | "orders"
+    >,
+  ) {}
 
   onOwedMoney(_query: Decoder<"OwedMoney">, context: Context): void {
     this.list.reply(context).set({
@@ -47,7 +35,7 @@ export class OwedMoneyHandlers {
   }
 
   onPayRefund({ refundId, isByTransfer }: Decoder<"PayRefund">, context: Context): void {
-    const { payments, refundHandlers, shows, receipts } = this.parts;
+    const { payments, refundHandlers, shows, receipts } = this.office;
     const due = payments.refunds.get(refundId);
     // The payment service still pays the others, and the guest would get the money twice.
     if (due === undefined || !this.isPayable(due)) {
@@ -72,11 +60,11 @@ export class OwedMoneyHandlers {
   }
 
   private isPayable(due: DueRefund): boolean {
-    return (due.isForOffice || due.isRefused) && !this.parts.payments.reversals.isDisputed(due);
+    return (due.isForOffice || due.isRefused) && !this.office.payments.reversals.isDisputed(due);
   }
 
   private reversals() {
-    const { payments } = this.parts;
+    const { payments } = this.office;
     const latest = [...payments.reversals.byPayment]
       .toSorted(([one], [other]) => other - one)
       .slice(0, listMax);
@@ -104,7 +92,7 @@ export class OwedMoneyHandlers {
 
   /** Lists the money that accounts got back for tickets, less what customers have used since. */
   private accounts() {
-    const { accounts } = this.parts;
+    const { accounts } = this.office;
     return accounts.owed
       .all()
       .map(({ accountId, assetId, amount }) => {
@@ -116,7 +104,7 @@ export class OwedMoneyHandlers {
   }
 
   private refunds() {
-    const { payments } = this.parts;
+    const { payments } = this.office;
     return [...payments.refunds.values()].slice(0, listMax).map((due) => {
       const { accountId = 0, assetId = 0 } = payments.get(due.paymentId) ?? {};
       const showId = payments.showOf(due);
@@ -137,14 +125,14 @@ export class OwedMoneyHandlers {
 
   /** Returns the payment method by which the customer paid, and by which a refund first goes back. */
   private paymentMethodOf({ paymentId }: DueRefund): PaymentWay {
-    return this.parts.payments.isInvoice(paymentId) ? PaymentWay.Transfer : PaymentWay.Card;
+    return this.office.payments.isInvoice(paymentId) ? PaymentWay.Transfer : PaymentWay.Card;
   }
 
   private shows() {
-    const cancelled = [...this.parts.shows.values()].filter(({ phase }) => phase === SalePhase.Cancelled);
+    const cancelled = [...this.office.shows.values()].filter(({ phase }) => phase === SalePhase.Cancelled);
     return cancelled
       .map((show) => {
-        const { tickets } = this.parts;
+        const { tickets } = this.office;
         const takings = new Takings();
         for (const id of tickets.ofShow(show.terms.id)) {
           takings.addTicket(show, tickets.pageOf(id), tickets.rowOf(id));
@@ -157,7 +145,7 @@ export class OwedMoneyHandlers {
   }
 
   private nameOf(accountId: number, orderId = 0): string {
-    const { orders, contacts } = this.parts;
+    const { orders, contacts } = this.office;
     return (orderId === 0 ? contacts.byAccount.get(accountId) : orders.get(orderId))?.name ?? "";
   }
 }

@@ -6,19 +6,9 @@ import { earnedWith } from "../shows/takings.ts";
 import { type Encoder, encoders, PaymentWay, RefundWay } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
 import { BOOKS } from "../ticketing-versions.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
-import type { PaymentBook } from "../payments/payment-book.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { OfficeChange } from "../office/office-change.ts";
+import type { Office } from "../office/office.ts";
 
 type Payer = Pick<Charge, "accountId" | "orderId">;
-
-interface Parts {
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly payments: PaymentBook;
-  readonly change: OfficeChange;
-}
 
 /** Issues a numbered receipt for each amount that an account takes or gives back for tickets. Hot path. */
 export class ReceiptBook {
@@ -26,12 +16,12 @@ export class ReceiptBook {
   /** Payer of the purchase in `change`; one object, so that a purchase allocates nothing. */
   private readonly buyer = { accountId: 0, orderId: 0 };
 
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "holds" | "tickets" | "payments" | "change">) {}
 
   /** Issues the receipts of the purchase in `change`. */
   purchase(context: Context): void {
     if (context.version < BOOKS) return;
-    const { change, holds, tickets } = this.parts;
+    const { change, holds, tickets } = this.office;
     const { slot, show, paidAmount, paidFee } = change;
     const first = holds.firstTicketId[slot];
     const paymentId = tickets.pageOf(first).paymentId[tickets.rowOf(first)];
@@ -47,7 +37,7 @@ export class ReceiptBook {
   /** Issues the receipts of the returned tickets in `change`, also if the venue keeps the whole price. */
   returned(show: Show, context: Context): void {
     if (context.version < BOOKS) return;
-    const { change, tickets } = this.parts;
+    const { change, tickets } = this.office;
     const { taxPpm } = show.terms;
     let [kept, tax, feeLeft] = [0, 0, change.paidFee];
     for (const { ticketId } of change.refunded) {
@@ -127,7 +117,7 @@ export class ReceiptBook {
   /** Sums the tax of new tickets. Most of a purchase have one price. */
   private taxOfTickets(first: number, count: number, { terms: { taxPpm } }: Show): number {
     if (taxPpm === 0) return 0;
-    const { tickets } = this.parts;
+    const { tickets } = this.office;
     let [sum, price, tax] = [0, 0, 0];
     for (let ticketId = first; ticketId < first + count; ticketId++) {
       const page = tickets.pageOf(ticketId);
@@ -142,7 +132,7 @@ export class ReceiptBook {
   }
 
   private paymentMethodOf(way: RefundWay, paymentId: number): PaymentWay {
-    const isByTransfer = way === RefundWay.Card && this.parts.payments.isInvoice(paymentId);
+    const isByTransfer = way === RefundWay.Card && this.office.payments.isInvoice(paymentId);
     return isByTransfer ? PaymentWay.Transfer : (way as number as PaymentWay);
   }
 
@@ -187,7 +177,7 @@ export class ReceiptBook {
   ): Encoder<"ReceiptIssued"> {
     const receipt = this.issued.publish(context);
     receipt.payeeAccountId = payeeAccountId;
-    receipt.receiptNumber = this.parts.payments.receiptNumbers.next(payeeAccountId);
+    receipt.receiptNumber = this.office.payments.receiptNumbers.next(payeeAccountId);
     receipt.accountId = payer.accountId;
     if (payer.orderId !== 0) receipt.orderId = payer.orderId;
     receipt.showId = id;

@@ -1,33 +1,24 @@
 import type { Context } from "../../contract/context.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { Permissions } from "../office/permissions.ts";
-import { type Charge, divide, type TicketCharges } from "../payments/ticket-charges.ts";
+import { type Charge, divide } from "../payments/ticket-charges.ts";
 import { earnedWith } from "../shows/takings.ts";
 import { correctedTicketsMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { ReceiptBook } from "./receipt-book.ts";
+import type { Office } from "../office/office.ts";
 
 const million = 1_000_000;
 
-interface Parts {
-  readonly tickets: TicketTable;
-  readonly charges: TicketCharges;
-  readonly permissions: Permissions;
-  readonly receipts: ReceiptBook;
-  readonly events: OfficeEvents;
-}
-
 /** Corrects the tax rate of a show. Cold path. */
 export class TaxCorrection {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<Office, "tickets" | "charges" | "permissions" | "receipts" | "events">,
+  ) {}
 
   /**
    * An issued receipt never changes. So each sold ticket gets one that cancels it at the old rate and one at the new
    * rate, and the receipts of the show still add up to its report.
    */
   onCorrectTax({ showId, taxPpm }: Decoder<"CorrectTax">, context: Context): void {
-    const { tickets, permissions, receipts, events } = this.parts;
+    const { tickets, permissions, receipts, events } = this.office;
     const show = permissions.findOwn(showId, context);
     if (show === undefined) return;
     if (show.phase === SalePhase.Cancelled) return context.reject(RejectionCode.ShowCancelled, showId);
@@ -46,7 +37,7 @@ export class TaxCorrection {
 
   /** Returns the charges of a ticket, cut down to the revenue: without the fee, and without what was refunded. */
   private earnedWith(ticketId: number): readonly Charge[] {
-    const { tickets, charges } = this.parts;
+    const { tickets, charges } = this.office;
     const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
     const { rest } = divide(charges.of(ticketId), page.fee[at]);
     return divide(rest, earnedWith(page, at)).taken;

@@ -1,29 +1,9 @@
 import type { Context } from "../../contract/context.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { EmailBook } from "../emails/email-book.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { Contacts } from "./contacts.ts";
-import type { CustomFieldHandlers } from "../extensions/custom-field-handlers.ts";
-import type { Order, OrderBook } from "../orders/order-book.ts";
-import type { OrderPlacement } from "../orders/order-placement.ts";
+import type { Order } from "../orders/order-book.ts";
 import { personOf } from "../../contract/values/personal.ts";
 import { DAY_US } from "../../contract/values/wall-clock.ts";
-import type { KeyLinks } from "./key-links.ts";
-
-interface Parts {
-  readonly tickets: TicketTable;
-  readonly guests: Map<number, string>;
-  readonly contacts: Contacts;
-  readonly emails: EmailBook;
-  readonly permissions: Permissions;
-  readonly events: OfficeEvents;
-  readonly customFieldHandlers: CustomFieldHandlers;
-  readonly orders: OrderBook;
-  readonly placement: OrderPlacement;
-  readonly keyLinks: KeyLinks;
-}
+import type { Office } from "../office/office.ts";
 
 /** Keeps the names and email addresses that customers give with a purchase. Cold path. */
 export class ContactHandlers {
@@ -31,10 +11,24 @@ export class ContactHandlers {
   private readonly forgotten = new encoders.CustomerForgotten();
   private readonly details = new encoders.ContactDetails();
 
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "tickets"
+      | "guests"
+      | "contacts"
+      | "emails"
+      | "permissions"
+      | "events"
+      | "customFieldHandlers"
+      | "orders"
+      | "placement"
+      | "keyLinks"
+    >,
+  ) {}
 
   onStoreContact(command: Decoder<"StoreContact">, context: Context): void {
-    const { permissions, contacts, orders, placement, events, customFieldHandlers } = this.parts;
+    const { permissions, contacts, orders, placement, events, customFieldHandlers } = this.office;
     const { accountId, ...contact } = command.toObject();
     const code = permissions.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
@@ -44,7 +38,7 @@ export class ContactHandlers {
       former !== undefined &&
       former.givenAt + DAY_US > context.now &&
       orders.withAddress(former.mail).length === 0;
-    if (isCorrected) this.parts.keyLinks.addAlias(contact.mail, former.mail);
+    if (isCorrected) this.office.keyLinks.addAlias(contact.mail, former.mail);
     const forgotten = contacts.store(accountId, contact, context.now);
     this.stored.reply(context).accountId = accountId;
     events.guest(accountId, undefined, contact.name, context);
@@ -62,7 +56,7 @@ export class ContactHandlers {
   }
 
   onForgetCustomer({ mail }: Decoder<"ForgetCustomer">, context: Context): void {
-    const { orders } = this.parts;
+    const { orders } = this.office;
     const accountIds = this.forgetContacts(mail, context);
     const theirs = orders.withAddress(mail).map((orderId) => orders.get(orderId)!);
     this.erase(theirs, context);
@@ -72,7 +66,7 @@ export class ContactHandlers {
   }
 
   onForgetGuest({ name }: Decoder<"ForgetGuest">, context: Context): void {
-    const { guests, tickets, orders, contacts } = this.parts;
+    const { guests, tickets, orders, contacts } = this.office;
     const wanted = personOf(name);
     const holdIds = new Set(
       [...guests].filter(([, guest]) => personOf(guest) === wanted).map(([holdId]) => holdId),
@@ -85,12 +79,12 @@ export class ContactHandlers {
     this.erase(named, context);
     this.destroyKeys(name, new Set(), context);
     for (let id = tickets.next(0); id !== 0 && holdIds.size > 0; id = tickets.next(id)) {
-      if (holdIds.delete(tickets.holdOf(id))) forgetGuest(this.parts, id, context);
+      if (holdIds.delete(tickets.holdOf(id))) forgetGuest(this.office, id, context);
     }
   }
 
   onContact({ accountId }: Decoder<"Contact">, context: Context): void {
-    const { permissions, contacts } = this.parts;
+    const { permissions, contacts } = this.office;
     const code = permissions.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
     const { name = "", mail = "" } = contacts.byAccount.get(accountId) ?? {};
@@ -99,7 +93,7 @@ export class ContactHandlers {
 
   /** @returns the accounts with that contact */
   private forgetContacts(mail: string, context: Context): number[] {
-    const { contacts, emails, events, customFieldHandlers } = this.parts;
+    const { contacts, emails, events, customFieldHandlers } = this.office;
     const accountIds = contacts.accountsOf(mail);
     for (const accountId of accountIds) {
       contacts.byAccount.delete(accountId);
@@ -115,7 +109,7 @@ export class ContactHandlers {
    * A mistyped address may be another customer's, whose key stays.
    */
   private destroyKeys(value: string, ownAccountIds: ReadonlySet<number>, context: Context): void {
-    const { contacts, orders, keyLinks } = this.parts;
+    const { contacts, orders, keyLinks } = this.office;
     context.erase?.(value);
     for (const alias of keyLinks.takeAliases(value)) {
       const person = personOf(alias);
@@ -130,7 +124,7 @@ export class ContactHandlers {
 
   /** Erases the buyers of orders, and the custom fields of their purchases. */
   private erase(orders: readonly Order[], context: Context): void {
-    const { tickets, placement, customFieldHandlers } = this.parts;
+    const { tickets, placement, customFieldHandlers } = this.office;
     placement.erase(orders, context);
     for (const { orderId } of orders) {
       for (const id of tickets.allOf("orderId", orderId)) {
@@ -140,16 +134,14 @@ export class ContactHandlers {
   }
 }
 
-interface GuestParts {
-  readonly tickets: TicketTable;
-  readonly guests: Map<number, string>;
-  readonly events: OfficeEvents;
-  readonly customFieldHandlers: CustomFieldHandlers;
-}
-
 /** Deletes the name that the window noted with the sale of a ticket, and the custom fields of that sale, in the history too. */
 export function forgetGuest(
-  { guests, tickets, events, customFieldHandlers }: GuestParts,
+  {
+    guests,
+    tickets,
+    events,
+    customFieldHandlers,
+  }: Pick<Office, "tickets" | "guests" | "events" | "customFieldHandlers">,
   ticketId: number,
   context: Context,
 ): void {

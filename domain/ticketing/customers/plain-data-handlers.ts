@@ -1,30 +1,21 @@
 import type { Context } from "../../contract/context.ts";
 import { TOKEN_PREFIX } from "../../contract/values/personal.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { Buyer, OrderBook } from "../orders/order-book.ts";
-import type { OrderPlacement } from "../orders/order-placement.ts";
-import type { PaymentBook } from "../payments/payment-book.ts";
+import type { Buyer } from "../orders/order-book.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
-import type { Contacts } from "./contacts.ts";
 import { plainEntriesMax } from "./customers-part.ts";
-
-interface Parts {
-  readonly contacts: Contacts;
-  readonly orders: OrderBook;
-  readonly payments: PaymentBook;
-  readonly events: OfficeEvents;
-  readonly placement: OrderPlacement;
-}
+import type { Office } from "../office/office.ts";
 
 /**
  * Replaces the plain personal data from before version 4 by tokens. A handler has no keys, so the leader's host reads the data
  * and sends them back, and the node encrypts them on the way. An entry that was changed or erased meanwhile stays as it is.
  */
 export class PlainDataHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<Office, "contacts" | "orders" | "payments" | "events" | "placement">,
+  ) {}
 
   onPlainData(_query: Decoder<"PlainData">, context: Context): void {
-    const { contacts, orders, payments } = this.parts;
+    const { contacts, orders, payments } = this.office;
     const plainContacts = first(contacts.byAccount, ([, contact]) => hasPlain(contact));
     new encoders.PlainDataList().reply(context).set({
       contacts: plainContacts.map(([accountId, contact]) => ({ accountId, ...contact })),
@@ -34,7 +25,7 @@ export class PlainDataHandlers {
   }
 
   onEncryptPlainData(command: Decoder<"EncryptPlainData">, context: Context): void {
-    const { contacts, orders, payments, events, placement } = this.parts;
+    const { contacts, orders, payments, events, placement } = this.office;
     const given = command.toObject();
     new encoders.PlainDataEncrypted().reply(context);
     for (const { accountId, name, mail } of given.contacts) {

@@ -3,7 +3,7 @@ import { categoryOf } from "../prices/seat-price.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import { normalPriceType } from "../prices/tariff.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import { TicketFlag, type TicketTable } from "../tickets/ticket-table.ts";
+import { TicketFlag } from "../tickets/ticket-table.ts";
 import {
   type Decoder,
   encoders,
@@ -14,30 +14,22 @@ import {
 } from "../ticketing-messages.ts";
 import { mayScan } from "../ticketing-roles.ts";
 import { REFUND_METHODS } from "../ticketing-versions.ts";
-import type { Contacts } from "../customers/contacts.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { OrderBook } from "../orders/order-book.ts";
-import type { OrderTimeline } from "../orders/order-timeline.ts";
+import type { Office } from "../office/office.ts";
 
 const listMax = 500;
 
-interface Parts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly tickets: TicketTable;
-  readonly guests: Map<number, string>;
-  readonly contacts: Contacts;
-  readonly permissions: Permissions;
-  readonly orders: OrderBook;
-  readonly timeline: OrderTimeline;
-}
-
 /** Checks tickets in and out. A ticket admits one person at a time, whichever device scans it. */
 export class DoorHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "shows" | "tickets" | "guests" | "contacts" | "permissions" | "orders" | "timeline"
+    >,
+  ) {}
 
   /** Checks a ticket in. The earliest scan counts, even if an offline device reports it later. */
   onCheckIn(command: Decoder<"CheckIn">, context: Context): void {
-    const { tickets } = this.parts;
+    const { tickets } = this.office;
     const { ticketId, showId, issue, scannedAt = context.now } = command.toObject();
     const isEarlier = this.wasBeforeVoid(ticketId, scannedAt, context);
     const show = this.find(ticketId, context, isEarlier);
@@ -63,7 +55,7 @@ export class DoorHandlers {
   }
 
   onCheckOut({ ticketId }: Decoder<"CheckOut">, context: Context): void {
-    const { tickets } = this.parts;
+    const { tickets } = this.office;
     if (this.find(ticketId, context) === undefined) return;
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
@@ -76,7 +68,7 @@ export class DoorHandlers {
 
   onTicketsOfShow(query: Decoder<"TicketsOfShow">, context: Context): void {
     const { showId, afterTicketId = 0 } = query.toObject();
-    const { shows, tickets, guests, contacts, orders, permissions } = this.parts;
+    const { shows, tickets, guests, contacts, orders, permissions } = this.office;
     const show = shows.get(showId);
     const mayList = mayScan(context) || permissions.mayRun(show, context);
     if (!mayList) return context.reject(RejectionCode.Forbidden);
@@ -118,7 +110,7 @@ export class DoorHandlers {
 
   /** True if a scan happened after the sale of a ticket, and before its refund or its last change of hands. */
   private wasBeforeVoid(ticketId: number, scannedAt: number, { now }: Context): boolean {
-    const { tickets } = this.parts;
+    const { tickets } = this.office;
     if (!tickets.has(ticketId)) return false;
     const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
     return scannedAt >= page.soldAt[at] && scannedAt < Math.min(page.voidedAt[at], now);
@@ -126,7 +118,7 @@ export class DoorHandlers {
 
   /** Finds a ticket that the caller may scan, or rejects the command. @param wasValid true if it was when it was scanned */
   private find(ticketId: number, context: Context, wasValid = false): Show | undefined {
-    const { shows, tickets, permissions } = this.parts;
+    const { shows, tickets, permissions } = this.office;
     const show = shows.get(tickets.showOf(ticketId));
     if (!mayScan(context) && !permissions.mayRun(show, context)) context.reject(RejectionCode.Forbidden);
     else if (show === undefined) context.reject(RejectionCode.UnknownTicket, ticketId);
@@ -140,7 +132,7 @@ export class DoorHandlers {
   }
 
   private answer(ticketId: number, context: Context): void {
-    const { tickets, shows } = this.parts;
+    const { tickets, shows } = this.office;
     const showId = tickets.showOf(ticketId);
     const place = this.placeOf(ticketId);
     const { priceList, priceType, seat, section } = tickets.pageOf(ticketId);
@@ -151,7 +143,7 @@ export class DoorHandlers {
     const priceName = isNormal ? "" : show.tariff.lists[priceList[at]].nameOf(category, priceType[at]);
     new encoders.TicketScanned().reply(context).set({ ...place, showId, priceName });
     new encoders.TicketEntered().publish(context).set({ ...place, showId });
-    this.parts.timeline.ofTickets(
+    this.office.timeline.ofTickets(
       ticketId,
       1,
       place.isInside ? OrderStep.Admitted : OrderStep.CheckedOut,
@@ -160,7 +152,7 @@ export class DoorHandlers {
   }
 
   private placeOf(ticketId: number) {
-    const { shows, tickets } = this.parts;
+    const { shows, tickets } = this.office;
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const { chart } = shows.get(page.showId[at])!.plan;

@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
-import type { DueEmail, EmailBook } from "./email-book.ts";
+import type { DueEmail } from "./email-book.ts";
 import type { EmailKind } from "./emails-part.ts";
 import {
   type Decoder,
@@ -12,16 +12,10 @@ import {
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import type { TicketingLimits } from "../ticketing-limits.ts";
 import { EMAIL_EFFECTS, FORGOTTEN_LANGUAGES, ORDERS, SHARES } from "../ticketing-versions.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { Catalogue } from "../halls/catalogue.ts";
-import type { Contacts } from "../customers/contacts.ts";
-import { addressKey, type Buyer, type OrderBook } from "../orders/order-book.ts";
-import type { OrderTimeline } from "../orders/order-timeline.ts";
+import { addressKey, type Buyer } from "../orders/order-book.ts";
 import { cutToBytes } from "../../contract/values/text.ts";
+import type { Office } from "../office/office.ts";
 
 const listMax = 100;
 /** Accounts of one address whose tickets are sent again, before version 4: each browser of a guest has one. */
@@ -39,26 +33,27 @@ const failureBytesMax = 300;
 
 type Receiver = Pick<DueEmail, "accountId" | "orderId">;
 
-interface Parts {
-  readonly catalogue: Catalogue;
-  readonly limits: TicketingLimits;
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly contacts: Contacts;
-  readonly emails: EmailBook;
-  readonly permissions: Permissions;
-  readonly orders: OrderBook;
-  readonly timeline: OrderTimeline;
-}
-
 /** Notes the emails that follow from changes, and the outcomes of sending them. Cold path. */
 export class EmailHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "catalogue"
+      | "limits"
+      | "shows"
+      | "holds"
+      | "tickets"
+      | "contacts"
+      | "emails"
+      | "permissions"
+      | "orders"
+      | "timeline"
+    >,
+  ) {}
 
   onWriteToGuests(command: Decoder<"WriteToGuests">, context: Context): void {
     const { showId, subject, text } = command.toObject();
-    const show = this.parts.permissions.findOwn(showId, context);
+    const show = this.office.permissions.findOwn(showId, context);
     if (show === undefined) return;
     if (subject.trim() === "" || text.trim() === "") return context.reject(RejectionCode.NameEmpty);
     const guestCount = this.writeToAll("letter", show, context, { subject, text });
@@ -66,7 +61,7 @@ export class EmailHandlers {
   }
 
   onSendTicketsAgain({ mail: address }: Decoder<"SendTicketsAgain">, context: Context): void {
-    const { contacts, emails, orders } = this.parts;
+    const { contacts, emails, orders } = this.office;
     new encoders.TicketsRequested().reply(context).mail = address;
     if (context.version >= ORDERS) {
       // One email, in the name of the newest order, has the tickets of all of them.
@@ -92,7 +87,7 @@ export class EmailHandlers {
     context: Context,
     letter: { readonly subject: string; readonly text: string } = { subject: "", text: "" },
   ): number {
-    const { catalogue, emails, tickets } = this.parts;
+    const { catalogue, emails, tickets } = this.office;
     const { now, version } = context;
     const showId = show.terms.id;
     const receivers = new Map<number | string, Receiver>();
@@ -120,12 +115,12 @@ export class EmailHandlers {
   /** Notes an email to a customer, provided that the customer has given an address. */
   note(kind: EmailKind, accountId: number, showId: number, context: Context, facts: Partial<DueEmail>): void {
     const { mail = "" } = this.buyerOf({ accountId, orderId: facts.orderId ?? 0 }) ?? {};
-    if (mail !== "") this.parts.emails.add({ kind, accountId, showId, ...facts }, context);
+    if (mail !== "") this.office.emails.add({ kind, accountId, showId, ...facts }, context);
   }
 
   /** Notes an email with tickets of one account whose former codes are void: exchanged ones, or a resold one. */
   newCodes(ticketIds: readonly number[], context: Context): void {
-    const { tickets } = this.parts;
+    const { tickets } = this.office;
     for (const firstTicketId of [...ticketIds].sort((a, b) => a - b)) {
       // The book joins consecutive ones.
       const ticket = { firstTicketId, ticketCount: 1, orderId: tickets.orderOf(firstTicketId) };
@@ -135,19 +130,19 @@ export class EmailHandlers {
 
   /** Notes an email about seats that are held after the customer has left the page. */
   seatsHeld(slot: number, context: Context): void {
-    const { accountId, showId, deadline } = this.parts.holds;
+    const { accountId, showId, deadline } = this.office.holds;
     this.note("seats-held", accountId[slot], showId[slot], context, {
       deadline: deadline[slot],
-      orderId: this.parts.holds.noteOf(slot).orderId,
+      orderId: this.office.holds.noteOf(slot).orderId,
     });
   }
 
   onChooseLanguage({ accountId, language }: Decoder<"ChooseLanguage">, context: Context): void {
-    const { permissions, emails } = this.parts;
+    const { permissions, emails } = this.office;
     const code = permissions.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
     const { languages } = emails;
-    const { languagesMax } = this.parts.limits;
+    const { languagesMax } = this.office.limits;
     if (languages.size >= languagesMax && !languages.has(accountId)) {
       if (context.version < FORGOTTEN_LANGUAGES) {
         return context.reject(RejectionCode.LimitReached, languagesMax);
@@ -161,7 +156,7 @@ export class EmailHandlers {
 
   /** Starts the effects of the emails that wait at the activation. Each waits for a sender that has taken its email. */
   startEffects(context: Context): void {
-    const { emails } = this.parts;
+    const { emails } = this.office;
     for (const email of emails.due.values()) emails.start(email, context);
     this.goOn(context);
   }
@@ -171,7 +166,7 @@ export class EmailHandlers {
   }
 
   onSendMailOutcome(outcome: Outcome<"SendMail">, context: Context): void {
-    const { emails } = this.parts;
+    const { emails } = this.office;
     const email = emails.due.get(outcome.fields.mailId);
     if (email === undefined) return;
     this.end(email, outcome.status === "succeeded" ? undefined : outcome.reason, context);
@@ -182,7 +177,7 @@ export class EmailHandlers {
   }
 
   onWaitingMail({ mailId }: Decoder<"WaitingMail">, context: Context): void {
-    const email = this.parts.emails.due.get(mailId);
+    const email = this.office.emails.due.get(mailId);
     new encoders.WaitingMailDetails().reply(context).set({
       takenUntil: email !== undefined && email.takenCount > 0 ? email.dueAt : 0,
       mails: email === undefined ? [] : this.addressed(email),
@@ -190,7 +185,7 @@ export class EmailHandlers {
   }
 
   onTakeMails(_command: Decoder<"TakeMails">, context: Context): void {
-    const { emails } = this.parts;
+    const { emails } = this.office;
     const mails = emails.take(context).flatMap((email) => {
       const addressed = this.addressed(email);
       if (addressed.length === 0) emails.remove(email, context);
@@ -201,7 +196,7 @@ export class EmailHandlers {
 
   onReportMail(command: Decoder<"ReportMail">, context: Context): void {
     const { mailId, isSent, isRefused, reason } = command.toObject();
-    const { emails } = this.parts;
+    const { emails } = this.office;
     const email = emails.due.get(mailId); // Absent if it was reported before.
     if (email !== undefined) {
       if (isSent || isRefused) this.end(email, isSent ? undefined : reason, context);
@@ -212,7 +207,7 @@ export class EmailHandlers {
 
   onMails(query: Decoder<"Mails">, context: Context): void {
     const { showId } = query.toObject();
-    const { emails, shows, permissions } = this.parts;
+    const { emails, shows, permissions } = this.office;
     const mayRead =
       isOffice(context) || (showId !== undefined && permissions.mayRun(shows.get(showId), context));
     if (!mayRead) return context.reject(RejectionCode.Forbidden);
@@ -231,13 +226,13 @@ export class EmailHandlers {
   }
 
   onLetter({ letterId }: Decoder<"Letter">, context: Context): void {
-    const round = this.parts.emails.rounds.get(letterId);
+    const round = this.office.emails.rounds.get(letterId);
     const { showId, subject, text } = round ?? { showId: 0, subject: "", text: "" };
     new encoders.LetterDetails().reply(context).set({ showId, subject, text });
   }
 
   private goOn(context: Context): void {
-    const { emails } = this.parts;
+    const { emails } = this.office;
     const hasRoom = emails.due.size < bulkWaitingMax;
     if (hasRoom) emails.makeEmails(portionMax, context);
     if (emails.waitingCount === emails.due.size) return;
@@ -246,7 +241,7 @@ export class EmailHandlers {
 
   /** @param failure undefined if the mail server has accepted the email */
   private end(email: DueEmail, failure: string | undefined, context: Context): void {
-    const { emails, timeline } = this.parts;
+    const { emails, timeline } = this.office;
     if (failure === undefined) emails.remove(email, context);
     else emails.fail(email, failure, context);
     if (this.addressed(email).length === 0) return;
@@ -261,7 +256,7 @@ export class EmailHandlers {
 
   /** @returns no email if the office has deleted the customer's data */
   private addressed(email: DueEmail): Message<"TakenMails">["mails"] {
-    const { emails, orders } = this.parts;
+    const { emails, orders } = this.office;
     const { firstTicketId, deadline, letterId, orderId, ...facts } = email;
     const buyer = this.buyerOf(email);
     if (buyer === undefined || (orderId !== 0 && buyer.mail === "")) return [];
@@ -280,7 +275,7 @@ export class EmailHandlers {
   }
 
   private buyerOf({ accountId, orderId }: Receiver): Buyer | undefined {
-    const { contacts, orders } = this.parts;
+    const { contacts, orders } = this.office;
     return orderId === 0 ? contacts.byAccount.get(accountId) : orders.get(orderId);
   }
 }

@@ -1,25 +1,21 @@
 import type { Context } from "../../contract/context.ts";
-import { OfficeEvents, type EventParts } from "../office/office-events.ts";
+import { type EventParts, OfficeEvents } from "../office/office-events.ts";
 import type { Show } from "../halls/show.ts";
-import type { RefundHandlers } from "../payments/refund-handlers.ts";
-import type { EmailHandlers } from "./email-handlers.ts";
 import { ORDERS } from "../ticketing-versions.ts";
 import { RefundWay } from "../ticketing-messages.ts";
-
-interface Parts extends EventParts {
-  readonly emailHandlers: EmailHandlers;
-  readonly refundHandlers: RefundHandlers;
-}
+import type { Office } from "../office/office.ts";
 
 /** Publishes the changes of a command, and starts the emails and refunds that follow from them. */
 export class EmailingEvents extends OfficeEvents {
-  constructor(protected override readonly parts: Parts) {
-    super(parts);
+  constructor(
+    protected override readonly office: EventParts & Pick<Office, "emailHandlers" | "refundHandlers">,
+  ) {
+    super(office);
   }
 
   override purchase(context: Context): void {
     super.purchase(context);
-    const { change, holds, emailHandlers } = this.parts;
+    const { change, holds, emailHandlers } = this.office;
     const { slot } = change;
     const tickets = {
       firstTicketId: holds.firstTicketId[slot],
@@ -31,13 +27,13 @@ export class EmailingEvents extends OfficeEvents {
 
   override paidBack(show: Show, context: Context): void {
     super.paidBack(show, context);
-    const { change, refundHandlers } = this.parts;
+    const { change, refundHandlers } = this.office;
     for (const { refundId } of change.refundsDue) refundHandlers.start(refundId, context);
   }
 
   override refund(context: Context): void {
     super.refund(context);
-    const { change, tickets, emailHandlers } = this.parts;
+    const { change, tickets, emailHandlers } = this.office;
     if (context.version >= ORDERS) {
       // The money goes to the order that paid. A payment service reports when it has paid.
       for (const { way, accountId, orderId, amount } of change.paidBack) {

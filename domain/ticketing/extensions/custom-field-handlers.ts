@@ -1,40 +1,29 @@
 import type { Context } from "../../contract/context.ts";
 import { utf8Length } from "../../contract/values/text.ts";
 import type { Show } from "../halls/show.ts";
-import { noSlot, type HoldTable } from "../holds/hold-table.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { PaymentBook } from "../payments/payment-book.ts";
+import { noSlot } from "../holds/hold-table.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { ExtensionRecords } from "./extension-records.ts";
-import type { OfficeHooks } from "./office-hooks.ts";
-import type { KeyLinks } from "../customers/key-links.ts";
+import type { Office } from "../office/office.ts";
 
 const listMax = 500;
 /** Bytes of answers after which a list ends, so that it fits into one reply. */
 const listBytesMax = 64_000;
 
-interface Parts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly payments: PaymentBook;
-  readonly records: ExtensionRecords;
-  readonly permissions: Permissions;
-  readonly hooks: OfficeHooks;
-  readonly keyLinks: KeyLinks;
-}
-
 /** Answers the queries for custom fields, and erases the fields with other personal data. Cold path. */
 export class CustomFieldHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "shows" | "holds" | "tickets" | "payments" | "records" | "permissions" | "hooks" | "keyLinks"
+    >,
+  ) {}
 
   onCustomFields(_query: Decoder<"CustomFields">, context: Context): void {
-    new encoders.CustomFieldList().reply(context).set(this.parts.hooks.fields.list());
+    new encoders.CustomFieldList().reply(context).set(this.office.hooks.fields.list());
   }
 
   onHoldFields({ holdId }: Decoder<"HoldFields">, context: Context): void {
-    const { holds, records, permissions } = this.parts;
+    const { holds, records, permissions } = this.office;
     const slot = holds.find(holdId);
     const purchase = records.purchases.get(holdId);
     const accountId = slot === noSlot ? purchase?.accountId : holds.accountId[slot];
@@ -47,7 +36,7 @@ export class CustomFieldHandlers {
 
   onTicketFields(query: Decoder<"TicketFields">, context: Context): void {
     const { showId, afterTicketId = 0 } = query.toObject();
-    const { shows, tickets, records, permissions } = this.parts;
+    const { shows, tickets, records, permissions } = this.office;
     const show = shows.get(showId);
     if (!permissions.maySell(show, context)) return context.reject(RejectionCode.Forbidden);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
@@ -68,7 +57,7 @@ export class CustomFieldHandlers {
 
   /** Erases all answers of an account: of holds, payments and purchases, in the history, and in the log. Prices stay. */
   forgetAccount(accountId: number, context: Context): void {
-    const { holds, payments, records, keyLinks } = this.parts;
+    const { holds, payments, records, keyLinks } = this.office;
     context.erase?.({ accountId });
     for (const holdId of keyLinks.takeHolds(accountId)) context.erase?.({ holdId });
     for (const [holdId, { prices }] of holds.extras) {
@@ -91,7 +80,7 @@ export class CustomFieldHandlers {
 
   /** Erases the answers of one purchase, in the history too. */
   forgetPurchase(holdId: number, context: Context): void {
-    const { purchases } = this.parts.records;
+    const { purchases } = this.office.records;
     context.erase?.({ holdId });
     const accountId = purchases.get(holdId)?.accountId;
     if (accountId === undefined) return;
@@ -104,7 +93,7 @@ export class CustomFieldHandlers {
    * go, because no command could find them for an erasure any more.
    */
   leave(show: Show, ticketId: number, context: Context): void {
-    const { records, tickets } = this.parts;
+    const { records, tickets } = this.office;
     const holdId = tickets.holdOf(ticketId);
     if (records.purchases.get(holdId)?.accountId === show.terms.payeeAccountId) {
       this.forgetPurchase(holdId, context);
@@ -115,7 +104,7 @@ export class CustomFieldHandlers {
 
   /** Forgets the extras of payments that have left memory. */
   leavePayments(): void {
-    const { records, payments } = this.parts;
+    const { records, payments } = this.office;
     for (const paymentId of records.payments.keys()) {
       if (payments.get(paymentId) === undefined) records.payments.delete(paymentId);
     }

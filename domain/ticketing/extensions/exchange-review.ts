@@ -2,21 +2,11 @@ import type { Context } from "../../contract/context.ts";
 import { exchangedPrice, type WantedPlaces } from "../after-sale/exchanged-price.ts";
 import type { SelectedTickets } from "../after-sale/ticket-selection.ts";
 import { noSeat } from "../halls/show.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
-import { noSection, type OfficeChange } from "../office/office-change.ts";
+import { noSection } from "../office/office-change.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { ExtensionRecords } from "./extension-records.ts";
 import { placeOf } from "./hook-subjects.ts";
-import type { HoldDraft, OfficeHooks } from "./office-hooks.ts";
-
-export interface ReviewParts {
-  readonly tickets: TicketTable;
-  readonly records: ExtensionRecords;
-  readonly change: OfficeChange;
-  readonly checks: HoldChecks;
-  readonly hooks: OfficeHooks;
-}
+import type { HoldDraft } from "./office-hooks.ts";
+import type { Office } from "../office/office.ts";
 
 /**
  * Drafts the new places of exchanged tickets for extensions, with the answers of the first ticket.
@@ -24,12 +14,12 @@ export interface ReviewParts {
  * @returns undefined if a ticket's price type has no price there: `change` has the reason
  */
 export function exchangeDraft(
-  parts: ReviewParts,
+  office: Pick<Office, "tickets" | "records" | "change" | "checks" | "hooks">,
   selected: SelectedTickets,
   wanted: WantedPlaces,
   context: Context,
 ): HoldDraft | undefined {
-  const { tickets, records, change, checks, hooks } = parts;
+  const { tickets, records, change, checks, hooks } = office;
   const { ticketIds, accountId } = selected;
   const { show, area, seats } = wanted;
   const places = ticketIds.map((ticketId, nth) => {

@@ -1,22 +1,14 @@
 import type { Context } from "../../contract/context.ts";
 import { discountOf } from "../fairness/voucher-seats.ts";
 import type { Show } from "../halls/show.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
-import { emptyNote, type HoldTable } from "../holds/hold-table.ts";
+import { emptyNote } from "../holds/hold-table.ts";
 import type { PaidPlaces } from "../payments/payment-book.ts";
 import { holdAmount, type PriceTerms } from "../prices/seat-price.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
 import { type HoldExtras, isEmpty } from "./extension-records.ts";
 import { type HeldPlaces, placesOf, withPrices } from "./hook-subjects.ts";
-import type { HoldDraft, OfficeHooks } from "./office-hooks.ts";
+import type { HoldDraft } from "./office-hooks.ts";
 import type { HoldReason } from "./theatre-hooks.ts";
-
-interface Parts {
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly checks: HoldChecks;
-  readonly hooks: OfficeHooks;
-}
+import type { Office } from "../office/office.ts";
 
 /** A hold that does not exist yet. */
 export interface NewHold extends HeldPlaces {
@@ -37,25 +29,25 @@ export interface HoldChange extends Partial<PriceTerms>, Partial<HeldPlaces> {
  * after a rejection, which `change` explains.
  */
 export class HoldReview {
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "holds" | "tickets" | "checks" | "hooks">) {}
 
   /** True if a change of the hold needs a review. The prices of a removed extension end with the next change. */
   isNeededFor(slot: number): boolean {
-    const { hooks, holds } = this.parts;
+    const { hooks, holds } = this.office;
     return hooks.reviewsHolds || !isEmpty(holds.extrasOf(slot));
   }
 
   /** @param terms those that replace the voucher's */
   ofNew(hold: NewHold, context: Context, terms: Partial<PriceTerms> = {}): HoldExtras | undefined {
     const { show, accountId } = hold;
-    const discount = discountOf(this.parts, show, accountId, hold, context.version);
+    const discount = discountOf(this.office, show, accountId, hold, context.version);
     const places = placesOf(show, hold, show.tariff.at(context.now), { ...emptyNote, ...discount, ...terms });
-    const isByOffice = this.parts.checks.isForVenue;
-    return this.parts.hooks.review({ ...hold, isByOffice, places, previousCount: 0 }, context);
+    const isByOffice = this.office.checks.isForVenue;
+    return this.office.hooks.review({ ...hold, isByOffice, places, previousCount: 0 }, context);
   }
 
   ofChange(slot: number, changed: HoldChange, context: Context): HoldExtras | undefined {
-    const { holds, hooks } = this.parts;
+    const { holds, hooks } = this.office;
     const show = holds.showAt(slot);
     const next = { ...holds.placesOf(slot), ...holds.noteOf(slot), ...holds.extrasOf(slot), ...changed };
     const draft: HoldDraft = {
@@ -79,7 +71,7 @@ export class HoldReview {
     { prices, customFields }: HoldExtras,
     context: Context,
   ): boolean {
-    const { hooks } = this.parts;
+    const { hooks } = this.office;
     if (!hooks.reviewsHolds) return true;
     const places = withPrices(
       placesOf(show, { ...paid, count: paid.placeCount }, paid.priceList, paid),
@@ -91,7 +83,7 @@ export class HoldReview {
 
   /** Gives a hold the result of its review, and keeps the changes of the extensions. */
   apply(slot: number, extras: HoldExtras, context: Context): void {
-    const { holds, hooks } = this.parts;
+    const { holds, hooks } = this.office;
     holds.setExtras(slot, extras);
     holds.amount[slot] = holdAmount(holds.showAt(slot), holds, slot);
     hooks.keep(context);

@@ -1,14 +1,11 @@
 import type { Context } from "../../contract/context.ts";
 import type { CustomFields } from "../../contract/services/extensions/custom-fields.ts";
-import type { Extensions } from "../../contract/services/extensions/extensions.ts";
 import type { Hook } from "../../contract/services/extensions/hook.ts";
 import { customValuesOf } from "../../contract/values/custom-values.ts";
 import type { Show } from "../halls/show.ts";
-import type { OfficeChange } from "../office/office-change.ts";
 import { priceMax } from "../ticketing-limits.ts";
 import { RejectionCode, SalePhase } from "../ticketing-messages.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { ExtensionRecords, HoldExtras } from "./extension-records.ts";
+import type { HoldExtras } from "./extension-records.ts";
 import { factsOf, placeOf, withPrices } from "./hook-subjects.ts";
 import type {
   HoldReason,
@@ -19,6 +16,7 @@ import type {
   SoldTicket,
   WantedHold,
 } from "./theatre-hooks.ts";
+import type { Office } from "../office/office.ts";
 
 /** A hold as it would be after a command. Extensions see it before anything changes. */
 export interface HoldDraft {
@@ -30,13 +28,6 @@ export interface HoldDraft {
   readonly places: readonly Place[];
   readonly previousCount: number;
   readonly customFields: string;
-}
-
-interface Parts {
-  readonly extensions: Extensions;
-  readonly tickets: TicketTable;
-  readonly records: ExtensionRecords;
-  readonly change: OfficeChange;
 }
 
 /**
@@ -53,8 +44,8 @@ export class OfficeHooks {
   /** Takes the place of a context, for rejections. */
   private readonly noting: Pick<Context, "reject">;
 
-  constructor(private readonly parts: Parts) {
-    const { extensions, change } = parts;
+  constructor(private readonly office: Pick<Office, "extensions" | "tickets" | "records" | "change">) {
+    const { extensions, change } = office;
     this.fields = extensions.customFieldsOf("theatre");
     this.beforeHold = extensions.hook("beforeHold");
     this.ticketPrice = extensions.hook<PricedTicket>("ticketPrice", {
@@ -106,22 +97,22 @@ export class OfficeHooks {
   approve(draft: HoldDraft, context: Context): number {
     if (!this.beforeHold.isUsed) return 0;
     const hold = { ...holdFactsOf(draft), tickets: draft.places, previousCount: draft.previousCount };
-    return this.beforeHold.ask(hold, context, this.noting) ? 0 : this.parts.change.refusedCode;
+    return this.beforeHold.ask(hold, context, this.noting) ? 0 : this.office.change.refusedCode;
   }
 
   /** Asks for consent to a refund, unless the show is cancelled. @returns 0, or the rejection code */
   approveRefund(show: Show, ticketIds: readonly number[], amountOf: () => number, context: Context): number {
     if (!this.beforeRefund.isUsed || show.phase === SalePhase.Cancelled) return 0;
     const refund = this.refundOf(show, ticketIds, amountOf());
-    return this.beforeRefund.ask(refund, context, this.noting) ? 0 : this.parts.change.refusedCode;
+    return this.beforeRefund.ask(refund, context, this.noting) ? 0 : this.office.change.refusedCode;
   }
 
   keep(context: Context): void {
-    this.parts.extensions.keep(context);
+    this.office.extensions.keep(context);
   }
 
   drop(): void {
-    this.parts.extensions.drop();
+    this.office.extensions.drop();
   }
 
   /** Reports the purchase of a hold. Hot path. */
@@ -140,7 +131,7 @@ export class OfficeHooks {
   ): void {
     if (!this.afterSale.isUsed) return;
     const tickets = ticketIds.map((ticketId) => this.ticketOf(show, ticketId));
-    const accountId = this.parts.tickets.accountOf(ticketIds[0]);
+    const accountId = this.office.tickets.accountOf(ticketIds[0]);
     const { customFields } = tickets[0];
     this.afterSale.tell({ reason, ...factsOf(show), accountId, amount, tickets, customFields }, context);
   }
@@ -153,14 +144,14 @@ export class OfficeHooks {
     return {
       reason: show.phase === SalePhase.Cancelled ? "cancelledShow" : "return",
       ...factsOf(show),
-      accountId: this.parts.tickets.accountOf(ticketIds[0]),
+      accountId: this.office.tickets.accountOf(ticketIds[0]),
       amount,
       tickets: ticketIds.map((ticketId) => this.ticketOf(show, ticketId)),
     };
   }
 
   private ticketOf(show: Show, ticketId: number): SoldTicket {
-    const { tickets, records } = this.parts;
+    const { tickets, records } = this.office;
     const { seat, section, priceType, price, fee, holdId, accountId } = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     return {

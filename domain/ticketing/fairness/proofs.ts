@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
-import type { Accounts } from "../../accounts/accounts.ts";
+import type { Office } from "../office/office.ts";
 
 /** Longest time for which a show may trust a proof. */
 export const proofUsMax = 86_400_000_000;
@@ -28,13 +28,8 @@ export class Proofs {
   }
 }
 
-interface ProofParts {
-  readonly accounts: Accounts;
-  readonly proofs: Proofs;
-}
-
 export function confirmCustomer(
-  { accounts, proofs }: ProofParts,
+  { accounts, proofs }: Pick<Office, "accounts" | "proofs">,
   { accountId }: Decoder<"ConfirmCustomer">,
   context: Context,
 ): void {

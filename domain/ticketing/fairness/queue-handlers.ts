@@ -4,20 +4,11 @@ import { isSlip } from "../shows/typed-time.ts";
 import { holdDurationUsMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { WaitingRoom } from "./waiting-room.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { OfficeChange } from "../office/office-change.ts";
+import type { Office } from "../office/office.ts";
 
 const second = 1_000_000;
 /** Number of admission steps in a second. */
 const stepsPerSecond = 10;
-
-interface Parts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly change: OfficeChange;
-  readonly permissions: Permissions;
-  readonly checks: HoldChecks;
-}
 
 /**
  * Manages waiting rooms: a lottery among all customers that joined before the draw, then the order of
@@ -29,11 +20,11 @@ export class QueueHandlers {
   private readonly moved = new encoders.QueueMoved();
   private readonly admits = new encoders.QueueAdmits();
 
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "shows" | "change" | "permissions" | "checks">) {}
 
   onOpenQueue(command: Decoder<"OpenQueue">, context: Context): void {
     const { showId, ...terms } = command.toObject();
-    const show = this.parts.permissions.findOwn(showId, context);
+    const show = this.office.permissions.findOwn(showId, context);
     if (show === undefined) return;
     const { drawAt, admissionUs } = terms;
     const isWaiting = drawAt !== 0 && show.queue?.isDrawn !== true; // 0 draws the places at once.
@@ -56,7 +47,7 @@ export class QueueHandlers {
   }
 
   onJoinQueue({ showId, accountId }: Decoder<"JoinQueue">, context: Context): void {
-    const { checks, change, shows } = this.parts;
+    const { checks, change, shows } = this.office;
     if (change.isRefused(checks.owner(accountId, context), context)) return;
     const queue = this.find(showId, context);
     if (queue === undefined) return;
@@ -66,7 +57,7 @@ export class QueueHandlers {
 
   /** Draws the places at the time of the draw, and then admits customers. */
   onQueueAdmits({ key }: Decoder<"QueueAdmits">, context: Context): void {
-    const queue = this.parts.shows.get(key)?.queue;
+    const queue = this.office.shows.get(key)?.queue;
     if (queue === undefined) return;
     if (!queue.isDrawn) queue.draw(1 + context.random(0xffff_fffe));
     const { admissionsPerSecond } = queue.terms;
@@ -80,7 +71,7 @@ export class QueueHandlers {
   }
 
   onQueuePlace({ showId, accountId }: Decoder<"QueuePlace">, context: Context): void {
-    const { permissions, shows } = this.parts;
+    const { permissions, shows } = this.office;
     const code = permissions.mayRead(accountId, context);
     if (code !== 0) return context.reject(code, accountId);
     const queue = this.find(showId, context);
@@ -92,11 +83,11 @@ export class QueueHandlers {
 
   onQueue({ showId }: Decoder<"Queue">, context: Context): void {
     const queue = this.find(showId, context);
-    if (queue !== undefined) this.answer(this.parts.shows.get(showId)!, queue, context);
+    if (queue !== undefined) this.answer(this.office.shows.get(showId)!, queue, context);
   }
 
   private find(showId: number, context: Context): WaitingRoom | undefined {
-    const show = this.parts.shows.get(showId);
+    const show = this.office.shows.get(showId);
     if (show === undefined) context.reject(RejectionCode.UnknownShow, showId);
     else if (show.queue === undefined) context.reject(RejectionCode.NoQueue, showId);
     return show?.queue;
@@ -111,7 +102,7 @@ export class QueueHandlers {
   private answerPlace(showId: number, accountId: number, queue: WaitingRoom, context: Context): void {
     const { admittedCount, count: joinedCount } = queue;
     const { admissionsPerSecond, drawAt } = queue.terms;
-    const customerId = this.parts.shows.get(showId)!.customerOf(accountId);
+    const customerId = this.office.shows.get(showId)!.customerOf(accountId);
     const place = queue.placeOf(customerId);
     const until = queue.admittedUntil(customerId);
     const aheadCount = Math.max(0, (place ?? 0) - admittedCount);

@@ -4,27 +4,18 @@ import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { LAPSED_VOUCHERS } from "../ticketing-versions.ts";
 import type { Voucher } from "./vouchers.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { OfficeChange } from "../office/office-change.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
+import type { Office } from "../office/office.ts";
 
 const million = 1_000_000;
 const listMax = 500;
 
-interface Parts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly change: OfficeChange;
-  readonly permissions: Permissions;
-  readonly checks: HoldChecks;
-}
-
 /** Manages vouchers, which customers enter as codes. */
 export class VoucherHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "shows" | "change" | "permissions" | "checks">) {}
 
   onCreateVoucher(command: Decoder<"CreateVoucher">, context: Context): void {
     const { showId, code: typed, discountPpm = 0, allocation = 0, ...terms } = command.toObject();
-    const show = this.parts.permissions.findOwn(showId, context);
+    const show = this.office.permissions.findOwn(showId, context);
     if (show === undefined) return;
     const code = plain(typed);
     if (code === "") return context.reject(RejectionCode.UnknownVoucher);
@@ -50,7 +41,7 @@ export class VoucherHandlers {
 
   onVouchers(query: Decoder<"Vouchers">, context: Context): void {
     const { showId, afterCode = "" } = query.toObject();
-    const show = this.parts.permissions.findOwn(showId, context);
+    const show = this.office.permissions.findOwn(showId, context);
     if (show === undefined) return;
     const after = plain(afterCode);
     const codes = [...show.vouchers.byCode.keys()].filter((code) => code > after).sort();
@@ -66,7 +57,7 @@ export class VoucherHandlers {
 
   /** Changes a voucher of a show that the caller runs. */
   private change(showId: number, typed: string, changes: Partial<Voucher>, context: Context): void {
-    const show = this.parts.permissions.findOwn(showId, context);
+    const show = this.office.permissions.findOwn(showId, context);
     if (show === undefined) return;
     const voucher = show.vouchers.byCode.get(plain(typed));
     if (voucher === undefined || voucher.isWithdrawn) return context.reject(RejectionCode.UnknownVoucher);
@@ -76,7 +67,7 @@ export class VoucherHandlers {
 
   /** Applies a voucher to a customer. It replaces the customer's earlier voucher for the show. */
   onUseVoucher({ showId, accountId, code: typed }: Decoder<"UseVoucher">, context: Context): void {
-    const { checks, shows, change } = this.parts;
+    const { checks, shows, change } = this.office;
     if (change.isRefused(checks.owner(accountId, context), context)) return;
     const show = shows.get(showId);
     const voucher = show?.vouchers.byCode.get(plain(typed));

@@ -1,17 +1,11 @@
 import type { HeldPlaces } from "../extensions/hook-subjects.ts";
 import type { Show } from "../halls/show.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
 import { noSection } from "../office/office-change.ts";
 import type { PriceTerms } from "../prices/seat-price.ts";
 import { SeatState } from "../ticketing-messages.ts";
 import { ALLOCATION_DISCOUNTS } from "../ticketing-versions.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
 import type { Voucher } from "./vouchers.ts";
-
-interface DiscountParts {
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-}
+import type { Office } from "../office/office.ts";
 
 type Discount = Omit<PriceTerms, "priceTypes">;
 
@@ -23,7 +17,7 @@ const noDiscount: Discount = { discountPpm: 0, discountedCount: 0, discountedSea
  * @param places those of a hold that does not count for the customer yet
  */
 export function discountOf(
-  parts: DiscountParts,
+  office: Pick<Office, "holds" | "tickets">,
   show: Show,
   accountId: number,
   places: HeldPlaces,
@@ -33,7 +27,7 @@ export function discountOf(
   if (voucher === undefined) return noDiscount;
   const { discountPpm, seatsMax, allocation } = voucher;
   const isForAllocation = allocation !== 0 && version >= ALLOCATION_DISCOUNTS;
-  const discountedSeats = isForAllocation ? seatsOfAllocation(parts, show, accountId, places, voucher) : [];
+  const discountedSeats = isForAllocation ? seatsOfAllocation(office, show, accountId, places, voucher) : [];
   const discountedCount = isForAllocation
     ? discountedSeats.length
     : Math.max(0, Math.min(places.count, seatsMax - show.seatCountOf(accountId)));
@@ -45,16 +39,16 @@ export function discountOf(
  * discount.
  */
 export function changedDiscount(
-  parts: DiscountParts,
+  office: Pick<Office, "holds" | "tickets">,
   slot: number,
   places: HeldPlaces,
   version: number,
 ): Discount | undefined {
-  const { holds } = parts;
+  const { holds } = office;
   const show = holds.showAt(slot);
   const { subscriptionId, discountPpm } = holds.noteOf(slot);
   if (show.vouchers.codeOf.size === 0 || subscriptionId !== 0) return undefined;
-  const discount = discountOf(parts, show, holds.accountId[slot], places, version);
+  const discount = discountOf(office, show, holds.accountId[slot], places, version);
   return discount.discountPpm > 0 || discountPpm > 0 ? discount : undefined;
 }
 
@@ -63,7 +57,7 @@ export function changedDiscount(
  * order, as many as the voucher leaves to the customer.
  */
 function seatsOfAllocation(
-  { holds, tickets }: DiscountParts,
+  { holds, tickets }: Pick<Office, "holds" | "tickets">,
   show: Show,
   accountId: number,
   places: HeldPlaces,

@@ -1,19 +1,11 @@
 import type { Context } from "../../contract/context.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
 import type { Show } from "../halls/show.ts";
 import { countAccessible } from "../seating/accessible-seats.ts";
 import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { UNPAID_SEATS_RETURN } from "../ticketing-versions.ts";
 import type { WaitingParty } from "./waiting-list.ts";
-import type { Accounts } from "../../accounts/accounts.ts";
-import type { EmailHandlers } from "../emails/email-handlers.ts";
-import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { HoldDeadlines } from "../holds/hold-deadlines.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
-import type { OfficeChange } from "../office/office-change.ts";
+import type { Office } from "../office/office.ts";
 
 /** Shortest time for which an offer lasts, whatever the show's hold duration is. */
 const offerUs = 3_600_000_000;
@@ -21,25 +13,26 @@ const offerUs = 3_600_000_000;
 const stepMax = 100;
 const stepUs = 10_000;
 
-interface Parts {
-  readonly accounts: Accounts;
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly holds: HoldTable;
-  readonly change: OfficeChange;
-  readonly permissions: Permissions;
-  readonly emailHandlers: EmailHandlers;
-  readonly events: OfficeEvents;
-  readonly checks: HoldChecks;
-  readonly deadlines: HoldDeadlines;
-  readonly holdLifecycle: HoldLifecycle;
-}
-
 /**
  * Manages waiting lists of sold-out shows. The box office offers free seats to the first party that fits,
  * before other customers see them; parties stay together. An expired offer goes to the next party.
  */
 export class WaitingListHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "accounts"
+      | "shows"
+      | "holds"
+      | "change"
+      | "permissions"
+      | "emailHandlers"
+      | "events"
+      | "checks"
+      | "deadlines"
+      | "holdLifecycle"
+    >,
+  ) {}
 
   /**
    * Adds a party to the waiting list. Only customers that may hold seats can join, because the box office may
@@ -47,7 +40,7 @@ export class WaitingListHandlers {
    */
   onJoinWaitingList(command: Decoder<"JoinWaitingList">, context: Context): void {
     const { showId, accountId, seatCount, category = 0, wheelchairCount = 0 } = command.toObject();
-    const { checks, shows, change } = this.parts;
+    const { checks, shows, change } = this.office;
     const show = shows.get(showId);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);
     const refused =
@@ -89,7 +82,7 @@ export class WaitingListHandlers {
   private offerSeats(show: Show, context: Context): ReadonlyMap<number, number> {
     const holds = new Map<number, number>();
     if (show.phase !== SalePhase.OnSale || hasBegun(show, context)) return holds;
-    const { holdLifecycle } = this.parts;
+    const { holdLifecycle } = this.office;
     for (const order of show.waiting.orders) {
       const unmet = new UnmetRequests();
       for (const party of order.values()) {
@@ -110,7 +103,7 @@ export class WaitingListHandlers {
 
   /** Publishes the offer for a party. @returns the hold */
   private offer(show: Show, { accountId }: WaitingParty, context: Context): number {
-    const { holds, change, events, deadlines, emailHandlers } = this.parts;
+    const { holds, change, events, deadlines, emailHandlers } = this.office;
     const { slot } = change;
     show.waiting.remove(accountId);
     events.seats(context);
@@ -124,17 +117,17 @@ export class WaitingListHandlers {
   }
 
   onOffersGoOn({ key }: Decoder<"OffersGoOn">, context: Context): void {
-    const show = this.parts.shows.get(key);
+    const show = this.office.shows.get(key);
     if (show !== undefined) this.offerSeats(show, context);
   }
 
   private mayHold(show: Show, { accountId, seatCount }: WaitingParty): boolean {
-    const { accounts, holds } = this.parts;
+    const { accounts, holds } = this.office;
     return seatCount <= show.seatsLeftFor(accountId) && !holds.isFull && !accounts.isSuspended(accountId);
   }
 
   private find(showId: number, accountId: number, context: Context): Show | undefined {
-    const { permissions, shows } = this.parts;
+    const { permissions, shows } = this.office;
     const code = permissions.mayRead(accountId, context);
     const show = shows.get(showId);
     if (code !== 0) context.reject(code, accountId);

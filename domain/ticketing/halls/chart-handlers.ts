@@ -6,21 +6,17 @@ import type { Refusal } from "../office/refusal.ts";
 import { readHallText } from "../seating/hall-text.ts";
 import { type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { ORGANISERS_HALLS, SHARES } from "../ticketing-versions.ts";
-import type { Catalogue } from "./catalogue.ts";
+import type { Office } from "../office/office.ts";
 
 /** Form of a zone's name. The rules of the zones change every year, so the log has only the name. */
 const isPlace = /^(UTC|[A-Z][A-Za-z]+(\/[A-Z][\w+-]*)+)$/;
-
-interface Parts {
-  readonly catalogue: Catalogue;
-}
 
 /** Handles the commands that build charts. Cold path. */
 export class ChartHandlers {
   private readonly builder: ChartBuilder;
 
-  constructor(private readonly parts: Parts) {
-    this.builder = new ChartBuilder(parts.catalogue);
+  constructor(private readonly office: Pick<Office, "catalogue">) {
+    this.builder = new ChartBuilder(office.catalogue);
   }
 
   onCreateChart(command: Decoder<"CreateChart">, context: Context): void {
@@ -62,17 +58,17 @@ export class ChartHandlers {
   onSetTimeZone(command: Decoder<"SetTimeZone">, context: Context): void {
     const { chartId, timeZone } = command.toObject();
     if (!this.mayChange(chartId, context)) return context.reject(RejectionCode.Forbidden);
-    const chart = this.parts.catalogue.charts.get(chartId);
+    const chart = this.office.catalogue.charts.get(chartId);
     if (chart === undefined) return context.reject(RejectionCode.UnknownChart, chartId);
     if (!isPlace.test(timeZone)) return context.reject(RejectionCode.BadTimeZone);
     chart.timeZone = timeZone;
-    this.parts.catalogue.noteChange();
+    this.office.catalogue.noteChange();
     this.answer(undefined, chartId, context);
   }
 
   /** Rejects the command unless the caller may add a hall: an operator, or an organiser within its share. */
   private allowNew(context: Context): boolean {
-    const { charts, limits } = this.parts.catalogue;
+    const { charts, limits } = this.office.catalogue;
     const countOwn = (): number =>
       [...charts.values()].filter((chart) => chart.organiserId === context.principalId).length;
     const hasRoom =
@@ -84,20 +80,20 @@ export class ChartHandlers {
 
   /** True if the caller may change the hall: an operator or its organiser. Only operators learn that a hall does not exist. */
   private mayChange(chartId: number, context: Context): boolean {
-    const chart = this.parts.catalogue.charts.get(chartId);
+    const chart = this.office.catalogue.charts.get(chartId);
     return isOperator(context) || (mayBuild(context) && chart?.organiserId === context.principalId);
   }
 
   private answerNew(refusal: Refusal | undefined, chartId: number, context: Context): void {
     if (refusal === undefined && !isOperator(context)) {
-      this.parts.catalogue.charts.get(chartId)!.organiserId = context.principalId;
+      this.office.catalogue.charts.get(chartId)!.organiserId = context.principalId;
     }
     this.answer(refusal, chartId, context);
   }
 
   private answer(refusal: Refusal | undefined, chartId: number, context: Context): void {
     if (refusal !== undefined) return context.reject(refusal.code, refusal.value);
-    const chart = this.parts.catalogue.charts.get(chartId) as Chart;
+    const chart = this.office.catalogue.charts.get(chartId) as Chart;
     const changed = new encoders.ChartChanged().reply(context);
     changed.chartId = chartId;
     changed.seatCount = chart.seats.length;

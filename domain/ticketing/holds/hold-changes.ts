@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import { noSection, type OfficeChange } from "../office/office-change.ts";
+import { noSection } from "../office/office-change.ts";
 import { priceTypesAt, reassignPriceTypes } from "../prices/price-types.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { wheelchairsAmong } from "../seating/kept-seats.ts";
@@ -8,38 +8,28 @@ import { noSeat } from "../halls/show.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
 import { PATIENCE } from "../ticketing-versions.ts";
-import { type HoldTable, noSlot } from "./hold-table.ts";
-import type { HoldLifecycle } from "./hold-lifecycle.ts";
-import type { HoldChecks } from "./hold-checks.ts";
-import type { OfficeHooks } from "../extensions/office-hooks.ts";
-import type { HoldChange, HoldReview } from "../extensions/hold-review.ts";
+import { noSlot } from "./hold-table.ts";
+import type { HoldChange } from "../extensions/hold-review.ts";
 import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
 import { changedDiscount } from "../fairness/voucher-seats.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { KeyLinks } from "../customers/key-links.ts";
 import { TOKEN_PREFIX } from "../../contract/values/personal.ts";
-
-interface Parts {
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly change: OfficeChange;
-  readonly checks: HoldChecks;
-  readonly holdLifecycle: HoldLifecycle;
-  readonly hooks: OfficeHooks;
-  readonly review: HoldReview;
-  readonly keyLinks: KeyLinks;
-}
+import type { Office } from "../office/office.ts";
 
 /** Changes the seats, places and guests of pending holds. Methods answer as those of `HoldLifecycle` do. */
 export class HoldChanges {
   private readonly oldSeats: Int32Array = new Int32Array(seatsPerHoldMax);
 
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "holds" | "tickets" | "change" | "checks" | "holdLifecycle" | "hooks" | "review" | "keyLinks"
+    >,
+  ) {}
 
   /** Exchanges the seats of a hold for others. The hold keeps its seats if the others are not available. */
   exchangeSeats(holdId: number, seats: Int32Array, count: number, context: Context): number {
     const { oldSeats } = this;
-    const { holdLifecycle, holds, checks, change, review } = this.parts;
+    const { holdLifecycle, holds, checks, change, review } = this.office;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -83,7 +73,7 @@ export class HoldChanges {
 
   /** Reduces a hold to its first seats. */
   keepSeats(holdId: number, count: number, context: Context): number {
-    const { holds, checks, change } = this.parts;
+    const { holds, checks, change } = this.office;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -95,7 +85,7 @@ export class HoldChanges {
 
   /** Changes the number of places in the same general-admission area. */
   exchangePlaces(holdId: number, count: number, context: Context): number {
-    const { holds, checks, change, holdLifecycle, review } = this.parts;
+    const { holds, checks, change, holdLifecycle, review } = this.office;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -125,7 +115,7 @@ export class HoldChanges {
 
   /** Sets the price type of each seat of a hold, in the order of the seats. */
   choosePriceTypes(holdId: number, priceTypes: readonly number[], context: Context): number {
-    const { holds, checks, change } = this.parts;
+    const { holds, checks, change } = this.office;
     const code = checks.changeable(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -144,7 +134,7 @@ export class HoldChanges {
 
   /** Replaces the answers of a hold. */
   setCustomFields(holdId: number, given: string, context: Context): number {
-    const { checks, change, hooks, holds, keyLinks } = this.parts;
+    const { checks, change, hooks, holds, keyLinks } = this.office;
     const slot = holds.find(holdId);
     // The log has the answers, whether they are accepted or not.
     if (slot !== noSlot && given.includes(TOKEN_PREFIX)) keyLinks.addHold(holds.accountId[slot], holdId);
@@ -162,7 +152,7 @@ export class HoldChanges {
     terms: Pick<HoldChange, "priceTypes" | "customFields">,
     context: Context,
   ): number {
-    const { holds, change, review } = this.parts;
+    const { holds, change, review } = this.office;
     const extras = review.isNeededFor(slot) ? review.ofChange(slot, terms, context) : noExtras;
     if (extras === undefined) return change.refusedCode;
     if (terms.priceTypes !== undefined) holds.changeNote(slot, { priceTypes: terms.priceTypes });
@@ -183,14 +173,14 @@ export class HoldChanges {
     oldCount: number,
     context: Context,
   ): HoldExtras | undefined {
-    const { holds, review } = this.parts;
+    const { holds, review } = this.office;
     if (!review.isNeededFor(slot)) return noExtras;
     const places = { area: holds.area[slot], seats: seats.subarray(0, count), count };
     const priceTypes =
       places.area === noSection
         ? priceTypesAt(holds.showAt(slot), holds, slot, this.oldSeats.subarray(0, oldCount), places.seats)
         : holds.noteOf(slot).priceTypes;
-    const discount = changedDiscount(this.parts, slot, places, context.version);
+    const discount = changedDiscount(this.office, slot, places, context.version);
     return review.ofChange(slot, { ...places, priceTypes, ...discount }, context);
   }
 }

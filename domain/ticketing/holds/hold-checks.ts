@@ -1,5 +1,5 @@
 import { type Context, Role } from "../../contract/context.ts";
-import { noSlot, type HoldTable } from "./hold-table.ts";
+import { noSlot } from "./hold-table.ts";
 import { keptSeat } from "../seating/kept-seats.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { seatLeftAlone } from "./single-seat-rule.ts";
@@ -16,21 +16,7 @@ import {
   SHARES,
   WHEELCHAIR_PLACES,
 } from "../ticketing-versions.ts";
-import type { Accounts } from "../../accounts/accounts.ts";
-import type { PaymentBook } from "../payments/payment-book.ts";
-import type { Proofs } from "../fairness/proofs.ts";
-import type { OfficeChange } from "../office/office-change.ts";
-import type { OfficeHooks } from "../extensions/office-hooks.ts";
-
-interface Parts {
-  readonly accounts: Accounts;
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly holds: HoldTable;
-  readonly payments: PaymentBook;
-  readonly proofs: Proofs;
-  readonly change: OfficeChange;
-  readonly hooks: OfficeHooks;
-}
+import type { Office } from "../office/office.ts";
 
 /**
  * Checks that a caller may hold the requested seats. Methods return 0, or a `RejectionCode` with its value in
@@ -46,11 +32,16 @@ export class HoldChecks {
   /** Account of the current command; `owner` sets the field. */
   private accountId = 0;
 
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "accounts" | "shows" | "holds" | "payments" | "proofs" | "change" | "hooks"
+    >,
+  ) {}
 
   /** Checks that the caller may act for the account. */
   owner(accountId: number, context: Context): number {
-    const { accounts, change } = this.parts;
+    const { accounts, change } = this.office;
     const { principalId } = context;
     this.accountId = accountId;
     const isClerk = isOffice(context);
@@ -61,7 +52,7 @@ export class HoldChecks {
   }
 
   phase(show: Show): number {
-    const { change } = this.parts;
+    const { change } = this.office;
     if (show.phase === SalePhase.OnSale) return 0;
     if (show.phase === SalePhase.Announced) {
       return change.refuse(RejectionCode.NotOnSale, show.terms.onSaleAt);
@@ -77,7 +68,7 @@ export class HoldChecks {
   customer(show: Show, accountId: number, count: number, context: Context): number {
     this.notePayee(show, accountId, context);
     const { isForVenue } = this;
-    const { change, accounts, proofs } = this.parts;
+    const { change, accounts, proofs } = this.office;
     if (accounts.isSuspended(accountId)) {
       return change.refuse(RejectionCode.AccountSuspended, accountId);
     }
@@ -101,7 +92,7 @@ export class HoldChecks {
     const { queue } = show;
     const isIn =
       queue === undefined || this.isForVenue || queue.admittedUntil(show.customerOf(accountId)) > now;
-    return isIn ? 0 : this.parts.change.refuse(RejectionCode.NotAdmitted);
+    return isIn ? 0 : this.office.change.refuse(RejectionCode.NotAdmitted);
   }
 
   private isPresale(show: Show, accountId: number): boolean {
@@ -111,7 +102,7 @@ export class HoldChecks {
 
   /** Checks that the account may have one more pending hold. */
   room(accountId: number, { version }: Context): number {
-    const { holds, change } = this.parts;
+    const { holds, change } = this.office;
     const isFull = version >= SHARES ? !holds.hasRoomFor(accountId) : holds.isFull;
     return isFull ? change.refuse(RejectionCode.LimitReached, holds.pendingMax) : 0;
   }
@@ -121,7 +112,7 @@ export class HoldChecks {
    * seats, or `noSlot`
    */
   seats(show: Show, seats: Int32Array, count: number, slot: number, context: Context): number {
-    const { change } = this.parts;
+    const { change } = this.office;
     for (let i = 0; i < count; i++) {
       const seat = seats[i];
       if (seat < 0 || seat >= show.plan.seatCount) {
@@ -147,7 +138,7 @@ export class HoldChecks {
       context.now,
       show.terms.holdDurationUs,
     );
-    return until === 0 ? 0 : this.parts.change.refuse(RejectionCode.HeldTooLong, until);
+    return until === 0 ? 0 : this.office.change.refuse(RejectionCode.HeldTooLong, until);
   }
 
   /**
@@ -156,7 +147,7 @@ export class HoldChecks {
    * @param wheelchairs number of wheelchairs in the party, or `notSaid`
    */
   neighbours(show: Show, seats: Int32Array, count: number, wheelchairs: number, context: Context): number {
-    const { change } = this.parts;
+    const { change } = this.office;
     if (this.isForVenue) return 0;
     const { isApart, isNoneApart } = show.plan;
     const kept = context.version >= WHEELCHAIR_PLACES ? keptSeat(show, seats, count, wheelchairs) : noSeat;
@@ -172,7 +163,7 @@ export class HoldChecks {
 
   /** Finds a pending hold that the caller may change; `change` then has its slot and show. */
   pending(holdId: number, context: Context): number {
-    const { holds, change, shows } = this.parts;
+    const { holds, change, shows } = this.office;
     const slot = holds.find(holdId);
     change.slot = slot;
     if (slot === noSlot) return change.refuse(RejectionCode.UnknownHold, holdId);
@@ -197,7 +188,7 @@ export class HoldChecks {
 
   /** Finds a pending hold that the caller may change and that no payment service takes money for. */
   changeable(holdId: number, context: Context): number {
-    const { payments, change } = this.parts;
+    const { payments, change } = this.office;
     const code = this.pending(holdId, context);
     const paymentId = payments.underWayFor(holdId);
     if (code !== 0 || paymentId === undefined || context.version < PAYMENTS_FIRST) return code;
@@ -206,7 +197,7 @@ export class HoldChecks {
 
   /** Finds a pending hold that the caller may buy: it has all required custom fields. */
   buyable(holdId: number, context: Context): number {
-    const { holds, payments, hooks, change } = this.parts;
+    const { holds, payments, hooks, change } = this.office;
     const code = this.pending(holdId, context);
     if (code !== 0 || !hooks.reviewsHolds) return code;
     // Extensions have seen the hold of an exchange only as that exchange.
@@ -230,7 +221,7 @@ export class HoldChecks {
    */
   private mayHaveHouseSeat(show: Show, seat: number, slot: number, context: Context): boolean {
     if ((context.roles & Role.Operator) !== 0 || this.isForVenue) return true;
-    if (slot !== noSlot && this.parts.holds.noteOf(slot).houseSeats.includes(seat)) return true;
+    if (slot !== noSlot && this.office.holds.noteOf(slot).houseSeats.includes(seat)) return true;
     const allocation = show.allocations.get(seat);
     if (allocation === undefined) return false;
     return show.vouchers.of(show.customerOf(this.accountId))?.allocation === allocation;

@@ -2,27 +2,21 @@ import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { encoders } from "../ticketing-messages.ts";
 import { UNPAID_SEATS_RETURN } from "../ticketing-versions.ts";
-import type { HoldTable } from "./hold-table.ts";
-import type { PaymentBook } from "../payments/payment-book.ts";
+import type { Office } from "../office/office.ts";
 
 /** Value of `HoldTable.extended` for a hold with a later payment date. */
 export const reserved = 2;
-
-interface Parts {
-  readonly holds: HoldTable;
-  readonly payments: PaymentBook;
-}
 
 /** Limits and moves the deadlines of pending holds. Hot path: no allocation. */
 export class HoldDeadlines {
   private readonly holdEnds = new encoders.HoldEnds();
 
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "holds" | "payments">) {}
 
   /** Extends the deadline of a pending hold, unless it is already later. */
   keepUntil(slot: number, wanted: number, context: Context): void {
     const deadline = this.lastUntil(slot, wanted, context);
-    if (deadline > this.parts.holds.deadline[slot]) this.setDeadline(slot, deadline, context);
+    if (deadline > this.office.holds.deadline[slot]) this.setDeadline(slot, deadline, context);
   }
 
   /**
@@ -31,7 +25,7 @@ export class HoldDeadlines {
    */
   lastUntil(slot: number, wanted: number, { version }: Context): number {
     if (version < UNPAID_SEATS_RETURN) return wanted;
-    const { holds, payments } = this.parts;
+    const { holds, payments } = this.office;
     const { startsAt } = holds.showAt(slot).terms;
     const isShort = holds.byOffice[slot] === 1 && holds.extended[slot] !== reserved;
     if (wanted <= startsAt || holds.placedAt[slot] >= startsAt || isShort) return wanted;
@@ -43,7 +37,7 @@ export class HoldDeadlines {
    * @returns the slots of the changed holds
    */
   moveDeadlines(show: Show, formerStart: number, context: Context): number[] {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     const { id, holdDurationUs, payLaterUs } = show.terms;
     return holds.pendingOf("showId", id).filter((slot) => {
       const before = holds.deadline[slot];
@@ -57,7 +51,7 @@ export class HoldDeadlines {
   }
 
   private setDeadline(slot: number, deadline: number, context: Context): void {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     holds.deadline[slot] = deadline;
     this.holdEnds.schedule(context, deadline, holds.id[slot]);
   }

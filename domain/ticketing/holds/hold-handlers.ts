@@ -1,41 +1,16 @@
 import type { Context } from "../../contract/context.ts";
 import type { SeatRequest } from "./best-available.ts";
 import type { Chart } from "../halls/chart.ts";
-import { noSlot, type HoldTable } from "./hold-table.ts";
-import { cashIn, noSection, type OfficeChange } from "../office/office-change.ts";
+import { noSlot } from "./hold-table.ts";
+import { cashIn, noSection } from "../office/office-change.ts";
 import { seatPrice } from "../prices/seat-price.ts";
 import { notSaid } from "../seating/kept-seats.ts";
 import { nameSeat, readSeatNames } from "../seating/seat-names.ts";
-import { noSeat, type Show } from "../halls/show.ts";
+import { noSeat } from "../halls/show.ts";
 import { categoriesMax, seatsPerHoldMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode, SeatAttributes, Together } from "../ticketing-messages.ts";
 import { COUNTED_CHANGES, NAMED_SEATS } from "../ticketing-versions.ts";
-import type { TicketRefunds } from "../tickets/ticket-refunds.ts";
-import type { HoldChanges } from "./hold-changes.ts";
-import type { EmailHandlers } from "../emails/email-handlers.ts";
-import type { HoldLifecycle } from "./hold-lifecycle.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { Till } from "../tickets/till.ts";
-import type { OutageWatch } from "./outage-watch.ts";
-import type { WaitingListHandlers } from "../fairness/waiting-list-handlers.ts";
-import type { OfficeHooks } from "../extensions/office-hooks.ts";
-import type { OrderPlacement } from "../orders/order-placement.ts";
-
-interface Parts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly holds: HoldTable;
-  readonly change: OfficeChange;
-  readonly emailHandlers: EmailHandlers;
-  readonly events: OfficeEvents;
-  readonly outageWatch: OutageWatch;
-  readonly holdLifecycle: HoldLifecycle;
-  readonly holdChanges: HoldChanges;
-  readonly waitingListHandlers: WaitingListHandlers;
-  readonly till: Till;
-  readonly refunds: TicketRefunds;
-  readonly hooks: OfficeHooks;
-  readonly placement: OrderPlacement;
-}
+import type { Office } from "../office/office.ts";
 
 /**
  * Handles the commands that place, change and buy holds. `HoldLifecycle` and the till decide; this class reads the
@@ -56,11 +31,28 @@ export class HoldHandlers {
   private readonly holdBought = new encoders.HoldBought();
   private readonly refundMade = new encoders.RefundMade();
 
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "shows"
+      | "holds"
+      | "change"
+      | "emailHandlers"
+      | "events"
+      | "outageWatch"
+      | "holdLifecycle"
+      | "holdChanges"
+      | "waitingListHandlers"
+      | "till"
+      | "refunds"
+      | "hooks"
+      | "placement"
+    >,
+  ) {}
 
   onHoldSeats(command: Decoder<"HoldSeats">, context: Context): void {
     const { picked } = this;
-    const { holdLifecycle, shows, events } = this.parts;
+    const { holdLifecycle, shows, events } = this.office;
     const { showId, accountId } = command;
     const wheelchairs = command.hasWheelchairCount ? command.wheelchairCount : notSaid;
     const chart = shows.get(showId)?.plan.chart;
@@ -103,7 +95,7 @@ export class HoldHandlers {
     const customFields = this.admit(command.customFields, context);
     if (customFields === undefined) return;
     this.answerHold(
-      this.parts.holdLifecycle.holdBestAvailable(
+      this.office.holdLifecycle.holdBestAvailable(
         showId,
         accountId,
         request,
@@ -121,14 +113,14 @@ export class HoldHandlers {
     const customFields = this.admit(command.customFields, context);
     if (customFields === undefined) return;
     this.answerHold(
-      this.parts.holdLifecycle.holdPlaces(showId, accountId, area, seatCount, customFields, context),
+      this.office.holdLifecycle.holdPlaces(showId, accountId, area, seatCount, customFields, context),
       context,
     );
   }
 
   onExchangeHold(command: Decoder<"ExchangeHold">, context: Context): void {
     const { picked } = this;
-    const { holdChanges, holds, shows, waitingListHandlers, change } = this.parts;
+    const { holdChanges, holds, shows, waitingListHandlers, change } = this.office;
     const { holdId } = command;
     const slot = holds.find(holdId);
     const chart = slot === noSlot ? undefined : shows.get(holds.showId[slot])?.plan.chart;
@@ -149,15 +141,15 @@ export class HoldHandlers {
   onChoosePriceTypes(command: Decoder<"ChoosePriceTypes">, context: Context): void {
     const { holdId, guests } = command.toObject();
     const priceTypes = guests.map(({ priceType }) => priceType);
-    this.answerHold(this.parts.holdChanges.choosePriceTypes(holdId, priceTypes, context), context);
+    this.answerHold(this.office.holdChanges.choosePriceTypes(holdId, priceTypes, context), context);
   }
 
   onSetCustomFields({ holdId, customFields }: Decoder<"SetCustomFields">, context: Context): void {
-    this.answerHold(this.parts.holdChanges.setCustomFields(holdId, customFields, context), context);
+    this.answerHold(this.office.holdChanges.setCustomFields(holdId, customFields, context), context);
   }
 
   onExtendHold(command: Decoder<"ExtendHold">, context: Context): void {
-    const { change, holdLifecycle, holds, events } = this.parts;
+    const { change, holdLifecycle, holds, events } = this.office;
     const { holdId } = command;
     if (change.isRefused(holdLifecycle.extendHold(holdId, context), context)) return;
     const extended = this.holdExtended.reply(context);
@@ -168,16 +160,16 @@ export class HoldHandlers {
 
   onReserveHold(command: Decoder<"ReserveHold">, context: Context): void {
     const { holdId } = command;
-    const { holdLifecycle, change, holds, events, emailHandlers } = this.parts;
+    const { holdLifecycle, change, holds, events, emailHandlers } = this.office;
     const code = holdLifecycle.reserveHold(holdId, command.hasPayBy ? command.payBy : 0, context);
     if (change.isRefused(code, context)) return;
     this.holdExtended.reply(context).set({ holdId, deadline: holds.deadline[change.slot] });
     events.hold(change.slot, context);
-    if (!this.parts.placement.reserve(change.slot, context)) emailHandlers.seatsHeld(change.slot, context);
+    if (!this.office.placement.reserve(change.slot, context)) emailHandlers.seatsHeld(change.slot, context);
   }
 
   onReleaseHold(command: Decoder<"ReleaseHold">, context: Context): void {
-    const { change, holdLifecycle, events, waitingListHandlers } = this.parts;
+    const { change, holdLifecycle, events, waitingListHandlers } = this.office;
     const { holdId } = command;
     if (change.isRefused(holdLifecycle.releaseHold(holdId, context), context)) return;
     this.holdReleased.reply(context).holdId = holdId;
@@ -187,7 +179,7 @@ export class HoldHandlers {
   }
 
   onBuyHold(command: Decoder<"BuyHold">, context: Context): void {
-    const { holds, change, till, events } = this.parts;
+    const { holds, change, till, events } = this.office;
     const { holdId } = command;
     if (change.isRefused(till.buyHold(holdId, context), context)) return;
     const { slot } = change;
@@ -201,7 +193,7 @@ export class HoldHandlers {
   }
 
   onRefundTickets(command: Decoder<"RefundTickets">, context: Context): void {
-    const { change, refunds, events, waitingListHandlers } = this.parts;
+    const { change, refunds, events, waitingListHandlers } = this.office;
     const { ticketId, ticketCount } = command;
     if (change.isRefused(refunds.refundTickets(ticketId, ticketCount, context), context)) return;
     const made = this.refundMade.reply(context);
@@ -216,7 +208,7 @@ export class HoldHandlers {
   }
 
   onHoldEnds(timer: Decoder<"HoldEnds">, context: Context): void {
-    const { holdLifecycle, holds, outageWatch, events, change, waitingListHandlers } = this.parts;
+    const { holdLifecycle, holds, outageWatch, events, change, waitingListHandlers } = this.office;
     const slot = holds.find(timer.key);
     if (outageWatch.mayKeep(slot, context)) {
       outageWatch.keep(slot, context);
@@ -229,7 +221,7 @@ export class HoldHandlers {
   }
 
   onOutageWatch(_timer: Decoder<"OutageWatch">, context: Context): void {
-    const { outageWatch, events } = this.parts;
+    const { outageWatch, events } = this.office;
     for (const slot of outageWatch.look(context)) events.hold(slot, context);
   }
 
@@ -248,7 +240,7 @@ export class HoldHandlers {
     while (seats.next()) picked[count++] = seats.seat; // An index above 2^31 becomes negative, which is unknown, too.
     if (count > 0 || context.version < NAMED_SEATS || chart === undefined) return count;
     const named: number[] = [];
-    const { change } = this.parts;
+    const { change } = this.office;
     const code = readSeatNames(chart, command.seatNames, named, change, context.version);
     if (code === 0 && named.length <= seatsPerHoldMax) {
       picked.set(named);
@@ -260,14 +252,14 @@ export class HoldHandlers {
 
   /** Checks the answers of a new hold. @returns undefined if the command was rejected */
   private admit(given: string, context: Context): string | undefined {
-    const { hooks, change } = this.parts;
+    const { hooks, change } = this.office;
     const customFields = hooks.admit(given);
     if (customFields === undefined) context.reject(change.refusedCode, change.refusedValue);
     return customFields;
   }
 
   private answerHold(code: number, context: Context): void {
-    const { holds, change, events } = this.parts;
+    const { holds, change, events } = this.office;
     if (change.isRefused(code, context)) return;
     const { slot, show } = change;
     const placed = this.holdPlaced.reply(context);

@@ -3,10 +3,10 @@ import type { Context } from "../../contract/context.ts";
 import { BestAvailable, type SeatRequest } from "./best-available.ts";
 import { changedDiscount } from "../fairness/voucher-seats.ts";
 import type { WaitingParty } from "../fairness/waiting-list.ts";
-import { noSlot, type HoldTable } from "./hold-table.ts";
-import { noSection, type OfficeChange } from "../office/office-change.ts";
+import { noSlot } from "./hold-table.ts";
+import { noSection } from "../office/office-change.ts";
 import { type Giver, OwnSeats } from "./own-seats.ts";
-import type { PaidPlaces, PaymentBook } from "../payments/payment-book.ts";
+import type { PaidPlaces } from "../payments/payment-book.ts";
 import { holdAmount } from "../prices/seat-price.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
 import { sortAscending } from "./seat-lists.ts";
@@ -27,28 +27,11 @@ import {
   PATIENCE,
   PAYMENTS_FIRST,
 } from "../ticketing-versions.ts";
-import { reserved, type HoldDeadlines } from "./hold-deadlines.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { HoldChecks } from "./hold-checks.ts";
-import type { OutageWatch } from "./outage-watch.ts";
-import type { OfficeHooks } from "../extensions/office-hooks.ts";
-import type { HoldReview } from "../extensions/hold-review.ts";
+import { reserved } from "./hold-deadlines.ts";
 import type { HoldExtras } from "../extensions/extension-records.ts";
 import type { HoldReason } from "../extensions/theatre-hooks.ts";
 import { priceTypesAt } from "../prices/price-types.ts";
-
-interface Parts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly payments: PaymentBook;
-  readonly change: OfficeChange;
-  readonly checks: HoldChecks;
-  readonly deadlines: HoldDeadlines;
-  readonly outageWatch: OutageWatch;
-  readonly hooks: OfficeHooks;
-  readonly review: HoldReview;
-}
+import type { Office } from "../office/office.ts";
 
 /**
  * Places holds, which reserve seats until a deadline, and ends them. `HoldChanges` changes pending holds.
@@ -63,8 +46,22 @@ export class HoldLifecycle {
   private readonly finder = new SeatFinder();
   private readonly holdEnds = new encoders.HoldEnds();
 
-  constructor(private readonly parts: Parts) {
-    this.ownSeats = new OwnSeats(parts);
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "shows"
+      | "holds"
+      | "tickets"
+      | "payments"
+      | "change"
+      | "checks"
+      | "deadlines"
+      | "outageWatch"
+      | "hooks"
+      | "review"
+    >,
+  ) {
+    this.ownSeats = new OwnSeats(office);
   }
 
   /**
@@ -81,7 +78,7 @@ export class HoldLifecycle {
     context: Context,
   ): number {
     const { ownSeats } = this;
-    const { checks, change, shows } = this.parts;
+    const { checks, change, shows } = this.office;
     const show = shows.get(showId);
     if (show === undefined) return change.refuse(RejectionCode.UnknownShow, showId);
     const code = checks.owner(accountId, context);
@@ -116,7 +113,7 @@ export class HoldLifecycle {
     wheelchairs: number,
     context: Context,
   ): number {
-    const { checks } = this.parts;
+    const { checks } = this.office;
     return (
       checks.customer(show, accountId, count, context) ||
       checks.admission(show, accountId, context) ||
@@ -135,7 +132,7 @@ export class HoldLifecycle {
     customFields: string,
     context: Context,
   ): number {
-    const { checks, change, shows } = this.parts;
+    const { checks, change, shows } = this.office;
     const show = shows.get(showId);
     if (show === undefined) return change.refuse(RejectionCode.UnknownShow, showId);
     const { section, count } = request;
@@ -174,7 +171,7 @@ export class HoldLifecycle {
     customFields: string,
     context: Context,
   ): number {
-    const { change, checks } = this.parts;
+    const { change, checks } = this.office;
     const { finder } = this;
     if (finder.find(show, request, wheelchairs)) {
       const code = checks.patience(show, accountId, finder.seats, request.count, context);
@@ -205,7 +202,7 @@ export class HoldLifecycle {
     customFields: string,
     context: Context,
   ): number {
-    const { checks, change, shows } = this.parts;
+    const { checks, change, shows } = this.office;
     const show = shows.get(showId);
     if (show === undefined) return change.refuse(RejectionCode.UnknownShow, showId);
     return (
@@ -217,7 +214,7 @@ export class HoldLifecycle {
 
   /** Checks that the account may hold places of a general-admission area. `checks.owner` has accepted the caller. */
   checkPlaces(show: Show, accountId: number, area: number, count: number, context: Context): number {
-    const { checks, change } = this.parts;
+    const { checks, change } = this.office;
     const code =
       checks.customer(show, accountId, count, context) ||
       checks.admission(show, accountId, context) ||
@@ -243,7 +240,7 @@ export class HoldLifecycle {
     context: Context,
     givers: readonly Giver[] = noGivers,
   ): number {
-    const { hooks, review, change, holds } = this.parts;
+    const { hooks, review, change, holds } = this.office;
     if (!hooks.reviewsHolds && givers.length === 0) {
       this.placeAny(show, accountId, area, seats, count, context);
       return 0;
@@ -284,7 +281,7 @@ export class HoldLifecycle {
     count: number,
     context: Context,
   ): void {
-    const { change, holds } = this.parts;
+    const { change, holds } = this.office;
     show.sectionFree[area] -= count;
     show.generalAdmissionHeld[area] += count;
     this.place(show, accountId, holds.begin(), noSeat, area, count, context);
@@ -293,7 +290,7 @@ export class HoldLifecycle {
   }
 
   extendHold(holdId: number, context: Context): number {
-    const { holds, checks, change, deadlines } = this.parts;
+    const { holds, checks, change, deadlines } = this.office;
     const code = checks.pending(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -312,7 +309,7 @@ export class HoldLifecycle {
   }
 
   releaseHold(holdId: number, context: Context): number {
-    const { checks, change } = this.parts;
+    const { checks, change } = this.office;
     const code = checks.pending(holdId, context);
     if (code !== 0) return code;
     this.holdEnds.cancel(context, holdId);
@@ -326,7 +323,7 @@ export class HoldLifecycle {
    * @param payBy 0 for the latest date that the show allows
    */
   reserveHold(holdId: number, payBy: number, context: Context): number {
-    const { holds, checks, change } = this.parts;
+    const { holds, checks, change } = this.office;
     const code = checks.pending(holdId, context);
     if (code !== 0) return code;
     const { slot, show } = change;
@@ -347,7 +344,7 @@ export class HoldLifecycle {
 
   /** Describes a pending hold in `change`, for its events. */
   describe(slot: number): void {
-    const { holds, change } = this.parts;
+    const { holds, change } = this.office;
     change.slot = slot;
     change.show = holds.showAt(slot);
     change.area = holds.area[slot];
@@ -359,7 +356,7 @@ export class HoldLifecycle {
    * @returns the slot, or `noSlot` if the places are not available
    */
   holdAgain(accountId: number, place: PaidPlaces, extras: HoldExtras, context: Context): number {
-    const { shows, holds, checks, change, review } = this.parts;
+    const { shows, holds, checks, change, review } = this.office;
     const { area, placeCount: count, priceList, priceTypes } = place;
     const { discountPpm, discountedCount, discountedSeats, subscriptionId } = place;
     const show = shows.get(place.showId);
@@ -397,7 +394,7 @@ export class HoldLifecycle {
     { accountId, seatCount: count, category, wheelchairCount }: WaitingParty,
     context: Context,
   ): number {
-    const { checks, hooks } = this.parts;
+    const { checks, hooks } = this.office;
     checks.isForVenue = false;
     const request = { count, section: noSection, category, attributesAllowed: 0, together: Together.Section };
     const hasSeats = show.freeCount >= count && this.finder.find(show, request, wheelchairCount);
@@ -434,7 +431,7 @@ export class HoldLifecycle {
     count: number,
     context: Context,
   ): number {
-    const { checks, change } = this.parts;
+    const { checks, change } = this.office;
     checks.isForVenue = true;
     this.placeAny(show, accountId, area, seats, area === noSection ? seats.length : count, context);
     return change.slot;
@@ -442,13 +439,13 @@ export class HoldLifecycle {
 
   /** Ends a pending hold of a cancelled show. */
   voidHold(slot: number, context: Context): void {
-    this.holdEnds.cancel(context, this.parts.holds.id[slot]);
+    this.holdEnds.cancel(context, this.office.holds.id[slot]);
     this.giveBack(slot, HoldStatus.Voided, context);
   }
 
   /** Ends a hold at its deadline and frees its seats. */
   timeOutHold(holdId: number, context: Context): void {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     const slot = holds.find(holdId);
     // The end of a hold cancels its timer, so the hold of a timer that fires is pending.
     invariant(slot !== noSlot && holds.status[slot] === HoldStatus.Pending);
@@ -462,7 +459,7 @@ export class HoldLifecycle {
     count: number,
     context: Context,
   ): void {
-    const { holds, change, checks } = this.parts;
+    const { holds, change, checks } = this.office;
     const slot = holds.begin();
     const houseSeats = checks.isForVenue ? houseSeatsAmong(show, seats, count) : noSeats;
     show.holdSeats(seats, count, holds.id[slot]);
@@ -483,7 +480,7 @@ export class HoldLifecycle {
     count: number,
     context: Context,
   ): void {
-    const { holds, change, checks, deadlines, outageWatch } = this.parts;
+    const { holds, change, checks, deadlines, outageWatch } = this.office;
     holds.showId[slot] = show.terms.id;
     holds.accountId[slot] = accountId;
     holds.placedAt[slot] = context.version >= PATIENCE ? context.now : 0;
@@ -508,16 +505,16 @@ export class HoldLifecycle {
    * @param slot of a hold whose seats do not count for the customer yet
    */
   discount(show: Show, slot: number, { version }: Context): void {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     if (show.vouchers.codeOf.size === 0 || holds.noteOf(slot).subscriptionId !== 0) return;
     show.vouchers.onHeld(show.customerOf(holds.accountId[slot]), holds.byOffice[slot] === 1);
-    const discount = changedDiscount(this.parts, slot, holds.placesOf(slot), version);
+    const discount = changedDiscount(this.office, slot, holds.placesOf(slot), version);
     if (discount !== undefined) holds.changeNote(slot, discount);
   }
 
   /** Counts the seats of a hold against the customer's limit, unless the office has placed the hold. */
   countSeats(show: Show, slot: number, change: number): void {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     if (holds.byOffice[slot] === 0) show.countSeats(holds.accountId[slot], change);
   }
 
@@ -527,7 +524,7 @@ export class HoldLifecycle {
    */
   private settleOwnSeats(show: Show, context: Context): void {
     const { ownSeats } = this;
-    const { holds, change } = this.parts;
+    const { holds, change } = this.office;
     const deadline = ownSeats.settle(show);
     for (const { slot } of ownSeats.givers) {
       holds.placedAt[change.slot] = Math.min(holds.placedAt[change.slot], holds.placedAt[slot]);
@@ -549,7 +546,7 @@ export class HoldLifecycle {
    * @returns true if the hold has none of the seats any more
    */
   noteUnpaid(show: Show, slot: number, seats: Int32Array, count: number, { now, version }: Context): boolean {
-    const { id, accountId, placedAt, byOffice } = this.parts.holds;
+    const { id, accountId, placedAt, byOffice } = this.office.holds;
     let isGone = true;
     for (let i = 0; i < count; i++) {
       if (show.owner[seats[i]] === id[slot]) isGone = false;
@@ -566,7 +563,7 @@ export class HoldLifecycle {
    * without it.
    */
   private leaveSubscription(slot: number, { now, version }: Context): void {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     const { phase, terms } = holds.showAt(slot);
     const hasBegun = terms.startsAt !== 0 && terms.startsAt <= now;
     const isOver = phase === SalePhase.Cancelled || hasBegun;
@@ -579,7 +576,7 @@ export class HoldLifecycle {
   }
 
   private giveBack(slot: number, status: HoldStatus, context: Context): void {
-    const { holds, change } = this.parts;
+    const { holds, change } = this.office;
     const show = holds.showAt(slot);
     const area = holds.area[slot];
     const count = holds.count[slot];

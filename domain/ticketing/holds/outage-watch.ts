@@ -1,17 +1,9 @@
 import type { Context } from "../../contract/context.ts";
 import { encoders, HoldStatus } from "../ticketing-messages.ts";
 import { OUTAGES } from "../ticketing-versions.ts";
-import type { HoldTable } from "./hold-table.ts";
-import type { HoldDeadlines } from "./hold-deadlines.ts";
-import type { TicketingLimits } from "../ticketing-limits.ts";
+import type { Office } from "../office/office.ts";
 
 const intervalUs = 5_000_000;
-
-interface Parts {
-  readonly limits: TicketingLimits;
-  readonly holds: HoldTable;
-  readonly deadlines: HoldDeadlines;
-}
 
 /**
  * Detects outages of the cluster with a timer that runs while seats are held: it fires late only after an
@@ -22,35 +14,35 @@ export class OutageWatch {
   dueAt = 0;
   private readonly timer = new encoders.OutageWatch();
 
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "limits" | "holds" | "deadlines">) {}
 
   /** Starts the timer when seats are held. Hot path. */
   begin(context: Context): void {
-    if (this.dueAt !== 0 || context.version < OUTAGES || this.parts.limits.outageUs === Infinity) return;
+    if (this.dueAt !== 0 || context.version < OUTAGES || this.office.limits.outageUs === Infinity) return;
     this.dueAt = context.now + intervalUs;
     this.timer.schedule(context, this.dueAt, 0);
   }
 
   /** True if a hold whose deadline has passed lasts longer, because the cluster was away. */
   mayKeep(slot: number, context: Context): boolean {
-    const { holds, deadlines } = this.parts;
+    const { holds, deadlines } = this.office;
     const isMissed = this.hasMissed(holds.deadline[slot], context);
     return isMissed && deadlines.lastUntil(slot, context.now + intervalUs, context) > context.now;
   }
 
   /** True if the deadline passed during an outage. */
   private hasMissed(deadline: number, { now, version }: Context): boolean {
-    return version >= OUTAGES && now - deadline >= this.parts.limits.outageUs;
+    return version >= OUTAGES && now - deadline >= this.office.limits.outageUs;
   }
 
   /** Keeps a hold whose deadline passed during an outage, until the watch extends all holds. */
   keep(slot: number, context: Context): void {
-    this.parts.deadlines.keepUntil(slot, context.now + intervalUs, context);
+    this.office.deadlines.keepUntil(slot, context.now + intervalUs, context);
   }
 
   /** Handles the timer. @returns the slots of the holds that last longer */
   look(context: Context): number[] {
-    const { holds, deadlines } = this.parts;
+    const { holds, deadlines } = this.office;
     const awayUs = context.now - (this.dueAt - intervalUs); // The outage may have begun right after the timer was set.
     const wasAway = this.hasMissed(this.dueAt, context);
     const longer = wasAway

@@ -1,4 +1,5 @@
 import type { Accounts } from "../../accounts/accounts.ts";
+import { Extensions } from "../../contract/services/extensions/extensions.ts";
 import { TransferBook } from "../bank/transfer-book.ts";
 import type { Catalogue } from "../halls/catalogue.ts";
 import type { TicketingLimits } from "../ticketing-limits.ts";
@@ -46,11 +47,11 @@ export class BoxOffice {
   constructor(
     readonly catalogue: Catalogue,
     readonly accounts: Accounts,
+    readonly extensions: Extensions = new Extensions(),
   ) {
     this.shows = catalogue.shows;
     this.limits = catalogue.limits;
     this.holds = new HoldTable(this.limits.holdsMax, this.shows);
-    const { tickets, payments, ticketCosts } = this;
-    this.charges = new TicketCharges({ tickets, payments, ticketCosts });
+    this.charges = new TicketCharges(this);
   }
 }

@@ -1,6 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import type { ReceiptBook } from "../books/receipt-book.ts";
-import { noSection, type OfficeChange } from "./office-change.ts";
+import { noSection } from "./office-change.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { nameSeat } from "../seating/seat-names.ts";
 import { type Show, noSeat } from "../halls/show.ts";
@@ -14,26 +13,17 @@ import {
 } from "../ticketing-messages.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
 import { GUEST_NAMES, NAMED_SEATS, PAYMENT_EVENTS, REFUND_METHODS } from "../ticketing-versions.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { ExtensionRecords } from "../extensions/extension-records.ts";
-import type { OfficeHooks } from "../extensions/office-hooks.ts";
-import type { OrderTimeline } from "../orders/order-timeline.ts";
+import type { Office } from "./office.ts";
 
 /** Calculates `showSectionId`, as the contract defines it. */
 export function showSectionIdOf(showId: number, section: number): number {
   return showId * 1_000 + section + 1;
 }
 
-export interface EventParts {
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly change: OfficeChange;
-  readonly receipts: ReceiptBook;
-  readonly records: ExtensionRecords;
-  readonly hooks: OfficeHooks;
-  readonly timeline: OrderTimeline;
-}
+export type EventParts = Pick<
+  Office,
+  "holds" | "tickets" | "change" | "receipts" | "records" | "hooks" | "timeline"
+>;
 
 /** Publishes the changes of a command from `change`. Hot path. */
 export class OfficeEvents {
@@ -48,7 +38,7 @@ export class OfficeEvents {
   private readonly fieldsChanged = new encoders.PurchaseFieldsChanged();
   private readonly guestNamed = new encoders.GuestNamed();
 
-  constructor(protected readonly parts: EventParts) {}
+  constructor(protected readonly office: EventParts) {}
 
   sale(show: Show, context: Context): void {
     const changed = this.saleChanged.publish(context);
@@ -61,7 +51,7 @@ export class OfficeEvents {
    * Publishes one event for each section with changed seats. Adjacent seats with the same state form one run.
    */
   seats(context: Context): void {
-    const { seats, count, area, show } = this.parts.change;
+    const { seats, count, area, show } = this.office.change;
     if (area !== noSection) this.beginSeats(show, area, context);
     let i = 0;
     while (i < count) {
@@ -84,7 +74,7 @@ export class OfficeEvents {
   }
 
   hold(slot: number, context: Context): void {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     const changed = this.holdChanged.publish(context);
     changed.accountId = holds.accountId[slot];
     changed.holdId = holds.id[slot];
@@ -103,7 +93,7 @@ export class OfficeEvents {
 
   /** Publishes the purchase of a hold, and reports it to extensions. */
   purchase(context: Context): void {
-    const { holds, change, receipts, records, hooks } = this.parts;
+    const { holds, change, receipts, records, hooks } = this.office;
     const { slot } = change;
     this.seats(context);
     this.hold(slot, context);
@@ -117,7 +107,7 @@ export class OfficeEvents {
     this.payment(holds.accountId[slot], false, context);
     receipts.purchase(context);
     this.places(holds.firstTicketId[slot], holds.count[slot], context);
-    this.parts.timeline.ofTickets(holds.firstTicketId[slot], holds.count[slot], OrderStep.Issued, context);
+    this.office.timeline.ofTickets(holds.firstTicketId[slot], holds.count[slot], OrderStep.Issued, context);
     const purchase = records.purchases.size === 0 ? undefined : records.purchases.get(holds.id[slot]);
     if (purchase !== undefined) {
       this.fieldsChanged.publish(context).set({ holdId: holds.id[slot], ...purchase });
@@ -127,10 +117,10 @@ export class OfficeEvents {
 
   /** Publishes the refund of tickets of one account, and reports it to extensions. */
   refund(context: Context): void {
-    const { change, hooks } = this.parts;
+    const { change, hooks } = this.office;
     this.publishRefund(context);
     for (const { ticketId } of change.refunded) {
-      this.parts.timeline.ofTickets(ticketId, 1, OrderStep.Returned, context);
+      this.office.timeline.ofTickets(ticketId, 1, OrderStep.Returned, context);
     }
     hooks.refunded(
       change.show,
@@ -142,7 +132,7 @@ export class OfficeEvents {
 
   /** Publishes one event for each run of consecutive ids, and those of the money. */
   private publishRefund(context: Context): void {
-    const { tickets, change, receipts } = this.parts;
+    const { tickets, change, receipts } = this.office;
     const { refunded: all, show } = change;
     const accountId = tickets.accountOf(all[0].ticketId);
     this.seats(context);
@@ -171,7 +161,7 @@ export class OfficeEvents {
 
   /** Publishes the amounts that customers got back, each with its payment method. */
   paidBack(show: Show, context: Context): void {
-    const { change } = this.parts;
+    const { change } = this.office;
     const { payeeAccountId, feeAccountId } = show.terms;
     let feeLeft = change.paidFee;
     for (const { way, accountId, amount } of change.paidBack) {
@@ -187,7 +177,7 @@ export class OfficeEvents {
 
   /** Publishes a payment for a changed ticket. */
   charged({ way, accountId, amount }: Charge, show: Show, context: Context): void {
-    const { change } = this.parts;
+    const { change } = this.office;
     change.show = show;
     change.isPaidOutside = way !== RefundWay.Account;
     this.paid(accountId, show.terms.payeeAccountId, amount, false, context);
@@ -195,7 +185,7 @@ export class OfficeEvents {
 
   /** Publishes a payment or refund of the customer, with one event for each account on the other side. */
   payment(accountId: number, isRefund: boolean, context: Context): void {
-    const { paidAmount, paidFee, show } = this.parts.change;
+    const { paidAmount, paidFee, show } = this.office.change;
     if (context.version < PAYMENT_EVENTS) return;
     const { payeeAccountId, feeAccountId } = show.terms;
     this.paid(accountId, payeeAccountId, paidAmount - paidFee, isRefund, context);
@@ -204,7 +194,7 @@ export class OfficeEvents {
 
   /** Publishes a payment between two accounts for a resold ticket. */
   paidBetween(accountId: number, sellerId: number, amount: number, show: Show, context: Context): void {
-    const { change } = this.parts;
+    const { change } = this.office;
     change.show = show;
     change.isPaidOutside = false;
     this.paid(accountId, sellerId, amount, false, context);
@@ -218,7 +208,7 @@ export class OfficeEvents {
     context: Context,
   ): void {
     if (amount === 0) return;
-    const { isPaidOutside, show } = this.parts.change;
+    const { isPaidOutside, show } = this.office.change;
     const { id, assetId } = show.terms;
     const paid = this.ticketsPaid.publish(context);
     paid.accountId = accountId;
@@ -233,7 +223,7 @@ export class OfficeEvents {
   /** Publishes the places of new or exchanged tickets of one purchase. */
   places(firstTicketId: number, ticketCount: number, context: Context): void {
     if (context.version < NAMED_SEATS) return;
-    const { tickets, change } = this.parts;
+    const { tickets, change } = this.office;
     const { plan } = change.show;
     const purchase = tickets.pageOf(firstTicketId);
     const printed = this.ticketPlaces.publish(context);

@@ -7,16 +7,15 @@ import {
 } from "../../contract/services/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { BoxOffice } from "./box-office.ts";
+import type { Office } from "./office.ts";
 import type { Catalogue } from "../halls/catalogue.ts";
 import type { Show } from "../halls/show.ts";
 import { WIDER_STATE } from "../ticketing-versions.ts";
-import type { OutageWatch } from "../holds/outage-watch.ts";
 
 /** Owner of the box office's state. */
 export interface TicketingState {
   readonly catalogue: Catalogue;
-  readonly office: BoxOffice;
-  readonly handlers: { readonly outageWatch: OutageWatch };
+  readonly office: BoxOffice & Pick<Office, "outageWatch">;
 }
 
 /**

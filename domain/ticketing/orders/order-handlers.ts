@@ -1,16 +1,8 @@
 import type { Context } from "../../contract/context.ts";
 import { DAY_US } from "../../contract/values/wall-clock.ts";
-import type { InvoiceHandlers } from "../books/invoice-handlers.ts";
-import type { EmailHandlers } from "../emails/email-handlers.ts";
-import { noSeat, type Show } from "../halls/show.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
-import type { OfficeChange } from "../office/office-change.ts";
-import type { Permissions } from "../office/permissions.ts";
+import { noSeat } from "../halls/show.ts";
 import { checkHolds } from "../payments/held-together.ts";
-import type { Payment, PaymentBook } from "../payments/payment-book.ts";
-import type { PaymentHandlers } from "../payments/payment-handlers.ts";
-import type { TicketCharges } from "../payments/ticket-charges.ts";
+import type { Payment } from "../payments/payment-book.ts";
 import { taxIn } from "../prices/share.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
 import { showsPerSeriesMax } from "../ticketing-limits.ts";
@@ -24,28 +16,9 @@ import {
   RejectionCode,
   TicketStatus,
 } from "../ticketing-messages.ts";
-import { TicketFlag, type TicketTable } from "../tickets/ticket-table.ts";
-import type { OrderBook } from "./order-book.ts";
-import type { OrderPlacement } from "./order-placement.ts";
-import type { OrderTimeline } from "./order-timeline.ts";
+import { TicketFlag } from "../tickets/ticket-table.ts";
 import { buyerOrdersMax, orderTicketsMax } from "./orders-part.ts";
-
-interface Parts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly payments: PaymentBook;
-  readonly charges: TicketCharges;
-  readonly orders: OrderBook;
-  readonly change: OfficeChange;
-  readonly checks: HoldChecks;
-  readonly permissions: Permissions;
-  readonly timeline: OrderTimeline;
-  readonly placement: OrderPlacement;
-  readonly emailHandlers: EmailHandlers;
-  readonly invoiceHandlers: InvoiceHandlers;
-  readonly paymentHandlers: PaymentHandlers;
-}
+import type { Office } from "../office/office.ts";
 
 /** The unpaid part of an order. */
 interface Unpaid {
@@ -56,11 +29,29 @@ interface Unpaid {
 
 /** Handles the office's commands for one order, and the queries of orders. Cold path. */
 export class OrderHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "shows"
+      | "holds"
+      | "tickets"
+      | "payments"
+      | "charges"
+      | "orders"
+      | "change"
+      | "checks"
+      | "permissions"
+      | "timeline"
+      | "placement"
+      | "emailHandlers"
+      | "invoiceHandlers"
+      | "paymentHandlers"
+    >,
+  ) {}
 
   onChangeOrder(command: Decoder<"ChangeOrder">, context: Context): void {
     const { orderId, ...buyer } = command.toObject();
-    const { tickets, placement, timeline } = this.parts;
+    const { tickets, placement, timeline } = this.office;
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
     const showIds = this.ticketsOf(orderId).map((ticketId) => tickets.showOf(ticketId));
@@ -71,7 +62,7 @@ export class OrderHandlers {
   }
 
   onResendOrder({ orderId }: Decoder<"ResendOrder">, context: Context): void {
-    const { orders, shows, tickets, emailHandlers } = this.parts;
+    const { orders, shows, tickets, emailHandlers } = this.office;
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
     if (!orders.get(orderId)?.mail) return context.reject(RejectionCode.OrderWithoutAddress, orderId);
@@ -88,13 +79,13 @@ export class OrderHandlers {
   }
 
   onReservationStands({ key: orderId }: Decoder<"ReservationStands">, context: Context): void {
-    const order = this.parts.orders.get(orderId);
+    const order = this.office.orders.get(orderId);
     const [slot] = order === undefined ? [] : this.unpaidOf(orderId, order.accountId).slots;
-    if (slot !== undefined) this.parts.emailHandlers.seatsHeld(slot, context);
+    if (slot !== undefined) this.office.emailHandlers.seatsHeld(slot, context);
   }
 
   onPayOrder({ orderId, way, amount }: Decoder<"PayOrder">, context: Context): void {
-    const { holds, change, invoiceHandlers, paymentHandlers } = this.parts;
+    const { holds, change, invoiceHandlers, paymentHandlers } = this.office;
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
     const { slots, payment, dueAmount } = this.unpaidOf(orderId, accountId);
@@ -114,7 +105,7 @@ export class OrderHandlers {
       return context.reject(RejectionCode.PaymentUnderWay, payment.paymentId);
     }
     const holdIds = slots.map((slot) => holds.id[slot]);
-    if (change.isRefused(checkHolds(this.parts, holdIds, context), context)) return;
+    if (change.isRefused(checkHolds(this.office, holdIds, context), context)) return;
     new encoders.OrderUpdated().reply(context).orderId = orderId;
     if (invoice !== undefined) invoiceHandlers.cancel(invoice, context);
     else if (payment !== undefined) paymentHandlers.abandon(payment, context);
@@ -123,7 +114,7 @@ export class OrderHandlers {
 
   onOrder(query: Decoder<"Order">, context: Context): void {
     const { orderId, afterTicketId = 0 } = query.toObject();
-    const { orders, holds } = this.parts;
+    const { orders, holds } = this.office;
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
     const { name = "", mail = "" } = orders.get(orderId) ?? {};
@@ -150,14 +141,14 @@ export class OrderHandlers {
   }
 
   onBuyerOrders({ orderId }: Decoder<"BuyerOrders">, context: Context): void {
-    const { orders } = this.parts;
+    const { orders } = this.office;
     const orderIds = orders.withAddress(orders.get(orderId)?.mail ?? "").slice(0, buyerOrdersMax);
     new encoders.BuyerOrderList().reply(context).set({ orders: orderIds.map((id) => ({ orderId: id })) });
   }
 
   /** Finds the account of an order that the caller may read; otherwise rejects the request. */
   private accountOf(orderId: number, context: Context): number | undefined {
-    const { orders, tickets, permissions } = this.parts;
+    const { orders, tickets, permissions } = this.office;
     const order = orders.get(orderId);
     const ticketId = order !== undefined || orderId === 0 ? 0 : tickets.nextOf("orderId", orderId, 0);
     const accountId = ticketId === 0 ? order?.accountId : tickets.accountOf(ticketId);
@@ -168,11 +159,11 @@ export class OrderHandlers {
   }
 
   private ticketsOf(orderId: number): number[] {
-    return this.parts.tickets.allOf("orderId", orderId);
+    return this.office.tickets.allOf("orderId", orderId);
   }
 
   private unpaidOf(orderId: number, accountId: number): Unpaid {
-    const { holds, orders, payments } = this.parts;
+    const { holds, orders, payments } = this.office;
     const slots = holds
       .pendingOf("accountId", accountId)
       .filter((slot) => holds.noteOf(slot).orderId === orderId)
@@ -186,7 +177,7 @@ export class OrderHandlers {
   }
 
   private describe(ticketId: number): Message<"OrderDetails">["tickets"][number] {
-    const { tickets, shows, charges } = this.parts;
+    const { tickets, shows, charges } = this.office;
     const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
     const { terms, plan } = shows.get(page.showId[at])!;
     const seat = page.seat[at];

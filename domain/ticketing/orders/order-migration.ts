@@ -1,7 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { PARTITION_IDS } from "../../partitions/partition-numbers.ts";
 import { reserved } from "../holds/hold-deadlines.ts";
-import type { BoxOffice } from "../office/box-office.ts";
 import {
   type Decoder,
   encoders,
@@ -12,18 +11,12 @@ import {
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { TicketFlag } from "../tickets/ticket-table.ts";
-import { nameIn, type OrderPlacement } from "./order-placement.ts";
-import type { OrderTimeline } from "./order-timeline.ts";
+import { nameIn } from "./order-placement.ts";
+import type { Office } from "../office/office.ts";
 
 /** Most tickets that one step publishes. Each has a few events, and a position of the log has 65,536. */
 const stepMax = 1_000;
 const stepUs = 10_000;
-
-interface Parts {
-  readonly office: BoxOffice;
-  readonly placement: OrderPlacement;
-  readonly timeline: OrderTimeline;
-}
 
 /**
  * Makes orders of the purchases that are in memory when version 4 is activated. The tickets of one account that one
@@ -33,10 +26,25 @@ interface Parts {
  * steps.
  */
 export class OrderMigration {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "shows"
+      | "holds"
+      | "tickets"
+      | "payments"
+      | "orders"
+      | "charges"
+      | "contacts"
+      | "guests"
+      | "series"
+      | "placement"
+      | "timeline"
+    >,
+  ) {}
 
   migrate(context: Context): void {
-    const { holds, orders, payments, guests } = this.parts.office;
+    const { holds, orders, payments, guests } = this.office;
     // The numbers lie in the range of this partition, and behind those that a time lost to a restore may have had.
     orders.lastId = holds.lastId - (holds.lastId % PARTITION_IDS) + payments.receiptNumbers.skippedThrough;
     this.groupTickets();
@@ -52,8 +60,7 @@ export class OrderMigration {
   }
 
   private groupTickets(): void {
-    const { office, placement } = this.parts;
-    const { tickets, orders, charges, payments, contacts, guests } = office;
+    const { tickets, orders, charges, payments, contacts, guests, placement } = this.office;
     const byPurchase = new Map<string, number>();
     const paid = new Set<number>();
     const orderOf = (ticketId: number, accountId: number, paymentId: number, isHolder: boolean): number => {
@@ -63,7 +70,7 @@ export class OrderMigration {
       if (orderId === undefined) {
         byPurchase.set(purchase, (orderId = ++orders.lastId));
         const { name = "", mail = "" } = contacts.byAccount.get(accountId) ?? {};
-        const isPayee = accountId === office.shows.get(showId)!.terms.payeeAccountId;
+        const isPayee = accountId === this.office.shows.get(showId)!.terms.payeeAccountId;
         const buyer = { name: (isPayee || name === "" ? guests.get(holdId) : undefined) ?? name, mail };
         const isStored = buyer.name !== "" || mail !== "" || !isHolder;
         if (isStored) orders.set({ ...placement.stored(orderId, accountId, []), ...buyer });
@@ -99,7 +106,7 @@ export class OrderMigration {
 
   /** Earlier tickets do not say that they belong to a subscription, but their payment has its discount on several shows. */
   private markSubscriptions(): void {
-    const { tickets, payments, series } = this.parts.office;
+    const { tickets, payments, series } = this.office;
     const discounted = [...series.values()].filter(({ discountPpm }) => discountPpm > 0);
     for (let id = discounted.length === 0 ? 0 : tickets.next(0); id !== 0; id = tickets.next(id)) {
       const [page, at] = [tickets.pageOf(id), tickets.rowOf(id)];
@@ -116,8 +123,7 @@ export class OrderMigration {
 
   /** Opens the orders of unpaid invoices and reservations. A card payment gets its order when it is captured. */
   private groupUnpaid(context: Context): void {
-    const { office, placement, timeline } = this.parts;
-    const { holds, payments } = office;
+    const { holds, payments, placement, timeline } = this.office;
     const invoices = [...payments.open.values()].filter(({ invoiceNumber }) => invoiceNumber > 0);
     for (const invoice of invoices.slice(0, stepMax)) {
       const { paymentId, accountId, assetId, amount, places, recipient } = invoice;
@@ -139,8 +145,7 @@ export class OrderMigration {
   }
 
   private publishSome(afterTicketId: number, lastOrderId: number, context: Context): void {
-    const { office, timeline } = this.parts;
-    const { tickets, orders, charges, payments, shows } = office;
+    const { tickets, orders, charges, payments, shows, timeline } = this.office;
     const named = new Set<number>();
     const name = (orderId: number): void => {
       const order = named.has(orderId) ? undefined : orders.get(orderId);

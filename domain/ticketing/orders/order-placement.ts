@@ -1,25 +1,10 @@
 import type { Context } from "../../contract/context.ts";
-import type { Contacts } from "../customers/contacts.ts";
-import type { EmailBook } from "../emails/email-book.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
 import { encoders, OrderStep } from "../ticketing-messages.ts";
 import { ORDERS } from "../ticketing-versions.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { Buyer, Order, OrderBook } from "./order-book.ts";
-import type { OrderTimeline } from "./order-timeline.ts";
-import type { KeyLinks } from "../customers/key-links.ts";
+import type { Buyer, Order } from "./order-book.ts";
 import { isEncrypted, storedBytesMax } from "../../contract/values/personal.ts";
 import { buyer } from "./orders-part.ts";
-
-interface Parts {
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly contacts: Contacts;
-  readonly emails: EmailBook;
-  readonly orders: OrderBook;
-  readonly timeline: OrderTimeline;
-  readonly keyLinks: KeyLinks;
-}
+import type { Office } from "../office/office.ts";
 
 /**
  * Opens orders and sets their buyers. An order begins when seats are bought, reserved or invoiced, or a payment is
@@ -28,12 +13,17 @@ interface Parts {
  * Methods that return an order's id return 0 before version 4.
  */
 export class OrderPlacement {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "holds" | "tickets" | "contacts" | "emails" | "orders" | "timeline" | "keyLinks"
+    >,
+  ) {}
 
   /** Opens an order. Hot path: no allocation for an account without a contact. */
   open(accountId: number, showId: number, context: Context): number {
     if (context.version < ORDERS) return 0;
-    const { orders, contacts } = this.parts;
+    const { orders, contacts } = this.office;
     const orderId = ++orders.lastId;
     const contact = contacts.byAccount.get(accountId);
     if (contact !== undefined) this.setBuyer(this.stored(orderId, accountId, [showId]), contact, context);
@@ -42,7 +32,7 @@ export class OrderPlacement {
 
   /** Returns the order of a hold that is being bought; a new one if it has none. Hot path. */
   ofHold(slot: number, context: Context): number {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     return holds.noteOf(slot).orderId || this.open(holds.accountId[slot], holds.showId[slot], context);
   }
 
@@ -53,7 +43,7 @@ export class OrderPlacement {
    */
   join(holdIds: readonly number[], name: string, context: Context): void {
     if (context.version < ORDERS) return;
-    const { holds } = this.parts;
+    const { holds } = this.office;
     const slots = holdIds.map((holdId) => holds.find(holdId));
     const orderOf = (slot: number): number => holds.noteOf(slot).orderId;
     for (const slot of slots) {
@@ -73,7 +63,7 @@ export class OrderPlacement {
    */
   checkOut(holdIds: readonly number[], name: string, context: Context): number {
     if (context.version < ORDERS) return 0;
-    const { holds, tickets, contacts } = this.parts;
+    const { holds, tickets, contacts } = this.office;
     const slots = holdIds.map((holdId) => holds.find(holdId));
     const [accountId, showId] = [holds.accountId[slots[0]], holds.showId[slots[0]]];
     const unpaidId = slots
@@ -95,7 +85,7 @@ export class OrderPlacement {
    */
   reserve(slot: number, context: Context): boolean {
     if (context.version < ORDERS) return false;
-    const { holds, timeline } = this.parts;
+    const { holds, timeline } = this.office;
     const showId = holds.showId[slot];
     const order = this.stored(this.ofHold(slot, context), holds.accountId[slot], [showId]);
     this.assign(slot, order.orderId);
@@ -107,7 +97,7 @@ export class OrderPlacement {
   }
 
   assign(slot: number, orderId: number): void {
-    const { holds, orders } = this.parts;
+    const { holds, orders } = this.office;
     if (orderId === 0) return;
     holds.changeNote(slot, { orderId });
     orders.keepWith(orderId, holds.showId[slot]);
@@ -115,7 +105,7 @@ export class OrderPlacement {
 
   /** Moves a ticket to the order of its new holder. */
   moveTicket(ticketId: number, orderId: number, accountId: number, context: Context): void {
-    const { tickets, timeline } = this.parts;
+    const { tickets, timeline } = this.office;
     const formerId = tickets.orderOf(ticketId);
     timeline.ofTickets(ticketId, 1, OrderStep.TransferredOut, context, orderId);
     const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
@@ -127,7 +117,7 @@ export class OrderPlacement {
 
   /** Gives an account's first contact to the orders that it has placed anonymously. */
   introduce(accountId: number, contact: Buyer, context: Context): void {
-    const { tickets, orders } = this.parts;
+    const { tickets, orders } = this.office;
     if (context.version < ORDERS) return;
     const named = new Set<number>();
     const next = (ticketId: number): number => tickets.nextOf("accountId", accountId, ticketId);
@@ -146,7 +136,7 @@ export class OrderPlacement {
     for (const order of orders) {
       if (order.name === "" && order.mail === "") continue;
       this.setBuyer(order, { name: "", mail: "" }, context);
-      this.parts.timeline.note(order, OrderStep.BuyerErased, {}, context);
+      this.office.timeline.note(order, OrderStep.BuyerErased, {}, context);
     }
   }
 
@@ -155,7 +145,7 @@ export class OrderPlacement {
    * be erased later. A name alone goes now, because no command could find it any more.
    */
   retire(shows: ReadonlyMap<number, unknown>, context: Context): void {
-    for (const { orderId, accountId, name, mail } of this.parts.orders.forgetWithout(shows)) {
+    for (const { orderId, accountId, name, mail } of this.office.orders.forgetWithout(shows)) {
       if (name === "" || mail !== "") continue;
       new encoders.OrderChanged().publish(context).set({ orderId, accountId, name: "", mail });
     }
@@ -164,14 +154,14 @@ export class OrderPlacement {
   setBuyer(order: Order, { name, mail }: Buyer, context: Context): void {
     const { orderId, accountId } = order;
     const language = name === "" && mail === "" ? "" : order.language;
-    for (const alias of [order.mail, order.name, name]) this.parts.keyLinks.addAlias(mail || name, alias);
-    this.parts.orders.set({ ...order, name, mail, language });
+    for (const alias of [order.mail, order.name, name]) this.office.keyLinks.addAlias(mail || name, alias);
+    this.office.orders.set({ ...order, name, mail, language });
     new encoders.OrderChanged().publish(context).set({ orderId, accountId, name, mail });
   }
 
   /** Returns the entry of an order, which is made if it has none, and keeps it in memory with the shows. */
   stored(orderId: number, accountId: number, showIds: readonly number[]): Order {
-    const { orders, emails } = this.parts;
+    const { orders, emails } = this.office;
     const language = emails.languages.get(accountId) ?? "";
     const anonymous = { orderId, accountId, name: "", mail: "", language, paymentId: 0, showIds: [] };
     const known = orders.get(orderId) ?? anonymous;

@@ -1,14 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
-import type { OfficeChange } from "../office/office-change.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
-
-interface HoldCheckParts {
-  readonly holds: HoldTable;
-  readonly change: OfficeChange;
-  readonly checks: HoldChecks;
-}
+import type { Office } from "../office/office.ts";
 
 /**
  * Checks that the caller may buy the holds in one step: each is pending and named once, and subscriptions are
@@ -17,7 +9,7 @@ interface HoldCheckParts {
  * @returns 0, or a `RejectionCode` with its value in `change`
  */
 export function checkHolds(
-  { checks, change, holds }: HoldCheckParts,
+  { checks, change, holds }: Pick<Office, "holds" | "change" | "checks">,
   holdIds: readonly number[],
   context: Context,
 ): number {

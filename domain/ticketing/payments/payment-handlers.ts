@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import { noSlot, type HoldTable } from "../holds/hold-table.ts";
+import { noSlot } from "../holds/hold-table.ts";
 import {
   type Decoder,
   effects,
@@ -14,22 +14,11 @@ import {
   SalePhase,
 } from "../ticketing-messages.ts";
 import { checkHolds } from "./held-together.ts";
-import { isCaptured, isOpen, isSettledBy, type Payment, type PaymentBook } from "./payment-book.ts";
-import type { RefundHandlers } from "./refund-handlers.ts";
-import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
-import type { PaymentRequests } from "./payment-requests.ts";
-import type { TicketExchange } from "../after-sale/ticket-exchange.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { HoldDeadlines } from "../holds/hold-deadlines.ts";
-import type { Till } from "../tickets/till.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
-import type { AfterSaleHandlers } from "../after-sale/after-sale-handlers.ts";
-import type { OfficeChange } from "../office/office-change.ts";
-import { type ExtensionRecords, noExtras } from "../extensions/extension-records.ts";
-import type { OfficeHooks } from "../extensions/office-hooks.ts";
-import { nameIn, type OrderPlacement } from "../orders/order-placement.ts";
+import { isCaptured, isOpen, isSettledBy, type Payment } from "./payment-book.ts";
+import { noExtras } from "../extensions/extension-records.ts";
+import { nameIn } from "../orders/order-placement.ts";
 import { CHECKED_REFUNDS, ORDERS } from "../ticketing-versions.ts";
+import type { Office } from "../office/office.ts";
 
 const listMax = 500;
 /**
@@ -37,26 +26,6 @@ const listMax = 500;
  * money.
  */
 const captureUs = 600_000_000;
-
-interface Parts {
-  readonly holds: HoldTable;
-  readonly payments: PaymentBook;
-  readonly guests: Map<number, string>;
-  readonly change: OfficeChange;
-  readonly permissions: Permissions;
-  readonly refundHandlers: RefundHandlers;
-  readonly events: OfficeEvents;
-  readonly checks: HoldChecks;
-  readonly deadlines: HoldDeadlines;
-  readonly holdLifecycle: HoldLifecycle;
-  readonly till: Till;
-  readonly paymentRequests: PaymentRequests;
-  readonly afterSaleHandlers: AfterSaleHandlers;
-  readonly ticketExchange: TicketExchange;
-  readonly records: ExtensionRecords;
-  readonly hooks: OfficeHooks;
-  readonly placement: OrderPlacement;
-}
 
 /**
  * Handles purchases of several holds, and purchases with money from outside.
@@ -67,14 +36,35 @@ interface Parts {
  * too.
  */
 export class PaymentHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "holds"
+      | "payments"
+      | "guests"
+      | "change"
+      | "permissions"
+      | "refundHandlers"
+      | "events"
+      | "checks"
+      | "deadlines"
+      | "holdLifecycle"
+      | "till"
+      | "paymentRequests"
+      | "afterSaleHandlers"
+      | "ticketExchange"
+      | "records"
+      | "hooks"
+      | "placement"
+    >,
+  ) {}
 
   onBuyHolds(command: Decoder<"BuyHolds">, context: Context): void {
-    const { till, change, holds, events } = this.parts;
+    const { till, change, holds, events } = this.office;
     const holdIds = command.toObject().holds.map(({ holdId }) => holdId);
-    const code = checkHolds(this.parts, holdIds, context) || till.reserveAll(holdIds, context);
+    const code = checkHolds(this.office, holdIds, context) || till.reserveAll(holdIds, context);
     if (change.isRefused(code, context)) return;
-    this.parts.placement.join(holdIds, "", context);
+    this.office.placement.join(holdIds, "", context);
     const purchases = holdIds.map((holdId) => {
       till.buyReserved(holdId, context);
       events.purchase(context);
@@ -89,8 +79,8 @@ export class PaymentHandlers {
   onSellHold(command: Decoder<"SellHold">, context: Context): void {
     const { holdId, isByCard = false, guestName, others } = command.toObject();
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
-    const { change, holds } = this.parts;
-    if (change.isRefused(checkHolds(this.parts, holdIds, context), context)) return;
+    const { change, holds } = this.office;
+    if (change.isRefused(checkHolds(this.office, holdIds, context), context)) return;
     const sold = this.sellAtWindow(holdIds, isByCard, guestName, context);
     const firstTicketId = holds.firstTicketId[holds.find(holdId)];
     const orderId = change.orderId || undefined;
@@ -104,7 +94,7 @@ export class PaymentHandlers {
     guestName: string,
     context: Context,
   ): { readonly amount: number; readonly ticketCount: number } {
-    const { change, holds, placement } = this.parts;
+    const { change, holds, placement } = this.office;
     placement.join(holdIds, guestName, context);
     let amount = 0;
     let ticketCount = 0;
@@ -120,16 +110,16 @@ export class PaymentHandlers {
 
   /** Ends an open card payment. Money that still arrives for it is refunded once its seats are sold. */
   abandon(payment: Payment, context: Context): void {
-    this.parts.paymentRequests.publish(this.fail(payment, "", context), context);
+    this.office.paymentRequests.publish(this.fail(payment, "", context), context);
   }
 
   onRequestPayment(command: Decoder<"RequestPayment">, context: Context): void {
     const { holdId, cardToken = "", others } = command.toObject();
-    const { holds, paymentRequests } = this.parts;
+    const { holds, paymentRequests } = this.office;
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
     const asked = paymentRequests.ask(holdIds, context);
     if (asked === undefined) return;
-    const orderId = this.parts.placement.checkOut(holdIds, "", context);
+    const orderId = this.office.placement.checkOut(holdIds, "", context);
     const payment = paymentRequests.add({ ...asked, cardToken, orderId });
     const { paymentId, amount, places } = payment;
     const deadline = Math.min(...places.map((place) => holds.deadline[holds.find(place.holdId)]));
@@ -141,7 +131,7 @@ export class PaymentHandlers {
 
   onReportPayment(command: Decoder<"ReportPayment">, context: Context): void {
     const { paymentId: namedId, outcome, reference, amount } = command.toObject();
-    const { payments, paymentRequests } = this.parts;
+    const { payments, paymentRequests } = this.office;
     const payment = payments.ofCharge(namedId, reference);
     if (payment === undefined) return context.reject(RejectionCode.UnknownPayment, namedId);
     const { paymentId } = payment;
@@ -151,7 +141,7 @@ export class PaymentHandlers {
       const taken = amount ?? payment.amount;
       settled = this.capture(payment, reference, taken, context);
       refundCause = refundCauseOf(payment, settled, reference, taken);
-      this.parts.records.payments.delete(paymentId);
+      this.office.records.payments.delete(paymentId);
     } else if (isOpen(payment) && outcome === PaymentOutcome.Failed) {
       settled = this.fail(payment, reference, context);
     } else if (payment.status === PaymentStatus.Requested) {
@@ -171,7 +161,7 @@ export class PaymentHandlers {
 
   /** Books the whole amount of an open payment, which the office has received itself. */
   captureWhole(payment: Payment, reference: string, context: Context): Payment {
-    const { paymentRequests, records } = this.parts;
+    const { paymentRequests, records } = this.office;
     const settled = this.capture(payment, reference, payment.amount, context);
     records.payments.delete(payment.paymentId);
     paymentRequests.publish(settled, context);
@@ -179,7 +169,7 @@ export class PaymentHandlers {
   }
 
   onPayment({ paymentId }: Decoder<"Payment">, context: Context): void {
-    const { payments, permissions } = this.parts;
+    const { payments, permissions } = this.office;
     const payment = payments.get(paymentId);
     const mayRead = payment !== undefined && permissions.mayRead(payment.accountId, context) === 0;
     if (!mayRead) return context.reject(RejectionCode.UnknownPayment, paymentId);
@@ -204,7 +194,7 @@ export class PaymentHandlers {
   }
 
   onDuePayments(_query: Decoder<"DuePayments">, context: Context): void {
-    const { open, refunds, reversals } = this.parts.payments;
+    const { open, refunds, reversals } = this.office.payments;
     // The office takes bank transfers and pays them back itself.
     new encoders.DuePaymentList().reply(context).set({
       usesEffects: true,
@@ -223,18 +213,18 @@ export class PaymentHandlers {
 
   /** Keeps the checks going while a card payment is open. */
   checkOpen(context: Context): void {
-    const { payments, paymentRequests } = this.parts;
+    const { payments, paymentRequests } = this.office;
     if ([...payments.open.values()].some(isCardPayment)) paymentRequests.checkSoon(context);
   }
 
   private fail(payment: Payment, reference: string, context: Context): Payment {
-    const failed = this.parts.payments.change(payment, { status: PaymentStatus.Failed, reference });
-    this.parts.ticketExchange.giveUp(payment, context);
+    const failed = this.office.payments.change(payment, { status: PaymentStatus.Failed, reference });
+    this.office.ticketExchange.giveUp(payment, context);
     return failed;
   }
 
   private authorise(payment: Payment, reference: string, context: Context): Payment {
-    const { holds, payments, deadlines, events } = this.parts;
+    const { holds, payments, deadlines, events } = this.office;
     const authorised = payments.change(payment, { status: PaymentStatus.Authorised, reference });
     for (const { holdId } of payment.places) {
       const slot = holds.find(holdId);
@@ -246,11 +236,11 @@ export class PaymentHandlers {
   }
 
   private capture(payment: Payment, reference: string, taken: number, context: Context): Payment {
-    const { payments, holds, placement } = this.parts;
+    const { payments, holds, placement } = this.office;
     const { paymentId } = payment;
     if (isSettledBy(payment, reference)) return payment; // A repeated report.
     if (isCaptured(payment)) {
-      this.parts.refundHandlers.giveBack(paymentId, taken, reference, context); // A second charge.
+      this.office.refundHandlers.giveBack(paymentId, taken, reference, context); // A second charge.
       if (context.version >= CHECKED_REFUNDS) {
         const secondCharges = [...payment.secondCharges, { reference, refundId: payments.lastRefundId }];
         payments.change(payment, { secondCharges });
@@ -262,7 +252,7 @@ export class PaymentHandlers {
     }
     const slots = taken === payment.amount ? this.takePlaces(payment, context) : undefined;
     if (slots === undefined) {
-      this.parts.refundHandlers.giveBack(paymentId, taken, reference, context);
+      this.office.refundHandlers.giveBack(paymentId, taken, reference, context);
       return payments.change(payment, { status: PaymentStatus.Refunded, reference });
     }
     const holdIds = slots.map((slot) => holds.id[slot]);
@@ -279,7 +269,7 @@ export class PaymentHandlers {
 
   /** Exchanges or resells the tickets that the payment is for, or returns the money. */
   private changeTickets(payment: Payment, reference: string, taken: number, context: Context): Payment {
-    const { afterSaleHandlers, payments, ticketExchange } = this.parts;
+    const { afterSaleHandlers, payments, ticketExchange } = this.office;
     const { paymentId, accountId, amount, offeredId, exchangedIds } = payment;
     const charge = { way: RefundWay.Card, accountId, paymentId, reference, amount, orderId: payment.orderId };
     ticketExchange.giveUp(payment, context);
@@ -289,7 +279,7 @@ export class PaymentHandlers {
         ? ticketExchange.carryOut(payment, charge, context)
         : afterSaleHandlers.resell(offeredId, charge, context));
     const status = isDone ? PaymentStatus.Bought : PaymentStatus.Refunded;
-    if (!isDone) this.parts.refundHandlers.giveBack(paymentId, taken, reference, context);
+    if (!isDone) this.office.refundHandlers.giveBack(paymentId, taken, reference, context);
     const firstTicketId = isDone ? offeredId || exchangedIds[0] : 0;
     return payments.change(payment, { status, reference, firstTicketId });
   }
@@ -299,7 +289,7 @@ export class PaymentHandlers {
    * available
    */
   private takePlaces({ paymentId, accountId, places }: Payment, context: Context): number[] | undefined {
-    const { holds, holdLifecycle, records, hooks } = this.parts;
+    const { holds, holdLifecycle, records, hooks } = this.office;
     const slots: number[] = [];
     const heldAgain: number[] = [];
     for (const [nth, place] of places.entries()) {
@@ -325,7 +315,7 @@ export class PaymentHandlers {
   }
 
   private sell(slot: number, paymentId: number, isByTerminal: boolean, context: Context): void {
-    const { till, events } = this.parts;
+    const { till, events } = this.office;
     till.sellOutside(slot, paymentId, isByTerminal, context);
     events.purchase(context);
   }
@@ -333,7 +323,7 @@ export class PaymentHandlers {
   /** Notes the name by which the window finds the tickets of a sold hold, before version 4. @param name may be empty */
   private nameGuest(slot: number, name: string, context: Context): void {
     if (name === "" || context.version >= ORDERS) return;
-    const { guests, holds, events } = this.parts;
+    const { guests, holds, events } = this.office;
     guests.set(holds.id[slot], name);
     events.guest(holds.accountId[slot], holds.id[slot], name, context);
   }

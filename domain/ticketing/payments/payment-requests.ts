@@ -1,15 +1,11 @@
 import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
 import { encoders, OrderStep, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
 import { ORDERS, PAYMENT_CHECKS } from "../ticketing-versions.ts";
 import { checkHolds } from "./held-together.ts";
-import { noPlaces, type PaidPlaces, type Payment, type PaymentBook } from "./payment-book.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
-import type { OfficeChange } from "../office/office-change.ts";
-import { type ExtensionRecords, type HoldExtras, noExtras } from "../extensions/extension-records.ts";
-import type { OrderBook } from "../orders/order-book.ts";
-import type { OrderTimeline } from "../orders/order-timeline.ts";
+import { noPlaces, type PaidPlaces, type Payment } from "./payment-book.ts";
+import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
+import type { Office } from "../office/office.ts";
 
 const checkUs = 2_000_000;
 
@@ -21,24 +17,19 @@ type AskedPayment = Pick<Payment, "accountId" | "assetId" | "amount" | "cardToke
     >
   >;
 
-interface Parts {
-  readonly holds: HoldTable;
-  readonly payments: PaymentBook;
-  readonly change: OfficeChange;
-  readonly checks: HoldChecks;
-  readonly records: ExtensionRecords;
-  readonly orders: OrderBook;
-  readonly timeline: OrderTimeline;
-}
-
 /** Opens payments of money from outside, and publishes their changes. */
 export class PaymentRequests {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "holds" | "payments" | "change" | "checks" | "records" | "orders" | "timeline"
+    >,
+  ) {}
 
   /** Checks that one payment can buy the holds. @returns its terms; undefined if the command is rejected */
   ask(holdIds: readonly number[], context: Context): Omit<AskedPayment, "cardToken" | "orderId"> | undefined {
-    const { holds, payments, change } = this.parts;
-    if (change.isRefused(checkHolds(this.parts, holdIds, context), context)) return undefined;
+    const { holds, payments, change } = this.office;
+    if (change.isRefused(checkHolds(this.office, holdIds, context), context)) return undefined;
     const slots = holdIds.map((id) => holds.find(id));
     const accountId = holds.accountId[slots[0]];
     const { assetId } = holds.showAt(slots[0]).terms;
@@ -62,16 +53,16 @@ export class PaymentRequests {
     const noTickets = { exchangedIds: [], offeredId: 0, firstTicketId: 0 };
     const noInvoice = { invoiceNumber: 0, payeeAccountId: 0, writtenAt: 0, recipient: "" };
     const none = { ...noTickets, ...noInvoice, reference: "", reopenedIds: [], secondCharges: [] };
-    const payment = this.parts.payments.add({ ...none, ...asked, status });
-    this.parts.records.notePayment(payment.paymentId, extras);
-    const order = this.parts.orders.get(payment.orderId);
+    const payment = this.office.payments.add({ ...none, ...asked, status });
+    this.office.records.notePayment(payment.paymentId, extras);
+    const order = this.office.orders.get(payment.orderId);
     const isForSeats = payment.exchangedIds.length === 0 && payment.offeredId === 0;
-    if (order !== undefined && isForSeats) this.parts.orders.set({ ...order, paymentId: payment.paymentId });
+    if (order !== undefined && isForSeats) this.office.orders.set({ ...order, paymentId: payment.paymentId });
     return payment;
   }
 
   private extrasOf({ places }: AskedPayment): HoldExtras[] {
-    return places.map(({ holdId }) => this.parts.holds.extras.get(holdId) ?? noExtras);
+    return places.map(({ holdId }) => this.office.holds.extras.get(holdId) ?? noExtras);
   }
 
   announce(payment: Payment, context: Context): void {
@@ -94,11 +85,11 @@ export class PaymentRequests {
     if (status !== PaymentStatus.Requested && status !== PaymentStatus.Failed) return;
     const requested = invoiceNumber > 0 ? OrderStep.Invoiced : OrderStep.PaymentRequested;
     const step = status === PaymentStatus.Failed ? OrderStep.PaymentFailed : requested;
-    this.parts.timeline.note(payment, step, { showId: places[0].showId, assetId, amount }, context);
+    this.office.timeline.note(payment, step, { showId: places[0].showId, assetId, amount }, context);
   }
 
   private placesOf(slot: number, { version }: Context): PaidPlaces {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     const seats = new Int32Array(holds.count[slot]);
     const show = holds.showAt(slot);
     const { priceTypes, discountPpm, discountedCount, discountedSeats } = holds.noteOf(slot);

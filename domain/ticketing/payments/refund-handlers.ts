@@ -1,5 +1,4 @@
 import type { Context } from "../../contract/context.ts";
-import type { EmailHandlers } from "../emails/email-handlers.ts";
 import type { EmailKind } from "../emails/emails-part.ts";
 import {
   type Decoder,
@@ -11,28 +10,22 @@ import {
   ReversalStatus,
 } from "../ticketing-messages.ts";
 import { BOOKS, REFUND_EFFECTS } from "../ticketing-versions.ts";
-import { type DueRefund, type PaymentBook, subjectOf } from "./payment-book.ts";
-import type { OrderTimeline } from "../orders/order-timeline.ts";
+import { type DueRefund, subjectOf } from "./payment-book.ts";
+import type { Office } from "../office/office.ts";
 
 /** Most disputes and outside refunds of one payment. */
 const reversalsMax = 100;
-
-interface Parts {
-  readonly payments: PaymentBook;
-  readonly emailHandlers: EmailHandlers;
-  readonly timeline: OrderTimeline;
-}
 
 /**
  * Pays refunds through the payment service. The venue must never pay twice, so the office may pay a refund itself only
  * if the service has refused it for good and the charge is not disputed. Cold path.
  */
 export class RefundHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "payments" | "emailHandlers" | "timeline">) {}
 
   /** Starts the effect of a refund, for the part that the customer has not got in another way. A dispute defers it. */
   start(refundId: number, context: Context): void {
-    const { refunds, reversals } = this.parts.payments;
+    const { refunds, reversals } = this.office.payments;
     const whole = refunds.get(refundId);
     if (context.version < REFUND_EFFECTS || whole === undefined) return;
     if (whole.isForOffice || whole.effectId !== 0 || reversals.isDisputed(whole)) return;
@@ -45,11 +38,11 @@ export class RefundHandlers {
 
   /** Starts the effects of the refunds that are due at the activation. Until then, "refused" could mean "unknown". */
   startEffects(context: Context): void {
-    for (const refundId of this.parts.payments.refunds.keys()) this.start(refundId, context);
+    for (const refundId of this.office.payments.refunds.keys()) this.start(refundId, context);
   }
 
   onRefundCardOutcome({ fields, status }: Outcome<"RefundCard">, context: Context): void {
-    const due = this.parts.payments.refunds.get(fields.refundId);
+    const due = this.office.payments.refunds.get(fields.refundId);
     if (due === undefined) return;
     if (status === "succeeded") return this.end(due, "money-back", context);
     const isRefused = status === "failed";
@@ -62,7 +55,7 @@ export class RefundHandlers {
    * asked the payment service knows that none has.
    */
   onBeginRefund({ refundId }: Decoder<"BeginRefund">, context: Context): void {
-    const { refunds, reversals, lastRefundId } = this.parts.payments;
+    const { refunds, reversals, lastRefundId } = this.office.payments;
     if (refundId > lastRefundId) return context.reject(RejectionCode.UnknownPayment, refundId);
     const due = refunds.get(refundId);
     const isOfService = due !== undefined && !due.isForOffice && !due.isRefused;
@@ -73,7 +66,7 @@ export class RefundHandlers {
   }
 
   onReportRefund({ refundId, isPaid }: Decoder<"ReportRefund">, context: Context): void {
-    const due = this.parts.payments.refunds.get(refundId);
+    const due = this.office.payments.refunds.get(refundId);
     if (due === undefined) return context.reject(RejectionCode.UnknownPayment, refundId);
     new encoders.RefundNoted().reply(context).refundId = refundId;
     if (due.isForOffice) return; // The report is older than the notice that the money has come back.
@@ -84,7 +77,7 @@ export class RefundHandlers {
   }
 
   onReopenRefund({ refundId, paymentId, amount }: Decoder<"ReopenRefund">, context: Context): void {
-    const { payments } = this.parts;
+    const { payments } = this.office;
     const payment = payments.get(paymentId);
     if (payment === undefined) return context.reject(RejectionCode.UnknownPayment, paymentId);
     if (refundId > payments.lastRefundId) return context.reject(RejectionCode.UnknownPayment, refundId);
@@ -100,7 +93,7 @@ export class RefundHandlers {
 
   onReportReversal(command: Decoder<"ReportReversal">, context: Context): void {
     const { paymentId: namedId, reference, reversalId, status, amount } = command.toObject();
-    const { payments } = this.parts;
+    const { payments } = this.office;
     const { reversals, refunds } = payments;
     const paymentId = payments.ofCharge(namedId, reference)?.paymentId;
     if (paymentId === undefined) return context.reject(RejectionCode.UnknownPayment, namedId);
@@ -124,7 +117,7 @@ export class RefundHandlers {
 
   /** Adds a refund that has no tickets, such as that of a second charge. */
   giveBack(paymentId: number, amount: number, reference: string, context: Context): void {
-    const { payments } = this.parts;
+    const { payments } = this.office;
     const due = payments.giveBack(paymentId, amount, reference, subjectOf(payments.get(paymentId)!));
     if (!due.isForOffice) new encoders.RefundDue().publish(context).set(due);
     this.start(due.refundId, context);
@@ -138,7 +131,7 @@ export class RefundHandlers {
 
   /** Ends the effect of a disputed refund, about which no operator can do anything. The decision starts another. */
   private awaitDispute(due: DueRefund, context: Context): void {
-    const { reversals, refunds } = this.parts.payments;
+    const { reversals, refunds } = this.office.payments;
     if (reversals.isDisputed(due) && effects.RefundCard.cancel(context, due.effectId)) {
       refunds.set(due.refundId, { ...due, effectId: 0 });
     }
@@ -150,7 +143,7 @@ export class RefundHandlers {
    * @returns undefined if nothing is left to pay
    */
   private deduct(due: DueRefund, context: Context): DueRefund | undefined {
-    const { reversals, refunds } = this.parts.payments;
+    const { reversals, refunds } = this.office.payments;
     const credit = Math.min(reversals.creditOf(due), due.amount);
     // An effect that may have worked keeps its amount, because a retry has the same idempotency key.
     const deducted = due.isUnknown && credit < due.amount ? 0 : credit;
@@ -165,12 +158,12 @@ export class RefundHandlers {
   }
 
   private remove({ refundId, effectId }: DueRefund, context: Context): void {
-    this.parts.payments.refunds.delete(refundId);
+    this.office.payments.refunds.delete(refundId);
     effects.RefundCard.cancel(context, effectId);
   }
 
   private announce(kind: EmailKind, due: DueRefund, context: Context): void {
-    const { emailHandlers, payments, timeline } = this.parts;
+    const { emailHandlers, payments, timeline } = this.office;
     const { orderId, amount } = due;
     const payment = payments.get(due.paymentId);
     if (payment === undefined) return;

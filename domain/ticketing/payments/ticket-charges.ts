@@ -9,12 +9,10 @@ import {
   text,
 } from "../../contract/services/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
-import type { TicketCosts } from "../after-sale/ticket-costs.ts";
+import type { BoxOffice } from "../office/box-office.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { RefundWay } from "../ticketing-messages.ts";
 import { ORDERS, REFUND_METHODS } from "../ticketing-versions.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { PaymentBook } from "./payment-book.ts";
 
 const chargeFields = {
   /** Payment method by which the customer paid, and by which a refund goes back. */
@@ -32,12 +30,6 @@ const chargeFields = {
 /** Amount that a customer paid for a ticket with one payment method. */
 export type Charge = Readonly<StateOf<typeof chargeFields>>;
 
-interface Books {
-  readonly tickets: TicketTable;
-  readonly payments: PaymentBook;
-  readonly ticketCosts: TicketCosts;
-}
-
 /**
  * Charges of tickets, the earliest first. They add up to the price of the ticket. Each exchange for a dearer
  * place and each resale adds one, so that every holder gets its money back by the method of its payment.
@@ -46,7 +38,7 @@ export class TicketCharges {
   /** Tickets with more than the charge that follows from their columns. */
   readonly byTicket: Map<number, readonly Charge[]> = new Map();
 
-  constructor(private readonly books: Books) {}
+  constructor(private readonly office: Pick<BoxOffice, "tickets" | "payments" | "ticketCosts">) {}
 
   of(ticketId: number): readonly Charge[] {
     return this.byTicket.get(ticketId) ?? this.fromColumns(ticketId);
@@ -85,7 +77,7 @@ export class TicketCharges {
   }
 
   private fromColumns(ticketId: number): Charge[] {
-    const { tickets, payments, ticketCosts } = this.books;
+    const { tickets, payments, ticketCosts } = this.office;
     const page = tickets.pageOf(ticketId);
     const at = tickets.rowOf(ticketId);
     const way = tickets.refundMethodOf(ticketId);

@@ -1,30 +1,22 @@
-import { EXTERNAL_ACCOUNT, type Accounts } from "../../accounts/accounts.ts";
+import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { RefundWay, RejectionCode } from "../ticketing-messages.ts";
-import type { DueRefund, PaymentBook } from "./payment-book.ts";
+import type { DueRefund } from "./payment-book.ts";
 import { type Charge, sumOf } from "./ticket-charges.ts";
-import type { Settlement } from "../shows/settlement.ts";
-import type { OfficeChange } from "../office/office-change.ts";
-
-interface Parts {
-  readonly accounts: Accounts;
-  readonly payments: PaymentBook;
-  readonly change: OfficeChange;
-  readonly settlement: Settlement;
-}
+import type { Office } from "../office/office.ts";
 
 /**
  * Moves money for tickets after their sale. Each amount goes back by the method of its payment. Methods return 0 on
  * success; otherwise they return a `RejectionCode`, explain it in `change`, and move nothing.
  */
 export class TicketMoney {
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "accounts" | "payments" | "change" | "settlement">) {}
 
   /** Pays the payee of a show. */
   collect({ terms }: Show, { way, accountId, amount }: Charge): number {
-    const { accounts, change } = this.parts;
+    const { accounts, change } = this.office;
     const { payeeAccountId, assetId } = terms;
     const from = way === RefundWay.Account ? accountId : EXTERNAL_ACCOUNT;
     const code = amount === 0 ? 0 : accounts.transfer(from, payeeAccountId, assetId, amount);
@@ -33,7 +25,7 @@ export class TicketMoney {
 
   /** Pays customers back. @param fee part of the sum that the account of the booking fees pays */
   payBack(show: Show, charges: readonly Charge[], fee: number, context: Context): number {
-    const { accounts, change, settlement } = this.parts;
+    const { accounts, change, settlement } = this.office;
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
     const price = sumOf(charges) - fee;
     const ofPayee = feeAccountId === payeeAccountId ? price + fee : price;
@@ -58,7 +50,7 @@ export class TicketMoney {
   }
 
   private move(from: number, to: number, assetId: number, amount: number): void {
-    invariant(amount === 0 || this.parts.accounts.transfer(from, to, assetId, amount) === 0);
+    invariant(amount === 0 || this.office.accounts.transfer(from, to, assetId, amount) === 0);
   }
 
   /** Adds a refund for each charge of a payment service. */
@@ -69,7 +61,7 @@ export class TicketMoney {
       const same = byCard.filter((charge) => charge.reference === reference);
       const { paymentId, orderId } = same[0]!;
       const subject = { orderId, showId: orderId === 0 ? 0 : show.terms.id };
-      return this.parts.payments.giveBack(paymentId, sumOf(same), reference, subject);
+      return this.office.payments.giveBack(paymentId, sumOf(same), reference, subject);
     });
   }
 }

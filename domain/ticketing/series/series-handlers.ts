@@ -11,7 +11,7 @@ import {
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import { SHORTER_SERIES } from "../ticketing-versions.ts";
-import type { Permissions } from "../office/permissions.ts";
+import type { Office } from "../office/office.ts";
 
 /** Shows that belong together. */
 export const storedSeries = new StoredEntity("series", {
@@ -26,19 +26,13 @@ export type Series = Unchanged<StoredIn<typeof storedSeries>>;
 const million = 1_000_000;
 const listMax = 100;
 
-interface Parts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly series: Map<number, Series>;
-  readonly permissions: Permissions;
-}
-
 /** Series of shows. Cold path. */
 export class SeriesHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "shows" | "series" | "permissions">) {}
 
   onStoreSeries(command: Decoder<"StoreSeries">, context: Context): void {
     const { seriesId, name, discountPpm = 0, shows: given } = command.toObject();
-    const { shows, series, permissions } = this.parts;
+    const { shows, series, permissions } = this.office;
     const showIds = [...new Set(given.map(({ showId }) => showId))];
     const mayChange = [...showIds, ...(series.get(seriesId)?.showIds ?? [])].every((showId) => {
       return permissions.mayRun(shows.get(showId), context);
@@ -61,10 +55,10 @@ export class SeriesHandlers {
   }
 
   onSeries({ seriesId }: Decoder<"Series">, context: Context): void {
-    const series = this.parts.series.get(seriesId);
+    const series = this.office.series.get(seriesId);
     if (series === undefined) return context.reject(RejectionCode.UnknownSeries, seriesId);
     const { name, discountPpm } = series;
-    const shows = showsOf(series, this.parts.shows, context.version).map(({ terms }) => ({
+    const shows = showsOf(series, this.office.shows, context.version).map(({ terms }) => ({
       showId: terms.id,
     }));
     const discount = discountPpm === 0 ? {} : { discountPpm };
@@ -73,12 +67,12 @@ export class SeriesHandlers {
 
   onSeriesList(query: Decoder<"SeriesList">, context: Context): void {
     const after = query.hasAfterSeriesId ? query.afterSeriesId : 0;
-    const found = seriesInOrder(this.parts.series).filter(({ seriesId }) => seriesId > after);
+    const found = seriesInOrder(this.office.series).filter(({ seriesId }) => seriesId > after);
     new encoders.SeriesPage().reply(context).set({
       series: found.slice(0, listMax).map((series) => {
         const { seriesId, name, showIds } = series;
         const isCounted = (showId: number): boolean =>
-          !isLeftOut(this.parts.shows.get(showId), context.version);
+          !isLeftOut(this.office.shows.get(showId), context.version);
         return { seriesId, name, showCount: showIds.filter(isCounted).length };
       }),
     });

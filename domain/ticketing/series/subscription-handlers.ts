@@ -1,6 +1,6 @@
-import { AMOUNT_MAX, type Accounts } from "../../accounts/accounts.ts";
+import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSection, type OfficeChange } from "../office/office-change.ts";
+import { noSection } from "../office/office-change.ts";
 import { holdAmount, type PriceTerms } from "../prices/seat-price.ts";
 import { notSaid } from "../seating/kept-seats.ts";
 import { SeatFinder } from "../seating/seat-finder.ts";
@@ -16,14 +16,9 @@ import {
   Together,
 } from "../ticketing-messages.ts";
 import { type Series, showsOf } from "./series-handlers.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
-import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { OfficeHooks } from "../extensions/office-hooks.ts";
-import type { HoldReview } from "../extensions/hold-review.ts";
 import type { HoldExtras } from "../extensions/extension-records.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
 import { feeOf } from "../prices/tariff.ts";
+import type { Office } from "../office/office.ts";
 
 /** Places that a subscription holds in each show. */
 interface Places {
@@ -36,30 +31,31 @@ interface Places {
   readonly wheelchairs: number;
 }
 
-interface Parts {
-  readonly accounts: Accounts;
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly holds: HoldTable;
-  readonly series: Map<number, Series>;
-  readonly change: OfficeChange;
-  readonly checks: HoldChecks;
-  readonly events: OfficeEvents;
-  readonly holdLifecycle: HoldLifecycle;
-  readonly hooks: OfficeHooks;
-  readonly review: HoldReview;
-}
-
 /** Handles subscriptions and passes, which hold the same places in every show of a series. Cold path. */
 export class SubscriptionHandlers {
   private readonly finder = new SeatFinder();
 
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "accounts"
+      | "shows"
+      | "holds"
+      | "series"
+      | "change"
+      | "checks"
+      | "events"
+      | "holdLifecycle"
+      | "hooks"
+      | "review"
+    >,
+  ) {}
 
   /** Holds the places in each show, or in none. */
   onHoldSeries(command: Decoder<"HoldSeries">, context: Context): void {
     const request = command.toObject();
-    const { change, shows: all, hooks, review } = this.parts;
-    const series = this.parts.series.get(request.seriesId);
+    const { change, shows: all, hooks, review } = this.office;
+    const series = this.office.series.get(request.seriesId);
     if (series === undefined) return context.reject(RejectionCode.UnknownSeries, request.seriesId);
     const shows = showsOf(series, all, context.version).filter(
       ({ terms }) => terms.startsAt === 0 || terms.startsAt > context.now,
@@ -89,7 +85,7 @@ export class SubscriptionHandlers {
     request: Message<"HoldSeries">,
     version: number,
   ): Places | undefined {
-    const { change } = this.parts;
+    const { change } = this.office;
     const refuse = (code: number, value?: number): undefined => void change.refuse(code, value);
     const { sectionNumber = 0, seatCount = 0, wheelchairCount: wheelchairs = notSaid, seatNames } = request;
     const { plan } = shows[0];
@@ -123,7 +119,7 @@ export class SubscriptionHandlers {
   /** Creates a show in which only those seats are free that are free in all shows. */
   private commonTo(shows: readonly Show[]): Show {
     const [{ terms, plan, tariff }] = shows;
-    const common = new Show(terms, plan, tariff, this.parts.accounts);
+    const common = new Show(terms, plan, tariff, this.office.accounts);
     const isFree = (seat: number): boolean => shows.every(({ state }) => state[seat] === SeatState.Free);
     const seats = Int32Array.from({ length: plan.seatCount }, (_, seat) => seat);
     common.assignSeats(seats.filter(isFree), SeatState.Free, 0);
@@ -143,7 +139,7 @@ export class SubscriptionHandlers {
     places: Places,
     context: Context,
   ): HoldExtras[] | undefined {
-    const { review, change } = this.parts;
+    const { review, change } = this.office;
     const { accountId, customFields = "" } = request;
     const all: HoldExtras[] = [];
     let amount = 0;
@@ -165,7 +161,7 @@ export class SubscriptionHandlers {
     { area, count, seats, wheelchairs }: Places,
     context: Context,
   ): number {
-    const { checks, holdLifecycle } = this.parts;
+    const { checks, holdLifecycle } = this.office;
     return (
       checks.owner(accountId, context) ||
       (area === noSection
@@ -184,7 +180,7 @@ export class SubscriptionHandlers {
     places: Places,
     context: Context,
   ): number[] | undefined {
-    const { holdLifecycle, holds, change } = this.parts;
+    const { holdLifecycle, holds, change } = this.office;
     const slots: number[] = [];
     let amount = 0;
     for (const show of shows) {
@@ -205,7 +201,7 @@ export class SubscriptionHandlers {
 
   /** Joins the holds to a subscription, which has a discount and must be bought as a whole. */
   private join(slots: readonly number[], series: Series, count: number, context: Context): void {
-    const { holdLifecycle, holds, events } = this.parts;
+    const { holdLifecycle, holds, events } = this.office;
     const terms = { subscriptionId: holds.id[slots[0]], subscriptionCount: slots.length };
     const discount = discountOf(series, count);
     for (const slot of slots) {
@@ -222,7 +218,7 @@ export class SubscriptionHandlers {
     { seriesId, accountId }: Message<"HoldSeries">,
     context: Context,
   ): void {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     new encoders.SeriesHeld().reply(context).set({
       seriesId,
       accountId,

@@ -1,17 +1,13 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { encoders, HoldStatus, type Message, SeatState } from "../ticketing-messages.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-
-interface FigureParts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-}
+import type { Office } from "../office/office.ts";
 
 /** Counts all seats, holds and tickets anew, so that a graph of the figures shows that they agree. */
-export function answerFigures({ shows, holds, tickets }: FigureParts, context: Context): void {
+export function answerFigures(
+  { shows, holds, tickets }: Pick<Office, "shows" | "holds" | "tickets">,
+  context: Context,
+): void {
   const figures = {
     showCount: shows.size,
     capacity: 0,

@@ -4,10 +4,7 @@ import { shareOf } from "../prices/share.ts";
 import { earnedWith } from "./takings.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { Accounts } from "../../accounts/accounts.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { Permissions } from "../office/permissions.ts";
+import type { Office } from "../office/office.ts";
 
 /** Most shows that one command settles, so that other commands do not wait. */
 const showsPerStep = 500;
@@ -21,24 +18,18 @@ interface Settled {
   readonly value: number;
 }
 
-interface Parts {
-  readonly accounts: Accounts;
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly tickets: TicketTable;
-  readonly permissions: Permissions;
-  readonly events: OfficeEvents;
-}
-
 /**
  * Pays organisers. The payee of a show keeps its money for refunds until the settlement. Then the organiser
  * receives the earnings, less the commission. A repeated settlement pays only the difference.
  */
 export class Settlement {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<Office, "accounts" | "shows" | "tickets" | "permissions" | "events">,
+  ) {}
 
   /** Settles a show. Operators may do so at any time, organisers only after the show has begun. */
   onSettleShow({ showId }: Decoder<"SettleShow">, context: Context): void {
-    const show = this.parts.permissions.findOwn(showId, context);
+    const show = this.office.permissions.findOwn(showId, context);
     if (show === undefined) return;
     const { startsAt, organiserAccountId } = show.terms;
     const isOver = startsAt !== 0 && startsAt <= context.now;
@@ -55,7 +46,7 @@ export class Settlement {
 
   /** Settles all shows of an organiser that have begun. Amounts above a payee's balance stay due. */
   onSettleOrganiser({ organiserAccountId }: Decoder<"SettleOrganiser">, context: Context): void {
-    const { shows, permissions } = this.parts;
+    const { shows, permissions } = this.office;
     const begun = [...shows.values()].filter(({ terms }) => {
       const isAsked = terms.organiserAccountId === organiserAccountId;
       return isAsked && terms.startsAt !== 0 && terms.startsAt <= context.now;
@@ -80,7 +71,7 @@ export class Settlement {
 
   /** Pays the amount due, or takes back an excess. */
   settle(show: Show, context: Context, earnedAmount: number = this.earned(show)): Settled {
-    const { accounts, events } = this.parts;
+    const { accounts, events } = this.office;
     const { payeeAccountId, organiserAccountId, commissionPpm, assetId } = show.terms;
     const commissionAmount = shareOf(earnedAmount, commissionPpm);
     const due = dueOf(show, earnedAmount);
@@ -104,7 +95,7 @@ export class Settlement {
    * accounts.
    */
   cover(show: Show, amount: number, context: Context): void {
-    const { accounts, events } = this.parts;
+    const { accounts, events } = this.office;
     const { payeeAccountId, organiserAccountId, assetId } = show.terms;
     const missing = amount - accounts.freeOf(payeeAccountId, assetId);
     const mayTake = Math.min(show.settledAmount, accounts.freeOf(organiserAccountId, assetId));
@@ -118,7 +109,7 @@ export class Settlement {
   /** Calculates the revenue for the payee: valid tickets, and what it kept of refunded ones. */
   private earned(show: Show): number {
     if (show.phase === SalePhase.Cancelled) return 0;
-    const { tickets } = this.parts;
+    const { tickets } = this.office;
     let amount = 0;
     for (const id of tickets.ofShow(show.terms.id)) {
       const page = tickets.pageOf(id);
@@ -129,7 +120,7 @@ export class Settlement {
 
   /** Calculates the earnings of many shows in one pass over the tickets. */
   private earnedByShow(shows: readonly Show[]): ReadonlyMap<Show, number> {
-    const { tickets, shows: all } = this.parts;
+    const { tickets, shows: all } = this.office;
     const earned = new Map(shows.map((show) => [show, 0]));
     for (let id = shows.length === 0 ? 0 : tickets.next(0); id !== 0; id = tickets.next(id)) {
       const page = tickets.pageOf(id);

@@ -14,20 +14,9 @@ import {
   SeatState,
   SeatUse,
 } from "../ticketing-messages.ts";
-import type { ShowRefunds } from "./show-refunds.ts";
 import { repeatShow } from "./show-repeats.ts";
 import { LIMITS_BY_CUSTOMER, MOVED_SHOWS, PLANNED_ENDS } from "../ticketing-versions.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
-import type { EmailHandlers } from "../emails/email-handlers.ts";
-import type { HoldLifecycle } from "../holds/hold-lifecycle.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { Catalogue } from "../halls/catalogue.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { HoldDeadlines } from "../holds/hold-deadlines.ts";
-import type { InvoiceHandlers } from "../books/invoice-handlers.ts";
-import type { ShowArchive } from "./show-archive.ts";
-import type { QueueHandlers } from "../fairness/queue-handlers.ts";
-import type { OfficeChange } from "../office/office-change.ts";
+import type { Office } from "../office/office.ts";
 
 const stateOf: Readonly<Record<SeatUse, SeatState>> = {
   [SeatUse.Everyone]: SeatState.Free,
@@ -75,27 +64,28 @@ function refuseIn(context: Context): (code: number, value?: number) => undefined
   };
 }
 
-interface Parts {
-  readonly catalogue: Catalogue;
-  readonly holds: HoldTable;
-  readonly change: OfficeChange;
-  readonly permissions: Permissions;
-  readonly emailHandlers: EmailHandlers;
-  readonly events: OfficeEvents;
-  readonly deadlines: HoldDeadlines;
-  readonly holdLifecycle: HoldLifecycle;
-  readonly queueHandlers: QueueHandlers;
-  readonly showRefunds: ShowRefunds;
-  readonly showArchive: ShowArchive;
-  readonly invoiceHandlers: InvoiceHandlers;
-}
-
 /** Announces and changes shows. Cold path. */
 export class ShowHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "catalogue"
+      | "holds"
+      | "change"
+      | "permissions"
+      | "emailHandlers"
+      | "events"
+      | "deadlines"
+      | "holdLifecycle"
+      | "queueHandlers"
+      | "showRefunds"
+      | "showArchive"
+      | "invoiceHandlers"
+    >,
+  ) {}
 
   onCreateShow(command: Decoder<"CreateShow">, context: Context): void {
-    const { permissions, showArchive, catalogue } = this.parts;
+    const { permissions, showArchive, catalogue } = this.office;
     const { showId, chartId, prices, feeAmount = 0, feePpm = 0, ...given } = command.toObject();
     const { payeeAccountId, feeAccountId = payeeAccountId, organiserAccountId = payeeAccountId } = given;
     const accountIds = { feeAccountId, organiserAccountId };
@@ -111,7 +101,7 @@ export class ShowHandlers {
   }
 
   onRepeatShow(command: Decoder<"RepeatShow">, context: Context): void {
-    const { showArchive, catalogue, events } = this.parts;
+    const { showArchive, catalogue, events } = this.office;
     const request = command.toObject();
     const show = this.find(request.showId, context);
     if (show === undefined) return;
@@ -127,7 +117,7 @@ export class ShowHandlers {
 
   /** Changes the phase of a sale. @returns the show, whose seats may have become free during a pause */
   changeSale({ showId, sale }: Decoder<"ChangeSale">, context: Context): Show | undefined {
-    const { catalogue, showArchive } = this.parts;
+    const { catalogue, showArchive } = this.office;
     const show = this.find(showId, context);
     if (show === undefined) return undefined;
     this.answer(catalogue.changeSale(showId, sale, context), showId, context);
@@ -143,11 +133,11 @@ export class ShowHandlers {
     const before = show.terms;
     const moved = context.version >= MOVED_SHOWS ? movedEnd(before, withoutAbsent(given), context) : {};
     const terms = { ...before, ...withoutAbsent(given), ...moved, ...(name === "" ? {} : { name }) };
-    const refusal = this.parts.catalogue.checkTerms(terms, context, show.terms);
+    const refusal = this.office.catalogue.checkTerms(terms, context, show.terms);
     if (refusal === undefined) {
       const hasEnded = show.phase === SalePhase.Closed && isOver(show.terms, context);
       show.terms = terms;
-      this.parts.catalogue.noteChange();
+      this.office.catalogue.noteChange();
       if (hasEnded && !isOver(terms, context)) show.phase = SalePhase.OnSale;
       const isWaiting = context.now < terms.onSaleAt;
       if (show.phase === SalePhase.OnSale && isWaiting) show.phase = SalePhase.Announced;
@@ -161,7 +151,7 @@ export class ShowHandlers {
 
   /** Moves holds, later prices and the draw of the waiting room along with the show. */
   private moveAlong(show: Show, before: ShowTerms, context: Context): void {
-    const { deadlines, events, queueHandlers } = this.parts;
+    const { deadlines, events, queueHandlers } = this.office;
     const { startsAt, onSaleAt } = show.terms;
     if (startsAt !== before.startsAt) {
       const changed = deadlines.moveDeadlines(show, before.startsAt, context);
@@ -208,7 +198,7 @@ export class ShowHandlers {
     if (capacity < taken) return refuse(RejectionCode.SeatsInUse, taken);
     if (capacity > generalAdmissionPlacesMax) return refuse(RejectionCode.CapacityOutOfRange, capacity);
     show.changeCapacity(area, capacity);
-    const { change, events } = this.parts;
+    const { change, events } = this.office;
     change.show = show;
     change.area = area;
     change.count = 0;
@@ -222,7 +212,7 @@ export class ShowHandlers {
     const { showId, seatUse, allocation = 0, seats: given, seatNames } = command.toObject();
     const show = this.find(showId, context);
     if (show === undefined) return undefined;
-    const { change, events } = this.parts;
+    const { change, events } = this.office;
     const seats = given.map(({ seat }) => seat);
     const unread = readSeatNames(show.plan.chart, seatNames, seats, change, context.version);
     if (unread !== 0) return refuse(unread, change.refusedValue);
@@ -247,7 +237,7 @@ export class ShowHandlers {
    * commands do not wait.
    */
   onCancelShow({ showId }: Decoder<"CancelShow">, context: Context): void {
-    const { emailHandlers, invoiceHandlers, showArchive } = this.parts;
+    const { emailHandlers, invoiceHandlers, showArchive } = this.office;
     const show = this.find(showId, context);
     if (show === undefined) return;
     show.phase = SalePhase.Cancelled;
@@ -260,12 +250,12 @@ export class ShowHandlers {
   }
 
   onRefundsGoOn({ key }: Decoder<"RefundsGoOn">, context: Context): void {
-    const show = this.parts.catalogue.shows.get(key);
+    const show = this.office.catalogue.shows.get(key);
     if (show !== undefined) this.goOnCancelling(show, context);
   }
 
   onSaleBegins({ key }: Decoder<"SaleBegins">, context: Context): void {
-    const { catalogue, events } = this.parts;
+    const { catalogue, events } = this.office;
     const show = catalogue.shows.get(key);
     if (show === undefined || show.phase !== SalePhase.Announced) return; // The sale was paused or closed before it began.
     show.phase = SalePhase.OnSale;
@@ -273,7 +263,7 @@ export class ShowHandlers {
   }
 
   onSaleEnds({ key }: Decoder<"SaleEnds">, context: Context): void {
-    const { catalogue, events, showArchive } = this.parts;
+    const { catalogue, events, showArchive } = this.office;
     const show = catalogue.shows.get(key);
     if (show === undefined || show.phase >= SalePhase.Closed) return;
     show.phase = SalePhase.Closed;
@@ -282,7 +272,7 @@ export class ShowHandlers {
   }
 
   private goOnCancelling(show: Show, context: Context): void {
-    const { holds, holdLifecycle, change, events, showRefunds } = this.parts;
+    const { holds, holdLifecycle, change, events, showRefunds } = this.office;
     const slots = holds.pendingOf("showId", show.terms.id, holdsPerStep);
     for (const slot of slots) {
       holdLifecycle.voidHold(slot, context);
@@ -296,7 +286,7 @@ export class ShowHandlers {
 
   private setTimers(show: Show, context: Context): void {
     const { id, onSaleAt, saleEndsAt } = show.terms;
-    this.parts.showArchive.plan(show, context);
+    this.office.showArchive.plan(show, context);
     if (context.now < onSaleAt) new encoders.SaleBegins().schedule(context, onSaleAt, id);
     if (context.version < PLANNED_ENDS) return;
     if (saleEndsAt === 0) new encoders.SaleEnds().cancel(context, id);
@@ -305,14 +295,14 @@ export class ShowHandlers {
 
   /** Finds a show that the caller may run and that is not cancelled; otherwise rejects the command. */
   private find(showId: number, context: Context): Show | undefined {
-    const show = this.parts.permissions.findOwn(showId, context);
+    const show = this.office.permissions.findOwn(showId, context);
     if (show?.phase !== SalePhase.Cancelled) return show;
     context.reject(RejectionCode.ShowCancelled, showId);
     return undefined;
   }
 
   private changed(show: Show, seats: readonly number[]): void {
-    const { change } = this.parts;
+    const { change } = this.office;
     change.show = show;
     change.seats.set(seats);
     change.count = seats.length;
@@ -320,7 +310,7 @@ export class ShowHandlers {
   }
 
   private answer(refusal: Refusal | undefined, showId: number, context: Context): void {
-    const { catalogue, events } = this.parts;
+    const { catalogue, events } = this.office;
     if (refusal !== undefined) return context.reject(refusal.code, refusal.value);
     const show = catalogue.shows.get(showId)!;
     const changed = new encoders.ShowChanged().reply(context);

@@ -2,11 +2,7 @@ import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { TicketStatus } from "../ticketing-messages.ts";
 import { REFUND_METHODS } from "../ticketing-versions.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { OfficeEvents } from "../office/office-events.ts";
-import type { TicketCharges } from "../payments/ticket-charges.ts";
-import type { Settlement } from "./settlement.ts";
-import type { TicketRefunds } from "../tickets/ticket-refunds.ts";
+import type { Office } from "../office/office.ts";
 
 /** Most tickets that one step refunds. */
 const stepMax = 100;
@@ -14,24 +10,18 @@ const stepUs = 10_000;
 /** Time until the next attempt if the payee's balance is too low. Refunds are never dropped. */
 const retryUs = 3_600_000_000;
 
-interface Parts {
-  readonly tickets: TicketTable;
-  readonly charges: TicketCharges;
-  readonly events: OfficeEvents;
-  readonly settlement: Settlement;
-  readonly refunds: TicketRefunds;
-}
-
 /** Refunds the tickets of a cancelled show in small steps. */
 export class ShowRefunds {
   /** Last refunded ticket of each show, to find the next ones quickly. */
   private readonly doneUpTo = new Map<number, number>();
 
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<Office, "tickets" | "charges" | "events" | "settlement" | "refunds">,
+  ) {}
 
   /** Refunds some tickets. @returns the time of the next step; undefined if all tickets are refunded */
   refundSome(show: Show, context: Context): number | undefined {
-    const { tickets, refunds, settlement, events } = this.parts;
+    const { tickets, refunds, settlement, events } = this.office;
     const { id: showId } = show.terms;
     if (show.settledAmount > 0) settlement.settle(show, context);
     const valid: number[] = [];
@@ -39,7 +29,7 @@ export class ShowRefunds {
     let id = next(this.doneUpTo.get(showId) ?? 0);
     for (; id !== 0 && valid.length <= stepMax; id = next(id)) {
       // The guest has to come for the money, and the ticket stays valid until then.
-      const isAtWindow = context.version >= REFUND_METHODS && this.parts.charges.isPaidAtWindow(id);
+      const isAtWindow = context.version >= REFUND_METHODS && this.office.charges.isPaidAtWindow(id);
       if (tickets.statusOf(id) === TicketStatus.Valid && !isAtWindow) valid.push(id);
     }
     for (const ticketIds of this.byOrder(valid.slice(0, stepMax))) {
@@ -54,7 +44,7 @@ export class ShowRefunds {
 
   /** Joins neighbouring tickets of an order, whose buyer then gets one refund and one email. */
   private byOrder(ticketIds: readonly number[]): number[][] {
-    const { tickets } = this.parts;
+    const { tickets } = this.office;
     const runs: number[][] = [];
     for (const id of ticketIds) {
       const run = runs.at(-1);

@@ -9,34 +9,24 @@ import {
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { Takings } from "./takings.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { TicketCharges } from "../payments/ticket-charges.ts";
-import type { Show } from "../halls/show.ts";
-import type { Permissions } from "../office/permissions.ts";
+import type { Office } from "../office/office.ts";
 
 type Sales = Message<"ShowReportDetails">["sales"][number];
 
-interface Parts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly tickets: TicketTable;
-  readonly charges: TicketCharges;
-  readonly permissions: Permissions;
-}
-
 /** Reports the sales and earnings of a show. Cold path. */
 export class ShowReport {
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "shows" | "tickets" | "charges" | "permissions">) {}
 
   /** The history also has shows that have left memory. Only the box office sees their sales. */
   onSalesAccess({ showId }: Decoder<"SalesAccess">, context: Context): void {
-    const { permissions, shows } = this.parts;
+    const { permissions, shows } = this.office;
     const mayRead = permissions.maySell(shows.get(showId), context);
     if (mayRead) new encoders.SalesOpen().reply(context).set({ showId });
     else context.reject(RejectionCode.Forbidden);
   }
 
   onShowReport({ showId }: Decoder<"ShowReport">, context: Context): void {
-    const { shows, tickets, charges, permissions } = this.parts;
+    const { shows, tickets, charges, permissions } = this.office;
     const show = shows.get(showId);
     if (!permissions.maySell(show, context)) return context.reject(RejectionCode.Forbidden);
     if (show === undefined) return context.reject(RejectionCode.UnknownShow, showId);

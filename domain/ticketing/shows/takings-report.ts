@@ -2,9 +2,7 @@ import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
 import { Takings } from "./takings.ts";
-import type { TicketTable } from "../tickets/ticket-table.ts";
-import type { TicketCharges } from "../payments/ticket-charges.ts";
-import type { Permissions } from "../office/permissions.ts";
+import type { Office } from "../office/office.ts";
 
 /** Revenue of one organiser's shows. */
 interface Account {
@@ -16,22 +14,15 @@ interface Account {
 
 const accountsMax = 1_000;
 
-interface Parts {
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly tickets: TicketTable;
-  readonly charges: TicketCharges;
-  readonly permissions: Permissions;
-}
-
 /**
  * Reports the revenue of all shows of a period by organiser, as far as the caller may run the shows. Cold
  * path.
  */
 export class TakingsReport {
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "shows" | "tickets" | "charges" | "permissions">) {}
 
   onTakings({ assetId, fromUs, toUs }: Decoder<"Takings">, context: Context): void {
-    const { shows, permissions } = this.parts;
+    const { shows, permissions } = this.office;
     const accounts = new Map<number, Account>();
     const accountOf = new Map<number, Account>();
     for (const show of shows.values()) {
@@ -56,7 +47,7 @@ export class TakingsReport {
 
   /** Adds the revenue of many shows in one pass over the tickets. */
   private addTickets(accountOf: ReadonlyMap<number, Account>): void {
-    const { shows, tickets, charges } = this.parts;
+    const { shows, tickets, charges } = this.office;
     if (accountOf.size === 0) return;
     for (let id = tickets.next(0); id !== 0; id = tickets.next(id)) {
       const page = tickets.pageOf(id);

@@ -1,21 +1,15 @@
 import type { Context } from "../../contract/context.ts";
-import type { Catalogue } from "../halls/catalogue.ts";
 import { priceRange } from "../prices/shown-price.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
 import { listed } from "../ticketing-queries.ts";
-import type { SiteContent } from "./site-content.ts";
-
-interface Parts {
-  readonly catalogue: Catalogue;
-  readonly site: SiteContent;
-}
+import type { Office } from "../office/office.ts";
 
 /** Answers the queries of each visit to the programme. Their work does not depend on the size of the season. */
 export class ProgrammeQueries {
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "catalogue" | "site">) {}
 
   onSiteRevisions(_query: Decoder<"SiteRevisions">, context: Context): void {
-    const { catalogue, site } = this.parts;
+    const { catalogue, site } = this.office;
     new encoders.SiteRevisionDetails()
       .reply(context)
       .set({ contentRevision: site.lastRevision, seasonChecksum: catalogue.checksum() });
@@ -23,7 +17,7 @@ export class ProgrammeQueries {
 
   onAvailability(query: Decoder<"Availability">, context: Context): void {
     const shows = query.toObject().shows.flatMap(({ showId }) => {
-      const show = this.parts.catalogue.shows.get(showId);
+      const show = this.office.catalogue.shows.get(showId);
       if (show === undefined) return [];
       const { listed: prices, fee } = show.tariff.lists[show.tariff.at(context.now)];
       const { lowest, highest } = priceRange({ prices, feeAmount: fee.amount, feePpm: fee.ppm });

@@ -1,11 +1,10 @@
 import { type Context, Role } from "../../contract/context.ts";
 import { utf8Length } from "../../contract/values/text.ts";
-import type { Show } from "../halls/show.ts";
-import type { Permissions } from "../office/permissions.ts";
 import { pictureBytesMax, picturePartBytesMax, siteBytesMax } from "../ticketing-limits.ts";
 import { type Decoder, encoders, RejectionCode, SiteTopic } from "../ticketing-messages.ts";
 import { pictureTypeOf } from "./picture-type.ts";
-import { type ItemName, keyOf, roomOf, type SiteContent, type SiteItem } from "./site-content.ts";
+import { type ItemName, keyOf, roomOf, type SiteItem } from "./site-content.ts";
+import type { Office } from "../office/office.ts";
 
 const listMax = 100;
 const uploadsMax = 16;
@@ -18,15 +17,9 @@ const PICTURES: readonly SiteTopic[] = [SiteTopic.Logo, SiteTopic.Poster];
 const TRANSLATED: readonly SiteTopic[] = [SiteTopic.Welcome, SiteTopic.Terms, SiteTopic.Description];
 const COLOURS: readonly SiteTopic[] = [SiteTopic.Colour, SiteTopic.HeaderColour];
 
-interface Parts {
-  readonly site: SiteContent;
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly permissions: Permissions;
-}
-
 /** Stores the texts and pictures of the public site, so that all nodes and every backup have them. Cold path. */
 export class SiteHandlers {
-  constructor(private readonly parts: Parts) {}
+  constructor(private readonly office: Pick<Office, "site" | "shows" | "permissions">) {}
 
   onSetSiteText(command: Decoder<"SetSiteText">, context: Context): void {
     const { text, ...name } = command.toObject();
@@ -38,7 +31,7 @@ export class SiteHandlers {
 
   onUploadSitePicture(command: Decoder<"UploadSitePicture">, context: Context): void {
     const { topic, production, totalBytes, offsetBytes, part } = command.toObject();
-    const { site } = this.parts;
+    const { site } = this.office;
     const { principalId } = context;
     const name = { topic, language: "", production };
     if (!this.mayChange(name, context)) return;
@@ -70,14 +63,16 @@ export class SiteHandlers {
   onResetSiteItem(command: Decoder<"ResetSiteItem">, context: Context): void {
     const name = command.toObject();
     if (!this.mayChange(name, context)) return;
-    this.parts.site.remove(name);
-    this.parts.site.lastRevision++;
+    this.office.site.remove(name);
+    this.office.site.lastRevision++;
     new encoders.SiteChanged().reply(context).isComplete = true;
   }
 
   onSiteItems(query: Decoder<"SiteItems">, context: Context): void {
     const { afterRevision = 0 } = query.toObject();
-    const later = [...this.parts.site.byRevision.values()].filter(({ revision }) => revision > afterRevision);
+    const later = [...this.office.site.byRevision.values()].filter(
+      ({ revision }) => revision > afterRevision,
+    );
     new encoders.SiteItemList().reply(context).set({
       isLast: later.length <= listMax,
       items: later.slice(0, listMax).map(({ revision, topic, parts, language, production }) => {
@@ -87,7 +82,7 @@ export class SiteHandlers {
   }
 
   onSiteItem({ revision, partIndex }: Decoder<"SiteItem">, context: Context): void {
-    const item = this.parts.site.byRevision.get(revision);
+    const item = this.office.site.byRevision.get(revision);
     if (item === undefined) return context.reject(RejectionCode.UnknownSiteItem, revision);
     const part = item.parts[partIndex]?.bytes ?? new Uint8Array(0);
     new encoders.SiteItemDetails().reply(context).set({ revision, text: item.text, part });
@@ -98,7 +93,7 @@ export class SiteHandlers {
    * description and poster, so an organiser must run them all.
    */
   private mayChange({ topic, language, production }: ItemName, context: Context): boolean {
-    const { shows, permissions } = this.parts;
+    const { shows, permissions } = this.office;
     const named = [...shows.values()].filter(({ terms }) => terms.name === production);
     const isOrganiser = named.length > 0 && named.every((show) => permissions.mayRun(show, context));
     const isLanguage = TRANSLATED.includes(topic) && /^[a-z]{2,3}(-[A-Za-z0-9]{2,8}){0,2}$/.test(language);
@@ -112,7 +107,7 @@ export class SiteHandlers {
 
   /** Stores an item and answers. If room is scarce, the oldest items of productions without a show give way. */
   private store(item: Omit<SiteItem, "revision">, context: Context): boolean {
-    const { site, shows } = this.parts;
+    const { site, shows } = this.office;
     const bytesMax = isOperator(context) ? siteBytesMax : siteBytesMax * organisersShare;
     const replaced = site.byName.get(keyOf(item));
     const addedBytes = roomOf(item) - (replaced === undefined ? 0 : roomOf(replaced));

@@ -1,19 +1,15 @@
-import { AccountsRejection, EXTERNAL_ACCOUNT, type Accounts } from "../../accounts/accounts.ts";
+import { AccountsRejection, EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSection, type OfficeChange } from "../office/office-change.ts";
+import { noSection } from "../office/office-change.ts";
 import { sortAscending } from "../holds/seat-lists.ts";
 import { type Show, noSeat } from "../halls/show.ts";
-import { type Charge, sumOf, type TicketCharges } from "../payments/ticket-charges.ts";
+import { type Charge, sumOf } from "../payments/ticket-charges.ts";
 import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
 import { RefundWay, RejectionCode, SalePhase, TicketStatus } from "../ticketing-messages.ts";
 import { KEPT_AMOUNTS, LARGER_VENUES, NO_REFUNDS_INSIDE, REFUND_METHODS } from "../ticketing-versions.ts";
-import { TicketFlag, ticketTime, type TicketTable } from "./ticket-table.ts";
-import type { Permissions } from "../office/permissions.ts";
-import type { TicketMoney } from "../payments/ticket-money.ts";
-import type { TicketCosts } from "../after-sale/ticket-costs.ts";
-import type { PaymentBook } from "../payments/payment-book.ts";
-import type { OfficeHooks } from "../extensions/office-hooks.ts";
+import { TicketFlag, ticketTime } from "./ticket-table.ts";
+import type { Office } from "../office/office.ts";
 
 interface RefundTerms {
   /** Amount that the payee keeps of each price. */
@@ -21,27 +17,28 @@ interface RefundTerms {
   readonly isFeeRefunded: boolean;
 }
 
-interface Parts {
-  readonly accounts: Accounts;
-  readonly shows: ReadonlyMap<number, Show>;
-  readonly tickets: TicketTable;
-  readonly payments: PaymentBook;
-  readonly offers: Map<number, number>;
-  readonly ticketCosts: TicketCosts;
-  readonly charges: TicketCharges;
-  readonly change: OfficeChange;
-  readonly permissions: Permissions;
-  readonly money: TicketMoney;
-  readonly hooks: OfficeHooks;
-}
-
 /** Refunds tickets and frees their seats. Methods answer as those of `Till` do. Cold path. */
 export class TicketRefunds {
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      | "accounts"
+      | "shows"
+      | "tickets"
+      | "payments"
+      | "offers"
+      | "ticketCosts"
+      | "charges"
+      | "change"
+      | "permissions"
+      | "money"
+      | "hooks"
+    >,
+  ) {}
 
   /** Refunds `count` tickets of one purchase, from `firstTicketId` on. */
   refundTickets(firstTicketId: number, count: number, context: Context): number {
-    const { tickets, change, shows, permissions } = this.parts;
+    const { tickets, change, shows, permissions } = this.office;
     const countMax = context.version >= LARGER_VENUES ? seatsPerHoldMax : seatsPerHoldMaxAtFirst;
     if (count < 1 || count > countMax) return change.refuse(RejectionCode.CountOutOfRange, count);
     const show = shows.get(tickets.showOf(firstTicketId));
@@ -68,7 +65,7 @@ export class TicketRefunds {
    * of guests that are inside.
    */
   return(ticketIds: readonly number[], keptAmount: number, context: Context): number {
-    const { tickets, change, shows } = this.parts;
+    const { tickets, change, shows } = this.office;
     const isCancelled = shows.get(tickets.showOf(ticketIds[0]))!.phase === SalePhase.Cancelled;
     const inside = ticketIds.find((id) => (tickets.flagsOf(id) & TicketFlag.Inside) !== 0);
     if (inside !== undefined && !isCancelled && context.version >= NO_REFUNDS_INSIDE) {
@@ -83,7 +80,7 @@ export class TicketRefunds {
    * tickets paid from the account and other tickets need separate commands.
    */
   refund(ticketIds: readonly number[], terms: RefundTerms, context: Context): number {
-    const { tickets, change, shows, hooks } = this.parts;
+    const { tickets, change, shows, hooks } = this.office;
     const [first] = ticketIds;
     const show = shows.get(tickets.showOf(first))!;
     const way = tickets.refundMethodOf(first);
@@ -100,13 +97,13 @@ export class TicketRefunds {
 
   /** Divides the refund of a ticket among its charges. */
   private partsOf(ticketId: number, { keptAmount, isFeeRefunded }: RefundTerms): Charge[] {
-    const { tickets, charges } = this.parts;
+    const { tickets, charges } = this.office;
     const keptFee = isFeeRefunded ? 0 : tickets.pageOf(ticketId).fee[tickets.rowOf(ticketId)];
     return charges.refundOf(ticketId, keptFee, keptAmount);
   }
 
   private payBack(show: Show, ticketIds: readonly number[], terms: RefundTerms, context: Context): number {
-    const { tickets, change, money } = this.parts;
+    const { tickets, change, money } = this.office;
     const accountId = tickets.accountOf(ticketIds[0]);
     const way = tickets.refundMethodOf(ticketIds[0]);
     change.refunded.length = 0;
@@ -137,7 +134,7 @@ export class TicketRefunds {
 
   /** Refunds as versions 1 and 2 did: money of resold tickets goes through the account of the last holder. */
   private refundAtFirst(ticketIds: readonly number[], { keptAmount, isFeeRefunded }: RefundTerms): number {
-    const { tickets, accounts, change, shows, ticketCosts } = this.parts;
+    const { tickets, accounts, change, shows, ticketCosts } = this.office;
     const [first] = ticketIds;
     const { payeeAccountId, feeAccountId, assetId } = shows.get(tickets.showOf(first))!.terms;
     const accountId = tickets.accountOf(first);
@@ -175,7 +172,7 @@ export class TicketRefunds {
 
   /** Adds the refunds that payment services have to pay. */
   private payBackAtFirst(): void {
-    const { change, payments } = this.parts;
+    const { change, payments } = this.office;
     const amounts = new Map<number, number>();
     for (const { paymentId, amount } of change.refunded) {
       if (paymentId !== 0) amounts.set(paymentId, (amounts.get(paymentId) ?? 0) + amount);
@@ -188,7 +185,7 @@ export class TicketRefunds {
   /** Restores the seats of refunded tickets to their state before the hold. */
   private takeBack(show: Show, accountId: number, ticketIds: readonly number[], context: Context): void {
     const { version } = context;
-    const { tickets, change, offers, ticketCosts, charges } = this.parts;
+    const { tickets, change, offers, ticketCosts, charges } = this.office;
     change.show = show;
     change.count = 0;
     change.area = noSection;

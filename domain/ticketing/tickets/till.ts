@@ -1,29 +1,14 @@
-import { AccountsRejection, EXTERNAL_ACCOUNT, type Accounts } from "../../accounts/accounts.ts";
+import { AccountsRejection, EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
-import { noSection, type OfficeChange } from "../office/office-change.ts";
+import { noSection } from "../office/office-change.ts";
 import { categoryOf, holdFee, officePrice, seatFee, seatPrice } from "../prices/seat-price.ts";
 import { normalPriceType } from "../prices/tariff.ts";
 import { noSeat, type Show } from "../halls/show.ts";
-import { TicketFlag, ticketTime, type TicketTable } from "./ticket-table.ts";
+import { TicketFlag, ticketTime } from "./ticket-table.ts";
 import { encoders, HoldStatus, RejectionCode } from "../ticketing-messages.ts";
-import type { HoldTable } from "../holds/hold-table.ts";
-import type { HoldChecks } from "../holds/hold-checks.ts";
-import type { TicketingLimits } from "../ticketing-limits.ts";
-import type { ExtensionRecords } from "../extensions/extension-records.ts";
-import type { OrderPlacement } from "../orders/order-placement.ts";
 import { ORDERS } from "../ticketing-versions.ts";
-
-interface Parts {
-  readonly accounts: Accounts;
-  readonly limits: TicketingLimits;
-  readonly holds: HoldTable;
-  readonly tickets: TicketTable;
-  readonly change: OfficeChange;
-  readonly checks: HoldChecks;
-  readonly records: ExtensionRecords;
-  readonly placement: OrderPlacement;
-}
+import type { Office } from "../office/office.ts";
 
 /**
  * Moves money for purchases. Methods return 0 on success. Otherwise they return a `RejectionCode`, possibly of the
@@ -32,11 +17,16 @@ interface Parts {
 export class Till {
   private readonly holdEnds = new encoders.HoldEnds();
 
-  constructor(private readonly parts: Parts) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "accounts" | "limits" | "holds" | "tickets" | "change" | "checks" | "records" | "placement"
+    >,
+  ) {}
 
   /** Buys a hold. The money and the seats change hands in one step, or the hold stays pending. */
   buyHold(holdId: number, context: Context): number {
-    const { change, holds } = this.parts;
+    const { change, holds } = this.office;
     const refused = this.reserve(holdId, 0, context);
     if (refused !== 0) return refused;
     const { subscriptionId } = holds.noteOf(change.slot);
@@ -58,7 +48,7 @@ export class Till {
    * @param ticketCount number of tickets of other holds in the same purchase
    */
   reserve(holdId: number, ticketCount: number, context: Context): number {
-    const { holds, accounts, checks, change, tickets, limits } = this.parts;
+    const { holds, accounts, checks, change, tickets, limits } = this.office;
     const found = checks.buyable(holdId, context);
     if (found !== 0) return found;
     const { slot, show } = change;
@@ -78,7 +68,7 @@ export class Till {
 
   /** Reserves the money for several holds, or for none. */
   reserveAll(holdIds: readonly number[], context: Context): number {
-    const { holds } = this.parts;
+    const { holds } = this.office;
     let ticketCount = 0;
     for (const [at, holdId] of holdIds.entries()) {
       const code = this.reserve(holdId, ticketCount, context);
@@ -93,20 +83,20 @@ export class Till {
 
   /** Buys a hold whose money `reserveAll` has reserved. */
   buyReserved(holdId: number, context: Context): void {
-    const slot = this.parts.holds.find(holdId);
+    const slot = this.office.holds.find(holdId);
     invariant(this.settle(slot) === 0); // The payee exists, and the money is reserved.
     this.issueTickets(slot, context);
   }
 
   unreserve(holdId: number): void {
-    const { holds, accounts } = this.parts;
+    const { holds, accounts } = this.office;
     const slot = holds.find(holdId);
     accounts.release(holds.accountId[slot], holds.showAt(slot).terms.assetId, holds.amount[slot]);
   }
 
   /** Pays with the money that `reserve` has set aside, completely or not at all. */
   private settle(slot: number): number {
-    const { holds, accounts } = this.parts;
+    const { holds, accounts } = this.office;
     const show = holds.showAt(slot);
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
     const accountId = holds.accountId[slot];
@@ -120,14 +110,14 @@ export class Till {
 
   /** Issues the tickets of a pending hold. The caller handles the money. */
   issueTickets(slot: number, context: Context): void {
-    const { holds, tickets, change } = this.parts;
+    const { holds, tickets, change } = this.office;
     const show = holds.showAt(slot);
     const holdId = holds.id[slot];
     const count = holds.count[slot];
     const area = holds.area[slot];
     const { priceTypes, subscriptionId, discountPpm } = holds.noteOf(slot);
     const isSubscription = subscriptionId !== 0 && discountPpm > 0 && context.version >= ORDERS;
-    change.orderId = this.parts.placement.ofHold(slot, context);
+    change.orderId = this.office.placement.ofHold(slot, context);
     this.holdEnds.cancel(context, holdId);
     change.slot = slot;
     change.show = show;
@@ -168,7 +158,7 @@ export class Till {
 
   /** Moves the prices and answers from extensions to the new tickets of a hold. */
   private keepExtras(show: Show, slot: number): void {
-    const { holds, records, change } = this.parts;
+    const { holds, records, change } = this.office;
     const { prices, customFields } = holds.extrasOf(slot);
     const accountId = holds.accountId[slot];
     const list = show.tariff.lists[holds.priceList[slot]];
@@ -184,7 +174,7 @@ export class Till {
 
   /** Sells a hold for money from outside: cash, or a payment through a payment service. */
   sellOutside(slot: number, paymentId: number, isByTerminal: boolean, context: Context): void {
-    const { holds, accounts, tickets, change } = this.parts;
+    const { holds, accounts, tickets, change } = this.office;
     const show = holds.showAt(slot);
     const { payeeAccountId, feeAccountId, assetId } = show.terms;
     const fee = holdFee(show, holds, slot);

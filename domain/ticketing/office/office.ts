@@ -1,0 +1,117 @@
+import { AfterSaleHandlers } from "../after-sale/after-sale-handlers.ts";
+import { TicketExchange } from "../after-sale/ticket-exchange.ts";
+import { TransferHandlers } from "../bank/transfer-handlers.ts";
+import { InvoiceHandlers } from "../books/invoice-handlers.ts";
+import { OwedMoneyHandlers } from "../books/owed-money-handlers.ts";
+import { ReceiptBook } from "../books/receipt-book.ts";
+import { ContactHandlers } from "../customers/contact-handlers.ts";
+import { DoorHandlers } from "../door/door-handlers.ts";
+import { QueueHandlers } from "../fairness/queue-handlers.ts";
+import { VoucherHandlers } from "../fairness/voucher-handlers.ts";
+import { WaitingListHandlers } from "../fairness/waiting-list-handlers.ts";
+import { ChartHandlers } from "../halls/chart-handlers.ts";
+import { HoldChanges } from "../holds/hold-changes.ts";
+import { HoldChecks } from "../holds/hold-checks.ts";
+import { HoldHandlers } from "../holds/hold-handlers.ts";
+import { HoldDeadlines } from "../holds/hold-deadlines.ts";
+import { HoldLifecycle } from "../holds/hold-lifecycle.ts";
+import { OutageWatch } from "../holds/outage-watch.ts";
+import { EmailHandlers } from "../emails/email-handlers.ts";
+import { EmailingEvents } from "../emails/emailing-events.ts";
+import { Permissions } from "./permissions.ts";
+import { PaymentHandlers } from "../payments/payment-handlers.ts";
+import { RefundHandlers } from "../payments/refund-handlers.ts";
+import { PaymentRequests } from "../payments/payment-requests.ts";
+import { TicketMoney } from "../payments/ticket-money.ts";
+import { SeriesHandlers } from "../series/series-handlers.ts";
+import { SubscriptionHandlers } from "../series/subscription-handlers.ts";
+import { Settlement } from "../shows/settlement.ts";
+import { ShowArchive } from "../shows/show-archive.ts";
+import { ShowHandlers } from "../shows/show-handlers.ts";
+import { ShowRefunds } from "../shows/show-refunds.ts";
+import { ShowReport } from "../shows/show-report.ts";
+import { TaxCorrection } from "../books/tax-correction.ts";
+import { ProgrammeQueries } from "../site/programme-queries.ts";
+import { SiteHandlers } from "../site/site-handlers.ts";
+import { TakingsReport } from "../shows/takings-report.ts";
+import { TicketingQueries } from "../ticketing-queries.ts";
+import { TicketRefunds } from "../tickets/ticket-refunds.ts";
+import { Till } from "../tickets/till.ts";
+import { BoxOffice } from "./box-office.ts";
+import { CustomFieldHandlers } from "../extensions/custom-field-handlers.ts";
+import { HoldReview } from "../extensions/hold-review.ts";
+import { OfficeHooks } from "../extensions/office-hooks.ts";
+import { OrderHandlers } from "../orders/order-handlers.ts";
+import { OrderMigration } from "../orders/order-migration.ts";
+import { OrderPlacement } from "../orders/order-placement.ts";
+import { OrderTimeline } from "../orders/order-timeline.ts";
+import { PlainDataHandlers } from "../customers/plain-data-handlers.ts";
+
+/**
+ * The ticket office: its state, and every object that works on it.
+ *
+ * Each object gets the whole office, and declares the members that it uses as `Pick<Office, …>`. A constructor may
+ * read only the state and the members above its own, because the others do not exist yet.
+ */
+export class Office extends BoxOffice {
+  // Rules that several handlers share.
+  readonly permissions: Permissions = new Permissions(this.accounts, this.shows);
+  readonly hooks: OfficeHooks = new OfficeHooks(this);
+  readonly timeline: OrderTimeline = new OrderTimeline(this.tickets);
+  readonly placement: OrderPlacement = new OrderPlacement(this);
+  readonly receipts: ReceiptBook = new ReceiptBook(this);
+  readonly events: EmailingEvents = new EmailingEvents(this);
+  readonly checks: HoldChecks = new HoldChecks(this);
+  readonly review: HoldReview = new HoldReview(this);
+  readonly deadlines: HoldDeadlines = new HoldDeadlines(this);
+  readonly outageWatch: OutageWatch = new OutageWatch(this);
+  readonly holdLifecycle: HoldLifecycle = new HoldLifecycle(this);
+  readonly holdChanges: HoldChanges = new HoldChanges(this);
+  readonly till: Till = new Till(this);
+  readonly money: TicketMoney = new TicketMoney(this);
+  readonly refunds: TicketRefunds = new TicketRefunds(this);
+  readonly showRefunds: ShowRefunds = new ShowRefunds(this);
+  readonly paymentRequests: PaymentRequests = new PaymentRequests(this);
+  readonly ticketExchange: TicketExchange = new TicketExchange(this);
+
+  // Handlers. The service finds them by their `on…` methods.
+  readonly customFieldHandlers: CustomFieldHandlers = new CustomFieldHandlers(this);
+  readonly emailHandlers: EmailHandlers = new EmailHandlers(this);
+  readonly refundHandlers: RefundHandlers = new RefundHandlers(this);
+  readonly waitingListHandlers: WaitingListHandlers = new WaitingListHandlers(this);
+  readonly queueHandlers: QueueHandlers = new QueueHandlers(this);
+  readonly settlement: Settlement = new Settlement(this);
+  readonly showArchive: ShowArchive = new ShowArchive(this);
+  readonly invoiceHandlers: InvoiceHandlers = new InvoiceHandlers(this);
+  readonly afterSaleHandlers: AfterSaleHandlers = new AfterSaleHandlers(this);
+  readonly paymentHandlers: PaymentHandlers = new PaymentHandlers(this);
+  readonly orderHandlers: OrderHandlers = new OrderHandlers(this);
+  readonly orderMigration: OrderMigration = new OrderMigration(this);
+  readonly chartHandlers: ChartHandlers = new ChartHandlers(this);
+  readonly showHandlers: ShowHandlers = new ShowHandlers(this);
+  readonly holdHandlers: HoldHandlers = new HoldHandlers(this);
+  readonly doorHandlers: DoorHandlers = new DoorHandlers(this);
+  readonly voucherHandlers: VoucherHandlers = new VoucherHandlers(this);
+  readonly seriesHandlers: SeriesHandlers = new SeriesHandlers(this);
+  readonly subscriptionHandlers: SubscriptionHandlers = new SubscriptionHandlers(this);
+  readonly showReport: ShowReport = new ShowReport(this);
+  readonly taxCorrection: TaxCorrection = new TaxCorrection(this);
+  readonly siteHandlers: SiteHandlers = new SiteHandlers(this);
+  readonly programmeQueries: ProgrammeQueries = new ProgrammeQueries(this);
+  readonly takingsReport: TakingsReport = new TakingsReport(this);
+  readonly contactHandlers: ContactHandlers = new ContactHandlers(this);
+  readonly plainDataHandlers: PlainDataHandlers = new PlainDataHandlers(this);
+  readonly transferHandlers: TransferHandlers = new TransferHandlers(this);
+  readonly owedMoneyHandlers: OwedMoneyHandlers = new OwedMoneyHandlers(this);
+  readonly queries: TicketingQueries = new TicketingQueries(this);
+}
+
+type IfHandlers<Member> = Extract<keyof Member, `on${Capitalize<string>}`> extends never ? never : Member;
+/** A member of the office that handles messages. */
+export type Handlers = { [Name in keyof Office]: IfHandlers<Office[Name]> }[keyof Office];
+
+export function handlersOf(office: Office): Handlers[] {
+  return Object.values(office).filter((member: object): member is Handlers =>
+    Object.getOwnPropertyNames(Object.getPrototypeOf(member)).some((name) => /^on[A-Z]/.test(name)),
+  );
+}
