@@ -15,7 +15,13 @@ import { violations } from "./ticketing-invariants.ts";
 import { type TicketingLimits, ticketingLimits } from "./ticketing-limits.ts";
 import type { Decoder } from "./ticketing-messages.ts";
 import { ticketingState } from "./ticketing-snapshot.ts";
-import { EMAIL_EFFECTS, ORDERS, PAYMENT_CHECKS, REFUND_EFFECTS } from "./ticketing-versions.ts";
+import {
+  EMAIL_EFFECTS,
+  ORDERS,
+  CHECKS_PER_PAYMENT,
+  PAYMENT_CHECKS,
+  REFUND_EFFECTS,
+} from "./ticketing-versions.ts";
 import { type Handlers, handlersOf, Office } from "./office/office.ts";
 import { Extensions } from "../contract/services/extensions/extensions.ts";
 import { extensionParts } from "./extensions/extension-records.ts";
@@ -107,7 +113,8 @@ export class Ticketing implements Lifecycle {
     if (context.version === ORDERS) this.office.orderMigration.migrate(context);
     if (context.version === EMAIL_EFFECTS) this.office.emailHandlers.startEffects(context);
     if (context.version === REFUND_EFFECTS) this.office.refundHandlers.startEffects(context);
-    if (context.version === PAYMENT_CHECKS) this.office.paymentHandlers.checkOpen(context);
+    if (context.version === PAYMENT_CHECKS) this.office.paymentPolling.pollOpen(context);
+    if (context.version === CHECKS_PER_PAYMENT) this.office.paymentChecks.startAll(context);
   }
 
   onRestored(context: Context): void {

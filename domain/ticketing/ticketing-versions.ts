@@ -125,7 +125,7 @@ export const CUSTOM_FIELDS = 4;
 export const EMAIL_EFFECTS = 4;
 /** Effects pay the refunds to cards, less what has gone back by a dispute or in the payment service's dashboard. */
 export const REFUND_EFFECTS = 4;
-/** A timer and an effect check the open card payments. */
+/** One timer and one effect poll all open card payments, until `CHECKS_PER_PAYMENT`. */
 export const PAYMENT_CHECKS = 4;
 /** Each purchase is an order, with a number, a buyer and a timeline. */
 export const ORDERS = 4;
@@ -138,3 +138,5 @@ export const FORGOTTEN_LANGUAGES = 5;
 
 /** A refund to a card is checked against disputes and dashboard refunds just before it is paid. */
 export const CHECKED_REFUNDS = 5;
+/** Each open card payment is checked by its own effect. */
+export const CHECKS_PER_PAYMENT = 5;

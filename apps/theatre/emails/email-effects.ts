@@ -8,8 +8,8 @@ import {
 } from "@lockstep/host/features/effects/effect-functions";
 import { EmailRefusedError, SendingLimitError } from "@lockstep/host/features/email/mailer";
 import { without } from "@lockstep/host/features/email/smtp-refusal";
-import type { FastifyInstance } from "fastify";
-import { bridge, BRIDGE_MS, inNode } from "../bridge.ts";
+import type { FastifyBaseLogger, FastifyInstance } from "fastify";
+import { LOCAL } from "../site/office.ts";
 import type { Site } from "../site/site.ts";
 import { EmailWriter, type NotedMail } from "./email-writer.ts";
 
@@ -24,16 +24,15 @@ const LIMIT_PAUSE_MS = 15 * 60_000;
 /** Longest wait for an earlier email to the same address, and the pause after it. */
 const TURN_MS = 5_000;
 const TURN_PAUSE_MS = 60_000;
-const IDLE_STEPS = 5_000 / BRIDGE_MS;
-const LOCAL = { consistency: "local" } as const;
-const REASON_CHARACTERS_MAX = 300;
 
-/** Provides the effects that send the emails to guests. */
-export function provideEmailEffects(app: FastifyInstance, site: Site): void {
+/** @throws EffectFailed if the server refuses the email for good */
+export type SendEmail = (noted: NotedMail, signal?: AbortSignal) => Promise<void>;
+
+export function emailSender(site: Site, log: FastifyBaseLogger): SendEmail {
   const writer = new EmailWriter(site);
   let isFailing = false;
 
-  async function send(noted: NotedMail, signal?: AbortSignal): Promise<void> {
+  return async (noted, signal) => {
     try {
       await site.liveVenue.refresh();
       const email = await writer.write(noted);
@@ -45,31 +44,18 @@ export function provideEmailEffects(app: FastifyInstance, site: Site): void {
       const { message } = error as Error;
       const reason = noted.mail === "" ? message : without(noted.mail, message, "the address");
       if (error instanceof EmailRefusedError) throw new EffectFailed(reason);
-      if (!isFailing) app.log.warn(`an email could not be sent, and will be retried: ${reason}`);
+      if (!isFailing) log.warn(`an email could not be sent, and will be retried: ${reason}`);
       isFailing = true;
       throw error instanceof SendingLimitError
         ? new EffectPostponed(reason, { delayMs: LIMIT_PAUSE_MS, holdsAll: true })
         : new Error(reason);
     }
-  }
+  };
+}
 
-  let idleCount = 0;
-  async function sendDue(): Promise<boolean> {
-    const { usesEffects, isDue, waitingCount } = await site.staff.query("ticketing.mails", {}, LOCAL);
-    // The time of an idle cluster stands still until a command comes, so `isDue` alone would miss retries.
-    const isWorthAsking = waitingCount > 0 && ++idleCount % IDLE_STEPS === 0;
-    if (usesEffects || !(isDue || isWorthAsking)) return !usesEffects;
-    const { mails } = await site.staff.command("ticketing.take-mails", {});
-    const reports = mails.map(async (noted) => {
-      const error = await send(noted).catch((failure: unknown) => failure as Error);
-      const reason = error?.message.slice(0, REASON_CHARACTERS_MAX) ?? "";
-      const outcome = { isSent: error === undefined, isRefused: error instanceof EffectFailed, reason };
-      await site.staff.command("ticketing.report-mail", { mailId: noted.mailId, ...outcome });
-    });
-    await Promise.all(reports);
-    return true;
-  }
-  const version3 = bridge(inNode(app, "pending emails cannot be read or reported now"), sendDue);
+/** Provides the effects that send the emails to guests. @param formerSender ends when no sender of version 3 runs any more */
+export function provideEmailEffects(app: FastifyInstance, site: Site, formerSender: Promise<void>): void {
+  const send = emailSender(site, app.log);
 
   /** Sends one email per address at a time: a server that is slow to answer for one must not get all connections. */
   const sending = new Map<string, Promise<void>>();
@@ -86,9 +72,9 @@ export function provideEmailEffects(app: FastifyInstance, site: Site): void {
   }
 
   async function run({ mailId }: { readonly mailId: number }, { signal }: EffectCall): Promise<void> {
-    await version3; // It may be sending this email while version 4 is activated.
-    const wish = { mailId: String(mailId) };
-    const { takenUntil, mails } = await site.staff.query("ticketing.waiting-mail", wish, LOCAL);
+    await formerSender; // It may be sending this email while version 4 is activated.
+    const request = { mailId: String(mailId) };
+    const { takenUntil, mails } = await site.staff.query("ticketing.waiting-mail", request, LOCAL);
     const delayMs = (takenUntil - site.nowUs) / 1_000;
     if (delayMs > 0) throw new EffectPostponed("another sender has claimed the email", { delayMs });
     for (const noted of mails) await inTurn(noted.mail, () => send(noted, signal));

@@ -41,10 +41,8 @@ export interface PaymentProvider {
    * forgotten the payment.
    */
   onFailedRefund?(listener: (refund: FailedRefund) => Promise<boolean>): void;
-  /** Charges a payment. Repeating the call for the same payment makes no second charge. */
+  /** Charges a payment, or checks on it. Repeating the call for the same payment makes no second charge. */
   charge(charge: Charge): Promise<void>;
-  /** Replaces the calls of `charge` for all due payments, if the service can check many with one request. */
-  chargeAll?(charges: readonly Charge[], onError: (error: unknown) => void): Promise<void>;
   /**
    * Pays a refund. Repeating the call for the same refund pays once.
    *

@@ -1,8 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { bridge, BRIDGE_MS, type BridgeOptions } from "../bridge.ts";
+import { inParallel, poll, POLL_MS, type PollOptions } from "../polling.ts";
 import { type Office, unlessUnknown } from "../site/office.ts";
-import { inParallel } from "./in-parallel.ts";
-import type { Charge, ChargeOutcome, FailedRefund, PaymentProvider, Refund } from "./payment-provider.ts";
+import type { ChargeOutcome, FailedRefund, PaymentProvider, Refund } from "./payment-provider.ts";
 
 /** Time after which a refund that failed is tried again. */
 const REFUND_AGAIN_MS = 60_000;
@@ -20,7 +19,7 @@ const REFUND_CAUSES = {
   secondCharge: "another charge has settled the payment",
 };
 
-interface PaymentsOptions extends BridgeOptions {
+interface PaymentsOptions extends PollOptions {
   /** Logs automatic refunds; by default on the console. */
   readonly warn?: (message: string) => void;
 }
@@ -38,24 +37,30 @@ export function runPayments(
   isActive: () => boolean = () => true,
 ): () => void {
   const ending = new AbortController();
-  connectPayments(office, provider, { signal: ending.signal, isActive, onError: console.error }, false);
+  const options = { signal: ending.signal, isActive, onError: console.error };
+  reportOutcomes(office, provider, options);
+  pollPayments(office, provider, options, false);
   return () => ending.abort();
 }
 
-/** Reports the outcomes of a payment service, and bridges its payments and refunds until effects take over, if it has any. */
-export function connectPayments(
-  office: Office,
-  provider: PaymentProvider,
-  options: PaymentsOptions,
-  hasEffects: boolean,
-): void {
-  const failedRefunds = new Map<string, number>();
+/** Reports the outcomes of a payment service to the office. */
+export function reportOutcomes(office: Office, provider: PaymentProvider, options: PaymentsOptions): void {
   provider.onOutcome((outcome) => {
     const reported = report(office, provider, outcome, options);
     reported.catch(options.onError); // A provider need not wait for it.
     return reported;
   });
   provider.onFailedRefund?.((refund) => reopen(office, refund));
+}
+
+/** Passes the due payments and refunds to a payment service. @param hasEffects true to end when effects take over */
+export function pollPayments(
+  office: Office,
+  provider: PaymentProvider,
+  options: PollOptions,
+  hasEffects: boolean,
+): void {
+  const failedRefunds = new Map<string, number>();
 
   /** Reports nothing if the provider throws: the office would pay a refund that may be under way. */
   async function payBack(refund: Refund): Promise<void> {
@@ -67,26 +72,16 @@ export function connectPayments(
     await office.command("ticketing.report-refund", { refundId, isPaid });
   }
 
-  void bridge(options, async () => {
+  void poll(options, async () => {
     const { payments, refunds, usesEffects } = await office.query("ticketing.due-payments", {});
     if (usesEffects && hasEffects) return false;
     for (const [refundId, againMs] of failedRefunds) {
       if (againMs <= performance.now()) failedRefunds.delete(refundId);
     }
-    await Promise.all([chargeAll(provider, payments, options), inParallel(refunds, payBack, options)]);
+    const charging = inParallel(payments, (payment) => provider.charge(payment), options);
+    await Promise.all([charging, inParallel(refunds, payBack, options)]);
     return true;
   });
-}
-
-/** Passes the due payments to a payment service. */
-export async function chargeAll(
-  provider: PaymentProvider,
-  charges: readonly Charge[],
-  options: Pick<BridgeOptions, "signal" | "onError">,
-): Promise<void> {
-  if (charges.length === 0) return;
-  await (provider.chargeAll?.(charges, options.onError) ??
-    inParallel(charges, (charge) => provider.charge(charge), options));
 }
 
 /** Makes a refund due again. @returns false if the office has forgotten its payment */
@@ -129,14 +124,14 @@ async function report(
 async function untilAnswered<Reply>(
   send: () => Promise<Reply>,
   what: string,
-  { signal, onError }: BridgeOptions,
+  { signal, onError }: PollOptions,
 ): Promise<Reply> {
-  for (let waitMs = BRIDGE_MS; ; waitMs = Math.min(2 * waitMs, REPORT_AGAIN_MS_MAX)) {
+  for (let waitMs = POLL_MS; ; waitMs = Math.min(2 * waitMs, REPORT_AGAIN_MS_MAX)) {
     try {
       return await send();
     } catch (cause) {
       if (isRefusal(cause)) throw new Error(`${what} is refused`, { cause });
-      if (waitMs === BRIDGE_MS) onError(new Error(`${what} has failed, and is repeated`, { cause }));
+      if (waitMs === POLL_MS) onError(new Error(`${what} has failed, and is repeated`, { cause }));
       await delay(waitMs, undefined, { signal }).catch(() => {
         throw new Error(`${what} is not confirmed, and the runner has ended`, { cause });
       });

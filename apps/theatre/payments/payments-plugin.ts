@@ -4,11 +4,12 @@ import { defineEffects, EffectFailed } from "@lockstep/host/features/effects/eff
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { sharedPlugin } from "@lockstep/gateway/shared-plugin";
 import type {} from "@lockstep/host/node/node-plugin"; // app.nodeOptions
-import { bridge, inNode } from "../bridge.ts";
+import { pollPaymentsUntilVersion5 } from "../legacy/payment-polling.ts";
+import { poll, onLeader } from "../polling.ts";
 import { parsePaymentService } from "./payment-service.ts";
 import { officeFor } from "../site/office.ts";
 import type { HostedPayments } from "./payment-provider.ts";
-import { chargeAll, connectPayments } from "./payment-runner.ts";
+import { reportOutcomes } from "./payment-runner.ts";
 
 declare module "fastify" {
   interface FastifyInstance {
@@ -25,8 +26,10 @@ const CATCH_UP_MS = 15_000;
 export const payments: GatewayPlugin = sharedPlugin(async (app) => {
   const { payments: service, publicUrl, site } = app.nodeOptions;
   if (service === undefined) {
-    const CheckPayments = { run: async () => ({ isWatched: false }) };
-    app.effects.provideDefault(defineEffects(ticketingContract, { CheckPayments }));
+    const unwatched = { run: async () => ({ isWatched: false }) };
+    app.effects.provideDefault(
+      defineEffects(ticketingContract, { CheckPayment: unwatched, CheckPayments: unwatched }),
+    );
     return void app.decorate("payments", undefined);
   }
   const { connectStripe } = await import("./stripe/connect-stripe.ts");
@@ -44,29 +47,23 @@ export const payments: GatewayPlugin = sharedPlugin(async (app) => {
     isPaused: () => app.effects.isPaused,
   });
   app.decorate("payments", provider);
-  const options = inNode(app, "a payment or refund at Stripe has to wait");
-  connectPayments(office, provider, { ...options, warn: (message) => app.log.warn(message) }, true);
-  async function checkPayments(signal: AbortSignal): Promise<void> {
-    const due = await office.query("ticketing.due-payments", {}, { consistency: "local" });
-    await chargeAll(provider, due.payments, { ...options, signal });
-  }
-  const catching = inNode(app, "Stripe's undelivered events cannot be handled now");
+  const options = onLeader(app, "a payment or refund at Stripe has to wait");
+  reportOutcomes(office, provider, { ...options, warn: (message) => app.log.warn(message) });
+  pollPaymentsUntilVersion5(app, office, provider, options);
+  const catching = onLeader(app, "Stripe's undelivered events cannot be handled now");
   async function catchUp(): Promise<boolean> {
-    // A leader without the payment service has ended the effect's checks, until the next payment.
-    await checkPayments(catching.signal);
     await provider.catchUp(catching);
     return true;
   }
-  void bridge(catching, catchUp, CATCH_UP_MS);
+  void poll(catching, catchUp, CATCH_UP_MS);
   app.effects.provide(
     defineEffects(ticketingContract, {
-      CheckPayments: {
-        // While it waited for an operator, no payment would be checked.
-        attemptsMax: Number.MAX_SAFE_INTEGER,
+      CheckPayment: {
+        attemptsMax: Number.MAX_SAFE_INTEGER, // While it waited for an operator, the payment would not be checked.
         backoffMsMax: 15_000,
-        timeoutMs: 600_000,
-        async run(_fields, { signal }) {
-          await checkPayments(signal);
+        timeoutMs: 180_000,
+        async run({ paymentId }) {
+          await provider.check(String(paymentId));
           return { isWatched: true };
         },
       },

@@ -1,6 +1,7 @@
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type {} from "@lockstep/host/node/node-plugin"; // app.secretFor
 import { provideEmailEffects } from "../emails/email-effects.ts";
+import { sendUntilVersion4 } from "../legacy/mail-sender.ts";
 import { giftRoutes } from "./after-sale/gift-routes.ts";
 import { Gifts } from "./after-sale/gifts.ts";
 import { ticketSwapRoutes } from "./after-sale/ticket-swap-routes.ts";
@@ -30,7 +31,7 @@ export function theatreSite(folder: string): GatewayPlugin {
     const venue = LiveVenue.of(app.cluster, folder, app.publicUrl);
     for (const problem of venue.folder.problems) app.log.warn(problem);
     const site = new Site(app, venue);
-    provideEmailEffects(app, site);
+    provideEmailEffects(app, site, sendUntilVersion4(app, site));
     if (app.nodeOptions.production && app.nodeOptions.mail === undefined) {
       app.log.warn("guests get no emails: without --mail, their tickets stay in the outbox");
     }

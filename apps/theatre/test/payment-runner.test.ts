@@ -1,7 +1,7 @@
 import { Problem } from "@lockstep/gateway/problem";
 import { expect, onTestFinished, test } from "vitest";
 import type { ChargeOutcome, PaymentProvider } from "../payments/payment-provider.ts";
-import { connectPayments } from "../payments/payment-runner.ts";
+import { reportOutcomes } from "../payments/payment-runner.ts";
 import type { Office } from "../site/office.ts";
 
 const outcome: ChargeOutcome = { paymentId: "5", outcome: "captured", reference: "pi_1", amount: 100 };
@@ -24,7 +24,7 @@ function connect(failures: readonly Error[]) {
   };
   const onError = (error: unknown): void => void seen.logged.push((error as Error).message);
   const options = { signal: ending.signal, isActive: () => false, onError };
-  connectPayments({ command } as unknown as Office, provider, options, false);
+  reportOutcomes({ command } as unknown as Office, provider, options);
   return { seen, report: () => listener(outcome), end: () => ending.abort() };
 }
 

@@ -90,7 +90,7 @@ test("a paused restore does not call Stripe, and says why", async () => {
   const notice = stripe.noticeOf("charge.dispute.created", dispute, SECRET);
   const answer = await node.gateway.app.inject({ method: "POST", url: "/webhooks/stripe", ...notice });
   expect(answer.statusCode).toBe(409); // Stripe repeats it.
-  const waiting = { effects: [{ kind: "ticketing.CheckPayments" }] };
+  const waiting = { effects: [{ kind: "ticketing.CheckPayment" }] };
   const effects = () => get(node, operator, "/v1/cluster/effects");
   await vi.waitFor(async () => expect(await effects()).toMatchObject(waiting), {
     timeout: 120_000,

@@ -197,7 +197,15 @@ test("the page closes when the seats are free again", async () => {
   expect(stripe.sessionOf(paymentId).status).toBe("expired");
 });
 
-test("one round finds a lost payment among many open checkouts with a few requests", async () => {
+test("the last check closes the page of a payment that has failed in another way", async () => {
+  const { paymentId } = await order();
+  await pageOf(paymentId);
+  await client.command("ticketing.report-payment", { paymentId, outcome: "failed", reference: "" });
+  await takeOver().check(paymentId);
+  expect(stripe.sessionOf(paymentId).status).toBe("expired");
+});
+
+test("the checks find a lost payment among many open checkouts with a few requests", async () => {
   const orders = [];
   for (let nth = 0; nth < 8; nth++) {
     const buyer = await client.command("accounts.open-account", { ownerPrincipalId: 1_000 + nth });
@@ -208,14 +216,10 @@ test("one round finds a lost payment among many open checkouts with a few reques
   stripe.pay(paymentId);
   const next = takeOver(60_000);
   next.onOutcome(async (outcome) => void (await client.command("ticketing.report-payment", outcome)));
-  const [before, onError] = [stripe.requestCount, vi.fn<(error: unknown) => void>()];
-  await next.chargeAll(
-    orders.map((each) => ({ ...each, assetId: 1, cardToken: "" })),
-    onError,
-  );
+  const before = stripe.requestCount;
+  await Promise.all(orders.map((each) => next.check(each.paymentId)));
   expect(stripe.requestCount - before).toBeLessThan(orders.length);
   expect(await statusOf(paymentId)).toBe("bought");
-  expect(onError).not.toHaveBeenCalled();
   for (const each of orders.toSpliced(3, 1)) await next.close(each.paymentId);
 });
 

@@ -20,6 +20,8 @@ import { EmailHandlers } from "../emails/email-handlers.ts";
 import { EmailingEvents } from "../emails/emailing-events.ts";
 import { Permissions } from "./permissions.ts";
 import { PaymentHandlers } from "../payments/payment-handlers.ts";
+import { PaymentChecks } from "../payments/payment-checks.ts";
+import { PaymentPolling } from "../legacy/payment-polling.ts";
 import { RefundHandlers } from "../payments/refund-handlers.ts";
 import { PaymentRequests } from "../payments/payment-requests.ts";
 import { TicketMoney } from "../payments/ticket-money.ts";
@@ -85,6 +87,8 @@ export class Office extends BoxOffice {
   readonly invoiceHandlers: InvoiceHandlers = new InvoiceHandlers(this);
   readonly afterSaleHandlers: AfterSaleHandlers = new AfterSaleHandlers(this);
   readonly paymentHandlers: PaymentHandlers = new PaymentHandlers(this);
+  readonly paymentChecks: PaymentChecks = new PaymentChecks(this);
+  readonly paymentPolling: PaymentPolling = new PaymentPolling(this);
   readonly orderHandlers: OrderHandlers = new OrderHandlers(this);
   readonly orderMigration: OrderMigration = new OrderMigration(this);
   readonly chartHandlers: ChartHandlers = new ChartHandlers(this);

@@ -108,6 +108,10 @@ export function isOpen({ status }: Payment): boolean {
   return status === PaymentStatus.Requested || status === PaymentStatus.Authorised;
 }
 
+export function isCardPayment({ invoiceNumber }: Payment): boolean {
+  return invoiceNumber === 0;
+}
+
 /** True if this charge has bought the payment's tickets, or was refunded. */
 export function isSettledBy(payment: Payment, reference: string): boolean {
   if (!isCaptured(payment)) return false;

@@ -2,10 +2,8 @@ import type { Context } from "../../contract/context.ts";
 import { noSlot } from "../holds/hold-table.ts";
 import {
   type Decoder,
-  effects,
   encoders,
   HoldStatus,
-  type Outcome,
   PaymentOutcome,
   PaymentStatus,
   RefundCause,
@@ -14,7 +12,7 @@ import {
   SalePhase,
 } from "../ticketing-messages.ts";
 import { checkHolds } from "./held-together.ts";
-import { isCaptured, isOpen, isSettledBy, type Payment } from "./payment-book.ts";
+import { isCaptured, isCardPayment, isOpen, isSettledBy, type Payment } from "./payment-book.ts";
 import { noExtras } from "../extensions/extension-records.ts";
 import { nameIn } from "../orders/order-placement.ts";
 import { CHECKED_REFUNDS, ORDERS } from "../ticketing-versions.ts";
@@ -203,20 +201,6 @@ export class PaymentHandlers {
     });
   }
 
-  onPaymentsGoOn(_timer: Decoder<"PaymentsGoOn">, context: Context): void {
-    if (effects.CheckPayments.count(context) === 0) effects.CheckPayments.start(context, {});
-  }
-
-  onCheckPaymentsOutcome(outcome: Outcome<"CheckPayments">, context: Context): void {
-    if (outcome.status !== "succeeded" || outcome.result.isWatched) this.checkOpen(context);
-  }
-
-  /** Keeps the checks going while a card payment is open. */
-  checkOpen(context: Context): void {
-    const { payments, paymentRequests } = this.office;
-    if ([...payments.open.values()].some(isCardPayment)) paymentRequests.checkSoon(context);
-  }
-
   private fail(payment: Payment, reference: string, context: Context): Payment {
     const failed = this.office.payments.change(payment, { status: PaymentStatus.Failed, reference });
     this.office.ticketExchange.giveUp(payment, context);
@@ -340,8 +324,6 @@ function refundCauseOf(
   if (after.status !== PaymentStatus.Refunded) return undefined;
   return taken === before.amount ? RefundCause.Unavailable : RefundCause.WrongAmount;
 }
-
-const isCardPayment = ({ invoiceNumber }: Payment): boolean => invoiceNumber === 0;
 
 function firstOf<Entry>(entries: Iterable<Entry>, isWanted: (entry: Entry) => boolean): Entry[] {
   const first: Entry[] = [];

@@ -1,13 +1,11 @@
 import { AMOUNT_MAX } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { encoders, OrderStep, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
-import { ORDERS, PAYMENT_CHECKS } from "../ticketing-versions.ts";
+import { ORDERS } from "../ticketing-versions.ts";
 import { checkHolds } from "./held-together.ts";
 import { noPlaces, type PaidPlaces, type Payment } from "./payment-book.ts";
 import { type HoldExtras, noExtras } from "../extensions/extension-records.ts";
 import type { Office } from "../office/office.ts";
-
-const checkUs = 2_000_000;
 
 type AskedPayment = Pick<Payment, "accountId" | "assetId" | "amount" | "cardToken" | "places" | "orderId"> &
   Partial<
@@ -22,7 +20,7 @@ export class PaymentRequests {
   constructor(
     private readonly office: Pick<
       Office,
-      "holds" | "payments" | "change" | "checks" | "records" | "orders" | "timeline"
+      "holds" | "payments" | "change" | "checks" | "records" | "orders" | "timeline" | "paymentChecks"
     >,
   ) {}
 
@@ -69,14 +67,7 @@ export class PaymentRequests {
     const { paymentId, accountId, assetId, amount, cardToken } = payment;
     new encoders.PaymentDue().publish(context).set({ paymentId, accountId, assetId, amount, cardToken });
     this.publish(payment, context);
-    this.checkSoon(context);
-  }
-
-  /** Sets the one timer of all open payments. It has a fixed beat, so that further payments do not put it off. */
-  checkSoon(context: Context): void {
-    const { now, version } = context;
-    if (version < PAYMENT_CHECKS) return;
-    new encoders.PaymentsGoOn().schedule(context, now - (now % checkUs) + checkUs, 0);
+    this.office.paymentChecks.start(paymentId, context);
   }
 
   publish(payment: Payment, context: Context): void {

@@ -15,7 +15,13 @@ import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { accountId, holdId, ofOrder, showId } from "../messages/ticketing-fields.ts";
 import { buyers, office } from "../ticketing-roles.ts";
-import { CHECKED_REFUNDS, PAYMENT_CHECKS, REFUND_EFFECTS, REFUND_METHODS } from "../ticketing-versions.ts";
+import {
+  CHECKED_REFUNDS,
+  CHECKS_PER_PAYMENT,
+  PAYMENT_CHECKS,
+  REFUND_EFFECTS,
+  REFUND_METHODS,
+} from "../ticketing-versions.ts";
 import { guestName } from "../messages/personal-fields.ts";
 
 const paymentId = id("the payment");
@@ -27,6 +33,8 @@ const cardToken = ascii(40, "token of the customer's card at the payment service
 const others = group(49, "more holds that the same payment buys, such as for other performances", {
   holdId,
 });
+const isWatched = bool("false if the nodes have no payment service");
+const pauseUs = u53("pause before this check", "microseconds");
 const purchase = {
   holdId,
   firstTicketId: id("the first of the tickets, whose ids are consecutive"),
@@ -149,19 +157,33 @@ export const paymentsPart = addedIn(2, {
       doc: "Pays a refund through the payment service.",
       fields: { refundId, paymentId, amount, reference },
     },
+    CheckPayment: {
+      id: 782,
+      since: CHECKS_PER_PAYMENT,
+      doc: "Asks the payment service about a card payment, whose webhook may be lost, and closes its page if the seats are gone.",
+      fields: { paymentId, pauseUs, isLast: bool("true if the payment has an outcome already") },
+      result: { isWatched },
+    },
     CheckPayments: {
       id: 368,
       since: PAYMENT_CHECKS,
-      doc: "Polls the payment service for open card payments, whose webhooks may have been lost.",
+      doc: "Polls the payment service for all open card payments. Only version 4 starts it.",
       fields: {},
-      result: { isWatched: bool("false if the nodes have no payment service") },
+      result: { isWatched },
     },
   },
   timers: {
+    PaymentCheckDue: {
+      id: 783,
+      since: CHECKS_PER_PAYMENT,
+      doc: "Starts CheckPayment.",
+      key: "the payment's id",
+      fields: { paymentId, pauseUs },
+    },
     PaymentsGoOn: {
       id: 369,
       since: PAYMENT_CHECKS,
-      doc: "Starts CheckPayments.",
+      doc: "Starts CheckPayments, in version 4.",
       key: "always 0",
       fields: {},
     },

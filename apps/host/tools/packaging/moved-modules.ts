@@ -153,7 +153,7 @@ export const movedModules: Moves = {
   "host/sign-in/mail-limit": "host/sign-in/email-limit",
   "host/sign-in/mail-routes": "host/sign-in/email-routes",
   "theatre/emails/mail-page": "theatre/emails/email-page",
-  "theatre/emails/mail-sender": gone("the site sends its emails as effects: see provideEmailEffects"),
+  "theatre/emails/mail-sender": "theatre/legacy/mail-sender",
   "theatre/emails/mail-writer": "theatre/emails/email-writer",
   "theatre/site/after-sale/exchange-page": "theatre/site/after-sale/ticket-swap-page",
   "theatre/site/after-sale/exchange-routes": "theatre/site/after-sale/ticket-swap-routes",

@@ -1,14 +1,13 @@
-import { setTimeout as delay } from "node:timers/promises";
 import type { Stripe } from "stripe";
 import { type Office, unlessUnknown } from "../../site/office.ts";
-import { inParallel, REQUESTS_MAX } from "../in-parallel.ts";
 import { isClosed } from "./order.ts";
+import { remember } from "./recent.ts";
 
 type Session = Stripe.Checkout.Session;
 
 interface WatchOptions {
   readonly office: Office;
-  /** Time between two rounds. */
+  /** Time for which checks share a listing. */
   readonly lookMs: number;
   readonly sessions: () => Stripe["checkout"]["sessions"];
   /** @returns undefined for a session of another cluster or shop */
@@ -20,132 +19,98 @@ interface WatchOptions {
   readonly tell: (session: Session) => Promise<void>;
 }
 
-interface Task {
-  readonly paymentId: string;
-  readonly run: () => Promise<void>;
+/** Stripe's sessions at one moment, by payment. */
+interface Listing {
+  readonly open: Promise<Map<string, Session[]>>;
+  /** The newest completed ones; listed when a check first needs them. */
+  paid?: Promise<Map<string, Session[]>>;
+  /** Payments for which this listing has no more news. */
+  readonly checkedIds: Set<string>;
+  expiresMs: number;
 }
 
 const PAGE_SIZE = 100;
 
 /**
- * Finds the payments whose webhooks are lost, and closes the pages whose seats are gone.
+ * Checks payments whose webhooks may be lost, and closes the pages whose seats are gone.
  *
- * Asking about each open checkout takes minutes at an on-sale. So a round lists the open sessions, a hundred per request, and
- * asks only about those that have left the list without a webhook.
+ * Asking Stripe about each open checkout took minutes at an on-sale. So the checks share a listing of the open sessions, a
+ * hundred per request, and a check asks only about a session that has left it without a webhook. Nothing here must
+ * survive a failover: a payment without a known session is found again by its idempotency key.
  */
 export class CheckoutWatch {
   readonly #options: WatchOptions;
-  /** Sessions that were open, and whose end the log may lack, by id. */
-  readonly #watched = new Map<string, Session>();
-  /** Payments of which the last round knew no session. */
-  #unopened = new Set<string>();
-  /** Payments whose task is still running, possibly since an earlier round. */
-  readonly #busy = new Set<string>();
-  #nextMs = 0;
+  /** Ids of the sessions that were open at the last check, by payment. A corrected email address leads to a second one. */
+  readonly #watched = new Map<string, readonly string[]>();
+  #listing: Listing | undefined;
 
   constructor(options: WatchOptions) {
     this.#options = options;
   }
 
-  /**
-   * Runs a round, unless the last one is recent. A task that hangs or fails holds up no other, and a later round repeats it.
-   *
-   * @param dueIds open payments; the log lists only the oldest
-   */
-  async look(dueIds: readonly string[], onError: (error: unknown) => void): Promise<void> {
-    const { lookMs, sessions, paymentOf } = this.#options;
-    if (performance.now() < this.#nextMs) return;
-    this.#nextMs = performance.now() + lookMs;
-    const open = new Map<string, Session>();
-    for await (const session of sessions().list({ status: "open", limit: PAGE_SIZE })) {
-      if (session.status === "open" && paymentOf(session) !== undefined) open.set(session.id, session);
+  async check(paymentId: string): Promise<void> {
+    const listing = this.#currentListing();
+    const open = (await listing.open).get(paymentId) ?? [];
+    if (listing.checkedIds.has(paymentId)) return;
+    const pending: string[] = [];
+    for (const session of [...open, ...(await this.#unlisted(paymentId, open, listing))]) {
+      if (!(await this.#settle(paymentId, session))) pending.push(session.id);
     }
-    for (const [id, session] of open) this.#watched.set(id, session);
-    const tasks = [
-      ...(await this.#endings(open, dueIds)),
-      // The oldest first: they are the late ones, and the round may not reach the last.
-      ...[...open.values()]
-        .toReversed()
-        .map((session) => this.#taskOf(session, () => this.#closeIfLate(session))),
-    ];
-    const over = new AbortController();
-    const working = inParallel(tasks, (task) => this.#run(task), { signal: over.signal, onError });
-    await Promise.race([working, delay(lookMs, undefined, { ref: false })]);
-    over.abort();
+    if (pending.length > 0) remember(this.#watched, paymentId, pending);
+    else this.#watched.delete(paymentId);
+    listing.checkedIds.add(paymentId);
   }
 
-  /** Plans the reports of the payments that the log has as open, and Stripe does not. */
-  async #endings(open: ReadonlyMap<string, Session>, dueIds: readonly string[]): Promise<Task[]> {
-    const { paymentOf, sessions } = this.#options;
-    const left = [...this.#watched.values()].filter(({ id }) => !open.has(id));
-    const isMissing = await Promise.all(left.map((session) => this.#lacksEnd(session)));
-    for (const [nth, { id }] of left.entries()) if (!isMissing[nth]) this.#watched.delete(id);
-    const ended = left.filter((_, nth) => isMissing[nth]);
-
-    const known = new Set([...open.values(), ...left].map(paymentOf));
-    const before = this.#unopened;
-    this.#unopened = new Set(dueIds.filter((paymentId) => !known.has(paymentId)));
-    const paid = await this.#latestPaid(ended.length + this.#unopened.size);
-    const tasks = ended.map(({ id }) =>
-      this.#taskOf(this.#watched.get(id)!, async () =>
-        this.#report(paid.find((session) => session.id === id) ?? (await sessions().retrieve(id))),
-      ),
-    );
-    for (const paymentId of this.#unopened) {
-      const session = paid.find((each) => paymentOf(each) === paymentId);
-      if (session !== undefined) tasks.push({ paymentId, run: () => this.#report(session) });
-      else if (before.has(paymentId)) tasks.push({ paymentId, run: () => this.lookAt(paymentId) });
-    }
-    return tasks;
-  }
-
-  /** Asks about one payment. The idempotency key leads to its session, whichever node has opened it. */
-  async lookAt(paymentId: string): Promise<void> {
-    const opened = await this.#options.open(paymentId);
-    if (opened === undefined) return;
-    const session = await this.#options.sessions().retrieve(opened.id);
-    await (session.status === "open" ? this.#closeIfLate(session) : this.#report(session));
-  }
-
-  /** Lists the newest completed sessions, for no longer than asking about `count` sessions would take. */
-  async #latestPaid(count: number): Promise<Session[]> {
-    if (count === 0) return [];
-    const limit = Math.min(Math.ceil(count / REQUESTS_MAX) * PAGE_SIZE, 2_000);
-    const listed = this.#options.sessions().list({ status: "complete", limit: PAGE_SIZE });
-    return (await listed.autoPagingToArray({ limit })).filter(({ status }) => status === "complete");
-  }
-
-  /** False if the log has a charge for the session's payment, so that a webhook has done the work. */
-  async #lacksEnd(session: Session): Promise<boolean> {
-    const { office, paymentOf } = this.#options;
-    const paymentId = paymentOf(session)!;
-    // A payment with two pages may have two charges.
-    if ([...this.#watched.values()].some((other) => other !== session && paymentOf(other) === paymentId)) {
-      return true;
-    }
+  /** Fetches the sessions of a payment that are not listed as open, and whose end the log may lack. */
+  async #unlisted(paymentId: string, open: readonly Session[], listing: Listing): Promise<Session[]> {
+    const { office, sessions } = this.#options;
+    const watchedIds = this.#watched.get(paymentId) ?? [];
+    const leftIds = watchedIds.filter((id) => !open.some((session) => session.id === id));
+    if (open.length > 0 && leftIds.length === 0) return [];
     const payment = await unlessUnknown(office.query("ticketing.payment", { paymentId }));
-    return payment?.status !== "bought" && payment?.status !== "refunded";
+    if (leftIds.length > 0) {
+      // A webhook has done the work, unless the payment has two pages, and so perhaps two charges.
+      const isCharged = payment?.status === "bought" || payment?.status === "refunded";
+      if (isCharged && leftIds.length + open.length === 1) return [];
+      return Promise.all(leftIds.map((id) => sessions().retrieve(id)));
+    }
+    if (payment?.status !== "requested" && payment?.status !== "authorised") return [];
+    const paid = (await (listing.paid ??= this.#list("complete", PAGE_SIZE))).get(paymentId);
+    if (paid !== undefined) return paid;
+    const opened = await this.#options.open(paymentId);
+    return opened === undefined ? [] : [await sessions().retrieve(opened.id)];
   }
 
-  async #closeIfLate(session: Session): Promise<void> {
-    const { office, paymentOf, expire } = this.#options;
-    if (await isClosed(office, paymentOf(session)!)) await this.#report(await expire(session));
+  /** Closes a session if it is late, and reports its outcome. @returns false if it has none yet */
+  async #settle(paymentId: string, listed: Session): Promise<boolean> {
+    const { office, expire, tell } = this.#options;
+    const isLate = listed.status === "open" && (await isClosed(office, paymentId));
+    const session = isLate ? await expire(listed) : listed;
+    const isDebit = session.status === "complete" && session.payment_status === "unpaid"; // Its money takes days.
+    if (session.status === "open" || isDebit) return false;
+    await tell(session);
+    return true;
   }
 
-  async #report(session: Session): Promise<void> {
-    if (session.status === "open") return;
-    const isDebit = session.status === "complete" && session.payment_status === "unpaid";
-    if (!isDebit) await this.#options.tell(session); // The money of a debit arrives days later, and needs no report until then.
-    this.#watched.delete(session.id);
+  /** A listing ages from its end, so that a slow one still serves many checks. A failed one fails them, without more requests. */
+  #currentListing(): Listing {
+    if (this.#listing !== undefined && performance.now() < this.#listing.expiresMs) return this.#listing;
+    const open = this.#list("open", Infinity).finally(() => {
+      listing.expiresMs = performance.now() + this.#options.lookMs;
+    });
+    const listing: Listing = { open, checkedIds: new Set(), expiresMs: Infinity };
+    return (this.#listing = listing);
   }
 
-  #taskOf(session: Session, run: Task["run"]): Task {
-    return { paymentId: this.#options.paymentOf(session)!, run };
-  }
-
-  async #run({ paymentId, run }: Task): Promise<void> {
-    if (this.#busy.has(paymentId)) return;
-    this.#busy.add(paymentId);
-    await run().finally(() => this.#busy.delete(paymentId));
+  async #list(status: "open" | "complete", countMax: number): Promise<Map<string, Session[]>> {
+    const { sessions, paymentOf } = this.#options;
+    const byPayment = new Map<string, Session[]>();
+    let count = 0;
+    for await (const session of sessions().list({ status, limit: PAGE_SIZE })) {
+      const paymentId = session.status === status ? paymentOf(session) : undefined;
+      if (paymentId !== undefined) byPayment.set(paymentId, [...(byPayment.get(paymentId) ?? []), session]);
+      if (++count === countMax) break;
+    }
+    return byPayment;
   }
 }

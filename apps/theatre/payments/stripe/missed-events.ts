@@ -1,6 +1,5 @@
 import type { Stripe } from "stripe";
-import type { BridgeOptions } from "../../bridge.ts";
-import { inParallel } from "../in-parallel.ts";
+import { inParallel, type PollOptions } from "../../polling.ts";
 import { remember } from "./recent.ts";
 
 /** Events that the ticket office acts on. The manual lists the same for the webhook. */
@@ -35,7 +34,7 @@ export class MissedEvents {
     private readonly handle: (event: Stripe.Event) => Promise<void>,
   ) {}
 
-  async catchUp({ signal, onError }: Pick<BridgeOptions, "signal" | "onError">): Promise<void> {
+  async catchUp({ signal, onError }: Pick<PollOptions, "signal" | "onError">): Promise<void> {
     const filter = { delivery_success: false, types: [...TYPES], created: { gte: this.#sinceS }, limit: 100 };
     const events: Stripe.Event[] = [];
     for await (const event of this.stripe().events.list(filter)) events.push(event);

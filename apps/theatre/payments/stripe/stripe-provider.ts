@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { Problem } from "@lockstep/gateway/problem";
 import type { FastifyBaseLogger } from "fastify";
 import { Stripe } from "stripe";
-import type { BridgeOptions } from "../../bridge.ts";
+import type { PollOptions } from "../../polling.ts";
 import type { Office } from "../../site/office.ts";
 import type { Charge, ChargeOutcome, FailedRefund, HostedPayments, Refund } from "../payment-provider.ts";
 import { CheckoutWatch } from "./checkout-watch.ts";
@@ -27,7 +27,7 @@ interface StripeOptions {
   readonly log: Pick<FastifyBaseLogger, "warn" | "error">;
   /** True while the cluster is a paused restore. */
   readonly isPaused?: () => boolean;
-  /** Time between two looks at the open payments. Usually the webhook reports their outcomes before. */
+  /** Time for which checks share a list of the open checkouts. Usually the webhook reports the outcomes before. */
   readonly lookMs?: number;
 }
 
@@ -99,12 +99,12 @@ export class StripeProvider implements HostedPayments {
   }
 
   charge({ paymentId }: Charge): Promise<void> {
-    return this.#watch.lookAt(paymentId);
+    return this.check(paymentId);
   }
 
-  chargeAll(charges: readonly Charge[], onError: (error: unknown) => void): Promise<void> {
-    const dueIds = charges.map(({ paymentId }) => paymentId);
-    return this.#watch.look(dueIds, onError);
+  /** Reports an outcome whose webhook is lost, and closes the page of a payment that is over. */
+  check(paymentId: string): Promise<void> {
+    return this.#watch.check(paymentId);
   }
 
   keyOfRefund(refundId: string): string {
@@ -116,7 +116,7 @@ export class StripeProvider implements HostedPayments {
   }
 
   /** Handles the events that Stripe has not delivered to the webhook. */
-  catchUp(options: Pick<BridgeOptions, "signal" | "onError">): Promise<void> {
+  catchUp(options: Pick<PollOptions, "signal" | "onError">): Promise<void> {
     return this.#missed.catchUp(options);
   }
 

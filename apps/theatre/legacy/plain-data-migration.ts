@@ -2,20 +2,20 @@ import { Role } from "@lockstep/domain/contract/context";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { PERSONAL_DATA } from "@lockstep/domain/ticketing/ticketing-versions";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import { bridge, inNode } from "./bridge.ts";
-import { officeFor } from "./site/office.ts";
+import { poll, onLeader } from "../polling.ts";
+import { officeFor } from "../site/office.ts";
 
 /** Encrypts the names and addresses that earlier versions have stored, on the leader, as soon as version 4 is active. */
 export const plainDataMigration: GatewayPlugin = async (app) => {
   const { personalData, cluster } = app;
   if (personalData === undefined) return;
   const office = officeFor(cluster, { principalId: 0, roles: Role.Operator });
-  const { signal, onError } = inNode(app, "personal data of earlier versions cannot be encrypted now");
+  const { signal, onError } = onLeader(app, "personal data of earlier versions cannot be encrypted now");
   const isActive = (): boolean =>
     cluster.port.status().role === "leader" &&
     personalData.versionOf(ticketingContract.schemaId) >= PERSONAL_DATA;
 
-  void bridge({ signal, isActive, onError }, async () => {
+  void poll({ signal, isActive, onError }, async () => {
     for (let count = 0; !signal.aborted;) {
       const plain = await office.query("ticketing.plain-data", {});
       const found = plain.contacts.length + plain.orders.length + plain.invoices.length;

@@ -1,0 +1,57 @@
+import { EffectFailed } from "@lockstep/host/features/effects/effect-functions";
+import type { FastifyBaseLogger, FastifyInstance } from "fastify";
+import { emailSender } from "../emails/email-effects.ts";
+import { onLeader, poll, POLL_MS, type PollOptions } from "../polling.ts";
+import { LOCAL } from "../site/office.ts";
+import type { Site } from "../site/site.ts";
+
+const FAILURE = "pending emails cannot be read or reported now";
+const IDLE_STEPS = 5_000 / POLL_MS;
+const REASON_CHARACTERS_MAX = 300;
+
+/** Version 3 has no effects for emails, so the leader polls for them. Resolves when effects have taken over. */
+export function sendUntilVersion4(app: FastifyInstance, site: Site): Promise<void> {
+  return pollEmails(site, app.log, onLeader(app, FAILURE), true);
+}
+
+/**
+ * Sends the emails of a site that does not call `provideEmailEffects`, in any version.
+ *
+ * @deprecated Use `provideEmailEffects`.
+ * @returns a function that ends the sender, after the emails that it is sending
+ */
+export function sendMails(site: Site, isLeader: () => boolean, log: FastifyBaseLogger): () => Promise<void> {
+  const ending = new AbortController();
+  const onError = (err: unknown): void => log.warn({ err }, FAILURE);
+  const running = pollEmails(site, log, { signal: ending.signal, isActive: isLeader, onError }, false);
+  return () => {
+    ending.abort();
+    return running;
+  };
+}
+
+function pollEmails(
+  site: Site,
+  log: FastifyBaseLogger,
+  options: PollOptions,
+  hasEffects: boolean,
+): Promise<void> {
+  const send = emailSender(site, log);
+  let idleCount = 0;
+  return poll(options, async () => {
+    const { usesEffects, isDue, waitingCount } = await site.staff.query("ticketing.mails", {}, LOCAL);
+    if (usesEffects && hasEffects) return false;
+    // The time of an idle cluster stands still until a command comes, so `isDue` alone would miss retries.
+    const isWorthAsking = waitingCount > 0 && ++idleCount % IDLE_STEPS === 0;
+    if (!isDue && !isWorthAsking) return true;
+    const { mails } = await site.staff.command("ticketing.take-mails", {});
+    const reports = mails.map(async (noted) => {
+      const error = await send(noted).catch((failure: unknown) => failure as Error);
+      const reason = error?.message.slice(0, REASON_CHARACTERS_MAX) ?? "";
+      const outcome = { isSent: error === undefined, isRefused: error instanceof EffectFailed, reason };
+      await site.staff.command("ticketing.report-mail", { mailId: noted.mailId, ...outcome });
+    });
+    await Promise.all(reports);
+    return true;
+  });
+}

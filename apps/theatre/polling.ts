@@ -1,0 +1,58 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type {} from "@lockstep/host/node/node-plugin"; // app.effects
+import type { FastifyInstance } from "fastify";
+
+export const POLL_MS = 200;
+
+export interface PollOptions {
+  readonly signal: AbortSignal;
+  /** False while another node has the work. */
+  readonly isActive: () => boolean;
+  /** Gets the first of several failures in a row. */
+  readonly onError: (error: unknown) => void;
+}
+
+/**
+ * Repeats a step until it returns false. For work that has no effect, because no command starts it, it runs outside of the
+ * nodes, or the active version is too old.
+ */
+export async function poll(
+  { signal, isActive, onError }: PollOptions,
+  step: () => Promise<boolean>,
+  intervalMs: number = POLL_MS,
+): Promise<void> {
+  let isFailing = false;
+  while (await delay(intervalMs, true, { signal }).catch(() => false)) {
+    try {
+      if (isActive() && !(await step())) return;
+      isFailing = false;
+    } catch (error) {
+      if (!isFailing && !signal.aborted) onError(error);
+      isFailing = true;
+    }
+  }
+}
+
+/** Polls on the unpaused leader, where effects run too, until the node stops. */
+export function onLeader(app: FastifyInstance, failure: string): PollOptions {
+  const closing = new AbortController();
+  app.addHook("onClose", async () => closing.abort());
+  const onError = (err: unknown): void => app.log.warn({ err }, failure);
+  return { signal: closing.signal, isActive: () => app.effects.mayAct, onError };
+}
+
+/** Most requests that one job has under way at a payment service, which limits the requests per second. */
+const REQUESTS_MAX = 8;
+
+/** Runs tasks a few at a time, and begins none after the signal. One that is slow or fails does not hold up the others. */
+export async function inParallel<Task>(
+  tasks: readonly Task[],
+  run: (task: Task) => Promise<void>,
+  { signal, onError }: Pick<PollOptions, "signal" | "onError">,
+): Promise<void> {
+  const waiting = tasks.values();
+  async function work(): Promise<void> {
+    for (const task of waiting) if (!signal.aborted) await run(task).catch(onError);
+  }
+  await Promise.all(Array.from({ length: REQUESTS_MAX }, work));
+}
