@@ -7,6 +7,7 @@ import { clientRound } from "./client-turns.ts";
 import { engineRound } from "./engine-turns.ts";
 import { nodeRound } from "./node-turns.ts";
 import { buildOf, LAST_RELEASE } from "./released-build.ts";
+import { socketRound } from "./socket-turns.ts";
 import { helpRound, startRound } from "./start-turns.ts";
 import { type Builds, inBothOrders, type Round } from "./turns.ts";
 
@@ -22,7 +23,7 @@ export interface AgainstOptions {
   /** Markets and accounts of `binary`. */
   readonly markets: number;
   readonly accounts: number;
-  /** Names of the loads; by default all. */
+  /** Names of the loads; by default all but `fix` and `ws`. */
   readonly loads?: readonly string[];
 }
 
@@ -36,8 +37,11 @@ const loads: Readonly<Record<string, (builds: Builds, options: AgainstOptions) =
   client: clientRound,
   start: startRound,
   help: helpRound,
+  fix: (builds, options) => socketRound(builds, { ...options, protocol: "fix" }),
+  ws: (builds, options) => socketRound(builds, { ...options, protocol: "ws" }),
 };
 export const againstLoads: readonly string[] = Object.keys(loads);
+const DEFAULT_LOADS = againstLoads.filter((name) => name !== "fix" && name !== "ws");
 
 export interface Comparison {
   readonly load: string;
@@ -66,7 +70,7 @@ export async function measureAgainst(
   const builds = { own: PROJECT, released: await buildOf(commit, onProgress) };
   const machine = describeMachine(PROJECT);
   const comparisons: Comparison[] = [];
-  for (const name of options.loads ?? againstLoads) {
+  for (const name of options.loads ?? DEFAULT_LOADS) {
     const rounds: Round[] = [];
     for (let round = 0; round < options.rounds; round++) {
       onProgress(`${name}, round ${round + 1} of ${options.rounds}`);
@@ -109,7 +113,7 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
     "           matching: CPU time of the engine alone for a command. binary: that of a node with all its threads.",
     "           peak: wall time for a command, on three nodes. client: CPU time of a node and its build's library.",
     "           latency, steady: median latency and CPU time of a node, at 1,000 commands a second on three nodes.",
-    "           start, help: time until a node is ready, and until the CLI ends.",
+    "           start, help: time until a node is ready, and until the CLI ends. fix, ws: CPU time of a node.",
     "",
     table(
       ["", `${commit} ns`, "this build ns", "ratio", "lowest", "highest"],

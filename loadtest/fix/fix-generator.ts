@@ -82,11 +82,15 @@ export class FixGenerator {
     this.#fillWindow();
   }
 
-  /** Sends nothing more, waits for the answers, and closes the connection. */
-  async stop(): Promise<void> {
+  /** Sends nothing more, and waits for the answers; `start` continues. */
+  async rest(): Promise<void> {
     this.#isRunning = false;
     clearInterval(this.#timer);
     if (this.#sentAtMs.size > 0) await new Promise<void>((resolve) => (this.#onDrained = resolve));
+  }
+
+  async stop(): Promise<void> {
+    await this.rest();
     this.#socket.removeAllListeners("close");
     this.#socket.destroy();
   }

@@ -1,7 +1,7 @@
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { type ClosedLoop, type LoopsMeasurement, measureLoops, noAnswers } from "../bench/closed-loops.ts";
+import { type Answers, type LoopsMeasurement, measureLoops, noAnswers } from "../bench/closed-loops.ts";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
 import { machineLine } from "../bench/machine.ts";
 import { latencyHeads, loopsCells, refusedLines, usageHeads } from "../bench/report.ts";
@@ -12,7 +12,7 @@ import { SocketGenerator } from "../gateway/socket-generator.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
 import { coreShareText, watchCoreShare } from "../watches/core-share.ts";
-import { FixGenerator } from "./fix-generator.ts";
+import { FixGenerator, type FixLoad } from "./fix-generator.ts";
 
 export interface FixOptions {
   readonly sessions: readonly number[];
@@ -89,20 +89,16 @@ async function measure(
   const venue = await setUpVenue(cluster.client(), { markets: options.markets, accounts: sessions });
   const answers = noAnswers();
   const window = Math.max(1, Math.floor(options.window / sessions));
-  const url = `${cluster.urlOf(1).replace("http", "ws")}/v1/ws`;
-  const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
-  const rate = protocol === "pacedFix" ? options.rate / sessions : undefined;
-  const open = (nth: number): Promise<ClosedLoop> => {
-    const { accountId, flow } = flowOf(venue, nth, sessions);
-    const format = new JsonFormat({ ...venue, accountIds: [accountId] });
-    return protocol !== "webSocket"
-      ? FixGenerator.open(
-          { port, window, rate, ...answers },
-          { accountId, flow, symbolOf: (n) => `SHARE${n}-USD` },
-        )
-      : SocketGenerator.open({ url, headers, format, isEcho: false, window, ...answers }, flow);
+  const target: SessionTarget = {
+    protocol: protocol === "webSocket" ? "ws" : "fix",
+    url: cluster.urlOf(1),
+    port,
+    venue,
+    window,
+    rate: protocol === "pacedFix" ? options.rate / sessions : undefined,
+    answers,
   };
-  const loops = await Promise.all(Array.from({ length: sessions }, (_, nth) => open(nth)));
+  const loops = await Promise.all(Array.from({ length: sessions }, (_, nth) => openSession(target, nth)));
   const readCoreShare = await watchCoreShare(cluster.urlOf(1));
   const measured = await measureLoops(loops, answers, cluster.programOf(1), options);
   const coreShare = await readCoreShare();
@@ -110,15 +106,31 @@ async function measure(
   return { ...measured, coreShare };
 }
 
-/** Gives each session an account and markets of its own, because a FIX session trades for one account. */
-function flowOf(
-  { accountIds, marketIds }: OpenedVenue,
+export type SocketProtocol = "fix" | "ws";
+
+/** Node and venue of a load, which has a session for each account. */
+interface SessionTarget extends Pick<FixLoad, "port" | "window" | "rate"> {
+  readonly protocol: SocketProtocol;
+  readonly url: string;
+  readonly venue: OpenedVenue;
+  readonly answers: Answers;
+}
+
+/** Opens a session with an account and markets of its own, because a FIX session trades for one account. */
+export function openSession(
+  { protocol, url, port, venue, window, rate, answers }: SessionTarget,
   index: number,
-  of: number,
-): { readonly accountId: number; readonly flow: OrderFlow } {
-  const accountId = accountIds[index]!;
-  const lap = drawLap(LIVE_ORDERS, LAP_COMMANDS);
-  return { accountId, flow: new OrderFlow(lap, { marketIds, accountIds: [accountId] }, { index, of }) };
+): Promise<FixGenerator | SocketGenerator> {
+  const accountId = venue.accountIds[index]!;
+  const own = { ...venue, accountIds: [accountId] };
+  const flow = new OrderFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS), own, { index, of: venue.accountIds.length });
+  if (protocol === "fix") {
+    const symbolOf = (market: number): string => `SHARE${market}-USD`;
+    return FixGenerator.open({ port, window, rate, ...answers }, { accountId, flow, symbolOf });
+  }
+  const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
+  const socket = { url: `${url.replace("http", "ws")}/v1/ws`, headers, format: new JsonFormat(own) };
+  return SocketGenerator.open({ ...socket, isEcho: false, window, ...answers }, flow);
 }
 
 export function fixText({ machine, options, comparisons }: FixReport): string {

@@ -53,11 +53,15 @@ export class SocketGenerator {
     this.fillWindow();
   }
 
-  /** Sends nothing more, waits for the commands under way, and closes the connection. */
-  async stop(): Promise<void> {
+  /** Sends nothing more, and waits for the commands under way; `start` continues. */
+  async rest(): Promise<void> {
     this.isRunning = false;
     const sent = this.sentFrames * this.load.format.commandsPerFrame;
     if (this.answered < sent) await new Promise<void>((resolve) => (this.drained = resolve));
+  }
+
+  async stop(): Promise<void> {
+    await this.rest();
     this.socket.removeAllListeners("close");
     this.socket.close();
   }
