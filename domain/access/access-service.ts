@@ -10,13 +10,14 @@ import {
 } from "../contract/services/state/stored-entity.ts";
 import { type AccessHandlers, type Decoder, encoders, RejectionCode } from "./access-messages.ts";
 import { type ApiKeyLimits, ApiKeys } from "./api-keys.ts";
-import { FixSessions } from "./fix-sessions.ts";
+import { type FixSessionLimits, FixSessions } from "./fix-sessions.ts";
 import { SHARES, TICKET_OFFICE_ROLES } from "./access-versions.ts";
 import { type SignInLimits, SignIns } from "./sign-ins.ts";
 
 /** Limits that bound memory and the size of replies. */
 export interface AccessLimits extends ApiKeyLimits, SignInLimits {
   readonly principalsMax: number;
+  readonly fix?: FixSessionLimits;
 }
 
 export const accessLimits: AccessLimits = {
@@ -62,7 +63,7 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
     this.handledBy = [
       new ApiKeys(this.principals, limits),
       new SignIns(this.principals, limits),
-      new FixSessions(),
+      new FixSessions(limits.fix),
     ];
   }
 

@@ -27,14 +27,17 @@ const DAY_US = 86_400_000_000;
 const CLOCK_SKEW_US = 120_000_000;
 /** Open orders of a session whose last message is kept. */
 const OPEN_ORDERS_MAX = 10_000;
-const SESSIONS_MAX = 1_000;
-/** Bytes of all recorded messages. */
-const BYTES_MAX = 2 ** 25;
 /** Messages in one reply, which has 64 KiB at most. */
 const PAGE_REPORTS = 1_000;
 const PAGE_BYTES = 49_152;
 /** Bytes of an entry beside its message. */
 const ENTRY_BYTES = 32;
+
+export interface FixSessionLimits {
+  readonly sessionsMax: number;
+  /** Bytes of all recorded messages. */
+  readonly bytesMax: number;
+}
 
 /** Bytes as a text with a character for each, which is quickly written. */
 const byteText: StoredField<Uint8Array> = {
@@ -121,6 +124,8 @@ export class FixSessions {
   /** Time at which a session was last forgotten, since there are series. */
   private lostUs = 0;
 
+  constructor(private readonly limits: FixSessionLimits = { sessionsMax: 1_000, bytesMax: 2 ** 25 }) {}
+
   onOpenFixSession(command: Decoder<"OpenFixSession">, context: Context): void {
     const names = { principalId: context.principalId, accountId: command.accountId, name: command.name };
     const before = this.sessions.get(keyOf(names));
@@ -131,7 +136,7 @@ export class FixSessions {
     }
     const isReset = command.isReset || isNewDay;
     const session = this.open(names);
-    if (this.sessions.size > SESSIONS_MAX) {
+    if (this.sessions.size > this.limits.sessionsMax) {
       if (context.version >= SHARES) this.forgetOfLargestHolder(() => 1, context);
       else this.forgetFirst();
     }
@@ -178,7 +183,7 @@ export class FixSessions {
       const { orderId, isOpen, bytesLength } = entry;
       const given = new Uint8Array(entry.view.buffer, entry.view.byteOffset + entry.bytesOffset, bytesLength);
       this.record(session, { number: entry.number, orderId, isOpen, bytes: given });
-      while (context.version < SHARES && this.bytes > BYTES_MAX && this.sessions.size > 1) this.forgetFirst();
+      while (context.version < SHARES && this.bytes > this.limits.bytesMax && this.sessions.size > 1) this.forgetFirst();
     }
     while (context.version >= SHARES && this.hasTooManyBytes()) {
       if (!this.shortenLongest()) this.forgetOfLargestHolder(({ bytes }) => bytes, context);
@@ -367,10 +372,10 @@ export class FixSessions {
   }
 
   private hasTooManyBytes(): boolean {
-    if (this.bytes <= BYTES_MAX) return false;
+    if (this.bytes <= this.limits.bytesMax) return false;
     // Version 3 went on counting the messages of a session that it had just forgotten; a loaded snapshot does not.
     this.bytes = [...this.sessions.values()].reduce((sum, { bytes }) => sum + bytes, 0);
-    return this.bytes > BYTES_MAX;
+    return this.bytes > this.limits.bytesMax;
   }
 
   private forgetOfLargestHolder(sizeOf: (session: FixSession) => number, context: Context): void {

@@ -31,6 +31,7 @@ export const SMALL = {
     identitiesMax: 4,
     identitiesPerPrincipalMax: 2,
     browserSessionsMax: 16,
+    fix: { sessionsMax: 8, bytesMax: 4_000 },
   } satisfies AccessLimits,
   exchange: {
     ordersMax: 16,

@@ -75,6 +75,22 @@ const ORDER = {
   quantityLots: 1,
 };
 
+const FIX_REPORT_BYTES = 1_000;
+
+/** A client logs on under a new name each day. Yesterday's session can still resend, and an old one has made room. */
+function useFix({ given, ask, answer }: Play, day: number, reportBytes: number): void {
+  const session = (of: number) => ({ accountId: BUYER, name: `DAY-${of}/LOCKSTEP` });
+  const { epoch } = given(operator, "OpenFixSession", { ...session(day), isReset: true });
+  const reports = [{ number: 1, orderId: day, isOpen: false, bytes: new Uint8Array(reportBytes) }];
+  const progress = { epoch, nextIncoming: 2, nextOutgoing: 2, places: [] };
+  given(operator, "RecordFixReports", { ...session(day), ...progress, reports });
+  const yesterday = answer(operator, "FixReports", { ...session(Math.max(1, day - 1)), skipCount: 0 });
+  expect(yesterday.reports).toHaveLength(1);
+  const { sessionsMax, bytesMax } = SMALL.access.fix;
+  const forgotten = session(day - Math.min(sessionsMax, bytesMax / reportBytes));
+  ask(operator, "FixReports", { ...forgotten, skipCount: 0 }).expectRejection("UnknownFixSession");
+}
+
 /**
  * Steady uses. Each adds at least one entry a day to the tables with the given sizes. `given` fails on any rejection, and
  * nothing cleans up but what a user would do anyway.
@@ -134,6 +150,8 @@ const USES: Readonly<Record<string, readonly [sizes: number[], use: (play: Play,
       disconnect(gateway);
     },
   ],
+  "FIX sessions": [[SMALL.access.fix.sessionsMax], (play, day) => useFix(play, day, 1)],
+  "reports of FIX sessions": [[SMALL.access.fix.bytesMax / FIX_REPORT_BYTES], (play, day) => useFix(play, day, FIX_REPORT_BYTES)],
   "orders, trades, price ranges and timers": [
     [
       SMALL.exchange.ordersMax,
@@ -201,7 +219,7 @@ test.each(Object.keys(USES))("%s turn over ten times without a rejection", (name
   scenario((play) => turnOver(play, name, TURNS), { variants: ["replay"] }),
 );
 
-test.each(["deposit references", "API keys and their timers"])(
+test.each(["deposit references", "API keys and their timers", "reports of FIX sessions"])(
   "%s forget the same entries on a node that has loaded a snapshot",
   (name) => scenario((play) => turnOver(play, name, 1), { variants: ["snapshots"] }),
 );
