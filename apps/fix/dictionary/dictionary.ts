@@ -52,7 +52,6 @@ const parts = knownFields.map((_, tag): Part =>
 
 /** Compares a message with the dictionary of FIX 4.4 and the gateway's additions. @returns the first fault, if any */
 export function faultIn(message: FixMessage): FieldFault | undefined {
-  if (message.isValid) return undefined;
   const shape = shapes.get(message.type);
   if (shape === undefined) return fault(Fault.UnknownType, "this message type is unknown", Tag.MsgType);
   const { tags, values } = message;

@@ -7,7 +7,7 @@ const TIME = "\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{3,9})?";
 /** Type of the values that `readTime` has to check as well. */
 export const TIMESTAMP = "UTCTIMESTAMP";
 
-/** Patterns of values by their types, without capturing groups. The other types take any text. */
+/** Patterns of values by their types. The other types take any text. */
 export const FORMATS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     CHAR: "[^\\x01\\n\\r]",

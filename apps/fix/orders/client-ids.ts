@@ -1,20 +1,23 @@
 import type { ChannelSubscription, LockstepClient } from "@lockstep/trading/client";
 import { standsForText } from "@lockstep/trading/adapters/order-numbers";
 import { RecentValues } from "@lockstep/trading/adapters/recent-values";
-import { RecentOrderIds } from "./recent-order-ids.ts";
-import type { ReportedOrder } from "./reported-order.ts";
+import { ALGO_PREFIX, type ReportedOrder } from "./reported-order.ts";
 
 const KNOWN_MIN = 50_000;
 /** Time in which missed names arrive after the subscription has begun or resumed. Later, a name precedes its order. */
 const CATCH_UP_MS_MAX = 10_000;
 const LOOK_AGAIN_MS = 10;
+/** Stands for the OrderID of a request before its first report. */
+const UNREPORTED = "";
+/** Length from which V8 makes a substring a view of the whole string. */
+const SLICED_LENGTH_MIN = 13;
 
 /** Clients' ids of an account's orders. The exchange knows an order by a number, and reports its text by an event. */
 export class ClientIds {
   /** Texts by the numbers that stand for them. */
   readonly #texts = new RecentValues<string>(KNOWN_MIN);
   /** Exchange's ids of orders by the ids of all their requests. */
-  readonly #orderIds: RecentOrderIds;
+  readonly #orderIds: RecentValues<string>;
   readonly #subscription: ChannelSubscription;
   #caughtUpAtMs = performance.now() + CATCH_UP_MS_MAX;
   #isClosed = false;
@@ -29,7 +32,7 @@ export class ClientIds {
     from: string,
     openOrders: () => readonly ReportedOrder[] = () => [],
   ) {
-    this.#orderIds = new RecentOrderIds(KNOWN_MIN, () =>
+    this.#orderIds = new RecentValues(KNOWN_MIN, () =>
       openOrders().flatMap(({ clientId, orderId }) =>
         clientId === undefined ? [] : [[clientId, orderId] as const],
       ),
@@ -52,12 +55,12 @@ export class ClientIds {
 
   /** Notes the id of a request that this client has sent. @param number of an order, by which its events name it */
   noteSent(text: string, number?: string): void {
-    if (!this.isKnown(text)) this.#orderIds.set(text, undefined);
-    if (standsForText(number)) this.#texts.set(number, text);
+    if (!this.isKnown(text)) this.#orderIds.set(copyOf(text), UNREPORTED);
+    if (standsForText(number)) this.#texts.set(number, copyOf(text));
   }
 
   noteReported(text: string, orderId: string): void {
-    this.#orderIds.set(text, orderId);
+    this.#orderIds.set(copyOf(text), orderId);
   }
 
   forget(text: string): void {
@@ -66,18 +69,18 @@ export class ClientIds {
 
   /** True if a request with this id was sent or reported lately. */
   isKnown(text: string): boolean {
-    return this.#orderIds.has(text);
+    return this.#orderIds.get(copyOf(text)) !== undefined;
   }
 
   /** Finds the exchange's id of an order; undefined if no report had the client's id lately. */
   orderIdOf(text: string): string | undefined {
-    return this.#orderIds.get(text);
+    const orderId = this.#orderIds.get(copyOf(text));
+    return orderId === UNREPORTED ? undefined : orderId;
   }
 
   /** @returns undefined where `orderIdOf` does */
   isOfAlgoOrder(text: string): boolean | undefined {
-    const number = this.#orderIds.numberOf(text);
-    return number === undefined ? undefined : number < 0;
+    return this.orderIdOf(text)?.startsWith(ALGO_PREFIX);
   }
 
   /** Returns the client's text for a number; undefined if the text is not known here. */
@@ -93,3 +96,6 @@ export class ClientIds {
     return this.textOf(number) ?? number;
   }
 }
+
+/** Copies an id that a table may keep, which would otherwise keep its whole message of up to 64 KiB in memory. */
+const copyOf = (text: string): string => (text.length < SLICED_LENGTH_MIN ? text : structuredClone(text));

@@ -1,3 +1,4 @@
+import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 import { type exchange, type LockstepClient, type Market, writeAmount } from "@lockstep/trading/client";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
 import { type Field, type FixMessage, writeFields } from "../codec/message.ts";
@@ -7,7 +8,6 @@ import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { Outbox } from "../session/outbox.ts";
 import type { AccountEvents, OrdersImage, Reporter } from "./account-events.ts";
 import type { ClientIds } from "./client-ids.ts";
-import { ClosedOrders } from "./closed-orders.ts";
 import {
   acceptedOrder,
   bustedTrade,
@@ -19,7 +19,6 @@ import {
 } from "./event-report.ts";
 import type { KeptOrderReport } from "./kept-markets.ts";
 import type { OrderLists } from "./order-lists.ts";
-import { OrderMap } from "./order-map.ts";
 import type { OrderReference } from "./order-terms.ts";
 import type { Cause, PendingChange, PendingRequests } from "./pending-requests.ts";
 import { acceptanceNote, changeNote } from "./rebuilt-reports.ts";
@@ -65,13 +64,15 @@ type Reporting = ReturnType<Reporter>;
 
 /** Value of SelfTradePrevention. */
 const DECREMENT = "4";
+const CLOSED_ORDERS_MIN = 4_000;
 
 /** Reports every event of an account's orders, and follows their states. */
 export class OrderReports {
   readonly #options: OrderReportsOptions;
   /** Open orders by id. */
-  readonly #orders = new OrderMap<ReportedOrder>();
-  readonly #closed = new ClosedOrders();
+  readonly #orders = new Map<string, ReportedOrder>();
+  /** Orders that closed last, without busted trades. */
+  readonly #closed = new RecentValues<ReportedOrder>(CLOSED_ORDERS_MIN);
   /** Closed orders with busted trades, which the exchange's states still count. The log keeps these like open ones. */
   readonly #busted = new Map<string, ReportedOrder>();
   #parents!: ParentOrders;
@@ -126,7 +127,7 @@ export class OrderReports {
   }
 
   openOrders(): ReportedOrder[] {
-    return this.#orders.values();
+    return [...this.#orders.values()];
   }
 
   /** Resolves when the events that the node has by now are reported. */
@@ -144,7 +145,7 @@ export class OrderReports {
     const found = market && reportedOrder(state, market, clientId ?? ids.textOf(state.clientOrderId));
     const present = found && this.#withKnown(state.reason === "amended" ? replacedDown(found) : found);
     if (present !== undefined && known === undefined && isClosed(present)) {
-      this.#closed.add(present);
+      this.#closed.set(present.orderId, present);
     }
     return present;
   }
@@ -197,10 +198,10 @@ export class OrderReports {
 
   #remember(order: ReportedOrder): void {
     const { orderId, bustedLots = 0 } = order;
-    if (!isClosed(order)) return this.#orders.set(orderId, order);
+    if (!isClosed(order)) return void this.#orders.set(orderId, order);
     this.#orders.delete(orderId);
     if (bustedLots > 0) this.#busted.set(orderId, order);
-    else this.#closed.add(order);
+    else this.#closed.set(orderId, order);
   }
 
   /** Adds to a state of the exchange what only this session knows. */
@@ -221,7 +222,7 @@ export class OrderReports {
     const { accountId, ids, markets, outbox, pending } = this.#options;
     const openIds = new Set(open.map(({ orderId }) => orderId));
     const orders: ReportedOrder[] = [];
-    for (const before of this.#orders.values()) {
+    for (const before of this.openOrders()) {
       if (openIds.has(before.orderId) || before.orderId.startsWith(ALGO_PREFIX)) continue;
       const state = await this.present({ orderId: before.orderId }).catch(unlessUnanswered);
       orders.push(state ?? { ...before, status: "cancelled" });

@@ -1,4 +1,3 @@
-import { ChurnMap } from "./churn-map.ts";
 import type { ChangeRequest, OrderEvent } from "./event-report.ts";
 import type { OrderReference, Terms } from "./order-terms.ts";
 
@@ -48,9 +47,9 @@ const NO_CHANGES: readonly PendingChange[] = [];
  * to the next gateway again: only the requests have the ids that their reports must name.
  */
 export class PendingRequests {
-  readonly #all = new ChurnMap<string, Entry>();
+  readonly #all = new Map<string, Entry>();
   /** Cancellations and replacements in their order, by the id with which they name the order. */
-  readonly #changes = new ChurnMap<string, PendingChange[]>();
+  readonly #changes = new Map<string, PendingChange[]>();
   /** Number of those that name it by the client's id. */
   #earlyCount = 0;
   #replyCount = 0;

@@ -1,5 +1,4 @@
 import { FIX_RECENT_BYTES_MIN } from "@lockstep/domain/access/fix-sessions";
-import { OrderMap } from "../orders/order-map.ts";
 import type { Envelope, NumberedMessage } from "./envelope.ts";
 import { ReferenceWriter } from "./event-references.ts";
 import type { KeptReport } from "./session-log.ts";
@@ -38,7 +37,7 @@ export class ReportJournal {
   readonly #envelope: Envelope;
   readonly #takesReferences: boolean;
   readonly #references = new ReferenceWriter();
-  readonly #young = new OrderMap<YoungOrder>();
+  readonly #young = new Map<string, YoungOrder>();
   /** Time, and number of written bytes, before which no young order began. */
   #sinceMs = -Infinity;
   #sinceBytes = -Infinity;

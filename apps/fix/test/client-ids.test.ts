@@ -9,7 +9,12 @@ test("an open order keeps its ClOrdID however many requests follow, and a closed
   const ids = new ClientIds(client, 2, "0.0", () => [{ clientId: "resting", orderId: "1" } as ReportedOrder]);
   ids.noteReported("resting", "1");
   ids.noteReported("closed", "2");
-  for (let nth = 0; nth < 110_000; nth++) ids.noteSent(String(nth));
+  ids.noteReported("read-again-and-again", "W3");
+  for (let nth = 0; nth < 110_000; nth++) {
+    ids.noteSent(String(nth));
+    if (nth % 10_000 === 0) expect(ids.isOfAlgoOrder("read-again-and-again")).toBe(true);
+  }
+  expect([ids.isKnown("109999"), ids.orderIdOf("109999")]).toEqual([true, undefined]);
   expect([ids.orderIdOf("resting"), ids.orderIdOf("closed")]).toEqual(["1", undefined]);
 });
 

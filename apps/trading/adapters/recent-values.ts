@@ -4,10 +4,13 @@
  */
 export class RecentValues<Value> {
   readonly #countMin: number;
+  readonly #lasting: () => Iterable<readonly [string, Value]>;
   #newer = new Map<string, Value>();
   #older = new Map<string, Value>();
 
-  constructor(countMin: number) {
+  /** @param lasting lists the entries that stay however old they are; far fewer than `countMin` */
+  constructor(countMin: number, lasting: () => Iterable<readonly [string, Value]> = () => []) {
+    this.#lasting = lasting;
     this.#countMin = countMin;
   }
 
@@ -28,7 +31,7 @@ export class RecentValues<Value> {
   set(key: string, value: Value): void {
     if (this.#newer.size >= this.#countMin) {
       this.#older = this.#newer;
-      this.#newer = new Map();
+      this.#newer = new Map(this.#lasting());
     }
     this.#newer.set(key, value);
   }
