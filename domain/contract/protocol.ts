@@ -1,6 +1,5 @@
 import { jsonEncoder } from "./wire/codec/json-encoder.ts";
 import { messageJson } from "./wire/codec/message-json.ts";
-import { messageText } from "./wire/codec/message-text.ts";
 import type { ValuesEncoder } from "./wire/codec/values-encoder.ts";
 import type { Output } from "./context.ts";
 import type { Contract, MessageDefinition, RejectionDefinition } from "./contract.ts";
@@ -157,11 +156,12 @@ function messageProtocol(
   let madeForm: JsonForm | undefined;
   const form = (): JsonForm => (madeForm ??= jsonForm(contract, codec.name, definition.fields));
   let schema: JsonSchema | undefined;
-  let text: ReturnType<typeof messageText> | undefined;
   let compiled: ReturnType<typeof messageJson> | undefined;
   let encodeJson: MessageProtocol["fromJson"] | undefined;
   let encodeCompiled: ReturnType<typeof jsonEncoder> | undefined;
   let encodeUsual: MessageProtocol["fromUsualJson"] | undefined;
+  const toJsonCompiled = (view: DataView, offset: number): JsonObject =>
+    (compiled ??= messageJson(contract, codec.name, definition.fields))(view, offset);
   return {
     ...codec,
     kind,
@@ -172,14 +172,8 @@ function messageProtocol(
       return (schema ??= jsonSchema(contract, definition.doc, definition.fields, direction));
     },
     toJson: (view, offset) => form().toJson(codec.decode(view, offset)),
-    toJsonCompiled(view, offset) {
-      compiled ??= messageJson(contract, codec.name, definition.fields);
-      return compiled(view, offset);
-    },
-    toJsonText(view, offset) {
-      text ??= messageText(contract, codec.name, definition.fields);
-      return text(view, offset);
-    },
+    toJsonCompiled,
+    toJsonText: (view, offset) => JSON.stringify(toJsonCompiled(view, offset)),
     fromJson(json, output) {
       // Generated code may be older than the contract.
       if (output instanceof MessageBuffer && codec.madeFrom === contract) {

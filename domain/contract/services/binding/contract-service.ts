@@ -17,7 +17,7 @@ import type { ServiceMaker } from "../../contract-types.ts";
 import type { Handled, Lifecycle } from "../../service.ts";
 import { ContractMessages } from "./contract-messages.ts";
 import type { Decoder, TimerDecoder } from "../../wire/codec/flyweights.ts";
-import { messageText } from "../../wire/codec/message-text.ts";
+import { messageText } from "../../wire/codec/message-json.ts";
 import type { OutcomeValidator } from "./service-binding.ts";
 import { OutcomeDecoders, outcomeDispatcher, outcomeValidator } from "./service-binding.ts";
 import type { Validator } from "../../wire/codec/validator.ts";

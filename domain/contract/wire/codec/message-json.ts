@@ -31,6 +31,12 @@ export function messageJson(
     read(view, offset + shape.origin, view.getUint16(offset, true), view.getUint16(offset + 6, true));
 }
 
+/** Makes the function that writes a message as JSON text. */
+export function messageText(contract: Contract, name: string, fields: Fields): (view: DataView, offset: number) => string {
+  const toJson = messageJson(contract, name, fields);
+  return (view, offset) => JSON.stringify(toJson(view, offset));
+}
+
 function objectReader(contract: Contract, shape: Shape, fields: Fields): BlockReader<JsonObject> {
   const constants: unknown[] = [];
   const constant = (value: unknown): string => `c${constants.push(value) - 1}`;

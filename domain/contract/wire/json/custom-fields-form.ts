@@ -13,7 +13,6 @@ export function customFieldsForm(path: string, { bytesMax, declared }: CustomFie
   return {
     none: "",
     toJson,
-    toText: (text) => (text === "" ? "" : JSON.stringify(toJson(text))),
     fromJson(json) {
       if (json === null) return "";
       if (typeof json !== "object" || Array.isArray(json)) {

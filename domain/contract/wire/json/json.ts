@@ -191,8 +191,6 @@ function valuesByOther(
 /** Converts one field to and from JSON. */
 export interface FieldForm {
   toJson(value: unknown): Json;
-  /** Writes the result of `toJson` as `JSON.stringify` does. */
-  toText(value: unknown): string;
   fromJson(json: unknown): unknown;
   /** Value for which JSON has no member. */
   readonly none?: unknown;
@@ -204,7 +202,6 @@ export function fieldForm(contract: Contract, path: string, field: FieldDefiniti
     case "bool":
       return {
         toJson: (value) => value as boolean,
-        toText: String,
         fromJson: (json) => (typeof json === "boolean" ? json : wrongType(path, json, "true or false")),
       };
     case "enum":
@@ -238,7 +235,6 @@ function numberForm(
   const expected = `an integer from ${min} to ${max}`;
   return {
     toJson: (value) => value as number,
-    toText: (value) => `${value as number}`,
     fromJson(json) {
       if (typeof json !== "number") return wrongType(path, json, expected);
       if (!Number.isInteger(json) || json < min || json > max) return outOfRange(path, json, expected);
@@ -267,7 +263,6 @@ function decimalForm(path: string, kind: "id" | "u64", optional: boolean): Field
   const expected = `an integer from ${min} to ${max} as a string`;
   return {
     toJson: (value) => idText(value as number | bigint),
-    toText: (value) => `"${idText(value as number | bigint)}"`,
     fromJson(json) {
       if (typeof json !== "string") {
         // Users write ids as numbers, too. A number that JSON has rounded is no safe integer.
@@ -288,11 +283,9 @@ function enumForm(path: string, values: Readonly<Record<string, number>>): Field
   const numbers = new Map(Object.entries(values).map(([name, number]) => [camel(name), number]));
   const names = new Map([...numbers].map(([name, number]) => [number, name]));
   const spellings = new Map([...numbers].map(([name, number]) => [lettersOf(name), number]));
-  const texts = new Map([...names].map(([number, name]) => [number, JSON.stringify(name)]));
   const expected = `one of ${[...numbers.keys()].join(", ")}`;
   return {
     toJson: (value) => names.get(value as number) ?? (value as number), // A value of a later version is shown as its number.
-    toText: (value) => texts.get(value as number) ?? String(value),
     fromJson(json) {
       if (typeof json !== "string") return wrongType(path, json, expected);
       return numbers.get(json) ?? spellings.get(lettersOf(json)) ?? outOfRange(path, json, expected);
@@ -316,7 +309,6 @@ function setForm(path: string, set: SetDefinition): FieldForm {
   const namesIn = namesOfBits(set) as (value: unknown) => string[];
   return {
     toJson: namesIn,
-    toText: (value) => JSON.stringify(namesIn(value)),
     fromJson(json) {
       if (!Array.isArray(json)) return wrongType(path, json, expected);
       if (new Set(json).size !== json.length) return outOfRange(path, json, expected);
@@ -331,7 +323,6 @@ function setForm(path: string, set: SetDefinition): FieldForm {
 function textForm(path: string, expected: string, fits: (text: string) => boolean): FieldForm {
   return {
     toJson: (value) => value as string,
-    toText: JSON.stringify,
     fromJson(json) {
       if (typeof json !== "string") return wrongType(path, json, expected);
       return fits(json) ? json : outOfRange(path, json, expected);
@@ -365,7 +356,6 @@ function dataForm(path: string, bytesMax: number): FieldForm {
   const expected = `at most ${bytesMax} bytes as base64`;
   return {
     toJson: (value) => base64Encode(value as Uint8Array),
-    toText: (value) => `"${base64Encode(value as Uint8Array)}"`,
     fromJson(json) {
       if (typeof json !== "string") return wrongType(path, json, expected);
       const bytes = base64Decode(json);
@@ -379,7 +369,6 @@ function groupForm(path: string, entriesMax: number, entry: JsonForm): FieldForm
   const toJson = (value: unknown): Json => (value as object[]).map((part) => entry.toJson(part));
   return {
     toJson,
-    toText: (value) => JSON.stringify(toJson(value)),
     fromJson(json) {
       if (!Array.isArray(json)) return wrongType(path, json, expected);
       if (json.length > entriesMax) return outOfRange(path, json.length, expected);

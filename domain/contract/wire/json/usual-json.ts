@@ -2,6 +2,9 @@
  * Reads the JSON that programs usually send, straight from its bytes: objects whose members are whole numbers from 0 on,
  * booleans, and printable ASCII without escapes. Every method returns `undefined` or false for all other JSON and for
  * malformed text. The caller then leaves the whole text to `parseJson`, which also names faults. Hot path.
+ *
+ * Without this reader and `valuesEncoder`, a node takes 11 % more CPU time per order of a JSON WebSocket. To measure it, let
+ * `readUsualCommand` return undefined, and run `npm run loadtest -- against HEAD --loads ws`.
  */
 export class UsualJson {
   private bytes: Uint8Array = new Uint8Array(0);
