@@ -21,6 +21,7 @@ import {
   readExchange,
   writeExchange,
 } from "./exchange-snapshot.ts";
+import { noteClosingTimes, noteOlderPrices } from "./legacy/old-state.ts";
 import type { Market } from "./markets/market.ts";
 import { MarketCalendar } from "./commands/market-calendar.ts";
 import { MarketOperations } from "./commands/market-operations.ts";
@@ -115,9 +116,9 @@ export class Exchange implements Lifecycle {
 
   /** Publishes the markets that are older than version 2, which introduced their event. */
   onVersionActivated(context: Context): void {
-    if (context.version === STANDING_PRICE) this.trading.noteOlderPrices();
+    if (context.version === STANDING_PRICE) noteOlderPrices(this.trading);
     if (context.version !== 2) return;
-    this.trading.orders.onVersion2(context.now);
+    noteClosingTimes(this.trading, context.now);
     for (const market of this.trading.markets.all()) this.publishMarket(market, context);
   }
 

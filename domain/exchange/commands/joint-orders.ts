@@ -13,7 +13,6 @@ import {
   SelfTradePrevention,
   Side,
   TimeInForce,
-  Trigger,
 } from "../exchange-messages.ts";
 import { rehearseQuote, rehearseReplace } from "../extensions/rehearsals.ts";
 import type { InnerContext } from "./inner-context.ts";
@@ -21,6 +20,7 @@ import { InnerOrders } from "./inner-orders.ts";
 import type { OrderChanges } from "./order-changes.ts";
 import { BracketOrders } from "./bracket-orders.ts";
 import { EXACT_BRACKET_LEGS, WHOLE_QUOTES } from "../exchange-versions.ts";
+import { placeBracket2 } from "../legacy/bracket.ts";
 import type { OrderEntry } from "./order-entry.ts";
 import { asQuote, isQuote } from "../orders/order-flags.ts";
 import { PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
@@ -162,7 +162,9 @@ export class JointOrders {
 
   /** Places an order and, behind it, two alternatives on the other side: all three, or none. */
   onPlaceBracket(command: Decoder<"PlaceBracket">, context: Context): void {
-    if (context.version < EXACT_BRACKET_LEGS) return this.bracket2(command, context);
+    if (context.version < EXACT_BRACKET_LEGS) {
+ return placeBracket2(command, this.isKnown(command.toObject(), context), this.parts, this.inner, context);
+}
     const {
       takeProfitPriceTicks,
       takeProfitClientOrderId,
@@ -191,65 +193,6 @@ export class JointOrders {
       stopRejection: 0,
       ...(isOver ? {} : { takeProfitOrderId, stopOrderId }),
     });
-  }
-
-  /** Handles a bracket as version 2 does: the orders behind the entry are placed after its execution. */
-  private bracket2(command: Decoder<"PlaceBracket">, context: Context): void {
-    const { takeProfitPriceTicks, stopPriceTicks, ...order } = command.toObject();
-    const isKnown = this.isKnown(order, context); // Then the two orders behind it are known, too.
-    const first = objectOf(this.parts.place("bracket", order, context));
-    if (first === undefined) return context.reject(this.inner.rejection, this.inner.value);
-    const { orderId, executedLots, quoteAmount, feeAmount, status, furtherFillCount, fills } = first;
-    const reply = { orderId, executedLots, quoteAmount, feeAmount, status, furtherFillCount, fills };
-    const none = { takeProfitRejection: 0, stopRejection: 0 };
-    if (isKnown || status === OrderStatus.Cancelled) {
-      new encoders.BracketPlaced().reply(context).set({ ...reply, ...none });
-      return;
-    }
-    const behind = {
-      accountId: order.accountId,
-      marketId: order.marketId,
-      side: order.side === Side.Buy ? Side.Sell : Side.Buy,
-      selfTradePrevention: order.selfTradePrevention,
-      postOnly: false,
-      quantityLots: status === OrderStatus.Filled ? executedLots : order.quantityLots,
-      ...(status === OrderStatus.Filled ? {} : { afterOrderId: orderId }),
-    };
-    const takeProfit = this.placeNext(
-      {
-        ...behind,
-        type: OrderType.Limit,
-        timeInForce: TimeInForce.GoodTillCancelled,
-        priceTicks: orderPrice(takeProfitPriceTicks),
-      },
-      context,
-    );
-    const stop = this.placeNext(
-      {
-        ...behind,
-        type: OrderType.Market,
-        timeInForce: TimeInForce.ImmediateOrCancel,
-        trigger: Trigger.Stop,
-        triggerPriceTicks: orderPrice(stopPriceTicks),
-        ...(takeProfit.orderId === undefined ? {} : { insteadOfOrderId: takeProfit.orderId }),
-      },
-      context,
-    );
-    new encoders.BracketPlaced().reply(context).set({
-      ...reply,
-      takeProfitRejection: takeProfit.rejection,
-      stopRejection: stop.rejection,
-      ...(takeProfit.orderId === undefined ? {} : { takeProfitOrderId: takeProfit.orderId }),
-      ...(stop.orderId === undefined ? {} : { stopOrderId: stop.orderId }),
-    });
-  }
-
-  private placeNext(
-    order: Message<"PlaceOrder">,
-    context: Context,
-  ): { readonly orderId: number | undefined; readonly rejection: number } {
-    const orderId = this.parts.place("bracket", order, context)?.orderId;
-    return { orderId, rejection: this.inner.rejection };
   }
 }
 

@@ -13,7 +13,7 @@
  *    19       it has further terms (see order-terms.ts)
  *    20       it is a side of its account's quote
  *
- * The values are those of the contract's enums. Version 1 stores them closer together: see `storedFlags`.
+ * The values are those of the contract's enums. Version 1 stores them closer together: see `legacy/old-state.ts`.
  */
 const STATUS_SHIFT = 11;
 const STATUS_MASK = 7 << STATUS_SHIFT;
@@ -101,25 +101,3 @@ export function asQuote(flags: number): number {
   return flags | (1 << 20);
 }
 
-/** Packs flags for snapshots of version 1: one bit for the type, two for the time in force. */
-export function storedFlags(flags: number): number {
-  const asked =
-    sideOf(flags) |
-    (typeOf(flags) << 1) |
-    (timeInForceOf(flags) << 2) |
-    (selfTradePreventionOf(flags) << 4) |
-    (isPostOnly(flags) ? 1 << 7 : 0);
-  return asked | (statusOf(flags) << 8) | (firstStatusOf(flags) << 11);
-}
-
-/** Reverses `storedFlags`. */
-export function flagsFromStored(stored: number): number {
-  const asked = orderFlags(
-    stored & 1,
-    (stored >> 1) & 1,
-    (stored >> 2) & 3,
-    (stored >> 4) & 7,
-    (stored & (1 << 7)) !== 0,
-  );
-  return withFirstStatus(withStatus(asked, (stored >> 8) & 7), (stored >> 11) & 7);
-}

@@ -200,13 +200,6 @@ export class Orders {
   }
 
   /**
-   * Notes the present as the closing time of remembered orders, because version 1 has not noted any. Cold.
-   */
-  onVersion2(nowUs: number): void {
-    for (const record of this.closed.all()) this.closed.records.setClosedAt(record, nowUs);
-  }
-
-  /**
    * Takes the record of a closed order of a snapshot, which has them in the order of their sequence. Cold.
    */
   restoreClosed(accountId: number, clientOrderId: number): number {

@@ -82,13 +82,6 @@ export class Trading {
     this.triggered = new TriggeredOrders(this);
   }
 
-  /** Notes the prices before the remembered trades, which version 2 has not noted. Cold. */
-  noteOlderPrices(): void {
-    for (const { id, lastPrice } of this.markets.all()) {
-      this.trades.setOlderPrice(id, this.trades.standingOf(id)[0]?.priceTicks ?? lastPrice);
-    }
-  }
-
   /**
    * Cancels an open order, and publishes the change of its price level. An order that waits is in no book.
    */

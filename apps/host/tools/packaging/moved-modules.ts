@@ -449,6 +449,7 @@ export const movedModules: Moves = {
     "cluster/raft/leadership-transfer",
   "cluster/raft/replication#{broadcastAppend, broadcastHeartbeat, sendAppend, sendNewEntries}":
     "cluster/raft/broadcast",
+  "domain/exchange/orders/order-flags#{flagsFromStored, storedFlags}": "domain/exchange/legacy/old-state",
   "domain/contract/codec/message-text": "domain/contract/wire/codec/message-json",
   "domain/contract/codec/growth#{findGrowth, firstVersion, unicodeSince}": "domain/contract/codec/shape",
   "domain/ticketing/seating/seat-reader#{seatKey, spellingsOf}": "domain/ticketing/seating/seat-keys",
