@@ -183,7 +183,9 @@ export class FixSessions {
       const { orderId, isOpen, bytesLength } = entry;
       const given = new Uint8Array(entry.view.buffer, entry.view.byteOffset + entry.bytesOffset, bytesLength);
       this.record(session, { number: entry.number, orderId, isOpen, bytes: given });
-      while (context.version < SHARES && this.bytes > this.limits.bytesMax && this.sessions.size > 1) this.forgetFirst();
+      while (context.version < SHARES && this.bytes > this.limits.bytesMax && this.sessions.size > 1) {
+        this.forgetFirst();
+      }
     }
     while (context.version >= SHARES && this.hasTooManyBytes()) {
       if (!this.shortenLongest()) this.forgetOfLargestHolder(({ bytes }) => bytes, context);

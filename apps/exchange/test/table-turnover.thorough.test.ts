@@ -151,7 +151,10 @@ const USES: Readonly<Record<string, readonly [sizes: number[], use: (play: Play,
     },
   ],
   "FIX sessions": [[SMALL.access.fix.sessionsMax], (play, day) => useFix(play, day, 1)],
-  "reports of FIX sessions": [[SMALL.access.fix.bytesMax / FIX_REPORT_BYTES], (play, day) => useFix(play, day, FIX_REPORT_BYTES)],
+  "reports of FIX sessions": [
+    [SMALL.access.fix.bytesMax / FIX_REPORT_BYTES],
+    (play, day) => useFix(play, day, FIX_REPORT_BYTES),
+  ],
   "orders, trades, price ranges and timers": [
     [
       SMALL.exchange.ordersMax,

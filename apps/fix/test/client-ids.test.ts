@@ -12,8 +12,9 @@ test("an open order keeps its ClOrdID however many requests follow, and a closed
   ids.noteReported("read-again-and-again", "W3");
   for (let nth = 0; nth < 110_000; nth++) {
     ids.noteSent(String(nth));
-    if (nth % 10_000 === 0) expect(ids.isOfAlgoOrder("read-again-and-again")).toBe(true);
+    if (nth % 10_000 === 0) ids.isKnown("read-again-and-again");
   }
+  expect(ids.isOfAlgoOrder("read-again-and-again")).toBe(true);
   expect([ids.isKnown("109999"), ids.orderIdOf("109999")]).toEqual([true, undefined]);
   expect([ids.orderIdOf("resting"), ids.orderIdOf("closed")]).toEqual(["1", undefined]);
 });

@@ -163,8 +163,14 @@ export class JointOrders {
   /** Places an order and, behind it, two alternatives on the other side: all three, or none. */
   onPlaceBracket(command: Decoder<"PlaceBracket">, context: Context): void {
     if (context.version < EXACT_BRACKET_LEGS) {
- return placeBracket2(command, this.isKnown(command.toObject(), context), this.parts, this.inner, context);
-}
+      return placeBracket2(
+        command,
+        this.isKnown(command.toObject(), context),
+        this.parts,
+        this.inner,
+        context,
+      );
+    }
     const {
       takeProfitPriceTicks,
       takeProfitClientOrderId,

@@ -1,5 +1,16 @@
 // The state of versions 1 and 2: how their snapshots store it, and what an activation adds to it.
-import { firstStatusOf, isPostOnly, orderFlags, selfTradePreventionOf, sideOf, statusOf, timeInForceOf, typeOf, withFirstStatus, withStatus } from "../orders/order-flags.ts";
+import {
+  firstStatusOf,
+  isPostOnly,
+  orderFlags,
+  selfTradePreventionOf,
+  sideOf,
+  statusOf,
+  timeInForceOf,
+  typeOf,
+  withFirstStatus,
+  withStatus,
+} from "../orders/order-flags.ts";
 import type { Trading } from "../trading/trading.ts";
 
 /** Notes the present as the closing time of remembered orders, because version 1 has not noted any. */

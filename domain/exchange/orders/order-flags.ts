@@ -100,4 +100,3 @@ export function isQuote(flags: number): boolean {
 export function asQuote(flags: number): number {
   return flags | (1 << 20);
 }
-

@@ -163,7 +163,9 @@ export const movedModules: Moves = {
 
   "fix/orders/order-requests#{checkAge, isStale}": INTERNAL,
   "fix/orders/reported-order#orderFields": INTERNAL,
-  "fix/codec/message#Layout": () => ({ type: "{ readonly tags: readonly number[]; readonly places: Int8Array }" }),
+  "fix/codec/message#Layout": () => ({
+    type: "{ readonly tags: readonly number[]; readonly places: Int8Array }",
+  }),
 
   // The ticket office's servers.
   "exchange/site/*": "theatre/site/*",

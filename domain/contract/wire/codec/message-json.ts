@@ -32,7 +32,11 @@ export function messageJson(
 }
 
 /** Makes the function that writes a message as JSON text. */
-export function messageText(contract: Contract, name: string, fields: Fields): (view: DataView, offset: number) => string {
+export function messageText(
+  contract: Contract,
+  name: string,
+  fields: Fields,
+): (view: DataView, offset: number) => string {
   const toJson = messageJson(contract, name, fields);
   return (view, offset) => JSON.stringify(toJson(view, offset));
 }
