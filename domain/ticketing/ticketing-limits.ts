@@ -13,6 +13,17 @@ export interface TicketingLimits {
   readonly ticketsMax: number;
   /** Accounts whose choice of a language for emails is remembered. */
   readonly languagesMax: number;
+  /** Contacts of accounts. The oldest makes room, as in the following tables. */
+  readonly contactsMax: number;
+  /** Emails that wait while no sender runs. */
+  readonly waitingEmailsMax: number;
+  readonly undeliveredEmailsMax: number;
+  /** Emails to all guests of a show. A letter is forgotten with its announcement. */
+  readonly announcementsMax: number;
+  /** Bank transfers that are recognised in a later statement. */
+  readonly knownTransfersMax: number;
+  /** Bank transfers that wait for a clerk. None makes room: further ones are rejected. */
+  readonly openTransfersMax: number;
   /** Delay of a timer that indicates an outage of the cluster; infinite for clocks that jump, as in tests. */
   readonly outageUs: number;
 }
@@ -26,6 +37,12 @@ export const ticketingLimits: TicketingLimits = {
   holdsMax: 131_072, // 500 customers a second for four minutes, each with a hold.
   ticketsMax: 4_000_000,
   languagesMax: 1_000_000,
+  contactsMax: 1_000_000,
+  waitingEmailsMax: 100_000,
+  undeliveredEmailsMax: 1_000,
+  announcementsMax: 200,
+  knownTransfersMax: 100_000,
+  openTransfersMax: 5_000,
   outageUs: 3_000_000, // The cluster elects a new leader within one second.
 };
 

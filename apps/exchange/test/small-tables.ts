@@ -48,6 +48,12 @@ export const SMALL = {
     holdsMax: 32,
     ticketsMax: 32,
     languagesMax: 8,
+    contactsMax: 8,
+    waitingEmailsMax: 4,
+    undeliveredEmailsMax: 8,
+    announcementsMax: 4,
+    knownTransfersMax: 16,
+    openTransfersMax: 4,
   } satisfies Partial<TicketingLimits>,
 } as const;
 

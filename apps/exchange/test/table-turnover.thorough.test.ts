@@ -66,6 +66,19 @@ function open({ given }: Play): void {
   given(operator, "SealChart", { chartId: 1 });
 }
 
+function announce({ given, now }: Play, showId: number): void {
+  const times = { onSaleAt: 0, holdDurationUs: HOUR_US, extensionUs: 0, startsAt: now + 12 * HOUR_US };
+  const money = { assetId: MONEY, payeeAccountId: VENUE, prices: [{ category: 1, price: 10 }] };
+  given(operator, "CreateShow", {
+    showId,
+    chartId: 1,
+    name: "Hamlet",
+    accountSeatsMax: 8,
+    ...times,
+    ...money,
+  });
+}
+
 const ORDER = {
   marketId: 1,
   type: OrderType.Limit,
@@ -187,22 +200,60 @@ const USES: Readonly<Record<string, readonly [sizes: number[], use: (play: Play,
   ],
   "shows, holds, tickets and languages": [
     Object.values(SMALL.ticketing),
-    ({ given, now }, showId) => {
-      const times = { onSaleAt: 0, holdDurationUs: HOUR_US, extensionUs: 0, startsAt: now + 12 * HOUR_US };
-      const money = { assetId: MONEY, payeeAccountId: VENUE, prices: [{ category: 1, price: 10 }] };
-      given(operator, "CreateShow", {
-        showId,
-        chartId: 1,
-        name: "Hamlet",
-        accountSeatsMax: 8,
-        ...times,
-        ...money,
-      });
+    (play, showId) => {
+      const { given } = play;
+      announce(play, showId);
       const { accountId } = given(operator, "OpenAccount", { ownerPrincipalId: 1_000 + showId });
       given(operator, "ChooseLanguage", { accountId, language: "de" });
       const places = { showId, sectionNumber: 1, accountId: BUYER, seatCount: 2 };
       given(operator, "BuyHold", { holdId: given(operator, "HoldPlaces", places).holdId });
       given(operator, "HoldPlaces", places); // It times out.
+    },
+  ],
+  contacts: [
+    [SMALL.ticketing.contactsMax],
+    ({ given, answer }, day) => {
+      const { accountId } = given(operator, "OpenAccount", { ownerPrincipalId: 1_000 + day });
+      given(operator, "StoreContact", { accountId, name: "Ann", mail: `day-${day}@example.org` });
+      const nameOf = (daysAgo: number) =>
+        answer(operator, "Contact", { accountId: accountId - daysAgo }).name;
+      const { contactsMax } = SMALL.ticketing;
+      if (day > contactsMax) expect([nameOf(contactsMax - 1), nameOf(contactsMax)]).toEqual(["Ann", ""]);
+    },
+  ],
+  "known and unassigned bank transfers": [
+    [SMALL.ticketing.knownTransfersMax, SMALL.ticketing.openTransfersMax],
+    ({ given }, day) => {
+      const transfer = { assetId: MONEY, amount: 1, bookedOn: "today", payer: "School", purpose: "Tickets" };
+      const record = (of: number) =>
+        given(operator, "RecordTransfer", { transferId: of, contentId: of, ...transfer, invoices: [] });
+      // The statements repeat each transfer just before and just after it is forgotten.
+      const { knownTransfersMax: max } = SMALL.ticketing;
+      const transferId = 1 + (day % (max + 1));
+      expect(record(transferId).wasKnown).toBe(false);
+      if (day > max) expect(record(1 + ((day + 2) % (max + 1))).wasKnown).toBe(true);
+      given(operator, "DismissTransfer", { transferId });
+    },
+  ],
+  "queued and undelivered emails, and announcements": [
+    [
+      SMALL.ticketing.waitingEmailsMax,
+      SMALL.ticketing.undeliveredEmailsMax,
+      SMALL.ticketing.announcementsMax,
+    ],
+    (play, showId) => {
+      const { given, answer, effect } = play;
+      announce(play, showId);
+      given(operator, "StoreContact", { accountId: BUYER, name: "Ann", mail: "ann@example.org" });
+      const places = { showId, sectionNumber: 1, accountId: BUYER, seatCount: 1 };
+      given(operator, "BuyHold", { holdId: given(operator, "HoldPlaces", places).holdId });
+      effect("SendMail").fail("the mailbox is full");
+      // Nothing sends the announcements, so they fill the queue.
+      given(operator, "WriteToGuests", { showId, subject: "Doors", text: "They open at seven." });
+      const { waitingCount, undelivered } = answer(operator, "Mails", {});
+      expect(waitingCount).toBe(Math.min(showId, SMALL.ticketing.waitingEmailsMax));
+      expect(undelivered.length).toBeLessThanOrEqual(SMALL.ticketing.undeliveredEmailsMax);
+      expect(undelivered.map((email) => email.showId)).toContain(showId);
     },
   ],
 };

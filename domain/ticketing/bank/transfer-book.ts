@@ -11,9 +11,6 @@ import { partOf, type StatePart } from "../../contract/services/state/stored-sta
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { BANK_TRANSFERS } from "../ticketing-versions.ts";
 
-/** Number of transfers that are recognised in a later statement. */
-export const knownTransfersMax = 100_000;
-
 /** A transfer with money that has bought no seats yet. */
 const storedTransfers = new StoredEntity("openTransfer", {
   number: key,
@@ -44,6 +41,8 @@ export class TransferBook {
   private readonly byContent = new Map<number, readonly Mark[]>();
   private lastNumber = 0;
 
+  constructor(private readonly knownMax: number) {}
+
   /**
    * Finds a recorded transfer. Equal content is the same transfer in another file format, unless the bank has given the
    * two different references.
@@ -62,7 +61,7 @@ export class TransferBook {
     this.lastNumber = number;
     this.marks.set(transferId, mark);
     this.byContent.set(contentId, [...(this.byContent.get(contentId) ?? []), mark]);
-    if (this.marks.size > knownTransfersMax) this.forget(this.marks.values().next().value!);
+    if (this.marks.size > this.knownMax) this.forget(this.marks.values().next().value!);
     return number;
   }
 

@@ -5,15 +5,14 @@ import { layoutsMax, listedMax } from "./bank-part.ts";
 import type { Transfer } from "./transfer-book.ts";
 import type { Office } from "../office/office.ts";
 
-/** Most transfers that wait for a clerk. */
-export const openTransfersMax = 5_000;
-
 /**
  * Reconciles bank transfers with invoices. The money of a transfer is always in one of three places: used, promised to
  * an unpaid invoice, or open. Cold path.
  */
 export class TransferHandlers {
-  constructor(private readonly office: Pick<Office, "payments" | "transfers" | "paymentHandlers">) {}
+  constructor(
+    private readonly office: Pick<Office, "limits" | "payments" | "transfers" | "paymentHandlers">,
+  ) {}
 
   onRecordTransfer(command: Decoder<"RecordTransfer">, context: Context): void {
     const { transferId } = command;
@@ -32,6 +31,7 @@ export class TransferHandlers {
     const invoices = [...new Set(named.map(({ paymentId }) => paymentId))].map((id) => this.unpaid(id));
     const dues = invoices.map((invoice) => (invoice?.assetId === assetId ? this.dueOf(invoice) : Infinity));
     const isExact = dues.reduce((sum, due) => sum + due, 0) === amount;
+    const { openTransfersMax } = this.office.limits;
     if (!isExact && transfers.open.size >= openTransfersMax) {
       return context.reject(RejectionCode.LimitReached, openTransfersMax);
     }

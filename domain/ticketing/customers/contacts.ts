@@ -1,6 +1,7 @@
 import { key, number, StoredEntity, text } from "../../contract/services/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
+import { ticketingLimits } from "../ticketing-limits.ts";
 import { CONTACTS } from "../ticketing-versions.ts";
 import { addressKey } from "../orders/order-book.ts";
 
@@ -13,14 +14,12 @@ interface Contact {
 
 /** Time after which the office forgets a contact: a show is announced at most some seasons ahead. */
 export const contactKeptUs: number = 730 * 86_400_000_000;
-/** Most contacts. The office forgets the oldest one for a new one. */
-const contactsMax = 1_000_000;
 
 /** Names and email addresses of customers, by account, in the order in which they were given. */
 export class Contacts {
   readonly byAccount: Map<number, Contact> = new Map();
 
-  constructor(private readonly max: number = contactsMax) {}
+  constructor(private readonly max: number = ticketingLimits.contactsMax) {}
 
   /** Finds the accounts of an email address, the newest last. Reads all contacts. */
   accountsOf(mail: string): number[] {

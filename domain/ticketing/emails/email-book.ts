@@ -13,6 +13,7 @@ import {
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import { Holdings } from "../../contract/values/shares.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
+import { type TicketingLimits, ticketingLimits } from "../ticketing-limits.ts";
 import { effects } from "../ticketing-messages.ts";
 import { EMAIL_EFFECTS, EMAILS, ORDERS } from "../ticketing-versions.ts";
 import { type EmailKind, takenMax } from "./emails-part.ts";
@@ -82,9 +83,6 @@ const firstPauseUs = minute / 4;
 const longestPauseUs = 60 * minute;
 /** Time after which an email that no server took counts as undelivered. */
 const triedUs = 3 * 24 * 60 * minute;
-const undeliveredMax = 1_000;
-/** Most rounds in memory. A letter is forgotten with its round. */
-const roundsMax = 200;
 
 /**
  * Emails to customers. An email is noted with the change that it is about, and forgotten when it is sent. Since
@@ -99,8 +97,13 @@ export class EmailBook {
   /** Languages of customers that have chosen one, by account. */
   readonly languages: Map<number, string> = new Map();
 
-  /** @param waitingMax most emails that wait while no sender runs */
-  constructor(private readonly waitingMax: number = 100_000) {}
+  constructor(
+    private readonly waitingMax: number = ticketingLimits.waitingEmailsMax,
+    private readonly limits: Pick<
+      TicketingLimits,
+      "undeliveredEmailsMax" | "announcementsMax"
+    > = ticketingLimits,
+  ) {}
 
   add(reason: Reason, context: Context): void {
     if (this.join(reason, context)) return;
@@ -145,7 +148,7 @@ export class EmailBook {
   ): void {
     const letterId = ++this.lastId;
     this.rounds.set(letterId, { orderIds: [], ...round, letterId, notedAt: now, madeCount: 0 });
-    if (this.rounds.size <= roundsMax) return;
+    if (this.rounds.size <= this.limits.announcementsMax) return;
     const rounds = [...this.rounds.values()];
     const holdings = new Holdings();
     for (const { showId } of rounds) holdings.add(senderOf(showId), 1);
@@ -191,7 +194,9 @@ export class EmailBook {
     const { mailId, kind, accountId, showId, orderId } = email;
     this.remove(email, context);
     this.undelivered.set(mailId, { mailId, kind, accountId, showId, failedAt: context.now, reason, orderId });
-    if (this.undelivered.size > undeliveredMax) this.undelivered.delete(Math.min(...this.undelivered.keys()));
+    if (this.undelivered.size > this.limits.undeliveredEmailsMax) {
+      this.undelivered.delete(Math.min(...this.undelivered.keys()));
+    }
   }
 
   /** Adds tickets of the same purchase, or money for the same show, to the newest email. */

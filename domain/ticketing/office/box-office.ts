@@ -27,7 +27,7 @@ export class BoxOffice {
   readonly tickets: TicketTable = new TicketTable();
   readonly payments: PaymentBook = new PaymentBook();
   readonly orders: OrderBook = new OrderBook();
-  readonly transfers: TransferBook = new TransferBook();
+  readonly transfers: TransferBook;
   /** Names of guests without an account, by the hold that was sold to them. Orders have them since version 4. */
   readonly guests: Map<number, string> = new Map();
   /** Prices at which holders offer their tickets. */
@@ -37,9 +37,9 @@ export class BoxOffice {
   readonly series: Map<number, Series> = new Map();
   readonly site: SiteContent = new SiteContent();
   readonly proofs: Proofs = new Proofs();
-  readonly contacts: Contacts = new Contacts();
+  readonly contacts: Contacts;
   readonly keyLinks: KeyLinks = new KeyLinks();
-  readonly emails: EmailBook = new EmailBook();
+  readonly emails: EmailBook;
   readonly records: ExtensionRecords = new ExtensionRecords();
   /** Result of the last command, or the reason of its refusal. */
   readonly change: OfficeChange = new OfficeChange();
@@ -52,6 +52,9 @@ export class BoxOffice {
     this.shows = catalogue.shows;
     this.limits = catalogue.limits;
     this.holds = new HoldTable(this.limits.holdsMax, this.shows);
+    this.transfers = new TransferBook(this.limits.knownTransfersMax);
+    this.contacts = new Contacts(this.limits.contactsMax);
+    this.emails = new EmailBook(this.limits.waitingEmailsMax, this.limits);
     this.charges = new TicketCharges(this);
   }
 }
