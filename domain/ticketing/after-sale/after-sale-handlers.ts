@@ -1,4 +1,3 @@
-import { AccountsRejection } from "../../accounts/accounts.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import { cashIn } from "../office/office-change.ts";
@@ -13,6 +12,7 @@ import { RESALE_CAPS, REFUND_METHODS } from "../ticketing-versions.ts";
 import { quoteExchange } from "./exchange-quote.ts";
 import { selectTickets } from "./ticket-selection.ts";
 import { placeOf } from "../extensions/hook-subjects.ts";
+import { payResale } from "../legacy/account-money.ts";
 import type { Office } from "../office/office.ts";
 
 const listMax = 100;
@@ -104,7 +104,7 @@ export class AfterSaleHandlers {
   /** Sells an offered ticket. The buyer pays the holder; the payee of the show keeps its money. */
   onBuyOffer(command: Decoder<"BuyOffer">, context: Context): void {
     const { ticketId, accountId, price, cardToken = "", isByCard = false } = command.toObject();
-    const { accounts, checks, change, shows, tickets, offers, events, payments, hooks } = this.office;
+    const { accounts, checks, change, shows, tickets, offers, payments, hooks } = this.office;
     if (change.isRefused(checks.owner(accountId, context), context)) return;
     const offered = offers.get(ticketId) ?? 0;
     if (offered === 0 || offered !== price) return context.reject(RejectionCode.NotOffered, offered);
@@ -120,32 +120,22 @@ export class AfterSaleHandlers {
     const underWay = isRequested ? payments.underWayForTicket(ticketId, accountId) : undefined;
     if (underWay !== undefined) return context.reject(RejectionCode.PaymentUnderWay, underWay);
     if (change.isRefused(this.approveResale(show, ticketId, accountId, price, context), context)) return;
-    if (context.version >= REFUND_METHODS) {
-      hooks.keep(context);
-      const orderId = this.office.placement.open(accountId, show.terms.id, context);
-      if (isRequested) {
-        return this.requestPayment(ticketId, show, { accountId, amount: price, cardToken, orderId }, context);
-      }
-      const atWindow = isByCard ? RefundWay.Terminal : RefundWay.Cash;
-      const way = isCovered ? RefundWay.Account : atWindow;
-      new encoders.TicketsMoved()
-        .reply(context)
-        .set({ accountId, ticketCount: 1, amount: price, orderId: orderId || undefined });
-      const charge = { way, accountId, paymentId: 0, reference: "", amount: price, orderId };
-      invariant(this.resell(ticketId, charge, context));
-      return;
+    if (context.version < REFUND_METHODS) {
+      const isPaid = payResale(this.office, show, { ticketId, accountId, price }, context);
+      return isPaid ? this.hand(ticketId, accountId, 0, price, context) : undefined;
     }
-    const paid = accounts.transfer(accountId, tickets.accountOf(ticketId), assetId, price);
-    if (paid === 0) hooks.keep(context);
-    else hooks.drop();
-    if (paid === AccountsRejection.InsufficientFunds) {
-      return context.reject(paid, accounts.freeOf(accountId, assetId));
+    hooks.keep(context);
+    const orderId = this.office.placement.open(accountId, show.terms.id, context);
+    if (isRequested) {
+      return this.requestPayment(ticketId, show, { accountId, amount: price, cardToken, orderId }, context);
     }
-    if (paid !== 0) return context.reject(paid);
-    new encoders.TicketsMoved().reply(context).set({ accountId, ticketCount: 1, amount: price });
-    events.paidBetween(accountId, tickets.accountOf(ticketId), price, show, context);
-    tickets.notePaidByAccount(ticketId);
-    this.hand(ticketId, accountId, 0, price, context);
+    const atWindow = isByCard ? RefundWay.Terminal : RefundWay.Cash;
+    const way = isCovered ? RefundWay.Account : atWindow;
+    new encoders.TicketsMoved()
+      .reply(context)
+      .set({ accountId, ticketCount: 1, amount: price, orderId: orderId || undefined });
+    const charge = { way, accountId, paymentId: 0, reference: "", amount: price, orderId };
+    invariant(this.resell(ticketId, charge, context));
   }
 
   /** Asks extensions whether the account may have the place of an offered ticket. Its holder has set the price. */

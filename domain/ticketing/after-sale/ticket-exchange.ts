@@ -1,4 +1,3 @@
-import { EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { noSlot } from "../holds/hold-table.ts";
 import { noSection } from "../office/office-change.ts";
@@ -21,6 +20,7 @@ import { type Charge, divide, rebook } from "../payments/ticket-charges.ts";
 import { REFUND_METHODS } from "../ticketing-versions.ts";
 import { type SelectedTickets, selectTickets } from "./ticket-selection.ts";
 import { exchangeDraft } from "../extensions/exchange-review.ts";
+import { settleExchange } from "../legacy/account-money.ts";
 import type { Office } from "../office/office.ts";
 
 /**
@@ -90,7 +90,7 @@ export class TicketExchange {
     const code =
       context.version >= REFUND_METHODS
         ? this.pay(selected, wanted, this.sourceOf(selected, payment.isByCard), context, payment.difference)
-        : this.settle(selected, wanted, context);
+        : settleExchange(this.office, selected, wanted, context);
     if (code !== 0) {
       this.occupy(selected);
       const isByCard = context.version >= REFUND_METHODS && !checks.isForVenue;
@@ -345,36 +345,6 @@ export class TicketExchange {
       return isOther ? all.map((ofTicket, nth) => divide(ofTicket, fees[nth]).rest) : [];
     });
     return code;
-  }
-
-  /**
-   * Pays or refunds the difference between the old and the new prices, in versions 1 and 2. If the office exchanges tickets that
-   * were paid at the window, the money changes hands there. Fees stay.
-   */
-  private settle(selected: SelectedTickets, wanted: WantedPlaces, context: Context): number {
-    const { ticketIds, accountId, show: from } = selected;
-    const { accounts, change, checks, tickets } = this.office;
-    const { payeeAccountId, assetId } = from.terms;
-    const differences = exchangedDifferences(this.office, selected, wanted, context);
-    if (differences === undefined) return change.refusedCode;
-    const difference = differences.reduce((sum, one) => sum + one, 0);
-    change.paidAmount = difference;
-    change.paidFee = 0;
-    change.isPaidOutside =
-      checks.isForVenue &&
-      [RefundWay.Cash, RefundWay.Terminal].some((way) => {
-        return ticketIds.every((id) => tickets.refundMethodOf(id) === way);
-      });
-    if (difference === 0) return 0;
-    const holder = change.isPaidOutside ? EXTERNAL_ACCOUNT : accountId;
-    if (difference > 0) {
-      const code = accounts.transfer(holder, payeeAccountId, assetId, difference);
-      return code === 0 ? 0 : change.refuse(code, accounts.freeOf(holder, assetId));
-    }
-    const code = accounts.transfer(payeeAccountId, holder, assetId, -difference);
-    return code === 0
-      ? 0
-      : change.refuse(RejectionCode.RefundNotCovered, accounts.freeOf(payeeAccountId, assetId));
   }
 
   private publishPayment(accountId: number, from: Show, show: Show, context: Context): void {

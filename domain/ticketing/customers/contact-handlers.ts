@@ -3,6 +3,7 @@ import { type Decoder, encoders } from "../ticketing-messages.ts";
 import type { Order } from "../orders/order-book.ts";
 import { personOf } from "../../contract/values/personal.ts";
 import { DAY_US } from "../../contract/values/wall-clock.ts";
+import { forgetGuest } from "../legacy/before-orders.ts";
 import type { Office } from "../office/office.ts";
 
 /** Keeps the names and email addresses that customers give with a purchase. Cold path. */
@@ -132,21 +133,4 @@ export class ContactHandlers {
       }
     }
   }
-}
-
-/** Deletes the name that the window noted with the sale of a ticket, and the custom fields of that sale, in the history too. */
-export function forgetGuest(
-  {
-    guests,
-    tickets,
-    events,
-    customFieldHandlers,
-  }: Pick<Office, "tickets" | "guests" | "events" | "customFieldHandlers">,
-  ticketId: number,
-  context: Context,
-): void {
-  const holdId = tickets.holdOf(ticketId);
-  if (!guests.delete(holdId)) return;
-  events.guest(tickets.accountOf(ticketId), holdId, "", context);
-  customFieldHandlers.forgetPurchase(holdId, context);
 }

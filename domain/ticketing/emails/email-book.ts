@@ -16,7 +16,7 @@ import type { TicketingState } from "../office/ticketing-state.ts";
 import { type TicketingLimits, ticketingLimits } from "../ticketing-limits.ts";
 import { effects } from "../ticketing-messages.ts";
 import { EMAIL_EFFECTS, EMAILS, ORDERS } from "../ticketing-versions.ts";
-import { type EmailKind, takenMax } from "./emails-part.ts";
+import type { EmailKind } from "./emails-part.ts";
 
 const storedEmails = new StoredEntity("mail", {
   mailId: key,
@@ -75,14 +75,6 @@ const storedFailures = new StoredEntity("undeliveredMail", {
   orderId: since(ORDERS, number, 0),
 });
 type Undelivered = Unchanged<StoredIn<typeof storedFailures>>;
-
-const minute = 60_000_000;
-/** Time for which a sender that took an email has it alone. The gateway gives up an attempt earlier. */
-const takenUs = minute;
-const firstPauseUs = minute / 4;
-const longestPauseUs = 60 * minute;
-/** Time after which an email that no server took counts as undelivered. */
-const triedUs = 3 * 24 * 60 * minute;
 
 /**
  * Emails to customers. An email is noted with the change that it is about, and forgotten when it is sent. Since
@@ -171,25 +163,6 @@ export class EmailBook {
     return this.findDue(now, 1).length > 0;
   }
 
-  /** Gives the next emails to a sender. */
-  take(context: Context): DueEmail[] {
-    const { now } = context;
-    if (this.findDue(now, takenMax).length < takenMax) this.makeEmails(takenMax, context);
-    return this.findDue(now, takenMax).map((email) => {
-      const taken = { ...email, dueAt: now + takenUs, takenCount: email.takenCount + 1 };
-      this.due.set(email.mailId, taken);
-      return taken;
-    });
-  }
-
-  /** Tries an email again after a pause, which grows with the number of attempts. */
-  delay(email: DueEmail, reason: string, context: Context): void {
-    const { now } = context;
-    if (now - email.notedAt > triedUs) return this.fail(email, reason, context);
-    const pauseUs = Math.min(firstPauseUs * (1 << Math.min(email.takenCount - 1, 8)), longestPauseUs);
-    this.due.set(email.mailId, { ...email, dueAt: now + pauseUs });
-  }
-
   fail(email: DueEmail, reason: string, context: Context): void {
     const { mailId, kind, accountId, showId, orderId } = email;
     this.remove(email, context);
@@ -214,7 +187,7 @@ export class EmailBook {
     return true;
   }
 
-  private findDue(now: number, countMax: number): DueEmail[] {
+  findDue(now: number, countMax: number): DueEmail[] {
     const found: DueEmail[] = [];
     for (const email of this.due.values()) {
       if (found.length === countMax) break;

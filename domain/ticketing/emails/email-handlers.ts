@@ -15,11 +15,10 @@ import { isOffice } from "../ticketing-roles.ts";
 import { EMAIL_EFFECTS, FORGOTTEN_LANGUAGES, ORDERS, SHARES } from "../ticketing-versions.ts";
 import { addressKey, type Buyer } from "../orders/order-book.ts";
 import { cutToBytes } from "../../contract/values/text.ts";
+import { sendTicketsToContacts } from "../legacy/before-orders.ts";
 import type { Office } from "../office/office.ts";
 
 const listMax = 100;
-/** Accounts of one address whose tickets are sent again, before version 4: each browser of a guest has one. */
-const accountsOfEmailMax = 5;
 
 /** Emails to all guests start in portions, so that no command takes long, and leave room for the emails to buyers. */
 const portionMax = 250;
@@ -48,6 +47,7 @@ export class EmailHandlers {
       | "permissions"
       | "orders"
       | "timeline"
+      | "emailHandlers"
     >,
   ) {}
 
@@ -61,23 +61,15 @@ export class EmailHandlers {
   }
 
   onSendTicketsAgain({ mail: address }: Decoder<"SendTicketsAgain">, context: Context): void {
-    const { contacts, emails, orders } = this.office;
+    const { emails, orders } = this.office;
     new encoders.TicketsRequested().reply(context).mail = address;
-    if (context.version >= ORDERS) {
-      // One email, in the name of the newest order, has the tickets of all of them.
-      const order = orders.get(orders.withAddress(address)[0] ?? 0);
-      if (order === undefined) return;
-      const { orderId, accountId } = order;
-      const isWaiting = [...emails.due.values()].some((due) => due.kind === again && due.orderId === orderId);
-      if (!isWaiting) this.note(again, accountId, 0, context, { orderId });
-      return;
-    }
-    const waiting = new Set(
-      [...emails.due.values()].filter(({ kind }) => kind === again).map(({ accountId }) => accountId),
-    );
-    for (const accountId of contacts.accountsOf(address).slice(-accountsOfEmailMax)) {
-      if (!waiting.has(accountId)) this.note(again, accountId, 0, context, {});
-    }
+    if (context.version < ORDERS) return sendTicketsToContacts(this.office, address, context);
+    // One email, in the name of the newest order, has the tickets of all of them.
+    const order = orders.get(orders.withAddress(address)[0] ?? 0);
+    if (order === undefined) return;
+    const { orderId, accountId } = order;
+    const isWaiting = [...emails.due.values()].some((due) => due.kind === again && due.orderId === orderId);
+    if (!isWaiting) this.note(again, accountId, 0, context, { orderId });
   }
 
   /** Notes an email to each customer with valid tickets. @returns their number */
@@ -184,27 +176,6 @@ export class EmailHandlers {
     });
   }
 
-  onTakeMails(_command: Decoder<"TakeMails">, context: Context): void {
-    const { emails } = this.office;
-    const mails = emails.take(context).flatMap((email) => {
-      const addressed = this.addressed(email);
-      if (addressed.length === 0) emails.remove(email, context);
-      return addressed;
-    });
-    new encoders.TakenMails().reply(context).set({ mails });
-  }
-
-  onReportMail(command: Decoder<"ReportMail">, context: Context): void {
-    const { mailId, isSent, isRefused, reason } = command.toObject();
-    const { emails } = this.office;
-    const email = emails.due.get(mailId); // Absent if it was reported before.
-    if (email !== undefined) {
-      if (isSent || isRefused) this.end(email, isSent ? undefined : reason, context);
-      else emails.delay(email, reason, context);
-    }
-    new encoders.MailNoted().reply(context).mailId = mailId;
-  }
-
   onMails(query: Decoder<"Mails">, context: Context): void {
     const { showId } = query.toObject();
     const { emails, shows, permissions } = this.office;
@@ -240,7 +211,7 @@ export class EmailHandlers {
   }
 
   /** @param failure undefined if the mail server has accepted the email */
-  private end(email: DueEmail, failure: string | undefined, context: Context): void {
+  end(email: DueEmail, failure: string | undefined, context: Context): void {
     const { emails, timeline } = this.office;
     if (failure === undefined) emails.remove(email, context);
     else emails.fail(email, failure, context);
@@ -255,7 +226,7 @@ export class EmailHandlers {
   }
 
   /** @returns no email if the office has deleted the customer's data */
-  private addressed(email: DueEmail): Message<"TakenMails">["mails"] {
+  addressed(email: DueEmail): Message<"TakenMails">["mails"] {
     const { emails, orders } = this.office;
     const { firstTicketId, deadline, letterId, orderId, ...facts } = email;
     const buyer = this.buyerOf(email);

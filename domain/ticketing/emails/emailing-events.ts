@@ -3,6 +3,7 @@ import { type EventParts, OfficeEvents } from "../office/office-events.ts";
 import type { Show } from "../halls/show.ts";
 import { ORDERS } from "../ticketing-versions.ts";
 import { RefundWay } from "../ticketing-messages.ts";
+import { emailRefundToContact } from "../legacy/before-orders.ts";
 import type { Office } from "../office/office.ts";
 
 /** Publishes the changes of a command, and starts the emails and refunds that follow from them. */
@@ -33,17 +34,12 @@ export class EmailingEvents extends OfficeEvents {
 
   override refund(context: Context): void {
     super.refund(context);
-    const { change, tickets, emailHandlers } = this.office;
-    if (context.version >= ORDERS) {
-      // The money goes to the order that paid. A payment service reports when it has paid.
-      for (const { way, accountId, orderId, amount } of change.paidBack) {
-        if (way !== RefundWay.Account) continue;
-        emailHandlers.note("money-back", accountId, change.show.terms.id, context, { amount, orderId });
-      }
-      return;
+    if (context.version < ORDERS) return emailRefundToContact(this.office, context);
+    const { change, emailHandlers } = this.office;
+    // The money goes to the order that paid. A payment service reports when it has paid.
+    for (const { way, accountId, orderId, amount } of change.paidBack) {
+      if (way !== RefundWay.Account) continue;
+      emailHandlers.note("money-back", accountId, change.show.terms.id, context, { amount, orderId });
     }
-    if (change.isPaidOutside || change.paidAmount === 0) return;
-    const accountId = tickets.accountOf(change.refunded[0].ticketId);
-    emailHandlers.note("money-back", accountId, change.show.terms.id, context, { amount: change.paidAmount });
   }
 }

@@ -7,7 +7,7 @@ import type { Show } from "../halls/show.ts";
 import { HoldTable } from "../holds/hold-table.ts";
 import { TicketTable } from "../tickets/ticket-table.ts";
 import { PaymentBook } from "../payments/payment-book.ts";
-import { TicketCosts } from "../after-sale/ticket-costs.ts";
+import { TicketCosts } from "../legacy/ticket-costs.ts";
 import { TicketCharges } from "../payments/ticket-charges.ts";
 import type { Series } from "../series/series-handlers.ts";
 import { SiteContent } from "../site/site-content.ts";

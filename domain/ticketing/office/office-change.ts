@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import type { RefundShare } from "../after-sale/ticket-costs.ts";
+import type { RefundShare } from "../legacy/ticket-costs.ts";
 import { type Charge, sumOf } from "../payments/ticket-charges.ts";
 import { noSlot } from "../holds/hold-table.ts";
 import type { DueRefund } from "../payments/payment-book.ts";

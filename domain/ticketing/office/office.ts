@@ -21,6 +21,7 @@ import { EmailingEvents } from "../emails/emailing-events.ts";
 import { Permissions } from "./permissions.ts";
 import { PaymentHandlers } from "../payments/payment-handlers.ts";
 import { PaymentChecks } from "../payments/payment-checks.ts";
+import { EmailClaims } from "../legacy/email-claims.ts";
 import { PaymentPolling } from "../legacy/payment-polling.ts";
 import { RefundHandlers } from "../payments/refund-handlers.ts";
 import { PaymentRequests } from "../payments/payment-requests.ts";
@@ -44,10 +45,10 @@ import { CustomFieldHandlers } from "../extensions/custom-field-handlers.ts";
 import { HoldReview } from "../extensions/hold-review.ts";
 import { OfficeHooks } from "../extensions/office-hooks.ts";
 import { OrderHandlers } from "../orders/order-handlers.ts";
-import { OrderMigration } from "../orders/order-migration.ts";
+import { OrderMigration } from "../legacy/order-migration.ts";
 import { OrderPlacement } from "../orders/order-placement.ts";
 import { OrderTimeline } from "../orders/order-timeline.ts";
-import { PlainDataHandlers } from "../customers/plain-data-handlers.ts";
+import { PlainDataHandlers } from "../legacy/plain-data-handlers.ts";
 
 /**
  * The ticket office: its state, and every object that works on it.
@@ -88,9 +89,7 @@ export class Office extends BoxOffice {
   readonly afterSaleHandlers: AfterSaleHandlers = new AfterSaleHandlers(this);
   readonly paymentHandlers: PaymentHandlers = new PaymentHandlers(this);
   readonly paymentChecks: PaymentChecks = new PaymentChecks(this);
-  readonly paymentPolling: PaymentPolling = new PaymentPolling(this);
   readonly orderHandlers: OrderHandlers = new OrderHandlers(this);
-  readonly orderMigration: OrderMigration = new OrderMigration(this);
   readonly chartHandlers: ChartHandlers = new ChartHandlers(this);
   readonly showHandlers: ShowHandlers = new ShowHandlers(this);
   readonly holdHandlers: HoldHandlers = new HoldHandlers(this);
@@ -104,10 +103,15 @@ export class Office extends BoxOffice {
   readonly programmeQueries: ProgrammeQueries = new ProgrammeQueries(this);
   readonly takingsReport: TakingsReport = new TakingsReport(this);
   readonly contactHandlers: ContactHandlers = new ContactHandlers(this);
-  readonly plainDataHandlers: PlainDataHandlers = new PlainDataHandlers(this);
   readonly transferHandlers: TransferHandlers = new TransferHandlers(this);
   readonly owedMoneyHandlers: OwedMoneyHandlers = new OwedMoneyHandlers(this);
   readonly queries: TicketingQueries = new TicketingQueries(this);
+
+  // Handlers for the logs and data of earlier versions.
+  readonly emailClaims: EmailClaims = new EmailClaims(this);
+  readonly orderMigration: OrderMigration = new OrderMigration(this);
+  readonly plainDataHandlers: PlainDataHandlers = new PlainDataHandlers(this);
+  readonly paymentPolling: PaymentPolling = new PaymentPolling(this);
 }
 
 type IfHandlers<Member> = Extract<keyof Member, `on${Capitalize<string>}`> extends never ? never : Member;

@@ -15,7 +15,8 @@ import { checkHolds } from "./held-together.ts";
 import { isCaptured, isCardPayment, isOpen, isSettledBy, type Payment } from "./payment-book.ts";
 import { noExtras } from "../extensions/extension-records.ts";
 import { nameIn } from "../orders/order-placement.ts";
-import { CHECKED_REFUNDS, ORDERS } from "../ticketing-versions.ts";
+import { CHECKED_REFUNDS } from "../ticketing-versions.ts";
+import { nameGuest } from "../legacy/before-orders.ts";
 import type { Office } from "../office/office.ts";
 
 const listMax = 500;
@@ -99,7 +100,7 @@ export class PaymentHandlers {
     for (const sold of holdIds) {
       const slot = holds.find(sold);
       this.sell(slot, 0, isByCard, context);
-      this.nameGuest(slot, guestName, context);
+      nameGuest(this.office, slot, guestName, context);
       amount += change.paidAmount;
       ticketCount += holds.count[slot];
     }
@@ -245,7 +246,7 @@ export class PaymentHandlers {
     for (const slot of slots) {
       placement.assign(slot, orderId);
       this.sell(slot, paymentId, false, context);
-      this.nameGuest(slot, nameIn(payment.recipient), context);
+      nameGuest(this.office, slot, nameIn(payment.recipient), context);
     }
     const firstTicketId = holds.firstTicketId[slots[0]];
     return payments.change(payment, { status: PaymentStatus.Bought, reference, firstTicketId, orderId });
@@ -302,14 +303,6 @@ export class PaymentHandlers {
     const { till, events } = this.office;
     till.sellOutside(slot, paymentId, isByTerminal, context);
     events.purchase(context);
-  }
-
-  /** Notes the name by which the window finds the tickets of a sold hold, before version 4. @param name may be empty */
-  private nameGuest(slot: number, name: string, context: Context): void {
-    if (name === "" || context.version >= ORDERS) return;
-    const { guests, holds, events } = this.office;
-    guests.set(holds.id[slot], name);
-    events.guest(holds.accountId[slot], holds.id[slot], name, context);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Context } from "../../contract/context.ts";
-import { forgetGuest } from "../customers/contact-handlers.ts";
+import { forgetGuest } from "../legacy/before-orders.ts";
 import { leaveSeries } from "../series/series-handlers.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, SalePhase, TicketStatus } from "../ticketing-messages.ts";

@@ -1,5 +1,3 @@
-import { AccountsRejection, EXTERNAL_ACCOUNT } from "../../accounts/accounts.ts";
-import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
 import { noSection } from "../office/office-change.ts";
 import { sortAscending } from "../holds/seat-lists.ts";
@@ -9,9 +7,10 @@ import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts"
 import { RefundWay, RejectionCode, SalePhase, TicketStatus } from "../ticketing-messages.ts";
 import { KEPT_AMOUNTS, LARGER_VENUES, NO_REFUNDS_INSIDE, REFUND_METHODS } from "../ticketing-versions.ts";
 import { TicketFlag, ticketTime } from "./ticket-table.ts";
+import { refundThroughHolder } from "../legacy/account-money.ts";
 import type { Office } from "../office/office.ts";
 
-interface RefundTerms {
+export interface RefundTerms {
   /** Amount that the payee keeps of each price. */
   readonly keptAmount: number;
   readonly isFeeRefunded: boolean;
@@ -110,11 +109,9 @@ export class TicketRefunds {
     change.refundShares.length = 0;
     change.refundMethod = way;
     if (context.version < REFUND_METHODS) {
-      const code = this.refundAtFirst(ticketIds, terms);
-      if (code !== 0) return code;
-      this.takeBack(show, accountId, ticketIds, context);
-      this.payBackAtFirst();
-      return 0;
+      const code = refundThroughHolder(this.office, ticketIds, terms);
+      if (code === 0) this.takeBack(show, accountId, ticketIds, context);
+      return code;
     }
     const paidBack: Charge[] = [];
     let fee = 0;
@@ -130,56 +127,6 @@ export class TicketRefunds {
     change.isPaidOutside = way !== RefundWay.Account;
     this.takeBack(show, accountId, ticketIds, context);
     return 0;
-  }
-
-  /** Refunds as versions 1 and 2 did: money of resold tickets goes through the account of the last holder. */
-  private refundAtFirst(ticketIds: readonly number[], { keptAmount, isFeeRefunded }: RefundTerms): number {
-    const { tickets, accounts, change, shows, ticketCosts } = this.office;
-    const [first] = ticketIds;
-    const { payeeAccountId, feeAccountId, assetId } = shows.get(tickets.showOf(first))!.terms;
-    const accountId = tickets.accountOf(first);
-    const isPaidOutside = change.refundMethod !== RefundWay.Account;
-    change.paidFee = 0;
-    change.paidAmount = 0;
-    for (const ticketId of ticketIds) {
-      const page = tickets.pageOf(ticketId);
-      const at = tickets.rowOf(ticketId);
-      const refundable = page.price[at] - (isFeeRefunded ? 0 : page.fee[at]);
-      const { amount, shares } = ticketCosts.refundOf(ticketId, refundable, keptAmount);
-      change.refunded.push({ ticketId, amount, paymentId: page.paymentId[at] });
-      if (!isPaidOutside) change.refundShares.push(...shares);
-      if (isFeeRefunded) change.paidFee += page.fee[at];
-      change.paidAmount += amount;
-    }
-    change.isPaidOutside = isPaidOutside;
-    const to = isPaidOutside ? EXTERNAL_ACCOUNT : accountId;
-    const price = change.paidAmount - change.paidFee;
-    const code = price === 0 ? 0 : accounts.transfer(payeeAccountId, to, assetId, price);
-    if (code === AccountsRejection.InsufficientFunds) {
-      return change.refuse(RejectionCode.RefundNotCovered, accounts.freeOf(payeeAccountId, assetId));
-    }
-    if (code !== 0) return change.refuse(code);
-    const charged = change.paidFee === 0 ? 0 : accounts.transfer(feeAccountId, to, assetId, change.paidFee);
-    if (charged !== 0) {
-      if (price > 0) accounts.transfer(to, payeeAccountId, assetId, price);
-      return change.refuse(RejectionCode.RefundNotCovered, accounts.freeOf(feeAccountId, assetId));
-    }
-    for (const { accountId: earlierId, amount } of change.refundShares) {
-      invariant(accounts.transfer(accountId, earlierId, assetId, amount) === 0); // The holder has just received the money.
-    }
-    return 0;
-  }
-
-  /** Adds the refunds that payment services have to pay. */
-  private payBackAtFirst(): void {
-    const { change, payments } = this.office;
-    const amounts = new Map<number, number>();
-    for (const { paymentId, amount } of change.refunded) {
-      if (paymentId !== 0) amounts.set(paymentId, (amounts.get(paymentId) ?? 0) + amount);
-    }
-    change.refundsDue = [...amounts].map(([paymentId, amount]) => {
-      return payments.giveBack(paymentId, amount, payments.get(paymentId)!.reference);
-    });
   }
 
   /** Restores the seats of refunded tickets to their state before the hold. */

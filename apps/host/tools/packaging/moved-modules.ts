@@ -465,6 +465,7 @@ export const movedModules: Moves = {
 
   // The field's names in the domain, the cluster and the gateway.
   "domain/ticketing/after-sale/after-sale-desk": "domain/ticketing/after-sale/after-sale-handlers",
+  "domain/ticketing/after-sale/ticket-costs": "domain/ticketing/legacy/ticket-costs",
   "domain/ticketing/books/invoice-desk": "domain/ticketing/books/invoice-handlers",
   "domain/ticketing/books/owed-money-desk": "domain/ticketing/books/owed-money-handlers",
   "domain/ticketing/customers/contact-desk": "domain/ticketing/customers/contact-handlers",
@@ -527,6 +528,7 @@ export const movedModules: Moves = {
   "domain/ticketing/books/invoice-desk#InvoiceDesk": "#InvoiceHandlers",
   "domain/ticketing/books/owed-money-desk#OwedMoneyDesk": "#OwedMoneyHandlers",
   "domain/ticketing/customers/contact-desk#ContactDesk": "#ContactHandlers",
+  "domain/ticketing/customers/contact-desk#forgetGuest": "domain/ticketing/legacy/before-orders",
   "domain/ticketing/door/door-desk#DoorDesk": "#DoorHandlers",
   "domain/ticketing/fairness/queue-desk#QueueDesk": "#QueueHandlers",
   "domain/ticketing/fairness/voucher-seats#seatsOfAllocation": value(
@@ -613,7 +615,7 @@ export const movedModules: Moves = {
   // Functions that their modules no longer export.
   "cluster/transport/open-files#openFilesMax": unexported("cluster/transport/tcp", "() => number"),
   "domain/ticketing/seating/seat-names#plainSeatName": unexported(
-    "domain/ticketing/seating/seat-names",
+    "domain/ticketing/legacy/seat-names",
     "(name: string) => string",
   ),
   "gateway/csv#csvLines": unexported(

@@ -11,7 +11,7 @@ import {
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { TicketFlag } from "../tickets/ticket-table.ts";
-import { nameIn } from "./order-placement.ts";
+import { nameIn } from "../orders/order-placement.ts";
 import type { Office } from "../office/office.ts";
 
 /** Most tickets that one step publishes. Each has a few events, and a position of the log has 65,536. */

@@ -2,7 +2,7 @@ import type { Context } from "../../contract/context.ts";
 import { TOKEN_PREFIX } from "../../contract/values/personal.ts";
 import type { Buyer } from "../orders/order-book.ts";
 import { type Decoder, encoders } from "../ticketing-messages.ts";
-import { plainEntriesMax } from "./customers-part.ts";
+import { plainEntriesMax } from "../customers/customers-part.ts";
 import type { Office } from "../office/office.ts";
 
 /**
