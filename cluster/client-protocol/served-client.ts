@@ -4,7 +4,7 @@ import type { RingCursor } from "./event-ring.ts";
 import { frames } from "./frame-codec.ts";
 import { RefusalCode } from "./frame.ts";
 import type { Connection } from "../transport/connection.ts";
-import { type ChunkPool, Outbox } from "../transport/outbox.ts";
+import { type ChunkPool, FrameOutbox } from "../transport/outbox.ts";
 
 /** Subscription of a client, with its cursor in the ring of events. */
 export interface Subscriber {
@@ -21,7 +21,7 @@ export interface Subscriber {
 /** Connected client with its proof, its queries and its outbound frames. */
 export class ServedClient implements RunOrigin {
   readonly connection: Connection;
-  readonly outbox: Outbox;
+  readonly outbox: FrameOutbox;
   readonly subscribers: Map<number, Subscriber> = new Map();
   /** True if the client has proven the cluster's secret, or is in this process. */
   proven: boolean;
@@ -38,7 +38,7 @@ export class ServedClient implements RunOrigin {
 
   constructor(connection: Connection, pool: ChunkPool, proven: boolean) {
     this.connection = connection;
-    this.outbox = new Outbox(connection, pool);
+    this.outbox = new FrameOutbox(connection, pool);
     this.proven = proven;
   }
 

@@ -3,7 +3,7 @@ import { ErrorCode, FrameType, PROTOCOL_VERSION } from "../client-protocol/frame
 import { limits } from "../limits.ts";
 import type { Connection, Dialer } from "../transport/connection.ts";
 import { FrameReader } from "../transport/frame-reader.ts";
-import { type ChunkPool, Outbox } from "../transport/outbox.ts";
+import { type ChunkPool, FrameOutbox } from "../transport/outbox.ts";
 import { nodeFrameProblem } from "./node-frame-check.ts";
 import { proofOf } from "./proof.ts";
 
@@ -57,7 +57,7 @@ export interface LinkOptions {
  */
 export class NodeLink {
   private connection: Connection | undefined;
-  private outbox: Outbox | undefined;
+  private outbox: FrameOutbox | undefined;
   private reader: FrameReader | undefined;
   /** Number of the connection; frames of an older one are ignored. */
   epoch = 0;
@@ -190,7 +190,7 @@ export class NodeLink {
       () => limits.replyFrameBytesMax,
     );
     this.reader = reader;
-    const outboxOf: { outbox?: Outbox } = {};
+    const outboxOf: { outbox?: FrameOutbox } = {};
     const connection = dialer.dial(
       endpoint,
       {
@@ -209,7 +209,7 @@ export class NodeLink {
       },
     );
     this.connection = connection;
-    this.outbox = outboxOf.outbox = new Outbox(connection, this.options.pool);
+    this.outbox = outboxOf.outbox = new FrameOutbox(connection, this.options.pool);
   }
 
   private onFrame(bytes: Uint8Array, view: DataView, offset: number, length: number): void {

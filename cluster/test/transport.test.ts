@@ -2,7 +2,7 @@ import { Socket } from "node:net";
 import { afterEach, expect, test, vi } from "vitest";
 import { until } from "@lockstep/test-kit/until";
 import type { Connection, ConnectionListener, Dialer } from "../transport/connection.ts";
-import { ChunkPool, Outbox } from "../transport/outbox.ts";
+import { ChunkPool, FrameOutbox } from "../transport/outbox.ts";
 import { PipeDialer } from "../transport/pipe.ts";
 import { parseAddress, TcpDialer, TcpListener } from "../transport/tcp.ts";
 
@@ -196,7 +196,7 @@ test("an outbox gathers small and large frames into whole chunks and uses their 
   const writes: Uint8Array[] = [];
   let flushes = 0;
   const pool = new ChunkPool();
-  const outbox = new Outbox(
+  const outbox = new FrameOutbox(
     {
       peer: "",
       pendingBytes: 0,

@@ -20,7 +20,7 @@ export class ChunkPool {
  * Gathers the frames that one connection is to be sent at the end of the turn. They are copied into chunks, so that a
  * turn costs a connection one write for any number of frames. Hot path: a copy per append.
  */
-export class Outbox {
+export class FrameOutbox {
   private chunk: Uint8Array | undefined;
   private used = 0;
   private dirty = false;

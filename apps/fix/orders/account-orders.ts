@@ -4,7 +4,7 @@ import { Tag } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { Handler, Request } from "../session/answers.ts";
-import type { Outbox } from "../session/outbox.ts";
+import type { SessionOutbox } from "../session/outbox.ts";
 import type { AccountEvents } from "./account-events.ts";
 import { ClientIds } from "./client-ids.ts";
 import { hasSeveralCommands, ListEntry } from "./list-entry.ts";
@@ -29,7 +29,7 @@ export interface AccountOrdersOptions {
   readonly events: AccountEvents;
   /** Place behind which the events begin. */
   readonly place: string;
-  readonly outbox: Outbox;
+  readonly outbox: SessionOutbox;
   readonly identities: RequestIdentities;
   readonly hasPrivateTags: boolean;
   readonly nowMs: () => number;

@@ -1,5 +1,5 @@
 import type { LockstepClient } from "@lockstep/trading/client";
-import type { Outbox } from "../session/outbox.ts";
+import type { SessionOutbox } from "../session/outbox.ts";
 import type { ClientIds } from "./client-ids.ts";
 import type { OrderLists } from "./order-lists.ts";
 import type { OrderReports } from "./order-reports.ts";
@@ -14,7 +14,7 @@ export interface AccountSession {
   readonly lists: OrderLists;
   readonly pending: PendingRequests;
   readonly reports: OrderReports;
-  readonly outbox: Outbox;
+  readonly outbox: SessionOutbox;
   readonly identities: RequestIdentities;
   /** Returns the log's time, in milliseconds since 1970. */
   readonly nowMs: () => number;

@@ -5,7 +5,7 @@ import { writeTime } from "../codec/fix-time.ts";
 import type { Field, Fields } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { MsgType, OrdStatus } from "../dictionary/values.ts";
-import type { Outbox } from "../session/outbox.ts";
+import type { SessionOutbox } from "../session/outbox.ts";
 import type { OrderReference } from "./order-terms.ts";
 import type { Refusal } from "./refusals.ts";
 import { averagePrice, ordStatusOf, type ReportedOrder } from "./reported-order.ts";
@@ -32,13 +32,13 @@ const LISTS_KNOWN_MIN = 1_000;
 
 /** Lists of a session. Reports of the orders carry the list's id, from which the next gateway restores the lists. */
 export class OrderLists {
-  readonly #outbox: Outbox;
+  readonly #outbox: SessionOutbox;
   readonly #nowMs: () => number;
   readonly #lists = new RecentValues<OrderList>(LISTS_KNOWN_MIN);
   /** Ids of lists by their orders' first client ids. */
   readonly #listIds = new RecentValues<string>(3 * LISTS_KNOWN_MIN);
 
-  constructor(outbox: Outbox, nowMs: () => number) {
+  constructor(outbox: SessionOutbox, nowMs: () => number) {
     this.#outbox = outbox;
     this.#nowMs = nowMs;
   }

@@ -5,7 +5,7 @@ import { type Field, type FixMessage, writeFields } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { ExecType, MsgType } from "../dictionary/values.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";
-import type { Outbox } from "../session/outbox.ts";
+import type { SessionOutbox } from "../session/outbox.ts";
 import type { AccountEvents, OrdersImage, Reporter } from "./account-events.ts";
 import type { ClientIds } from "./client-ids.ts";
 import {
@@ -44,7 +44,7 @@ export interface OrderReportsOptions {
   readonly ids: ClientIds;
   readonly lists: OrderLists;
   readonly pending: PendingRequests;
-  readonly outbox: Outbox;
+  readonly outbox: SessionOutbox;
   readonly hasPrivateTags: boolean;
   /** Returns the log's time, in milliseconds since 1970. */
   readonly nowMs: () => number;

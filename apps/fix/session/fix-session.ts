@@ -12,7 +12,7 @@ import { Answers, type Handler } from "./answers.ts";
 import { businessReject } from "./business-reject.ts";
 import { CancelOnDisconnect } from "./cancel-on-disconnect.ts";
 import { Envelope } from "./envelope.ts";
-import { Outbox } from "./outbox.ts";
+import { SessionOutbox } from "./outbox.ts";
 import { type EarlierReports, ReportStore } from "./report-store.ts";
 import { CLOSING_MS, dayOf, type SessionDay } from "./schedule.ts";
 import type { SessionAccounts } from "./session-accounts.ts";
@@ -65,7 +65,7 @@ const RESEND_MS_MAX = 60_000;
 export class FixSession {
   readonly #options: FixSessionOptions;
   readonly #rules: SessionRules;
-  readonly #outbox: Outbox;
+  readonly #outbox: SessionOutbox;
   readonly #markets: MarketDirectory;
   readonly #accounts: readonly AccountOrders[];
   readonly #marketRequests: MarketRequests;
@@ -91,7 +91,7 @@ export class FixSession {
     this.#options = options;
     this.#markets = directory;
     this.#rules = new SessionRules({ client: clientId, gateway, heartbeatMs, expected }, Date.now());
-    const outbox = new Outbox({
+    const outbox = new SessionOutbox({
       log,
       accountIds,
       envelope,

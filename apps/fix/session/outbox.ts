@@ -40,7 +40,7 @@ export interface OutboxOptions {
  * Numbers a session's messages, and sends them in order. Reports are in the log before the client gets them, in one
  * command with the progress that they make: all that arrive while the log takes some go together with the next one.
  */
-export class Outbox {
+export class SessionOutbox {
   readonly journal: ReportJournal;
   readonly #options: OutboxOptions;
   readonly #waiting = new WaitingMessages();

@@ -3,10 +3,10 @@ import { FrameReader } from "../codec/frame-reader.ts";
 import { FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { Envelope } from "../session/envelope.ts";
-import { Outbox } from "../session/outbox.ts";
+import { SessionOutbox } from "../session/outbox.ts";
 
 interface Begun {
-  readonly outbox: Outbox;
+  readonly outbox: SessionOutbox;
   /** Number of reports in each record, and its place of account 2. */
   readonly records: string[];
   /** Waits until the outbox has nothing to do. @returns the types of the messages that it has sent since the last call */
@@ -17,7 +17,7 @@ interface Begun {
 function begun(earlierCount: number, refusal?: Error): Begun {
   const records: string[] = [];
   let types = "";
-  const outbox: Outbox = new Outbox({
+  const outbox: SessionOutbox = new SessionOutbox({
     log: {
       begin: { nextTargetSeqNum: 1, nextSenderSeqNum: 1, places: new Map([[2, "1.0"]]) },
       nowMs: () => 0,
@@ -52,7 +52,7 @@ function begun(earlierCount: number, refusal?: Error): Begun {
 }
 
 /** Adds the reports of one event. */
-function report(outbox: Outbox, place: string, count = 1): void {
+function report(outbox: SessionOutbox, place: string, count = 1): void {
   outbox.together(() => {
     for (let nth = 0; nth < count; nth++) outbox.send("8", [], {});
     outbox.notePlace(2, place);

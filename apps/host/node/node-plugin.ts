@@ -27,7 +27,7 @@ import type {} from "@lockstep/gateway/metrics/metrics"; // app.metrics
 import { Gauge } from "prom-client";
 import { lastBackupSeconds } from "./files/backup-note.ts";
 import type { PersonalData } from "@lockstep/cluster/personal/personal-data";
-import { Outbox } from "../features/email/outbox.ts";
+import { EmailOutbox } from "../features/email/outbox.ts";
 
 declare module "fastify" {
   interface FastifyInstance {
@@ -88,7 +88,8 @@ export function nodePlugin(
     const siteName = site === undefined ? undefined : await business?.siteName?.(site);
     const mailer = await application.mailer?.(options, siteName);
     app.decorate("mailer", mailer);
-    if (mailer instanceof Outbox && app.personalData !== undefined) mailer.followErasures(app.personalData);
+    if (mailer instanceof EmailOutbox && app.personalData !== undefined)
+      mailer.followErasures(app.personalData);
     app.addHook("onClose", async () => mailer?.close());
     const page = site === undefined ? undefined : "/staff/"; // A public site takes the place of the staff's page.
     const provider = providerOf(options);

@@ -8,7 +8,7 @@ import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/proce
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { application } from "../../examples/appointments/appointments.ts";
-import { Outbox } from "../features/email/outbox.ts";
+import { EmailOutbox } from "../features/email/outbox.ts";
 
 const DAY_MS = 86_400_000;
 
@@ -79,7 +79,7 @@ test("the appointment service runs in production on three nodes, and reminds a p
   });
 
   const ann = browser();
-  const outbox = new Outbox(join(cluster.data, "outbox"));
+  const outbox = new EmailOutbox(join(cluster.data, "outbox"));
   await ann(url, "session/code", { mail: "ann@example.org" });
   await until(() => outbox.names().length > 0, "the email");
   const code = outbox.read(outbox.names()[0]!)!.text.split(" is your sign-in code")[0];

@@ -3,7 +3,7 @@ import { parseMailServer } from "../node/options/mail-server.ts";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { addressProblem } from "../features/email/mailer.ts";
 import { openMailer } from "../features/email/open-mailer.ts";
-import { Outbox } from "../features/email/outbox.ts";
+import { EmailOutbox } from "../features/email/outbox.ts";
 import { type ReceivedEmail, TestMailServer } from "@lockstep/test-kit/providers/mail-server";
 
 let server: TestMailServer;
@@ -51,10 +51,10 @@ test("a mail that can never arrive is refused with the reason; a server that doe
 
 test("without a mail server the outbox keeps the newest mails, with their attachments", async () => {
   const data = makeDirectory();
-  const mailer = (await openMailer({ data }, "Theatre")) as Outbox;
+  const mailer = (await openMailer({ data }, "Theatre")) as EmailOutbox;
   const attachments = [{ filename: "a.txt", content: "seat", contentType: "text/plain" }];
   await mailer.send({ to: "ann@example.org", subject: "Your tickets", text: "Hello", attachments });
-  const [name] = new Outbox(`${data}/outbox`).names();
+  const [name] = new EmailOutbox(`${data}/outbox`).names();
   expect(mailer.read(name!)).toMatchObject({
     subject: "Your tickets",
     attachments: [{ filename: "a.txt", content: Buffer.from("seat").toString("base64") }],

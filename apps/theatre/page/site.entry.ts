@@ -1,7 +1,7 @@
 import { keepCartDraft } from "./site/cart-draft.ts";
 import { keepTickets } from "./site/kept-tickets.ts";
-import { followNews } from "./site/page-news.ts";
-import { enlivenPlan } from "./site/plan.ts";
+import { pollForChanges } from "./site/page-news.ts";
+import { makePlanInteractive } from "./site/plan.ts";
 import { solveProof } from "./site/proof.ts";
 import "./site/site.css";
 
@@ -9,13 +9,13 @@ import "./site/site.css";
 
 showCountdowns();
 const plan = document.querySelector<HTMLFormElement>("form.pick");
-if (plan !== null) enlivenPlan(plan);
+if (plan !== null) makePlanInteractive(plan);
 const cart = document.querySelector<HTMLFormElement>("form.checkout");
 if (cart !== null) keepCartDraft(cart);
 const task = document.querySelector<HTMLFormElement>("[data-challenge]");
 if (task !== null) void solveProof(task);
 const waiting = document.querySelector<HTMLElement>("main[data-refresh]");
-if (waiting !== null) void followNews(waiting);
+if (waiting !== null) void pollForChanges(waiting);
 // Without a network, the device has the page already.
 if (location.pathname === "/tickets") keepTickets().catch(() => undefined);
 

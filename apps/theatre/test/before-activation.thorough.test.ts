@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { Activation } from "@lockstep/cluster/members/activation";
 import { Role } from "@lockstep/domain/contract/context";
 import type { ApplicationNode } from "@lockstep/host/application-node";
-import { Outbox } from "@lockstep/host/features/email/outbox";
+import { EmailOutbox } from "@lockstep/host/features/email/outbox";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
@@ -82,7 +82,7 @@ test("a guest buys tickets, and gets an email whose link opens them", async () =
   const paymentId = page.replace("/payments/", "");
   await office.command("ticketing.report-payment", { paymentId, outcome: "captured", reference: "card" });
 
-  const outbox = new Outbox(join(data, "outbox"));
+  const outbox = new EmailOutbox(join(data, "outbox"));
   await vi.waitFor(() => expect(outbox.names()).toHaveLength(1), PATIENCE);
   const phone = new SiteVisitor(node);
   await phone.open(/\/guests\/\S+/.exec(outbox.read(outbox.names()[0]!)!.text)![0]);

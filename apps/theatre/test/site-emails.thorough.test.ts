@@ -5,7 +5,7 @@ import { type ApplicationNode, startApplicationNode } from "@lockstep/host/appli
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
-import { Outbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
+import { EmailOutbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
 import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
 
 /** Time for a node to start, with its demo, on a busy machine. */
@@ -14,7 +14,7 @@ const MAIL = { timeout: 60_000, interval: 50 };
 
 let node: ApplicationNode;
 let client: LockstepClient;
-let outbox: Outbox;
+let outbox: EmailOutbox;
 beforeAll(async () => {
   const [folder, data] = [makeDirectory(), makeDirectory()];
   const settings = {
@@ -38,7 +38,7 @@ beforeAll(async () => {
     logLevel: "silent",
   });
   client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
-  outbox = new Outbox(join(data, "outbox"));
+  outbox = new EmailOutbox(join(data, "outbox"));
   await client.command("ticketing.set-time-zone", { chartId: 1, timeZone: "Asia/Tokyo" });
 }, START_MS_MAX);
 afterAll(async () => {

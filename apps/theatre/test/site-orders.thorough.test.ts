@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
 import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
-import { Outbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
+import { EmailOutbox, type StoredEmail } from "@lockstep/host/features/email/outbox";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
@@ -16,7 +16,7 @@ const [FIRST, SECOND, THIRD] = [1, 11, 21];
 
 let node: ApplicationNode;
 let client: LockstepClient;
-let outbox: Outbox;
+let outbox: EmailOutbox;
 let venue: SeasonVenue;
 beforeAll(async () => {
   const [site, data] = [makeDirectory(), makeDirectory()];
@@ -24,7 +24,7 @@ beforeAll(async () => {
   const options = { node: 1, cluster: 1, site, data, demo: false, production: false };
   node = await startApplicationNode(application, { ...options, ...network, logLevel: "silent" });
   client = new LockstepClient({ urls: node.url, key: DEVELOPMENT_KEY });
-  outbox = new Outbox(join(data, "outbox"));
+  outbox = new EmailOutbox(join(data, "outbox"));
   venue = await openVenue(client);
   await announceSeason(client, venue, { showCount: 22, dayCount: 220 });
   await client.command("ticketing.change-show", { showId: FIRST, startsAt: Date.now() * 1_000 + 9 * DAY_US });

@@ -112,7 +112,7 @@ export class ChartBuilder {
       if (!isCategory(category)) return refuse(RejectionCode.CategoryOutOfRange, category);
     }
     if (version >= NAMED_SEATS) {
-      const taken = lastSection.seatNamedAlike(rowName, seats);
+      const taken = lastSection.findDuplicateName(rowName, seats);
       if (taken !== undefined) return refuse(RejectionCode.SeatNameTaken, taken);
     }
     if (!goesOn) rows.push({ name: rowName, section });

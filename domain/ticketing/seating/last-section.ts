@@ -41,7 +41,7 @@ export class LastSection {
    * Finds a repeated name: an existing seat with the name of a new one, or a new seat with the name of
    * another. @returns undefined if all names are unique
    */
-  seatNamedAlike(rowName: string, added: Labelled): number | undefined {
+  findDuplicateName(rowName: string, added: Labelled): number | undefined {
     this.catchUp();
     const row = this.rows.get(rowName);
     if (row === undefined && added === this.distinct) return undefined;

@@ -4,7 +4,7 @@ import { parseMailServer } from "../../node/options/mail-server.ts";
 import type { NodeOptions } from "../../node/options/options.ts";
 import { secretOf } from "../../node/options/secret.ts";
 import { addressProblem, type Mailer } from "./mailer.ts";
-import { Outbox } from "./outbox.ts";
+import { EmailOutbox } from "./outbox.ts";
 
 type MailOptions = Pick<NodeOptions, "data" | "mail" | "mailFrom" | "mailPasswordFile">;
 
@@ -18,7 +18,7 @@ export async function openMailer(
   { data, mail, mailFrom, mailPasswordFile }: MailOptions,
   house: string,
 ): Promise<Mailer> {
-  if (mail === undefined) return new Outbox(join(data, "outbox"));
+  if (mail === undefined) return new EmailOutbox(join(data, "outbox"));
   const server = parseMailServer(mail);
   const password =
     server.password ??

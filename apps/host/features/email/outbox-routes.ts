@@ -5,7 +5,7 @@ import { Role } from "@lockstep/domain/contract/context";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { type Html, html } from "../pages/html.ts";
 import { sendPage, staffOnly } from "../pages/staff-pages.ts";
-import { Outbox, type StoredEmail } from "./outbox.ts";
+import { EmailOutbox, type StoredEmail } from "./outbox.ts";
 
 interface OutboxRoute {
   readonly Params: { readonly name: string; readonly nth: string };
@@ -24,7 +24,7 @@ declare module "fastify" {
 export const outboxPlugin: GatewayPlugin = sharedPlugin(async (app) => {
   const sections: EmailSection[] = [];
   app.decorate("emailSections", sections);
-  await app.register(outboxRoutes(app.mailer instanceof Outbox ? app.mailer : undefined, sections));
+  await app.register(outboxRoutes(app.mailer instanceof EmailOutbox ? app.mailer : undefined, sections));
 }) as GatewayPlugin;
 
 /**
@@ -32,7 +32,10 @@ export const outboxPlugin: GatewayPlugin = sharedPlugin(async (app) => {
  *
  * @param outbox undefined if a mail server sends the emails
  */
-export function outboxRoutes(outbox: Outbox | undefined, sections: readonly EmailSection[]): GatewayPlugin {
+export function outboxRoutes(
+  outbox: EmailOutbox | undefined,
+  sections: readonly EmailSection[],
+): GatewayPlugin {
   return async (app) => {
     // Emails in the outbox have codes and links by which their readers sign in.
     const options = staffOnly(app, Role.Operator, "Only operators may read customers' emails.");
@@ -79,7 +82,7 @@ export function outboxRoutes(outbox: Outbox | undefined, sections: readonly Emai
   };
 }
 
-function listOf(outbox: Outbox): Html {
+function listOf(outbox: EmailOutbox): Html {
   const mails = outbox.names().map((name) => ({ name, mail: outbox.read(name) }));
   return html`<h2>Outbox</h2>
     <p>

@@ -26,7 +26,7 @@ const EMAILS_MAX = 500;
 const NAME = /^[\w.-]+\.json$/;
 
 /** Directory that keeps emails in place of a mail server, for trying the site out. All nodes on this machine share it. */
-export class Outbox implements Mailer {
+export class EmailOutbox implements Mailer {
   readonly from: string = "tickets@theatre.example";
   readonly #directory: string;
   #personal: PersonalData | undefined;

@@ -88,7 +88,7 @@ export const movedModules: Moves = {
   "theatre/emails/mail-routes": "host/email/outbox-routes",
   "theatre/emails/mail-routes#mailRoutes": value(
     "(outbox) => async (app) => void (await app.register(<<host/email/outbox-routes#outboxRoutes>>(outbox, [<<theatre/emails/undelivered-emails#undeliveredEmails>>(app.cluster)])))",
-    "(outbox: <<host/email/outbox#Outbox>> | undefined) => <<gateway/gateway-plugin#GatewayPlugin>>",
+    "(outbox: <<host/email/outbox#EmailOutbox>> | undefined) => <<gateway/gateway-plugin#GatewayPlugin>>",
   ),
   "theatre/site/html": "host/pages/html",
   "theatre/staff/staff-pages": "host/pages/staff-pages",
@@ -112,6 +112,9 @@ export const movedModules: Moves = {
   "host/email/mailer#MailAddress": "#EmailAddress",
   "host/email/mailer#Mail": "#Email",
   "host/email/mailer#MailRefusedError": "#EmailRefusedError",
+  "cluster/transport/outbox#Outbox": "#FrameOutbox",
+  "fix/session/outbox#Outbox": "#SessionOutbox",
+  "host/email/outbox#Outbox": "#EmailOutbox",
   "host/email/outbox#StoredMail": "#StoredEmail",
   "host/history/forwarded-queries#vouchedQueries": "#forwardedQueries",
   "host/history/forwarded-queries#VouchedAnswer": "#ForwardedAnswer",

@@ -2,7 +2,7 @@
  * Follows a page that waits, such as for a payment. It changes the status in place, because a reload would make a
  * screen reader begin again. The browser leaves the page when the wait is over.
  */
-export async function followNews(main: HTMLElement): Promise<void> {
+export async function pollForChanges(main: HTMLElement): Promise<void> {
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, 1_000 * Number(main.dataset["refresh"])));
     const news = await load().catch(() => undefined); // The network or the node is away.

@@ -11,7 +11,7 @@ const STEPS: Readonly<Record<string, readonly [x: number, y: number]>> = {
 };
 
 /** Keeps the plan of a hall current, sums up the choice, and lets arrow keys move from seat to seat. */
-export function enlivenPlan(form: HTMLFormElement): void {
+export function makePlanInteractive(form: HTMLFormElement): void {
   const plan = form.querySelector<HTMLElement>(".plan");
   if (plan === null) return;
   const seats = [...plan.querySelectorAll<HTMLInputElement>("input")];

@@ -3,7 +3,7 @@ import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { client } from "@lockstep/web/page/session/session.ts";
 import type { SiteContent } from "../../../client/site-content.ts";
-import { shrunk } from "./picture-file.ts";
+import { shrinkPicture } from "./picture-file.ts";
 import { changeSite, uploadPicture } from "./site-content.ts";
 
 interface PictureFieldProps {
@@ -22,7 +22,7 @@ export function PictureField({ label, topic, production, path, content }: Pictur
   const choose = (input: HTMLInputElement): void => {
     const [file] = input.files!;
     if (file !== undefined) {
-      changeSite(production, async () => uploadPicture(item, await shrunk(file, topic)));
+      changeSite(production, async () => uploadPicture(item, await shrinkPicture(file, topic)));
     }
     input.value = "";
   };

@@ -8,7 +8,7 @@ const FORMATS = {
 const QUALITY = 0.82;
 
 /** Converts any picture that the browser shows, such as a photo from a camera, into one that the log takes. */
-export async function shrunk(file: File, use: keyof typeof FORMATS): Promise<Uint8Array> {
+export async function shrinkPicture(file: File, use: keyof typeof FORMATS): Promise<Uint8Array> {
   const { type, sideMax } = FORMATS[use];
   const image = await imageOf(file);
   const fitting = sideMax / Math.max(image.width, image.height);

@@ -19,7 +19,7 @@ import { type Fill, fills } from "../../own-account.ts";
 import { minuteText, shortDayText, timeText } from "@lockstep/web/page/units/time.ts";
 import { showAlertLines } from "./alert-lines.ts";
 import { addToCandles, type Candle, correctCandles, type Interval } from "./candles.ts";
-import { takeClick } from "./chart-click.ts";
+import { handleChartClick } from "./chart-click.ts";
 import { DrawnLines } from "./drawn-lines.ts";
 import { showEntryLine } from "./entry-line.ts";
 import { fillMarks } from "./fill-marks.ts";
@@ -130,7 +130,7 @@ export class CandleChart {
     this.indicators = new IndicatorLines(chart, candles);
     const orderLines = new OrderLines(chart, prices, feed.market);
     const drawnLines = new DrawnLines(chart, prices, candles, feed.market.marketId);
-    chart.subscribeClick((click) => takeClick(click, prices, candles, feed.market));
+    chart.subscribeClick((click) => handleChartClick(click, prices, candles, feed.market));
     this.stops.push(
       () => orderLines.close(),
       () => drawnLines.close(),

@@ -6,7 +6,7 @@ import { chartTool, drawPoint } from "./drawings.ts";
 import { timeAt } from "./drawn-lines.ts";
 
 /** Draws with the chosen tool, or takes the clicked price into the order form. */
-export function takeClick(
+export function handleChartClick(
   { logical, paneIndex, point }: MouseEventParams,
   prices: ISeriesApi<"Candlestick">,
   candles: readonly Candle[],
