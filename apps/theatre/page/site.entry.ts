@@ -1,8 +1,6 @@
-import { keepCartDraft } from "./site/cart-draft.ts";
-import { keepTickets } from "./site/kept-tickets.ts";
-import { pollForChanges } from "./site/page-news.ts";
 import { makePlanInteractive } from "./site/plan.ts";
 import { solveProof } from "./site/proof.ts";
+import workerUrl from "./site/offline-worker.ts?worker&url";
 import "./site/site.css";
 
 // All pages except the proof work without this script.
@@ -58,4 +56,58 @@ function textOf({ dataset }: HTMLElement, passedS: number): string {
   const [hours, minutes] = [Math.floor(leftS / 3_600), Math.floor(leftS / 60) % 60];
   const rest = `${String(minutes).padStart(hours > 0 ? 2 : 1, "0")}:${String(leftS % 60).padStart(2, "0")}`;
   return dataset["text"]!.replace("#", hours > 0 ? `${hours}:${rest}` : rest);
+}
+
+/** Writes the typed fields into the cookie that `site/cart-draft.ts` reads, so they outlast a link and the way back. */
+function keepCartDraft(form: HTMLFormElement): void {
+  // After a refused form, Back and a reload then load the cart and do not send the form again.
+  history.replaceState(null, "", "/cart");
+  form.addEventListener("input", () => {
+    const typed = [...new FormData(form)].filter(([name]) => /^(name$|mail$|answer-)/.test(name));
+    const text = new URLSearchParams(typed as [string, string][]).toString();
+    const secure = location.protocol === "https:" ? "; Secure" : "";
+    document.cookie = `cart=${text}; Max-Age=3600; Path=/cart; SameSite=Lax${secure}`;
+  });
+}
+
+/** Keeps the page with the tickets on the device, because a guest may have no network at the door. */
+async function keepTickets(): Promise<void> {
+  if (!("serviceWorker" in navigator)) return; // Browsers offer it only over https.
+  if (document.querySelector(".tickets li") === null) return void (await caches.delete("tickets"));
+  await navigator.serviceWorker.register(workerUrl, { scope: "/" });
+  const files = document.querySelectorAll<HTMLLinkElement | HTMLImageElement>("link[href^='/'], [src^='/']");
+  const paths = Array.from(files, (file) => file.getAttribute("href") ?? file.getAttribute("src")!);
+  const cache = await caches.open("tickets");
+  const page = await fetch("/tickets?said=keptCopy");
+  if (!page.ok) return;
+  await cache.addAll([...new Set(paths)]);
+  await cache.put("/tickets", page);
+  for (const kept of await cache.keys()) {
+    const { pathname } = new URL(kept.url);
+    if (pathname !== "/tickets" && !paths.includes(pathname)) await cache.delete(kept); // Files of an earlier build.
+  }
+}
+
+/**
+ * Follows a page that waits, such as for a payment. It changes the status in place, because a reload would make a
+ * screen reader begin again. The browser leaves the page when the wait is over.
+ */
+async function pollForChanges(main: HTMLElement): Promise<void> {
+  for (;;) {
+    await new Promise((resolve) => setTimeout(resolve, 1_000 * Number(main.dataset["refresh"])));
+    const news = await load().catch(() => undefined); // The network or the node is away.
+    if (news === undefined) continue;
+    if (news.movedTo !== undefined) return location.replace(news.movedTo);
+    const [status, later] = [main, news.main].map((each) => each?.querySelector("[role=status]"));
+    if (news.main?.dataset["refresh"] === undefined || !status || !later) return location.reload();
+    if (status.textContent !== later.textContent) status.textContent = later.textContent;
+  }
+}
+
+/** @returns undefined while the cluster cannot answer */
+async function load(): Promise<{ movedTo: string | undefined; main: HTMLElement | null } | undefined> {
+  const response = await fetch(location.href);
+  if (response.status >= 500 || response.status === 429) return undefined;
+  const main = new DOMParser().parseFromString(await response.text(), "text/html").querySelector("main");
+  return { movedTo: response.redirected ? response.url : undefined, main };
 }

@@ -1,4 +1,4 @@
-import type { LockstepClient, LockstepError, ticketing } from "../../client/index.ts";
+import { type LockstepClient, LockstepError, type ticketing } from "../../client/index.ts";
 import { effect, type Signal, signal } from "@preact/signals";
 import type { Hold } from "../box-office/purchase/customer.ts";
 import type { Section } from "../box-office/hall/hall.ts";
@@ -8,7 +8,6 @@ import { refusalText } from "../box-office/refusal-text.ts";
 import type { ShowFeed } from "../box-office/show-feed.ts";
 import { type Answer, answered } from "@lockstep/web/page/session/answered.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
-import { answersOf } from "./ticket-answers.ts";
 
 export type OfficeTicket = ticketing.ShowTicketList["tickets"][number] & {
   /** Custom fields of its purchase, such as `Membership number: 7`; empty for none. */
@@ -181,3 +180,33 @@ export function act(work: () => Promise<string>): Promise<void> {
     }
   });
 }
+
+/** Loads the custom fields of a show's tickets as text, by ticket. Those of a removed extension have no label any more. */
+async function answersOf(from: LockstepClient, showId: number): Promise<ReadonlyMap<string, string>> {
+  const answers = new Map<string, string>();
+  try {
+    const { fields } = await from.query("ticketing.custom-fields", {});
+    const labels = new Map(fields.map(({ name, label }) => [name, label]));
+    for (let afterTicketId: string | undefined, isLast = false; !isLast;) {
+      const page = await from.query("ticketing.ticket-fields", {
+        showId,
+        ...(afterTicketId !== undefined && { afterTicketId }),
+      });
+      for (const { ticketId, customFields = {} } of page.tickets) {
+        const lines = Object.entries(customFields).map(
+          ([name, value]) => `${labels.get(name) ?? name}: ${inWords(value)}`,
+        );
+        answers.set(ticketId, lines.join(" · "));
+      }
+      afterTicketId = page.tickets.at(-1)?.ticketId;
+      ({ isLast } = page);
+    }
+  } catch (error) {
+    // An usher may not read them, and the active version may have none. The list of tickets reports any other trouble.
+    if (!(error instanceof LockstepError)) throw error;
+  }
+  return answers;
+}
+
+const inWords = (value: unknown): string =>
+  typeof value === "boolean" ? (value ? "yes" : "no") : String(value);

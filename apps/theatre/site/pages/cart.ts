@@ -1,5 +1,5 @@
 import type { ticketing } from "../../client/index.ts";
-import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
+import { type Content, html, type Html } from "@lockstep/host/features/pages/html";
 import { returnableUntil, returnFee } from "../after-sale/returns.ts";
 import { type Page, paragraphs, type Visit } from "../layout.ts";
 import { inLanguage } from "../venue.ts";
@@ -9,7 +9,6 @@ import { kindsIn, type Performance, type Place } from "../programme.ts";
 import { type Contact, contactFields, signedIn } from "./contact.ts";
 import type { CustomValues } from "@lockstep/domain/contract/contract";
 import type { Question } from "../questions.ts";
-import { questionFields } from "./questions.ts";
 
 /** Seats that a guest holds for a show. */
 export interface HeldPerformance {
@@ -200,3 +199,36 @@ function heldPart(visit: Visit, { hold, performance, places }: HeldPerformance):
     </p>
   </div>`;
 }
+
+/** Fields of a form for the questions of extensions, with the answers so far. */
+function questionFields(questions: readonly Question[], answers: CustomValues): Html[] {
+  return questions.map(({ name, label, type, isRequired, min, max, choices }) => {
+    const answer = answers[name];
+    const named = html`name="answer-${name}"`;
+    const required = isRequired && html`required`;
+    if (type === "flag") {
+      return html`<label class="ticked"
+        ><input type="checkbox" ${named} ${answer === true && html`checked`} /> ${label}</label
+      >`;
+    }
+    if (type === "choice") {
+      const options = choices.map(
+        ({ value }) =>
+          html`<option value="${value}" ${value === answer && html`selected`}>${inWords(value)}</option>`,
+      );
+      return html`<label
+        >${label}<select ${named} ${required}>
+          <option></option>
+          ${options}
+        </select></label
+      >`;
+    }
+    const limits =
+      type === "integer" ? html`type="number" min="${min}" max="${max}"` : html`maxlength="${max}"`;
+    return html`<label
+      >${label} <input ${named} value="${String(answer ?? "")}" ${limits} ${required}
+    /></label>`;
+  });
+}
+
+const inWords = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);

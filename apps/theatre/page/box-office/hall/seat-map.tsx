@@ -1,4 +1,4 @@
-import { signal } from "@preact/signals";
+import { signal, type Signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { client } from "@lockstep/web/page/session/session.ts";
@@ -6,8 +6,8 @@ import type { SectionFeed, ShowFeed } from "../show-feed.ts";
 import { wantedSection } from "./choice.ts";
 import { extentOf, type Hall } from "./hall.ts";
 import { SEAT_SIZE, SectionSeats } from "./seat-marks.tsx";
-import { hideTip, SeatTip, showTip } from "./seat-tip.tsx";
 import { zoom, zoomIn, zoomOut, zoomToHit } from "./zoom.ts";
+import { moneyText } from "../purchase/money.ts";
 
 /** Section that fills the plan of a show; 0 for the whole hall. */
 const shown = signal({ showId: 0, sectionNumber: 0 });
@@ -136,4 +136,43 @@ function SectionChoice({ feed, chosen, isLive }: SectionChoiceProps): JSX.Elemen
       })}
     </div>
   );
+}
+
+/** Text beside the seat under the mouse. */
+interface Tip {
+  readonly x: number;
+  readonly y: number;
+  readonly lines: readonly string[];
+}
+
+const tip: Signal<Tip | undefined> = signal();
+
+function SeatTip(): JSX.Element | null {
+  if (tip.value === undefined) return null;
+  const { x, y, lines } = tip.value;
+  return (
+    <div class="seat-tip" style={{ left: `${x}px`, top: `${y}px` }} aria-hidden="true">
+      {lines.map((line) => (
+        <div key={line}>{line}</div>
+      ))}
+    </div>
+  );
+}
+
+function showTip(event: PointerEvent, feed: ShowFeed): void {
+  tip.value = event.pointerType === "touch" ? undefined : tipOf(event, feed);
+}
+
+function hideTip(): void {
+  tip.value = undefined;
+}
+
+function tipOf({ target, clientX, clientY }: PointerEvent, feed: ShowFeed): Tip | undefined {
+  const { seat: index, status } = (target as SVGElement).dataset;
+  if (index === undefined) return undefined;
+  const { seat } = feed.seatAt(Number(index)) ?? {};
+  const price = moneyText(feed, feed.priceOf(seat?.category ?? 0));
+  const notes = [seat?.isAccessible && "wheelchair", seat?.hasRestrictedView && "restricted view"];
+  const lines = [feed.nameOf(Number(index)), status === "free" ? price : status!, ...notes];
+  return { x: clientX, y: clientY, lines: lines.filter((line) => typeof line === "string") };
 }

@@ -1,6 +1,5 @@
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import type { ShowFeed } from "../../box-office/show-feed.ts";
-import { Fold } from "../fold.tsx";
 import { ProductionForm } from "../site/site-forms.tsx";
 import { Codes } from "./codes.tsx";
 import { Dates } from "./dates.tsx";
@@ -11,6 +10,7 @@ import { SeatUses } from "./seat-uses.tsx";
 import { Settlement } from "./settlement.tsx";
 import { Tax } from "./tax.tsx";
 import { WaitingRoom } from "./waiting-room.tsx";
+import { useSignal } from "@preact/signals";
 
 /** Lists everything that an organiser changes for one show. */
 export function ShowParts({ feed }: { readonly feed: ShowFeed }): JSX.Element {
@@ -48,5 +48,21 @@ export function ShowParts({ feed }: { readonly feed: ShowFeed }): JSX.Element {
         <Settlement feed={feed} />
       </Fold>
     </>
+  );
+}
+
+interface FoldProps {
+  readonly title: string;
+  readonly children: ComponentChildren;
+}
+
+/** Part of a panel that is made when the user opens it. */
+function Fold({ title, children }: FoldProps): JSX.Element {
+  const isOpen = useSignal(false);
+  return (
+    <details class="fold" onToggle={({ currentTarget }) => (isOpen.value = currentTarget.open)}>
+      <summary>{title}</summary>
+      {isOpen.value && <div class="form-column">{children}</div>}
+    </details>
   );
 }
