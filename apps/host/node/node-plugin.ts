@@ -88,8 +88,9 @@ export function nodePlugin(
     const siteName = site === undefined ? undefined : await business?.siteName?.(site);
     const mailer = await application.mailer?.(options, siteName);
     app.decorate("mailer", mailer);
-    if (mailer instanceof EmailOutbox && app.personalData !== undefined)
+    if (mailer instanceof EmailOutbox && app.personalData !== undefined) {
       mailer.followErasures(app.personalData);
+    }
     app.addHook("onClose", async () => mailer?.close());
     const page = site === undefined ? undefined : "/staff/"; // A public site takes the place of the staff's page.
     const provider = providerOf(options);

@@ -111,9 +111,9 @@ export function payResale(
   const code = accounts.transfer(accountId, tickets.accountOf(ticketId), assetId, price);
   if (code !== 0) {
     hooks.drop();
-    if (code === AccountsRejection.InsufficientFunds)
+    if (code === AccountsRejection.InsufficientFunds) {
       context.reject(code, accounts.freeOf(accountId, assetId));
-    else context.reject(code);
+    } else context.reject(code);
     return false;
   }
   hooks.keep(context);

@@ -67,6 +67,9 @@ export const movedModules: Moves = {
   "cli/commands/ticketing/*": "theatre/cli/*",
   "cli/lobster/*": "trading/cli/lobster/*",
   "cli/input/import-account": "trading/cli/import-account",
+  "cli/commands/ticket-commands#Show": () => ({
+    type: "Readonly<{ showId: number; name: string; phase: string; onSaleAt: number; startsAt?: number; freeCount: number }>",
+  }),
   "cli/input/seat-names": "theatre/cli/seat-names",
   "binance/orders/order-numbers": "trading/adapters/order-numbers",
   "binance/requests/recent-values": "trading/adapters/recent-values",
@@ -678,7 +681,6 @@ export const movedModules: Moves = {
     INTERNAL,
   "binance/streams/ticker-streams#{tickerBody, windowTickerStream}": INTERNAL,
   "cli/application-machine#machineOf": INTERNAL,
-  "cli/commands/ticket-commands#Show": INTERNAL,
   "cli/commands/upgrade-commands#upgradeText": INTERNAL,
   "cli/credentials#{Credentials, authenticationHeaders}": INTERNAL,
   "cli/gateway-probe#{isAlive, reasonOf}": INTERNAL,
