@@ -14,7 +14,6 @@ import {
 import type { LatencyPoint, LatencySummary } from "../bench/latency.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import { type HistoryLag, measureHistoryLag } from "./history-lag.ts";
-import { keepDailyLimit } from "./daily-limit.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { measureLmdbCommit } from "../baselines/lmdb-commit.ts";
 import { measureMatching } from "../matching/matching.ts";
@@ -345,4 +344,15 @@ export async function readPosition(client: ClusterClient): Promise<{ position: n
     return { position: answer.status.commitPosition, atMs: performance.now() };
   }
   throw new Error("a node does not report its status: this machine is too busy");
+}
+
+/** Removes the other examples, and raises the daily limit, so that its hooks do all their work and reject nothing. */
+async function keepDailyLimit(cluster: ClusterProcesses): Promise<void> {
+  const leaderId = await cluster.leader();
+  const limit = { limit: Number.MAX_SAFE_INTEGER };
+  const { status, body } = await cluster.command(leaderId, "daily-limit/set-daily-limit", limit);
+  if (status !== 200) throw new Error(`the daily limit is not raised: ${JSON.stringify(body)}`);
+  for (const service of ["maker-rebates", "strategy-id"]) {
+    await cluster.ask(leaderId, { ask: "removeService", service });
+  }
 }

@@ -5,8 +5,9 @@ import { exchangeNode, sharedLogNode, startCluster } from "../bench/cluster-proc
 import { DepositLedger, type LedgerCount } from "@lockstep/test-kit/processes/deposit-ledger";
 import { LedgerReads, type ReadCount } from "./ledger-reads.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { watchSocket } from "./socket-close.ts";
 import { pause } from "../bench/pause.ts";
+import { once } from "node:events";
+import { connect } from "node:net";
 
 const TICK_MS = 2;
 const STEADY_SECONDS = 1;
@@ -150,4 +151,19 @@ export function summary(values: readonly number[]): FailoverReport["gapsMs"] {
   const at = (share: number): number =>
     sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))];
   return { min: at(0), median: at(0.5), p99: at(0.99), max: at(1) };
+}
+
+/**
+ * Connects to a process that is about to be killed. The system closes the sockets of a process only after it has freed the
+ * memory, and no other process can know of the death before.
+ *
+ * @param address `host:port`
+ * @returns the time at which the connection closes, on the clock of `performance.now`
+ */
+async function watchSocket(address: string): Promise<{ readonly closedAtMs: Promise<number> }> {
+  const { hostname, port } = new URL(`tcp://${address}`);
+  const socket = connect(Number(port), hostname).resume();
+  await once(socket, "connect");
+  socket.on("error", () => {}); // `close` follows.
+  return { closedAtMs: new Promise((resolve) => socket.once("close", () => resolve(performance.now()))) };
 }

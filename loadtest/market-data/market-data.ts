@@ -8,10 +8,11 @@ import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
 import { pause } from "../bench/pause.ts";
 import { type ProcessUsage, usageDuring } from "../bench/process-usage.ts";
-import { RunGenerator } from "../bench/run-generator.ts";
+import { RunGenerator, type CommandFlow } from "../bench/run-generator.ts";
 import type { Book } from "./book-copy.ts";
 import { Subscribers, type SubscribersTally } from "./subscribers.ts";
-import { TransferFlow } from "./transfer-flow.ts";
+import { encoders } from "@lockstep/domain/accounts/accounts-messages";
+import type { Output } from "@lockstep/domain/contract/context";
 
 export interface MarketDataOptions {
   readonly seconds: number;
@@ -176,4 +177,33 @@ async function booksOf(url: string, marketIds: readonly number[]): Promise<Reado
 
 function sequencesOf(books: Readonly<Record<number, Book>>): number {
   return Object.values(books).reduce((sum, { sequence }) => sum + Number(sequence), 0);
+}
+
+/** Endless transfers: each account gives the next one a cent, which changes no book. */
+class TransferFlow implements CommandFlow {
+  /** Index in the accounts. */
+  account = 0;
+  private readonly transfer = new encoders.Transfer();
+
+  constructor(
+    private readonly accountIds: readonly number[],
+    private readonly assetId: number,
+  ) {}
+
+  nextOfOpening(): boolean {
+    return false;
+  }
+
+  next(): void {
+    this.account = (this.account + 1) % this.accountIds.length;
+  }
+
+  encode(output: Output): void {
+    const { accountIds, account } = this;
+    const transfer = this.transfer.claim(output);
+    transfer.accountId = accountIds[account]!;
+    transfer.toAccountId = accountIds[(account + 1) % accountIds.length]!;
+    transfer.assetId = this.assetId;
+    transfer.amount = 1;
+  }
 }

@@ -3,7 +3,7 @@ import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol } from "@lockstep/domain/contract/protocol";
 import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { ScenarioError } from "../scenario-error.ts";
-import { withCustomObjects, withCustomText } from "./custom-objects.ts";
+import { parsedObject } from "@lockstep/domain/contract/values/custom-values";
 
 /** A message in tests: its name and its fields. A rejection also has the name of its code. */
 export interface Message {
@@ -90,4 +90,29 @@ export class Vocabulary {
     const protocol = this.protocols.find(({ contract }) => contract.schemaId === schemaId);
     return protocol?.messages.find((message) => message.templateId === templateId)?.name;
   }
+}
+
+// Tests write and read `customFields` as an object, as JSON has it. The codecs have it as text.
+
+function withCustomText(fields: object): object {
+  const { customFields } = fields as { readonly customFields?: unknown };
+  return typeof customFields === "object"
+    ? { ...fields, customFields: JSON.stringify(customFields) }
+    : fields;
+}
+
+function withCustomObjects(fields: object): object {
+  const entries = Object.entries(fields).flatMap(([name, value]: [string, unknown]): [string, unknown][] => {
+    if (Array.isArray(value)) {
+      return [
+        [
+          name,
+          value.map((entry: unknown) => (typeof entry === "object" ? withCustomObjects(entry!) : entry)),
+        ],
+      ];
+    }
+    if (name !== "customFields" || typeof value !== "string") return [[name, value]];
+    return value === "" ? [] : [[name, parsedObject(value) ?? value]];
+  });
+  return Object.fromEntries(entries);
 }

@@ -3,7 +3,6 @@ import { checksum } from "@lockstep/cluster/checksum";
 import { Random } from "../drawing/random.ts";
 import { mutate } from "./mutation.ts";
 import { ACCEPTED, type Target } from "./target.ts";
-import { claimMax, codeOf } from "./verdict.ts";
 
 /** An input that broke a rule of all decoders. */
 export interface Finding {
@@ -156,4 +155,28 @@ function keyOf(problem: string): string {
     .slice(0, 3)
     .join("\n")
     .replaceAll(/(?<![:\d])\d+(?!:)/g, "N");
+}
+
+/**
+ * Returns the code of an error that a decoder may throw. Errors of the language or the runtime show a missing check of
+ * a limit; an AssertionError shows that foreign bytes were trusted.
+ */
+function codeOf(error: unknown): string | undefined {
+  if (!(error instanceof Error)) return undefined;
+  const isOfTheLanguage =
+    error instanceof RangeError ||
+    error instanceof TypeError ||
+    error instanceof SyntaxError ||
+    error instanceof ReferenceError;
+  if (isOfTheLanguage || error.name === "AssertionError") return undefined;
+  const { code } = error as { code?: unknown };
+  return typeof code === "string" && !code.startsWith("ERR_") ? code : undefined;
+}
+
+/**
+ * Memory that an input may make the process allocate: proportional to its size, plus a constant for buffers and
+ * variations of the heap.
+ */
+function claimMax(inputBytes: number): number {
+  return 4_194_304 + inputBytes * 512;
 }

@@ -7,7 +7,7 @@ export interface Target {
   /** Valid inputs from our own encoders, from which mutations are made. */
   readonly corpus: readonly Uint8Array[];
   /**
-   * Feeds the decoder. It returns "accepted" or the code of a refusal, or throws a named error (verdict.ts).
+   * Feeds the decoder. It returns "accepted" or the code of a refusal, or throws a named error (fuzz.ts).
    * The same input gets the same verdict every time.
    */
   decode(input: Uint8Array): string | Promise<string>;
@@ -17,7 +17,7 @@ export interface Target {
   readonly words?: readonly string[];
   /** Releases the resources of the decoder. */
   close?(): Promise<void>;
-  /** Most memory that one input may make the process allocate; default `claimMax` of verdict.ts. */
+  /** Most memory that one input may make the process allocate; default `claimMax` of fuzz.ts. */
   claimMax?(inputBytes: number): number;
 }
 

@@ -5,19 +5,19 @@ import { CustomFieldInputs } from "@lockstep/web/page/controls/custom-fields.tsx
 import { isOnline } from "@lockstep/web/page/session/session.ts";
 import { Tick } from "@lockstep/web/page/controls/tick.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
-import { openOrders } from "../../own-account.ts";
+import { openOrders, freeOf } from "../../own-account.ts";
 import type { Market } from "../../markets.ts";
 import { isUtc } from "@lockstep/web/page/units/time.ts";
 import { KeyList } from "../background/key-list.tsx";
 import { hasHours } from "../market/market-day.ts";
 import type { CheckedOrder } from "./order-check.ts";
-import { Costs } from "./order-costs.tsx";
 import { AlgoPreview } from "./algo-preview.tsx";
 import { draft, isAlgo } from "./order-draft.ts";
 import { loadOrderFields, orderFields } from "./order-fields.ts";
 import { outcome } from "./order-outcome.ts";
-import { PhaseNote } from "./phase-note.tsx";
 import { chosenInto, typedInto } from "@lockstep/web/page/controls/bound.ts";
+import type { exchange } from "../../../client/index.ts";
+import { phases } from "../market/market-list.tsx";
 
 const TIMES = [
   ["goodTillCancelled", "GTC"],
@@ -141,4 +141,52 @@ function PairTick({ first }: { readonly first: string }): JSX.Element {
 
 function OcoChoice({ options }: { readonly options: readonly Option[] }): JSX.Element {
   return <Choice label="OCO with" options={options} {...chosenInto(draft.ocoOrderId)} />;
+}
+
+const GATHERS = "Auction: limit and stop orders are accepted now, and matched when it ends.";
+
+/** Orders that a market takes in its phase; an open one takes all. */
+const TAKEN: Readonly<Partial<Record<exchange.MarketPhase, string>>> = {
+  halted: "The market is halted. You can only cancel orders.",
+  closed: "The market is closed. You can only cancel orders.",
+  preOpen: GATHERS,
+  openingAuction: GATHERS,
+  closingAuction: GATHERS,
+  auction: GATHERS,
+  postOnly: "Post-only mode: orders are accepted only if they do not trade.",
+  limitOnly: "Limit-only mode: market orders are not accepted.",
+};
+
+function PhaseNote({ marketId }: { readonly marketId: number }): JSX.Element | null {
+  const text = TAKEN[phases.value.get(marketId) ?? "open"];
+  return text === undefined ? null : <p class="warning">{text}</p>;
+}
+
+/** Lists what the order costs or raises, its fee, and the available balance after it. */
+function Costs({
+  market,
+  checked,
+}: {
+  readonly market: Market;
+  readonly checked: CheckedOrder;
+}): JSX.Element {
+  const { units, baseAssetId, quoteAssetId, takerFeePpm } = market;
+  const { notional = 0, feeMost = 0 } = checked;
+  const isBuying = draft.side.value === "buy";
+  const amount = (value: number): string => `${units.amountText(value)} ${units.quote}`;
+  // Remaining balance of the asset that the order spends: money, or the base asset.
+  const left = isBuying
+    ? freeOf(quoteAssetId) - notional - feeMost
+    : Math.floor(freeOf(baseAssetId) / units.lotSize) - (checked.values.quantity ?? 0);
+  const leftText = isBuying ? amount(Math.abs(left)) : `${units.quantityText(Math.abs(left))} ${units.base}`;
+  return (
+    <dl class="facts costs">
+      <dt>{isBuying ? "Cost" : "Proceeds"}</dt>
+      <dd>{amount(notional)}</dd>
+      <dt>Max fee ({takerFeePpm / 10_000}%)</dt>
+      <dd>{amount(feeMost)}</dd>
+      <dt>{left < 0 ? "Shortfall" : "Available after"}</dt>
+      <dd class={left < 0 ? "complaint" : ""}>{leftText}</dd>
+    </dl>
+  );
 }

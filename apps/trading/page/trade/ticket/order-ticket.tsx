@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
+import { ActionButton, SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { optionsOf, Segments } from "@lockstep/web/page/controls/segments.tsx";
 import type { Market } from "../../markets.ts";
 import { isOnline } from "@lockstep/web/page/session/session.ts";
@@ -8,10 +8,10 @@ import { bookFrame, feed } from "../market/market-feed.ts";
 import { type CheckedOrder, checkOrder } from "./order-check.ts";
 import { DraftInput } from "./draft-input.tsx";
 import { draft, type DraftValues, fieldsOf } from "./order-draft.ts";
-import { OrderShares } from "./order-shares.tsx";
 import { isSending, outcome } from "./order-outcome.ts";
 import { submitted } from "@lockstep/web/page/controls/bound.ts";
 import { later } from "@lockstep/web/page/controls/later.tsx";
+import { freeOf } from "../../own-account.ts";
 
 const terms = import("./order-terms.tsx");
 const sending = import("./send-order.ts");
@@ -110,4 +110,35 @@ function actionText({ units }: Market, { side, type }: DraftValues, { values }: 
   if (type === "twap" || type === "ladder") return `${size} by ${type === "twap" ? "TWAP" : type}`;
   if (type === "stop") return trigger === undefined ? size : `${size}, trigger ${units.priceText(trigger)}`;
   return price === undefined ? size : `${size} at ${units.priceText(price)}`;
+}
+
+interface OrderSharesProps {
+  readonly market: Market;
+  /** Price in ticks; undefined for the book's prices. */
+  readonly price: number | undefined;
+}
+
+/** Buttons for shares of the quantity that the account can buy or sell at this price. */
+function OrderShares({ market, price }: OrderSharesProps): JSX.Element {
+  const { units, baseAssetId, quoteAssetId, takerFeePpm, maximumQuantityLots } = market;
+  const take = (percent: number): void => {
+    draft.isByAmount.value = false;
+    let lots = freeOf(baseAssetId) / units.lotSize;
+    if (draft.side.peek() === "buy") {
+      const ticks = price ?? feed.peek()?.book.offers[0]?.priceTicks;
+      if (ticks === undefined) return;
+      lots = freeOf(quoteAssetId) / (units.notional(ticks, 1) * (1 + takerFeePpm / 1_000_000));
+    }
+    const taken = Math.min(Math.floor((lots * percent) / 100), maximumQuantityLots);
+    draft.write("quantity", units.plainQuantity(taken));
+  };
+  return (
+    <div class="shares" role="group" aria-label="Percentage of available balance">
+      {[25, 50, 75, 100].map((percent) => (
+        <SmallButton key={percent} onClick={() => take(percent)}>
+          {percent}%
+        </SmallButton>
+      ))}
+    </div>
+  );
 }
