@@ -4,8 +4,12 @@ import { encoders as exchangeEncoders } from "../exchange-messages.ts";
 /**
  * First words of the headers of the most frequent messages about orders, and the second word of every header.
  * The exchange writes these messages straight from the order pool, by offset: with local variables for view
- * and offset, and with 64-bit numbers as two words, so that no number goes to the heap. With the general
- * encoders, which check ranges, the whole service took half as long again. Tests compare the bytes of both.
+ * and offset, and with 64-bit numbers as two words, so that no number goes to the heap. Tests compare the bytes
+ * with those of the ordinary encoders.
+ *
+ * With those encoders and the core off, an order through the client library takes 17 % more CPU time (three rounds: 14 to
+ * 20 %). To measure it, make "none" the default of `chosenCore` in both builds, since load tests pass no `LOCKSTEP_CORE`
+ * to their nodes, and run `npm run loadtest -- against HEAD --loads client`.
  *
  * Block lengths and versions are those of the bytes that are written, whatever the contract has added since.
  */
