@@ -127,7 +127,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/exchange/orders/sequence-order.ts": "233bf8030c1a 90682d92693a",
   "domain/exchange/orders/unfilled-orders.ts": "1a9da05c7e7e 799b72827dca",
   "domain/exchange/output/market-data.ts": "4e859f6ce538 db8ac51e2908",
-  "domain/exchange/output/message-layout.ts": "ef6b38312563 48d641a82390",
+  "domain/exchange/output/message-layout.ts": "ea0556c7b26f 48d641a82390",
   "domain/exchange/output/order-answers.ts": "7095b36fc0dd cd4dca9ddfaf",
   "domain/exchange/output/order-events.ts": "633dc1daca78 1d614fde4981",
   "domain/exchange/output/order-fills.ts": "ec4e1b69436c 9180fc5a61a0",
