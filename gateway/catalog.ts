@@ -7,6 +7,7 @@ import { type UsualJson, Words } from "@lockstep/domain/contract/wire/json/usual
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol, Rejection } from "@lockstep/domain/contract/protocol";
 import { SYSTEM_SCHEMA_ID } from "@lockstep/domain/contract/errors/system-rejections";
+import { rejectionSentence } from "@lockstep/domain/contract/errors/rejection-sentence";
 import type { Layouts } from "./client/binary/layouts.ts";
 import { layoutsOf } from "./websocket/message-layouts.ts";
 import { clusterRejections } from "./requests/cluster-rejections.ts";
@@ -50,6 +51,10 @@ export interface RequestEntry {
   encode(json: unknown): Uint8Array;
   /** Encodes like `encode`, from the bytes of usual JSON. @returns `undefined` if the request needs `encode` */
   encodeUsual(json: UsualJson): Uint8Array | undefined;
+  /** Reads the request's SBE message as JSON. */
+  decode(message: Uint8Array): Readonly<Record<string, unknown>>;
+  /** Finds a rejection of its contract by a label such as `INSUFFICIENT_FUNDS`. */
+  rejection(label: string): Rejection | undefined;
   /** Encodes the request from text: the parameters of a URL, or a channel's key. */
   encodeParameters(parameters: Readonly<Record<string, unknown>>): Uint8Array;
 }
@@ -198,7 +203,7 @@ export class Catalog {
     const message = protocol.at(view, offset);
     if (message?.kind !== kind) {
       const templateId = view.getUint16(offset + 2, true);
-      throw invalidMessage(`template ${templateId} is no ${kind} of ${protocol.contract.name}`);
+      throw invalidMessage(`template ${templateId} is not a ${kind} of ${protocol.contract.name}`);
     }
     const reason = message.validate(view, offset, length);
     if (reason !== undefined) throw invalidMessage(reason);
@@ -251,13 +256,13 @@ export class Catalog {
   }
 
   rejections(service: string): readonly Rejection[] {
-    const protocol = [...this.#protocols.values()].find(({ contract }) => contract.name === service);
-    if (protocol === undefined) return [];
-    return Object.values(protocol.contract.rejections).flatMap(({ code }) => protocol.rejection(code) ?? []);
+    const protocol = this.protocol(service);
+    return protocol === undefined ? [] : rejectionsOf(protocol);
   }
 
   #addRequests(protocol: Protocol, requests: RequestEntry[]): void {
     const { contract } = protocol;
+    const rejections = new Map(rejectionsOf(protocol).map((each) => [each.label, each]));
     for (const message of protocol.messages) {
       if (message.kind !== "command" && message.kind !== "query") continue;
       const definition = (message.kind === "command" ? contract.commands : contract.queries)[message.name];
@@ -287,6 +292,8 @@ export class Catalog {
         encode,
         encodeUsual: (json) =>
           message.fromUsualJson(json, this.#buffer) ? this.#buffer.message() : undefined,
+        decode: (bytes) => message.toJson(new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength), 0),
+        rejection: (label) => rejections.get(label),
         encodeParameters: (parameters) => encode(parametersToJson(message.jsonSchema, parameters)),
         layouts: () => (layouts ??= layoutsOf(contract, message, entry.replies)),
         whenGone: () =>
@@ -385,6 +392,10 @@ function statusOf(name: string): number {
   return name.endsWith("Taken") ? 409 : 422;
 }
 
+function rejectionsOf(protocol: Protocol): Rejection[] {
+  return Object.values(protocol.contract.rejections).flatMap(({ code }) => protocol.rejection(code) ?? []);
+}
+
 function rejectionProblem(protocol: Protocol, body: Readonly<Record<string, unknown>>): ProblemBody {
   const rejection = protocol.rejection(body.code as number);
   const members = body.value === undefined ? {} : { value: body.value };
@@ -401,7 +412,7 @@ function rejectionProblem(protocol: Protocol, body: Readonly<Record<string, unkn
     rejection.label,
     statusOf(rejection.name),
     REJECTED_TITLE,
-    `The request was rejected: ${rejection.doc}.`,
+    rejectionSentence(rejection.doc, body.value as number | undefined),
     members,
   );
 }
@@ -415,7 +426,7 @@ function clusterProblem(view: DataView): ProblemBody {
     status: 503,
     detail: "The cluster rejected it with a code that this gateway does not know.",
   };
-  return problemBody(label, status, "The cluster refused the request", detail, members);
+  return problemBody(label, status, "The cluster refused the request", rejectionSentence(detail, members.value), members);
 }
 
 const REJECTED_TITLE = "The service refused the request";

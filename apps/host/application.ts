@@ -14,7 +14,7 @@ import { fingerprintOf, shapeOf } from "./node/versions/contract-fingerprint.ts"
 import type { LinkOption } from "./node/options/links.ts";
 import type { CommandGroup, Feature } from "./feature.ts";
 import type { EffectsLoader } from "./features/effects/effect-functions.ts";
-import type { Unit } from "./node/forms/units.ts";
+import type { Unit, WordingUnit } from "./node/forms/units.ts";
 import type { NodeOption } from "./node/options/node-option.ts";
 import type { NodeOptions } from "./node/options/options.ts";
 import type { Mailer } from "./features/sign-in/email-routes.ts";
@@ -78,7 +78,7 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   /** Commands in the CLI, beside those that every application has. */
   readonly commands?: readonly CommandGroup[];
   /** Kinds of things whose names and decimals requests may have, beside assets. */
-  readonly units?: readonly Unit[];
+  readonly units?: readonly (Unit | WordingUnit)[];
   /** Makes the mailer that sends people their codes to sign in; without it, they sign in by other ways. */
   readonly mailer?: (options: NodeOptions, siteName?: string) => Promise<Mailer>;
   /** Demo data that fills a new cluster, except in production or with `--no-demo`. */

@@ -20,7 +20,7 @@ import { demoOf, type FeatureDemo } from "./features/demo/demo-data.ts";
 import { joinedRoles, withRoleNames } from "./node/application-roles.ts";
 import { checkSchemaIds, extendedProtocol } from "./node/extended-protocols.ts";
 import type { EffectsLoader } from "./features/effects/effect-functions.ts";
-import type { Unit } from "./node/forms/units.ts";
+import type { Unit, WordingUnit } from "./node/forms/units.ts";
 import type { NodeOption } from "./node/options/node-option.ts";
 
 /**
@@ -63,7 +63,7 @@ export interface Feature<Hooks = unknown> {
   /** Commands in the CLI. */
   readonly commands?: CommandGroup;
   /** Kinds of things whose names and decimals its requests may have. */
-  readonly units?: readonly Unit[];
+  readonly units?: readonly (Unit | WordingUnit)[];
   readonly mailer?: Application["mailer"];
   /** Adds to the demo data. */
   readonly demo?: FeatureDemo;

@@ -9,6 +9,7 @@ import { defineFeature, type Feature } from "@lockstep/host/feature";
 import { theatreDemo } from "./demo/demo.ts";
 import { withKnownZones } from "./hall-zones.ts";
 import { paymentOptions } from "./payments/payment-options.ts";
+import { showWording } from "./show-wording.ts";
 import { seatSubject } from "./seat-subject.ts";
 import { type TheatreHooks, theatreHooks } from "@lockstep/domain/ticketing/extensions/theatre-hooks";
 import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
@@ -49,4 +50,5 @@ export const theatre: Feature<TheatreHooks> = defineFeature({
     `${tool} shows`,
   ],
   subjects: [seatSubject],
+  units: [showWording],
 });

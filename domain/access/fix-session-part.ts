@@ -147,11 +147,10 @@ export const fixSessionPart = {
   },
 
   rejections: {
-    FixSeqNumTooLow: { code: 142, doc: "the Logon's MsgSeqNum was used before; value is the expected one" },
-    UnknownFixSession: { code: 140, doc: "the principal has no such FIX session" },
-    FixSessionTaken: {
-      code: 141,
-      doc: "another connection has opened the FIX session since; value is the number of times that it was opened",
+    FixSeqNumTooLow: { code: 142, doc: "The Logon's MsgSeqNum is too low[; expected {value}]." },
+    UnknownFixSession: { code: 140, doc: "The principal has no such FIX session." },
+    FixSessionTaken: {      code: 141,
+      doc: "Another connection has taken over the FIX session.", valueDoc: "the number of times that it was opened",
     },
   },
 } as const;

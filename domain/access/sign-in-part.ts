@@ -154,18 +154,16 @@ export const signInPart = {
   },
 
   rejections: {
-    UnknownIdentity: { code: 114, doc: "there is no such identity" },
-    IdentityTaken: { code: 115, doc: "the identity belongs to another principal; value is that principal" },
-    IdentityInvalid: {
-      code: 116,
-      doc: "the text is not a valid identity of this kind, or a passkey has no public key",
+    UnknownIdentity: { code: 114, doc: "This sign-in method is not registered." },
+    IdentityTaken: { code: 115, doc: "This email address or sign-in method already belongs to another user.", valueDoc: "that principal" },
+    IdentityInvalid: {      code: 116,
+      doc: "The identity is not valid for this sign-in method, or the passkey has no public key.",
     },
-    TooManyIdentities: { code: 117, doc: "there is no room for another identity; value is the limit" },
-    UnknownBrowserSession: { code: 118, doc: "there is no such session, or it has ended" },
-    ProofUsed: { code: 119, doc: "this proof has already started a session" },
-    TooManyBrowserSessions: {
-      code: 123,
-      doc: "the principal has used up its share of the browser sessions; value is the number that it has",
+    TooManyIdentities: { code: 117, doc: "The limit of[ {value}] sign-in methods is reached." },
+    UnknownBrowserSession: { code: 118, doc: "The session does not exist, or has ended. Sign in again." },
+    ProofUsed: { code: 119, doc: "This sign-in link or proof was already used. Sign in again." },
+    TooManyBrowserSessions: {      code: 123,
+      doc: "This user has too many browser sessions[ ({value})]. Sign out of one first.",
     },
   },
 } as const;

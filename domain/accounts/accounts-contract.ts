@@ -276,21 +276,18 @@ export const accountsContract = defineContract({
   effects: funding.effects,
   rejections: {
     ...accountsRejections,
-    AssetCodeTaken: { code: 100, doc: "another asset has this code; value is its id" },
-    BadAssetCode: { code: 101, doc: "the code is empty" },
-    BadDecimals: {
-      code: 102,
-      doc: "an asset has at most 12 decimals; value is the number given",
+    AssetCodeTaken: { code: 100, doc: "[Asset {value}|Another asset] already has this code." },
+    BadAssetCode: { code: 101, doc: "An asset needs a code, such as USD." },
+    BadDecimals: {      code: 102,
+      doc: "An asset has at most 12 decimals[, not {value}].",
     },
-    NotOwed: {
-      code: 104,
-      doc: "clerks may pay out only the account's ticket refunds; value is that amount, in minor units",
+    NotOwed: {      code: 104,
+      doc: "A clerk may pay out only ticket refunds[, and this account is owed {value:amount}].",
     },
-    NeedsApproval: {
-      code: 105,
-      doc: "the withdrawal exceeds the day's limit, and no other principal has approved it; value is the rest of the limit, in minor units",
+    NeedsApproval: {      code: 105,
+      doc: "The withdrawal exceeds the daily limit[, of which {value:amount} is left]. It needs a second person's approval.",
     },
-    LedgerFull: { code: 103, doc: "there is no room for another account or asset" },
+    LedgerFull: { code: 103, doc: "The ledger has no room for another account or asset." },
     ...funding.rejections,
   },
 });

@@ -8,25 +8,20 @@ import { AccountsRejection } from "./accounts.ts";
 export const accountsRejections: Readonly<
   Record<Exclude<keyof typeof AccountsRejection, "InsufficientHold">, RejectionDefinition>
 > = {
-  UnknownAccount: {
-    code: AccountsRejection.UnknownAccount,
-    doc: "there is no such account; value is its id",
+  UnknownAccount: {    code: AccountsRejection.UnknownAccount,
+    doc: "[Account {value}|The account] does not exist.",
   },
-  UnknownAsset: { code: AccountsRejection.UnknownAsset, doc: "there is no such asset; value is its id" },
-  InsufficientFunds: {
-    code: AccountsRejection.InsufficientFunds,
-    doc: "the account's free balance is too low; value is the free balance, in minor units",
+  UnknownAsset: { code: AccountsRejection.UnknownAsset, doc: "[Asset {value}|The asset] does not exist." },
+  InsufficientFunds: {    code: AccountsRejection.InsufficientFunds,
+    doc: "[Account {account}|The account] has [{value:amount} free; this request needs {cost}|only {value:amount} free, which is not enough|insufficient funds].",
   },
-  AmountOutOfRange: {
-    code: AccountsRejection.AmountOutOfRange,
-    doc: "the amount is zero, or a resulting amount is not below 2^53",
+  AmountOutOfRange: {    code: AccountsRejection.AmountOutOfRange,
+    doc: "The amount must be above zero, and no resulting amount may reach 2^53 minor units.",
   },
-  NotOwner: {
-    code: AccountsRejection.NotOwner,
-    doc: "the account belongs to another principal; value is the account's id",
+  NotOwner: {    code: AccountsRejection.NotOwner,
+    doc: "[Account {value}|The account] belongs to another user.",
   },
-  AccountSuspended: {
-    code: AccountsRejection.AccountSuspended,
-    doc: "an operator has suspended the account; value is its id",
+  AccountSuspended: {    code: AccountsRejection.AccountSuspended,
+    doc: "[Account {value}|The account] is suspended. Ask an operator to reinstate it.",
   },
 };

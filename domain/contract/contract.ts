@@ -192,8 +192,10 @@ export interface ChannelDefinition {
 export interface RejectionDefinition {
   /** Number from 10 to 65,534; 1 to 9 are built in. */
   readonly code: number;
-  /** Completes "The command was rejected: …" and explains `value`. */
+  /** Sentence for the caller, such as `Bid at least {value:cents}.` `errors/rejection-sentence.ts` has the placeholders. */
   readonly doc: string;
+  /** Meaning of `value` for programs, if the sentence does not show it. */
+  readonly valueDoc?: string;
   /** Name of the extension that adds the rejection to a product's contract. */
   readonly extension?: string;
 }
@@ -326,10 +328,10 @@ export interface FieldCommon {
 export const builtInRejections: Readonly<
   Record<"Forbidden" | "Skipped" | "Unsupported" | "Overloaded", RejectionDefinition>
 > = {
-  Forbidden: { code: 1, doc: "the caller's roles do not allow this request" },
-  Skipped: { code: 2, doc: "the handler failed, and an operator skipped the command" },
-  Unsupported: { code: 3, doc: "the active version does not support this request yet" },
-  Overloaded: { code: 4, doc: "too many requests are in flight; nothing has changed; value is their number" },
+  Forbidden: { code: 1, doc: "Your roles do not allow this request." },
+  Skipped: { code: 2, doc: "The service failed on this command, and an operator skipped it." },
+  Unsupported: { code: 3, doc: "The active version of the service does not support this request yet." },
+  Overloaded: { code: 4, doc: "Too many requests[ ({value})] are in flight. Nothing has changed; retry later." },
 };
 
 /** Template id of the rejection in every contract. */

@@ -7,6 +7,7 @@ import type {
 } from "./contract.ts";
 import { REJECTED_TEMPLATE_ID, TIMER_FIELDS_BYTES_MAX, builtInRejections, resultNameOf } from "./contract.ts";
 import { ContractError } from "./errors/contract-error.ts";
+import { checkSentence } from "./errors/rejection-sentence.ts";
 import { timerSchema } from "./wire/schema/contract-schema.ts";
 import type { KnownMembers } from "./wire/json/known-members.ts";
 import { inByteOrder, ordered, partOf } from "./wire/schema/field-order.ts";
@@ -102,7 +103,8 @@ function checkEnums(contract: Contract): void {
 }
 
 function checkRejections(definition: ContractDefinition, contract: Contract): void {
-  for (const [name, { code }] of Object.entries(definition.rejections ?? {})) {
+  for (const [name, { code, doc }] of Object.entries(definition.rejections ?? {})) {
+    checkSentence(name, doc);
     checkName(name, typeName, "a name beginning in upper case");
     checkInteger(`rejection ${name}`, code, 10, 65_534);
   }

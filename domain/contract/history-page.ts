@@ -36,8 +36,8 @@ export function tellGap(reply: { completeSinceUs: number }, history: History): v
 }
 
 export const pageRejections = {
-  BadCursor: { code: 100, doc: "the cursor does not come from another page" },
-  BadLimit: { code: 101, doc: "a page has 1 to 1,000 rows; value is the number that was requested" },
+  BadCursor: { code: 100, doc: "The cursor is invalid. Use the one from the previous page." },
+  BadLimit: { code: 101, doc: "A page has 1 to 1,000 rows[, not {value}]." },
 };
 
 /** Field of a query whose rows stand for days. */
@@ -46,7 +46,7 @@ export const timeZone = optional(
 );
 
 export const clockRejections = {
-  BadTimeZone: { code: 102, doc: "the time zone is unknown; use an IANA name, such as Europe/Berlin" },
+  BadTimeZone: { code: 102, doc: "The time zone is unknown. Use an IANA name, such as Europe/Berlin." },
 };
 
 /** A decoded query with the fields of `pageFields`. */

@@ -435,10 +435,9 @@ export const exchangeHistoryContract = defineContract({
     ...accountsRejections,
     ...pageRejections,
     ...clockRejections,
-    UnknownMarket: { code: 111, doc: "there is no such market; value is its id" },
-    BadUtcOffset: {
-      code: 110,
-      doc: "the offset is not a multiple of 15 minutes, or exceeds 14 hours; value is the offset",
+    UnknownMarket: { code: 111, doc: "[Market {value}|The market] does not exist." },
+    BadUtcOffset: {      code: 110,
+      doc: "The UTC offset must be a multiple of 15 minutes, and at most 14 hours.", valueDoc: "the offset",
     },
   },
 });

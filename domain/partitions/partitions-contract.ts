@@ -136,12 +136,11 @@ export const partitionsContract = defineContract({
   },
   rejections: {
     ...accountsRejections,
-    UnknownPartition: {
-      code: 100,
-      doc: "there is no such partition, or the transfer names the money's own partition; value is its number",
+    UnknownPartition: {      code: 100,
+      doc: "[Partition {value}|The partition] does not exist, or already holds the money.",
     },
-    OtherPartition: { code: 101, doc: "this log is another partition; value is its number" },
-    PartitionInUse: { code: 102, doc: "the log has markets or shows that were made without partitions" },
-    RegisterGap: { code: 103, doc: "assets or accounts before these are missing; value is the next id" },
+    OtherPartition: { code: 101, doc: "This log belongs to [partition {value}|another partition]." },
+    PartitionInUse: { code: 102, doc: "This log has markets or shows that were created without partitions." },
+    RegisterGap: { code: 103, doc: "Earlier assets or accounts are missing[; the next id is {value}]." },
   },
 });

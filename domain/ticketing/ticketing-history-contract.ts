@@ -125,8 +125,8 @@ export const ticketingHistoryContract = defineContract({
     ...accountsRejections,
     ...pageRejections,
     ...clockRejections,
-    UnknownShow: { code: 110, doc: "there is no such show; value is its id" },
-    UnknownOrder: { code: 111, doc: "there is no such order; value is its number" },
-    SearchTooShort: { code: 112, doc: "type at least two letters of the name; value is that number" },
+    UnknownShow: { code: 110, doc: "[Show {value}|The show] does not exist." },
+    UnknownOrder: { code: 111, doc: "[Order {value}|The order] does not exist." },
+    SearchTooShort: { code: 112, doc: "Type at least [{value}|two] letters of the name." },
   },
 });

@@ -16,12 +16,7 @@ export class LockstepError extends Error {
   }
 
   static from(problem: Readonly<Record<string, unknown>>): LockstepError {
-    const { code, detail, value } = problem;
-    // A rejection's text explains its value: "…; value is the lowest accepted bid."
-    const given = String(detail);
-    const isExplained = given.endsWith(".") && /; value (?:is|counts) /.test(given);
-    const text = isExplained ? `${given.slice(0, -1)}: ${String(value)}.` : given;
-    return new LockstepError(String(code), text, problem);
+    return new LockstepError(String(problem["code"]), String(problem["detail"]), problem);
   }
 
   /** Returns the same error with the caller's stack. */

@@ -4,6 +4,7 @@ import type { FastifyPluginAsync, onSendHookHandler, preHandlerHookHandler } fro
 import type { RequestEntry } from "../catalog.ts";
 import type { Caller } from "../cluster-port.ts";
 import { sendError } from "./problem-answers.ts";
+import type { Wording } from "../requests/rejection-texts.ts";
 import { sharedPlugin } from "../shared-plugin.ts";
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -13,6 +14,8 @@ export type Fields = Readonly<Record<string, unknown>>;
  * The gateway does not examine requests without such a field.
  */
 export interface FieldForms {
+  /** Write the terms of rejections in these forms. */
+  readonly wordings?: readonly Wording[];
   /** Returns true if a request has such a field, or asks for them. Called for every request. */
   areIn(entry: RequestEntry, fields: Fields): boolean;
   /** @throws Problem, or RejectedError, when a field has no meaning */
@@ -62,6 +65,7 @@ export const fieldFormsPlugin: FastifyPluginAsync<{ readonly forms: FieldForms }
   async (app, { forms }) => {
     const entries = new Map(app.cluster.catalog.requests.map((entry) => [entry.url, entry]));
     app.decorate("fieldForms", forms);
+    app.cluster.rejectionTexts.wordings = forms.wordings ?? [];
     app.decorateRequest("translation", undefined);
     app.addHook("onRoute", (route) => {
       const entry = entries.get(route.url);

@@ -7,7 +7,7 @@ import { columnsOf, csvTable, hasNames, rowsIn } from "./csv.ts";
 import { checkIdempotencyKey } from "../requests/idempotency.ts";
 import { redirectToLeader } from "./leader-redirect.ts";
 import { LOG_HEADER, parseLogId } from "../requests/log-id.ts";
-import { Problem } from "../problem.ts";
+import { Problem, type ProblemBody } from "../problem.ts";
 import { sendProblem, sendProblemBody } from "./problem-answers.ts";
 import { checkEscapes } from "./parameters.ts";
 import { invalidParameter, parseReadOptions, READ_PARAMETERS } from "../requests/request-options.ts";
@@ -117,7 +117,7 @@ class HttpAnswer implements AnswerHandler {
 
   #sendJson(bytes: Uint8Array): void {
     const answer = this.#catalog.answerText(bytes);
-    if (answer.kind === "rejection") return sendProblemBody(this.#reply, answer.problem);
+    if (answer.kind === "rejection") return this.#sendRejection(answer.problem);
     const { name, body } = answer;
     // If there are several replies, the body names the one that it is.
     const isNamed = this.#entry.replies.length > 1;
@@ -125,9 +125,17 @@ class HttpAnswer implements AnswerHandler {
     this.#reply.header("content-type", JSON_MEDIA_TYPE).send(text);
   }
 
+  #sendRejection(problem: ProblemBody): void {
+    const { request, server } = this.#reply;
+    const fields = (): unknown => (this.#entry.kind === "command" ? request.body : request.query);
+    server.cluster.rejectionTexts.explain(problem, this.#entry, fields, principalOf(request), (explained) =>
+      sendProblemBody(this.#reply, explained),
+    );
+  }
+
   #sendTable(bytes: Uint8Array): void {
     const answer = this.#catalog.answer(bytes);
-    if (answer.kind === "rejection") sendProblemBody(this.#reply, answer.problem);
+    if (answer.kind === "rejection") this.#sendRejection(answer.problem);
     else sendTable(this.#reply, this.#entry, answer.body);
   }
 }

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from "node:http";
-import { API_PREFIX } from "../catalog.ts";
+import { API_PREFIX, type RequestEntry } from "../catalog.ts";
 import type { EncodedCommand } from "../client/binary/binary-commands.ts";
 import { LockstepError } from "../client/lockstep-error.ts";
 import type { ConnectionListener, Link, PlainCommand } from "../client/requests/connection.ts";
@@ -7,6 +7,7 @@ import type { Signer } from "../client/requests/credentials.ts";
 import type { CommandSequence } from "../client/requests/requester.ts";
 import { Outcome, type Sequence } from "../cluster-port.ts";
 import { logIdOf } from "../requests/log-id.ts";
+import type { RequestSource } from "../requests/rejection-texts.ts";
 import { outcomeProblem } from "../requests/requests.ts";
 import { toProblem } from "../requests/to-problem.ts";
 import type { TurnEnd } from "../websocket/client-socket.ts";
@@ -136,7 +137,7 @@ export class LocalLink implements Link {
       const entry = catalog.request("command", command);
       if (entry.whenGone() !== undefined) return this.#submitWatched(id, { command, body }, sequence);
       requests.submit(this.#login.principal, entry.encode(body), this.#placeOf(sequence), {
-        onAnswer: (outcome, bytes, position) => this.#answer(id, outcome, bytes, position, needsReply),
+        onAnswer: (outcome, bytes, position) => this.#answer(id, entry, body as RequestSource, outcome, bytes, position, needsReply),
       });
     } catch (error) {
       this.#refuse(id, error);
@@ -162,18 +163,17 @@ export class LocalLink implements Link {
     return sequences.of(number);
   }
 
-  #answer(id: number, outcome: Outcome, bytes: Uint8Array, position: number, needsReply: boolean): void {
+  #answer(id: number, entry: RequestEntry, request: RequestSource, outcome: Outcome, bytes: Uint8Array, position: number, needsReply: boolean): void {
     try {
       if (outcome !== Outcome.Replied) throw outcomeProblem(outcome, bytes, "command", true);
-      const { catalog } = this.#options.services;
+      const { catalog, cluster } = this.#options.services;
       if (!needsReply && catalog.isReply(bytes)) {
         return this.#socket.send({ type: "reply", id, position, reply: undefined });
       }
       const answer = catalog.answer(bytes);
-      this.#socket.send(
-        answer.kind === "reply"
-          ? { type: "reply", id, position, reply: answer.body }
-          : { type: "rejection", id, position, rejection: answer.problem },
+      if (answer.kind === "reply") return this.#socket.send({ type: "reply", id, position, reply: answer.body });
+      cluster.rejectionTexts.explain(answer.problem, entry, request, this.#login.principal, (rejection) =>
+        this.#socket.send({ type: "rejection", id, position, rejection }),
       );
     } catch (error) {
       this.#refuse(id, error);

@@ -5,6 +5,7 @@ import { EventHub } from "../events/event-hub.ts";
 import { checkIdempotencyKey, type SignatureKey } from "./idempotency.ts";
 import type { GatewayLimits } from "../limits.ts";
 import { Problem, RejectedError } from "../problem.ts";
+import { RejectionTexts } from "./rejection-texts.ts";
 import { LINEARIZABLE } from "./request-options.ts";
 import { outcomeProblem, type ReadOptions, Requests, type RequestsOptions } from "./requests.ts";
 
@@ -36,6 +37,7 @@ export class GatewayCluster {
   /** Events of the contracts' channels. */
   readonly hub: EventHub;
   readonly pendingAnswers: PendingAnswers;
+  readonly rejectionTexts: RejectionTexts;
   readonly #options: ClusterOptions;
   /** Logs of a partitioned cluster that were used so far. */
   readonly #logs = new Map<ClusterPort, GatewayLog>();
@@ -49,6 +51,10 @@ export class GatewayCluster {
     const { hub, requests } = this.#logOf(port);
     this.hub = hub;
     this.requests = requests;
+    this.rejectionTexts = new RejectionTexts(
+      async (caller, path, fields) => (await this.query(caller ?? ANONYMOUS, path, fields, { consistency: "local" })).body,
+      options.logger,
+    );
   }
 
   get limits(): GatewayLimits {
@@ -84,7 +90,12 @@ export class GatewayCluster {
     if (typeof idempotencyKey === "string") checkIdempotencyKey(idempotencyKey);
     return this.#ask(entry, idempotencyKey !== undefined, (handler) =>
       this.requests.submit(known(caller), entry.encode(body), idempotencyKey, handler),
-    );
+    ).catch(async (error: unknown) => {
+      if (!(error instanceof RejectedError)) throw error;
+      throw new RejectedError(
+        await new Promise((resolve) => this.rejectionTexts.explain(error.problem, entry, body, known(caller), resolve)),
+      );
+    });
   }
 
   /** Sends a query, with the same parameters as `send`. */

@@ -8,6 +8,7 @@ import { hasOtherForms, type Translation } from "../http/field-forms.ts";
 import { Problem, type ProblemBody } from "../problem.ts";
 import { invalidParameter, parseReadOptions } from "../requests/request-options.ts";
 import { outcomeProblem } from "../requests/requests.ts";
+import type { RequestSource } from "../requests/rejection-texts.ts";
 import { toProblem } from "../requests/to-problem.ts";
 import { ChannelSubscription } from "./channel-subscription.ts";
 import { RequestItem, RequestKind } from "./binary-frame.ts";
@@ -112,7 +113,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       const usual = this.#sending === undefined ? readUsualCommand(data, this.services.catalog) : undefined;
       if (usual !== undefined) {
         id = usual.id;
-        return this.#sendUsual(usual);
+        return this.#sendUsual(usual, data);
       }
       const message = parseMessage(data);
       id = message.id;
@@ -155,6 +156,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         const handler = this.#handler(
           id,
           entry,
+          item.payload,
           principal,
           identity !== undefined,
           undefined,
@@ -230,11 +232,11 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     }
   }
 
-  #sendUsual({ id, entry, bytes, idempotencyKey, sequence, forward }: UsualCommand): void {
+  #sendUsual({ id, entry, bytes, idempotencyKey, sequence, forward }: UsualCommand, data: Buffer): void {
     const { principal } = this.login;
     const identity = this.#identityOf(idempotencyKey, sequence);
     if (this.#redirects(id, forward, identity)) return;
-    this.#submit(bytes, identity, this.#handler(id, entry, principal, identity !== undefined));
+    this.#submit(bytes, identity, this.#handler(id, entry, () => parseMessage(data).body, principal, identity !== undefined));
   }
 
   /**
@@ -296,7 +298,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       return this.#translate(message, kind, identity, forms!.translate(entry, fields, principal));
     }
     const bytes = entry.encode(fields);
-    const handler = this.#handler(message.id, entry, principal, identity !== undefined, translation);
+    const handler = this.#handler(message.id, entry, fields as RequestSource, principal, identity !== undefined, translation);
     if (kind === "query") {
       const { consistency, minPosition } = message;
       const read = parseReadOptions({ consistency, minPosition });
@@ -338,6 +340,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   #handler(
     id: RequestId,
     entry: RequestEntry,
+    request: RequestSource,
     principal: Principal,
     hasIdempotencyKey: boolean,
     translation?: Translation,
@@ -354,15 +357,19 @@ export class JsonSession extends ClientSession implements WebSocketSession {
           const { catalog } = this.services;
           if (translation === undefined && entry.whenGone() === undefined) {
             if (binaryReplies?.add(id as number, position, bytes) === true) return;
-            this.#sendAnswer(id, position, catalog.answerText(bytes));
-            return;
+            const answer = catalog.answerText(bytes);
+            if (answer.kind === "reply") return this.#sendReply(id, position, answer);
           }
           const answer = catalog.answer(bytes);
           const watch = this.lastCommands.note(entry, principal, answer);
           if (this.socket.isClosed) this.lastCommands.send(); // The client was gone before the answer arrived.
-          if (answer.kind === "rejection") return this.#sendAnswer(id, position, answer);
+          if (answer.kind === "rejection") {
+            return this.services.cluster.rejectionTexts.explain(answer.problem, entry, request, principal, (rejection) =>
+              this.#send({ type: "rejection", id, position, rejection }),
+            );
+          }
           const body = JSON.stringify(translation?.answer(answer.body) ?? answer.body);
-          this.#sendAnswer(id, position, { ...answer, body }, watch);
+          this.#sendReply(id, position, { ...answer, body }, watch);
         } catch (error) {
           this.#sendProblem(id, error);
         }
@@ -478,11 +485,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     return true;
   }
 
-  #sendAnswer(id: RequestId, position: number, answer: Answer<string>, watch?: Watch): void {
-    if (answer.kind === "rejection") {
-      this.#send({ type: "rejection", id, position, rejection: answer.problem });
-      return;
-    }
+  #sendReply(id: RequestId, position: number, answer: Answer<string> & { kind: "reply" }, watch?: Watch): void {
     // Most messages are replies, and their bodies are text already.
     const { name, body } = answer;
     const head = `{"type":"reply","id":${typeof id === "number" ? id : JSON.stringify(id)},"position":${position}`;

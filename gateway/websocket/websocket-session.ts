@@ -18,7 +18,7 @@ export interface WebSocketServices {
   readonly authenticator: Authenticator;
   readonly catalog: Catalog;
   readonly forms?: FieldForms | undefined;
-  readonly cluster: Pick<GatewayCluster, "logsOf" | "port">;
+  readonly cluster: Pick<GatewayCluster, "logsOf" | "port" | "rejectionTexts">;
   readonly limits: GatewayLimits;
   readonly requests: Requests;
   readonly monotonicNow: () => number;

@@ -77,9 +77,9 @@ export const accountContract = defineContract({
     },
   },
   rejections: {
-    UnknownAccount: { code: 10, doc: "there is no such account; value is its id" },
-    InsufficientFunds: { code: 11, doc: "the account has insufficient funds; value is its free balance" },
-    UnknownHold: { code: 12, doc: "there is no such hold, or it has ended; value is its id" },
-    BadAmount: { code: 13, doc: "the amount must be positive; value is the amount" },
+    UnknownAccount: { code: 10, doc: "Account {value} does not exist." },
+    InsufficientFunds: { code: 11, doc: "The account has only {value:cents} free." },
+    UnknownHold: { code: 12, doc: "Hold {value} does not exist, or has ended." },
+    BadAmount: { code: 13, doc: "The amount must be positive.", valueDoc: "the amount" },
   },
 });

@@ -92,8 +92,8 @@ export const application = defineService({
     Cancelled: { private: true, fields: { principalId, ...slot } },
   },
   rejections: {
-    InThePast: "an appointment begins in the future",
-    Taken: "the doctor has another appointment at that time",
-    UnknownAppointment: "you have no such appointment",
+    InThePast: "An appointment must begin in the future.",
+    Taken: "The doctor has another appointment at that time.",
+    UnknownAppointment: "You have no such appointment.",
   },
 });

@@ -111,9 +111,9 @@ export const atmContract = defineContract({
   },
   channels: { withdrawals: { doc: "Outcomes of a machine's withdrawals.", key: "atmId" } },
   rejections: {
-    UnknownAtm: { code: 10, doc: "there is no such machine; value is its id" },
-    NotEnoughCash: { code: 11, doc: "the machine has too little cash; value is the amount left" },
-    BadAmount: { code: 12, doc: "the amount must be positive; value is the amount" },
-    UnknownWithdrawal: { code: 13, doc: "there is no such withdrawal; value is its id" },
+    UnknownAtm: { code: 10, doc: "Cash machine {value} does not exist." },
+    NotEnoughCash: { code: 11, doc: "The machine has only {value:cents} left." },
+    BadAmount: { code: 12, doc: "The amount must be positive.", valueDoc: "the amount" },
+    UnknownWithdrawal: { code: 13, doc: "Withdrawal {value} does not exist." },
   },
 });

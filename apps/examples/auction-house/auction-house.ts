@@ -75,8 +75,8 @@ export const application = defineService({
     HammerFell: { fields: { lotId, amount, winnerId: u32("principal of the winner; 0 without a bid") } },
   },
   rejections: {
-    UnknownLot: "there is no such lot; value is its number",
-    BiddingIsOver: "bidding has ended; value is the highest bid",
-    BidTooLow: "the bid is too low; value is the lowest accepted bid",
+    UnknownLot: "Lot {value} does not exist.",
+    BiddingIsOver: "Bidding has ended[ at {value:cents}].",
+    BidTooLow: "The bid is too low; bid at least {value:cents}.",
   },
 });

@@ -77,10 +77,10 @@ export const auctionContract = defineContract({
     lot: { doc: "Bids for a lot, and the end of bidding.", key: "lotId", image: "Lot" },
   },
   rejections: {
-    UnknownLot: { code: 10, doc: "there is no such lot; value is its number" },
-    BiddingIsOver: { code: 11, doc: "bidding has ended; value is the highest bid" },
-    BidTooLow: { code: 12, doc: "the bid is too low; value is the lowest accepted bid" },
-    AlreadyHighest: { code: 13, doc: "the highest bid is the bidder's own" },
-    BadTerms: { code: 14, doc: "price, increment and duration must be more than zero" },
+    UnknownLot: { code: 10, doc: "Lot {value} does not exist." },
+    BiddingIsOver: { code: 11, doc: "Bidding has ended[ at {value:cents}]." },
+    BidTooLow: { code: 12, doc: "The bid is too low; bid at least {value:cents}." },
+    AlreadyHighest: { code: 13, doc: "You already have the highest bid." },
+    BadTerms: { code: 14, doc: "Price, increment and duration must be above zero." },
   },
 });

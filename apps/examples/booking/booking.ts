@@ -74,8 +74,8 @@ export const application = defineService({
     Cancelled: { fields: { bookingId } },
   },
   rejections: {
-    BadTime: "a booking begins in the future, and ends later than it begins",
-    RoomIsTaken: "the room is taken at that time; value is the number of the other booking",
-    UnknownBooking: "there is no such booking, or it has ended; value is its number",
+    BadTime: "A booking must begin in the future, and end after it begins.",
+    RoomIsTaken: "The room is taken at that time by booking {value}.",
+    UnknownBooking: "Booking {value} does not exist, or has ended.",
   },
 });

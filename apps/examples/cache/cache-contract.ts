@@ -112,15 +112,14 @@ export const cacheContract = defineContract({
     },
   },
   rejections: {
-    UnknownKey: { code: 10, doc: "the key has no value" },
-    RevisionMismatch: {
-      code: 11,
-      doc: "the entry has changed; value is the entry's revision, 0 when there is none",
+    UnknownKey: { code: 10, doc: "The key does not exist." },
+    RevisionMismatch: {      code: 11,
+      doc: "The entry has changed; its revision is now {value} (0 means no entry).",
     },
-    UnknownLease: { code: 12, doc: "there is no such lease, or it ended; value is its id" },
-    NotLeaseOwner: { code: 13, doc: "the lease belongs to another principal" },
-    BadLease: { code: 14, doc: "a lease lasts 1 to 86,400 seconds" },
-    EmptyKey: { code: 15, doc: "a key has at least one character" },
-    StoreFull: { code: 16, doc: "the store is full; value is the limit" },
+    UnknownLease: { code: 12, doc: "Lease {value} does not exist, or has ended." },
+    NotLeaseOwner: { code: 13, doc: "The lease belongs to another principal." },
+    BadLease: { code: 14, doc: "A lease must last 1 to 86,400 seconds." },
+    EmptyKey: { code: 15, doc: "A key needs at least one character." },
+    StoreFull: { code: 16, doc: "The store has reached its limit of {value}." },
   },
 });

@@ -23,5 +23,5 @@ export const application = defineService({
     Total: { reply: { total }, handle: (_, { state }) => ({ total: state.total }) },
   },
   events: { TotalChanged: { fields: { amount: u53("added amount"), total } } },
-  rejections: { NothingToAdd: "the amount is zero" },
+  rejections: { NothingToAdd: "The amount must not be zero." },
 });

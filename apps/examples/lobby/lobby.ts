@@ -78,13 +78,13 @@ const events = {
 const clock = { seat, isLast: bool("true at the end of the turn, false at the warning before") };
 
 const rejections = {
-  UnknownRoom: "there is no such room; value is its number",
-  BadTerms: "a room has 2 to 6 seats, a goal of 10 to 1,000, and turns of 1 second to an hour",
-  RoomFull: "all seats are taken",
-  AlreadySeated: "you have a seat in this room; value is its number",
-  NotYourTurn: "another player has the turn; value is the seat, or 0 without a game",
-  LobbyFull: "the room limit is reached; value is the limit",
-  NothingToKeep: "there are no points to keep: roll first",
+  UnknownRoom: "Room {value} does not exist.",
+  BadTerms: "A room has 2 to 6 seats, a goal of 10 to 1,000, and turns of 1 second to an hour.",
+  RoomFull: "All seats are taken.",
+  AlreadySeated: "You already have seat {value} in this room.",
+  NotYourTurn: "It is not your turn; seat {value} has it (0 means no game).",
+  LobbyFull: "The limit of {value} rooms is reached.",
+  NothingToKeep: "There are no points to keep. Roll first.",
 };
 
 /** Context of the handlers. */

@@ -41,7 +41,7 @@ export const templateContract = defineContract({
     total: { doc: "The total, whenever it changes.", image: "Total", replaces: [] },
   },
   rejections: {
-    NothingToAdd: { code: 10, doc: "the amount is zero" },
-    TooMuch: { code: 11, doc: "the total would be too large; value is the total" },
+    NothingToAdd: { code: 10, doc: "The amount must not be zero." },
+    TooMuch: { code: 11, doc: "The total would be too large; it is {value} now." },
   },
 });

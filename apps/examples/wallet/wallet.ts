@@ -112,10 +112,10 @@ export const application = defineService({
   },
   events: { Paid: { fields: { accountId, toAccountId, amountCents } } },
   rejections: {
-    UnknownAccount: "there is no such account; value is its number",
-    UnknownHold: "there is no such hold, or it was paid or has ended; value is its number",
-    NotOwner: "the account belongs to another principal",
-    BadAmount: "the amount is zero or too large",
-    InsufficientFunds: "the account has too little money; value is its free money, in cents",
+    UnknownAccount: "Account {value} does not exist.",
+    UnknownHold: "Hold {value} does not exist, was paid, or has ended.",
+    NotOwner: "The account belongs to another principal.",
+    BadAmount: "The amount is zero or too large.",
+    InsufficientFunds: "The account has only {value:cents} free.",
   },
 });

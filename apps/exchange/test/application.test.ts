@@ -45,7 +45,7 @@ test("a hand-written application for an earlier release keeps the options and un
     fixPort: 9878,
     payments: "stripe",
   });
-  expect(completed.units!.map((unit) => unit.name)).toEqual(["market"]);
+  expect(completed.units!.flatMap((unit) => ("name" in unit ? unit.name : []))).toEqual(["market"]);
 });
 
 test("the exchange starts on directories of which released builds noted the fingerprints", () => {

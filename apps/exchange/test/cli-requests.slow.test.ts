@@ -57,7 +57,7 @@ test("an application without API keys is spoken to with the development key, and
   const low = await bid(109, "12");
   expect([low.code, low.stderr]).toEqual([
     1,
-    expect.stringMatching(/^BID_TOO_LOW: .* \(the lowest accepted bid: 110\)\n$/),
+    expect.stringMatching(/^BID_TOO_LOW: The bid is too low; bid at least 1\.10\.\n$/),
   ]);
   const [asked, logged, replayed] = await Promise.all([
     lockstep(...http, "ask", "lot", '{"lotId":1}'),

@@ -88,14 +88,12 @@ export class AlgoOrders implements ParentOrders {
     const { message } = request;
     const clientId = message.get(Tag.ClOrdID)!;
     let placing: Promise<void> | undefined;
-    let named: Market | undefined;
     try {
       if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is an order ${clientId} already`);
       readId(clientId);
       identities.checkAge(message);
       checkAccount(message, accountId);
       const market = markets.market(message.get(Tag.Symbol)!);
-      named = market;
       const given = { accountId, ...readAlgoTerms(message, market) };
       const key = identities.of(message);
       ids.noteSent(clientId);
@@ -118,7 +116,7 @@ export class AlgoOrders implements ParentOrders {
       await placing;
       request.answer();
     } catch (error) {
-      refuse(this.#account, request, refusalOf(error, named));
+      refuse(this.#account, request, refusalOf(error));
     } finally {
       if (placing !== undefined) this.#placing.delete(clientId);
     }

@@ -1,4 +1,4 @@
-import type { exchange, Market, Markets } from "@lockstep/trading/client";
+import type { exchange, Markets } from "@lockstep/trading/client";
 import type { Fields, FixMessage } from "../codec/message.ts";
 import { entriesOf } from "../dictionary/dictionary.ts";
 import { Tag } from "../dictionary/fields.ts";
@@ -50,11 +50,9 @@ export class ListEntry {
     /** Orders that the exchange has taken, and whose events will be reported. */
     const taken = new Set<number>();
     let isPending = false;
-    let named: Market | undefined;
     try {
       this.#check(message, orders);
       const market = markets.market(orders[0]!.get(Tag.Symbol)!);
-      named = market;
       const all = orders.map((order) => readTerms(order, market));
       lists.begin(listId, clientIds);
       for (const [nth, terms] of all.entries()) {
@@ -70,7 +68,7 @@ export class ListEntry {
       await this.#send(message, all, (nth) => taken.add(nth));
       for (const clientId of clientIds) pending.noteDone(clientId);
     } catch (error) {
-      const refusal = refusalOf(error, named);
+      const refusal = refusalOf(error);
       const refused = orders.filter((_, nth) => !taken.has(nth));
       if (isPending) {
         for (const clientId of clientIds) pending.remove(clientId);

@@ -30,7 +30,7 @@ export function changeOrder(account: AccountSession, request: Request, markets: 
   try {
     change.read(markets);
   } catch (error) {
-    return change.refuse(refusalOf(error, change.market));
+    return change.refuse(refusalOf(error));
   }
   change.send();
 }
@@ -147,7 +147,7 @@ class OrderChange implements PendingRequest, PendingChange, CommandListener {
   async #fail(error: unknown): Promise<void> {
     const { pending, reports } = this.#account;
     this.#noteAnswer(false);
-    const refusal = refusalOf(error, this.market);
+    const refusal = refusalOf(error);
     pending.remove(this.clientId);
     const isTooLate = error instanceof LockstepError && error.code === "ORDER_CLOSED";
     this.refuse(refusal, isTooLate, isTooLate ? await reports.presentIfKnown(this.order) : undefined);

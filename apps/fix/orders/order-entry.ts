@@ -48,7 +48,7 @@ export function placeOrder(
     pending.add(order);
     client.dispatch("exchange.place-order", fields, identities.of(message), order);
   } catch (error) {
-    refuse(account, request, refusalOf(error, market));
+    refuse(account, request, refusalOf(error));
   }
 }
 
@@ -103,7 +103,7 @@ class NewOrder implements PendingRequest, CommandListener {
 
   async #refuse(error: LockstepError): Promise<void> {
     const { pending, reports } = this.#account;
-    const refusal = refusalOf(error, this.#market);
+    const refusal = refusalOf(error);
     pending.remove(this.clientId);
     if (refusal.orderId !== undefined) await reports.presentIfKnown({ orderId: refusal.orderId });
     refuse(this.#account, this.#request, refusal);

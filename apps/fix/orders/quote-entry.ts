@@ -45,7 +45,7 @@ export async function placeQuote(account: AccountSession, request: Request, mark
     if (bidRejection !== 0) faults.push(`bid: ${REJECTIONS.get(bidRejection) ?? bidRejection}`);
     if (offerRejection !== 0) faults.push(`offer: ${REJECTIONS.get(offerRejection) ?? offerRejection}`);
   } catch (error) {
-    faults.push(refusalOf(error, market).text);
+    faults.push(refusalOf(error).text);
   }
   const fields: Field[] = [
     [Tag.QuoteID, message.get(Tag.QuoteID)!],

@@ -1,5 +1,4 @@
-import { rejectionText } from "@lockstep/cli/output/rejection-text";
-import { LockstepError, type Market, UnitError, writeAmount } from "@lockstep/trading/client";
+import { LockstepError, UnitError } from "@lockstep/trading/client";
 import { OrderRefusal } from "./order-terms.ts";
 
 /** Reason why an order or a change is refused, for the client. */
@@ -40,32 +39,18 @@ const REASONS: Readonly<Record<string, number>> = {
 /**
  * Explains why a request was refused.
  *
- * @param market of the request, for the price or quantity that the exchange names in ticks or lots
  * @throws the same error if the cluster gave no answer: the request may have been applied
  */
-export function refusalOf(error: unknown, market?: Market): Refusal {
+export function refusalOf(error: unknown): Refusal {
   if (error instanceof OrderRefusal) return { reason: error.reason, text: error.message };
   if (error instanceof UnitError) return { reason: OTHER, text: error.message };
   if (!(error instanceof LockstepError)) throw error;
   const isAnswer = error.status >= 400 && error.status < 500 && error.status !== 429;
   if (!isAnswer && error.code !== "UNKNOWN_MARKET") throw error;
-  const refusal = { reason: REASONS[error.code] ?? OTHER, text: `${error.code}: ${textOf(error, market)}` };
+  const refusal = { reason: REASONS[error.code] ?? OTHER, text: `${error.code}: ${error.message}` };
   return error.code === "CLIENT_ORDER_ID_TAKEN"
     ? { ...refusal, orderId: String(error.problem["value"]) }
     : refusal;
-}
-
-function textOf({ code, message, problem }: LockstepError, market: Market | undefined): string {
-  const { detail, field, value } = problem;
-  if (typeof detail !== "string" || field !== undefined) return message;
-  // The id may be a hash of the ClOrdID, and the balance one of the base asset.
-  if (code === "UNKNOWN_ORDER") return rejectionText(detail, undefined);
-  if (market === undefined || code === "INSUFFICIENT_FUNDS") return rejectionText(detail, value);
-  return rejectionText(detail, value, {
-    price: (ticks) => market.price(ticks),
-    quantity: (lots) => market.quantity(lots),
-    amount: (minorUnits) => writeAmount(market.quote, minorUnits),
-  });
 }
 
 /** Turns the exchange's refusal into undefined. @throws the error if the cluster gave no answer */

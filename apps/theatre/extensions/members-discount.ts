@@ -19,7 +19,7 @@ export const membersDiscount = defineExtension(theatre, {
         void state.members.set(memberNumber, { validUntilUs }),
     },
   },
-  rejections: { NotAMember: "this membership number is unknown or has expired" },
+  rejections: { NotAMember: "This membership number is unknown or has expired." },
 
   ticketPrice({ price, customFields: { memberNumber } }, { state, now }) {
     const member = memberNumber === undefined ? undefined : state.members.get(memberNumber);

@@ -1,4 +1,5 @@
 import type { CustomValues } from "@lockstep/domain/contract/contract";
+import { rejectionSentence } from "@lockstep/domain/contract/errors/rejection-sentence";
 import { rejectionOf } from "@lockstep/domain/contract/services/extensions/custom-field-rules";
 import { failureOf } from "@lockstep/domain/contract/services/extensions/extension-numbers";
 import { upperSnake } from "@lockstep/domain/contract/wire/schema/names";
@@ -15,7 +16,7 @@ export class Questions {
   readonly #office: Office;
   /** Labels of the fields that the application's extensions declare, by the code that rejects an answer. */
   readonly #labels: ReadonlyMap<string, string>;
-  /** Texts of their rejections, by code. */
+  /** Sentences of their rejections, by code. */
   readonly #texts: ReadonlyMap<string, string>;
 
   constructor(cluster: GatewayCluster) {
@@ -41,7 +42,7 @@ export class Questions {
     const question = this.#labels.get(String(code));
     if (question !== undefined) return language.say("badAnswer", { question });
     const text = this.#texts.get(String(code));
-    return text && text.charAt(0).toUpperCase() + text.slice(1) + (/[.!?]$/.test(text) ? "" : ".");
+    return text && rejectionSentence(text);
   }
 }
 

@@ -99,7 +99,7 @@ test("the rejection of a hold has its own name in the API, and its text on the s
   const party = { showId: 1, accountId: 1, seatCount: 7, attributesAllowed: [] };
   await expect(client.command("ticketing.hold-best-available", party)).rejects.toMatchObject({
     code: "TABLE_TOO_SMALL",
-    message: "The request was rejected: a table seats at most six.",
+    message: "A table seats at most six.",
   });
 });
 

@@ -1,7 +1,6 @@
 import {
   type exchange,
   inDecimals,
-  LockstepError,
   type Market,
   Markets,
   writeAmount,
@@ -11,7 +10,6 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { firstAccount } from "@lockstep/cli/connection/first-account";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
-import { refusalText } from "@lockstep/cli/output/rejection-text";
 
 interface CancelOptions {
   readonly all?: true;
@@ -82,7 +80,7 @@ export function addOrderCommands(program: Command, cluster: NamedCluster): void 
         ...(options.clientOrderId === undefined ? {} : { clientOrderId: options.clientOrderId }),
         ...(options.customFields === undefined ? {} : { customFields: options.customFields }),
       });
-      const order = await inUnitsOf(market, side, placed);
+      const order = await placed;
       const executed = market.quantity(order.executedLots);
       const open = market.quantity(order.remainingLots);
       const amount = `${writeAmount(market.quote, order.quoteAmount)} ${market.quote.code}`;
@@ -138,19 +136,14 @@ export function addOrderCommands(program: Command, cluster: NamedCluster): void 
       const client = await cluster.gatewayClient();
       const accountId = options.account ?? (await firstAccount(client));
       const order = { accountId, orderId };
-      const { marketId, side, quantityLots } = await client.query("exchange.order", order);
-      const market = (await Markets.load(client)).market(marketId);
-      const amended = await inUnitsOf(
-        market,
-        side,
-        inDecimals(client).command("exchange.amend-order", {
+      const { quantityLots } = await client.query("exchange.order", order);
+      const amended = await inDecimals(client).command("exchange.amend-order", {
           ...order,
           price,
           triggerPrice: trigger,
           trailing: trail,
           ...(quantity === undefined ? { quantityLots } : { quantity }),
-        }),
-      );
+        });
       const { keptPriority, status, remaining, triggerPrice } = amended;
       const place = keptPriority ? "kept its place" : "has a new place in the queue";
       const isWaiting = triggerPrice !== undefined;
@@ -164,23 +157,6 @@ function triggerOf(market: Market, { stop, takeProfit }: OrderOptions): object {
   if (stop !== undefined) return { trigger: "stop", triggerPriceTicks: market.ticks(stop) };
   if (takeProfit === undefined) return {};
   return { trigger: "takeProfit", triggerPriceTicks: market.ticks(takeProfit) };
-}
-
-/** Waits for the answer. A refusal gets its prices, quantities and amounts in decimals. */
-async function inUnitsOf<Answer>(market: Market, side: string, answer: Promise<Answer>): Promise<Answer> {
-  const paidIn = side === "buy" ? market.quote : market.base;
-  try {
-    return await answer;
-  } catch (error) {
-    if (!(error instanceof LockstepError)) throw error;
-    const asset = error.code === "INSUFFICIENT_FUNDS" ? paidIn : market.quote;
-    const text = refusalText(error, {
-      price: (ticks) => `${market.price(ticks)} ${market.quote.code}`,
-      quantity: (lots) => `${market.quantity(lots)} ${market.base.code}`,
-      amount: (minorUnits) => `${writeAmount(asset, minorUnits)} ${asset.code}`,
-    });
-    throw new Error(text, { cause: error });
-  }
 }
 
 /** Writes `noLiquidity` as `no liquidity`. */

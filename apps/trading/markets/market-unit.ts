@@ -1,7 +1,9 @@
 import { amountForm } from "@lockstep/host/node/forms/amounts";
 import type { Conversion, Unit } from "@lockstep/host/node/forms/units";
-import { Market } from "../client/market.ts";
-import type { exchangeHistory } from "../client/trading-api.ts";
+import { assetOf, moneyText } from "@lockstep/host/node/forms/asset-unit";
+import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
+import { Market, type MarketTerms } from "../client/market.ts";
+import type { exchange, exchangeHistory } from "../client/trading-api.ts";
 import { ReferenceData } from "./reference-data.ts";
 
 const symbol: Conversion<Market> = {
@@ -62,7 +64,47 @@ export const marketUnit: Unit<Market> = {
       ? { quantityLots: 0 }
       : undefined,
   exactTextsOf: tradedTerms,
+  wording,
 };
+
+/** Writes a term of a rejection in the units of the market that the request, or its order, is about. */
+function wording(term: string, rejected: RejectedRequest): string | undefined {
+  const { entry, fields, value, lookUp, lookUpOwn } = rejected;
+  if (entry.service !== "exchange" || !TERMS.includes(term)) return undefined;
+  const { accountId, orderId, clientOrderId } = fields;
+  const order = (
+    entry.name === "amend-order" ? lookUpOwn("exchange.order", { accountId, orderId, clientOrderId }) : fields
+  ) as Partial<exchange.PlaceOrder> | undefined;
+  if (order?.marketId === undefined) return undefined;
+  const terms = lookUp<MarketTerms>("exchange.market", { marketId: Number(order.marketId) });
+  const [base, quote] = [assetOf(rejected, terms?.baseAssetId), assetOf(rejected, terms?.quoteAssetId)];
+  if (terms === undefined || base === undefined || quote === undefined) return undefined;
+  const market = new Market(terms, base, quote);
+  switch (term) {
+    case "market":
+      return market.symbol;
+    case "price":
+      return `${market.price(value)} ${quote.code}`;
+    case "quantity":
+      return `${market.quantity(value)} ${base.code}`;
+    case "notional":
+      return moneyText(quote, value);
+    case "amount":
+      return order.side && moneyText(order.side === "buy" ? quote : base, value);
+    default:
+      return entry.name === "place-order" ? costOf(order, market) : undefined;
+  }
+}
+
+const TERMS: readonly string[] = ["market", "price", "quantity", "notional", "amount", "cost"];
+
+/** Writes what an order needs. A linked order shares a hold, and only the exchange knows an account's fees. */
+function costOf(order: Partial<exchange.PlaceOrder>, { terms, base, quote }: Market): string | undefined {
+  const { side, priceTicks = 0, quantityLots = 0, insteadOfOrderId, afterOrderId } = order;
+  const cost = quantityLots * (side === "sell" ? terms.lotSize : priceTicks * terms.tickSize);
+  if (cost === 0 || !Number.isSafeInteger(cost) || (insteadOfOrderId ?? afterOrderId) !== undefined) return undefined;
+  return side === "sell" ? moneyText(base, cost) : `${moneyText(quote, cost)} before fees`;
+}
 
 /** Writes the exact price and quantity of a trade from before a change of its market's units. */
 function tradedTerms(

@@ -161,18 +161,15 @@ export const algoOrderTimers = {
 } as const;
 
 export const algoOrderRejections = {
-  BadParts: {
-    code: 140,
-    doc: "an algo order has 2 to 1,000 child orders, a ladder at most 100, each of at least one lot; value is the maximum number",
+  BadParts: {    code: 140,
+    doc: "An algo order needs at least 2 child orders[, here at most {value}], each of at least one lot.",
   },
-  BadDuration: {
-    code: 141,
-    doc: "an algo order lasts at least a second per child order, and at most 30 days; value is the limit, in microseconds",
+  BadDuration: {    code: 141,
+    doc: "An algo order lasts at least a second per child order, and at most 30 days[; the limit here is {value:duration}].",
   },
-  UnknownWorkedOrder: { code: 142, doc: "the account has no such algo order; value is its id" },
-  WorkedOrderOver: { code: 143, doc: "the algo order has ended; value is its id" },
-  TooManyWorkedOrders: {
-    code: 144,
-    doc: "the account or the exchange has reached its limit of algo orders; value is the limit",
+  UnknownWorkedOrder: { code: 142, doc: "[Account {account}|The account] has no [algo order {value}|such algo order]." },
+  WorkedOrderOver: { code: 143, doc: "[Algo order {value}|The algo order] has already ended." },
+  TooManyWorkedOrders: {    code: 144,
+    doc: "The account or the exchange has reached its limit of[ {value}] algo orders.",
   },
 } as const satisfies Readonly<Record<string, RejectionDefinition>>;

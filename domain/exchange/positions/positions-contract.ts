@@ -106,6 +106,6 @@ export const positionsContract = defineContract({
   rejections: {
     ...accountsRejections,
     ...pageRejections,
-    AssetNotTraded: { code: 103, doc: "no market trades this asset, so it has no price; value is its id" },
+    AssetNotTraded: { code: 103, doc: "No market trades [{value:assetName}|this asset], so it has no price." },
   },
 });

@@ -67,5 +67,5 @@ export const pointsContract = defineContract({
     },
   },
   channels: { customer: { doc: "Changes of a customer's points.", key: "customerId" } },
-  rejections: { TooFewPoints: { code: 10, doc: "the customer has too few points; value is the balance" } },
+  rejections: { TooFewPoints: { code: 10, doc: "The customer has only {value} points." } },
 });

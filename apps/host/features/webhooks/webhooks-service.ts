@@ -46,10 +46,10 @@ export const webhooksService: Feature = defineExtension(access, {
   module: import.meta.url,
   state: { webhooks: table(u53("the webhook"), row) },
   rejections: {
-    UnknownWebhook: "there is no such webhook",
-    TooManyWebhooks: "the webhook limit is reached; value is the limit",
-    NotNext: "the events do not continue those that were queued before",
-    Backlog: "too many events are queued for the webhook",
+    UnknownWebhook: "The webhook does not exist.",
+    TooManyWebhooks: "The limit of {value} webhooks is reached.",
+    NotNext: "These events do not follow the ones already queued.",
+    Backlog: "Too many events are queued for the webhook.",
   },
   commands: {
     RegisterWebhook: {

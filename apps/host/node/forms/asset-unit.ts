@@ -1,5 +1,6 @@
-import { type Asset, Assets } from "@lockstep/gateway/client";
+import { type Asset, Assets, writeAmount } from "@lockstep/gateway/client";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
+import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
 import { amountForm } from "./amounts.ts";
 import { CachedList } from "./cached-list.ts";
 import type { Conversion, Unit } from "./units.ts";
@@ -12,6 +13,17 @@ const code: Conversion<Asset> = {
   write: (id, { list }) => list.withId(id)?.code,
 };
 
+/** Looks up an asset for the sentence of a rejection. */
+export function assetOf({ lookUp }: RejectedRequest, id: number | undefined): Asset | undefined {
+  if (id === undefined || Number.isNaN(id)) return undefined;
+  return lookUp<{ assets: readonly Asset[] }>(LIST, {}, id)?.assets.find(({ assetId }) => assetId === id);
+}
+
+/** Writes `12.50 USD`. */
+export function moneyText(asset: Asset | undefined, minorUnits: number): string | undefined {
+  return asset && `${writeAmount(asset, minorUnits)} ${asset.code}`;
+}
+
 /** Codes of assets in place of their ids, and decimal amounts in place of minor units. */
 export const assetUnit: Unit<Asset> = {
   name: "asset",
@@ -20,6 +32,12 @@ export const assetUnit: Unit<Asset> = {
     if (/assetId$/i.test(field)) return [field.slice(0, -"Id".length), code];
     const isAmount = definition.unit === "minor units" || definition.unit === "minor units of the asset";
     return isAmount ? amountForm<Asset>(field, definition, (asset) => asset) : undefined;
+  },
+  wording(term, rejected) {
+    const { fields, value } = rejected;
+    if (term === "assetName") return assetOf(rejected, value)?.code;
+    const minorUnits = term === "amount" ? value : term === "cost" ? Number(fields["amount"]) : NaN;
+    return Number.isNaN(minorUnits) ? undefined : moneyText(assetOf(rejected, Number(fields["assetId"])), minorUnits);
   },
   open(cluster) {
     const cache = new CachedList(cluster, async () => {

@@ -4,6 +4,7 @@ import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Caller } from "@lockstep/gateway/cluster-port";
 import type { FieldForm, FieldForms, Fields, Translation } from "@lockstep/gateway/http/field-forms";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
+import type { Wording } from "@lockstep/gateway/requests/rejection-texts";
 import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { keepDecimals, writtenDecimal } from "@lockstep/domain/contract/wire/json/parse-json";
@@ -18,7 +19,7 @@ import {
   type OtherForm,
   otherFormsOf,
 } from "./other-forms.ts";
-import type { Scope, Unit, UnitSource } from "./units.ts";
+import type { Scope, Unit, UnitSource, WordingUnit } from "./units.ts";
 
 /** Request member that asks for decimal forms in the answer, for requests without such a form themselves. */
 const WISH = "decimals";
@@ -29,18 +30,19 @@ const WISH = "decimals";
  * @param ofFeatures units beside assets
  */
 export function readableFormsOf(
-  ofFeatures: readonly Unit[] = [],
+  ofFeatures: readonly (Unit | WordingUnit)[] = [],
 ): (cluster: GatewayCluster) => FieldForms | undefined {
   return (cluster) => {
     const { requests } = cluster.catalog;
     const paths = new Set(requests.map(({ service, name }) => `${service}.${name}`));
-    const units = [...ofFeatures, assetUnit].filter(({ listedBy }) => paths.has(listedBy));
+    const all = [...ofFeatures, assetUnit].filter((unit) => !("listedBy" in unit) || paths.has(unit.listedBy));
+    const units = all.filter((unit) => "listedBy" in unit);
     const hasForms = requests.some(({ fields, replies }) =>
       [fields, ...replies.map(({ definition }) => definition.fields)].some(
         (each) => !isEmpty(formTreeOf(each, units)),
       ),
     );
-    return hasForms ? new ReadableForms(cluster, units) : undefined;
+    return hasForms ? new ReadableForms(cluster, units, all.flatMap(({ wording }) => wording ?? [])) : undefined;
   };
 }
 
@@ -55,7 +57,7 @@ class ReadableForms implements FieldForms {
   readonly #ofEntries = new Map<RequestEntry, FormTree>();
   readonly #ofReplies = new WeakMap<object, ReadonlyMap<string, OtherForm>>();
 
-  constructor(cluster: GatewayCluster, units: readonly Unit[]) {
+  constructor(cluster: GatewayCluster, units: readonly Unit[], readonly wordings: readonly Wording[]) {
     this.#units = units;
     this.#sources = units.map((unit) => unit.open(cluster));
     this.#things = new NamedThings(

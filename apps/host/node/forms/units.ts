@@ -1,13 +1,14 @@
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Fields } from "@lockstep/gateway/http/field-forms";
+import type { Wording } from "@lockstep/gateway/requests/rejection-texts";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 
 /**
  * A kind of named things that give numbers their meaning, as an asset gives an amount its decimals. A request names one
  * by its id or by its name: `assetId` or `asset`.
  */
-export interface Unit<Thing = unknown> {
+export interface Unit<Thing = unknown> extends Partial<WordingUnit> {
   /** `asset` */
   readonly name: string;
   /** Query that lists the things; a cluster without it does not have the unit. */
@@ -22,6 +23,11 @@ export interface Unit<Thing = unknown> {
   defaultsOf?(entry: RequestEntry, fields: Fields): Fields | undefined;
   /** Writes fields of a reply that the thing's present terms would not give exactly. */
   exactTextsOf?(reply: Fields, thing: Thing): Readonly<Record<string, string | undefined>> | undefined;
+}
+
+/** A unit that only rejections use, such as the name of a seat. */
+export interface WordingUnit {
+  readonly wording: Wording;
 }
 
 /** The things of a unit, as the gateway's node knows them. */

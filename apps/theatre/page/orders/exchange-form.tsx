@@ -1,4 +1,4 @@
-import type { LockstepClient, LockstepError } from "../../client/index.ts";
+import type { LockstepClient } from "../../client/index.ts";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
@@ -7,7 +7,6 @@ import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { Choice } from "@lockstep/web/page/controls/choice.tsx";
 import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
-import { refusalText } from "@lockstep/web/page/session/answered.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { type Hall, knownHalls, seatsOf } from "../box-office/hall/hall.ts";
 import { comingShows, shows } from "../box-office/show-feed.ts";
@@ -37,7 +36,7 @@ export function ExchangeForm({ tickets, assetId, onEnd }: ExchangeFormProps): JS
   const sectionNumber = (
     areas.find(({ number }) => number === area.value) ?? (hall?.seatCount === 0 ? areas[0] : undefined)
   )?.number;
-  const complain = (error: unknown): void => void (complaint.value = refusalText(error as LockstepError));
+  const complain = (error: unknown): void => void (complaint.value = (error as Error).message);
   useEffect(
     () => void ([difference.value, complaint.value] = [undefined, ""]),
     [showId.value, sectionNumber, seatNames.value],

@@ -1,6 +1,6 @@
-import type { LockstepClient, LockstepError, ticketing, ticketingHistory } from "../../client/index.ts";
+import type { LockstepClient, ticketing, ticketingHistory } from "../../client/index.ts";
 import { effect, type Signal, signal } from "@preact/signals";
-import { type Answer, refusalText } from "@lockstep/web/page/session/answered.ts";
+import type { Answer } from "@lockstep/web/page/session/answered.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { place } from "@lockstep/web/page/shell/shell.tsx";
 import { loadPastTitles, unless } from "./show-titles.ts";
@@ -54,7 +54,7 @@ export async function act(work: (from: LockstepClient) => Promise<string>): Prom
   isBusy.value = true;
   const result = await work(from).then(
     (text) => ({ isRefusal: false, text }),
-    (error: unknown) => ({ isRefusal: true, text: refusalText(error as LockstepError) }),
+    (error: unknown) => ({ isRefusal: true, text: (error as Error).message }),
   );
   changeCount.value++;
   if (place.peek() === orderId) await load(from, orderId);
@@ -67,7 +67,7 @@ export async function act(work: (from: LockstepClient) => Promise<string>): Prom
 
 /** Shows why a part of the order could not be loaded. */
 export function complain(error: unknown): void {
-  answer.value = { isRefusal: true, text: refusalText(error as LockstepError) };
+  answer.value = { isRefusal: true, text: (error as Error).message };
 }
 
 async function load(from: LockstepClient, orderId: string): Promise<void> {
@@ -82,7 +82,7 @@ async function load(from: LockstepClient, orderId: string): Promise<void> {
     const isKnown = live !== undefined || record !== undefined;
     if (nth === lastLoad) opened.value = isKnown ? { orderId, live, record } : "There is no such order.";
   } catch (error) {
-    if (nth === lastLoad) opened.value = refusalText(error as LockstepError);
+    if (nth === lastLoad) opened.value = (error as Error).message;
   }
 }
 

@@ -5,7 +5,6 @@ import { useEffect } from "preact/hooks";
 import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
-import { refusalText } from "@lockstep/web/page/session/answered.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { place } from "@lockstep/web/page/shell/shell.tsx";
 import { changeCount } from "./open-order.ts";
@@ -111,7 +110,7 @@ async function search(cursor?: string): Promise<void> {
     if (nth === lastSearch) found.value = { orders: [...earlier, ...page.orders], cursor: page.cursor };
   } catch (error) {
     const isInactive = (error as LockstepError).code === "UNSUPPORTED";
-    const complaint = isInactive ? INACTIVE : refusalText(error as LockstepError);
+    const complaint = isInactive ? INACTIVE : (error as Error).message;
     if (nth === lastSearch) found.value = { orders: earlier, complaint };
   }
 }

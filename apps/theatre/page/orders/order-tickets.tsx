@@ -7,7 +7,6 @@ import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
 import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
-import { refusalText } from "@lockstep/web/page/session/answered.ts";
 import { assets } from "@lockstep/web/page/session/reference-data.ts";
 import { printTickets } from "../tickets/ticket-sheet.tsx";
 import { ExchangeForm } from "./exchange-form.tsx";
@@ -235,7 +234,7 @@ async function refund(
     }
   } catch (error) {
     // The clerk has to pay what was refunded before the refusal.
-    throw new Error(`${done()} ${refusalText(error as Error)}`.trim(), { cause: error });
+    throw new Error(`${done()} ${(error as Error).message}`.trim(), { cause: error });
   }
   return done();
 }

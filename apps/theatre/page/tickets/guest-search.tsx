@@ -1,10 +1,9 @@
-import type { LockstepError, ticketingHistory } from "../../client/index.ts";
+import type { ticketingHistory } from "../../client/index.ts";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { ActionButton, SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
-import { refusalText } from "@lockstep/web/page/session/answered.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { placeText } from "../orders/show-titles.ts";
 import { direction, passByHand, showsAtDoor } from "./scans.ts";
@@ -27,7 +26,7 @@ export function GuestSearch(): JSX.Element {
       if (found.peek().length === 0) said.value = "No valid ticket for this show has that name.";
       if (lists.some(({ isLast }) => !isLast)) said.value = "There are more. Type more of the name.";
     } catch (error) {
-      said.value = refusalText(error as LockstepError);
+      said.value = (error as Error).message;
     }
   };
   const action = direction.value === "in" ? "Admit" : "Check out";

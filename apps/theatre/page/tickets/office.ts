@@ -4,7 +4,6 @@ import type { Hold } from "../box-office/purchase/customer.ts";
 import type { Section } from "../box-office/hall/hall.ts";
 import type { Guests } from "../box-office/purchase/held-places.tsx";
 import { moneyText } from "../box-office/purchase/money.ts";
-import { refusalText } from "../box-office/refusal-text.ts";
 import type { ShowFeed } from "../box-office/show-feed.ts";
 import { type Answer, answered } from "@lockstep/web/page/session/answered.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
@@ -176,7 +175,7 @@ export function act(work: () => Promise<string>): Promise<void> {
     try {
       return await work();
     } catch (error) {
-      throw new Error(refusalText(error as LockstepError), { cause: error });
+      throw new Error((error as Error).message, { cause: error });
     }
   });
 }

@@ -1,3 +1,6 @@
+import { rejectionSentence } from "@lockstep/domain/contract/errors/rejection-sentence";
+import { upperSnake } from "@lockstep/domain/contract/wire/schema/names";
+import { ticketingRejections } from "@lockstep/domain/ticketing/messages/ticketing-rejections";
 import type { LockstepError, ticketing } from "../../client/index.ts";
 import { effect, type Signal, signal } from "@preact/signals";
 import { type Hall, hallOf } from "../box-office/hall/hall.ts";
@@ -78,7 +81,7 @@ export async function scan(text: string): Promise<void> {
     if (answer === undefined) await scanAlone(wish);
     else await welcome(answer as unknown as Scanned, isLeaving);
   } catch (error) {
-    note({ isGood: false, text: refusalText(error as LockstepError) });
+    note({ isGood: false, text: refusedText(error as LockstepError) });
   }
 }
 
@@ -91,7 +94,7 @@ export async function passByHand({ ticketId, showId }: Pick<Scanned, "ticketId" 
       : await from.command("ticketing.check-in", { ticketId, showId });
     await welcome(scanned, isLeaving);
   } catch (error) {
-    note({ isGood: false, text: refusalText(error as LockstepError) });
+    note({ isGood: false, text: refusedText(error as LockstepError) });
   }
 }
 
@@ -117,7 +120,7 @@ async function scanAlone(wish: Pick<KeptScan, "code" | "isLeaving" | "showId">):
   const scannedAt = Math.round(clusterNowUs());
   const passed = list.pass(coded, wish.showId ?? ANY_SHOW, wish.isLeaving, scannedAt);
   if ("code" in passed) {
-    return note({ isGood: false, text: reasonText(passed.code, passed.value ?? 0, passed.code) });
+    return note({ isGood: false, text: reasonText(passed.code, passed.value) });
   }
   keepScan({ ...wish, scannedAt });
   await welcome(passed, wish.isLeaving);
@@ -147,7 +150,7 @@ export function followDoor(): () => void {
       const reported = await reportScans();
       const text = `${reported.count} offline scans synced.`;
       if (reported.count > 0) note({ isGood: true, text });
-      for (const refusal of reported.refusals) note({ isGood: false, text: refusalText(refusal) });
+      for (const refusal of reported.refusals) note({ isGood: false, text: refusedText(refusal) });
       const key = (await http.peek()!.query("ticketing.ticket-key", {})) as unknown as { publicKey: string };
       await list.trust(key.publicKey);
       let count = 0;
@@ -187,24 +190,18 @@ async function placeOf({
   return `${hall?.sections[sectionNumber - 1]?.name ?? ""} ${rowName} ${label}`.trim();
 }
 
-function refusalText({ code, message, problem }: LockstepError): string {
-  return reasonText(code, Number(problem["value"]), message);
+function refusedText({ code, message }: LockstepError): string {
+  const isUnreadable = ["OUT_OF_RANGE", "INVALID_PARAMETER"].includes(code);
+  return `Refused: ${isUnreadable ? "this is not a ticket code." : message}`;
 }
 
-function reasonText(reason: string, value: number, message: string): string {
-  if (reason === "TICKET_INSIDE") return `Refused: already checked in at ${momentText(value)}.`;
-  if (reason === "OTHER_SHOW") {
-    const show = shows.peek().find(({ showId }) => showId === value);
-    const { name = `show ${value}`, startsAt } = show ?? {};
-    return `Refused: this ticket is for ${name}${startsAt === undefined ? "" : `, ${beginningOf(show!)}`}.`;
-  }
-  if (reason === "TICKET_REFUNDED") return "Refused: this ticket was refunded.";
-  if (reason === "UNKNOWN_TICKET") return "Refused: unknown ticket.";
-  if (reason === "CODE_REPLACED") {
-    return "Refused: this ticket was exchanged or transferred, and has a new code.";
-  }
-  if (["OUT_OF_RANGE", "INVALID_PARAMETER"].includes(reason)) return "Refused: this is not a ticket code.";
-  return `Refused: ${message}`;
+/** Writes the verdict of the door's own list with the contract's sentence, because no gateway is reachable. */
+function reasonText(code: string, value: number | undefined): string {
+  const [, rejection] = Object.entries(ticketingRejections).find(([name]) => upperSnake(name) === code) ?? [];
+  if (rejection === undefined) return "Refused: this is not a ticket code.";
+  const show = shows.peek().find(({ showId }) => showId === value);
+  const showName = show?.startsAt === undefined ? show?.name : `${show.name}, ${beginningOf(show)}`;
+  return `Refused: ${rejectionSentence(rejection.doc, value, (term) => (term === "time" ? momentText(value!) : showName))}`;
 }
 
 /** Shows a result to the usher. */

@@ -55,7 +55,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     const scans = page.getByRole("list", { name: "Scans" }).getByRole("listitem");
     for (const [text, answer] of [
       [code, /^Welcome: /],
-      [code, /^Refused: already checked in at /],
+      [code, /^Refused: The ticket was already checked in at /],
       ["no code", "Refused: this is not a ticket code."],
     ] as const) {
       await page.keyboard.type(text); // A hand scanner types wherever the focus is.

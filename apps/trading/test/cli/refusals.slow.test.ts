@@ -78,7 +78,7 @@ test("more than there is, and a post-only order that would trade, are the servic
     [[...http, "order", "sell", "BTC-USD", "1000", "--price", "70000"], /^INSUFFICIENT_FUNDS: /],
     [
       [...http, "order", "buy", "BTC-USD", "1", "--price", "70000", "--post-only"],
-      /^POST_ONLY_WOULD_TRADE: .* \(the price at which it would trade: 65010.00 USD\)$/m,
+      /^POST_ONLY_WOULD_TRADE: The post-only order would trade immediately at 65010\.00 USD\. /m,
     ],
   ]);
   expect(wrong).toEqual([]);

@@ -33,7 +33,7 @@ test.each(["http", "webSocket"] as const)("a rejection has its name, text and va
   const rejection = {
     code: "DAILY_LIMIT_EXCEEDED",
     status: 422,
-    message: expect.stringContaining("the order exceeds the account's daily limit"),
+    message: expect.stringContaining("The order exceeds the account's daily limit"),
     problem: { value: 999 },
   };
   const tagged = { ...order, customFields: { strategyId: 1 } };

@@ -18,7 +18,7 @@ test.skipIf(!hasBrowser)(
     await form.getByText(/^Bought 0\.05 BTC/).waitFor();
     await form.getByLabel("Quantity").fill("2");
     await form.getByRole("button", { name: "Buy 2.00 BTC at" }).click();
-    await form.getByText("The order exceeds the account's daily limit.").waitFor();
+    await form.getByText("The order exceeds the account's daily limit;").waitFor();
 
     await page.getByRole("tab", { name: "Fills" }).click();
     await page.getByRole("button", { name: "Download" }).click();

@@ -1,5 +1,4 @@
 import { type Signal, signal } from "@preact/signals";
-import { refusalText } from "../session/answered.ts";
 import { clusterNowUs } from "../session/cluster-clock.ts";
 import { leaderId, nodes, type NodeView } from "../session/nodes.ts";
 import { accountId, accountsKnown } from "../session/reference-data.ts";
@@ -47,7 +46,7 @@ export async function actOn(node: NodeView, action: NodeAction): Promise<void> {
     if (isLoss(action)) await takeAway(node, action);
     else await order(node.nodeId, action);
   } catch (error) {
-    actionComplaint.value = refusalText(error as Error);
+    actionComplaint.value = (error as Error).message;
   }
 }
 

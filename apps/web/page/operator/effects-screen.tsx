@@ -5,7 +5,7 @@ import { LinkButton } from "../controls/buttons.tsx";
 import { ConfirmButton } from "../controls/confirm-button.tsx";
 import { PanelHead } from "../controls/panel-head.tsx";
 import { Tick } from "../controls/tick.tsx";
-import { type Answer, answered, refusalText } from "../session/answered.ts";
+import { type Answer, answered } from "../session/answered.ts";
 import { http } from "../session/http.ts";
 import { dateText } from "../units/time.ts";
 import "./operator.css";
@@ -62,7 +62,7 @@ async function load(): Promise<void> {
     list.value = (await http.peek()!.query("cluster.effects", filter)) as unknown as EffectList;
     loadError.value = undefined;
   } catch (error) {
-    loadError.value = refusalText(error as Error);
+    loadError.value = (error as Error).message;
   }
 }
 

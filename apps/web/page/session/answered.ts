@@ -1,4 +1,3 @@
-import type { LockstepError } from "@lockstep/gateway/client";
 import type { Signal } from "@preact/signals";
 
 /** Answer that a screen shows below its buttons. */
@@ -15,13 +14,6 @@ export async function answered(
   try {
     answer.value = { isRefusal: false, text: await work() };
   } catch (error) {
-    answer.value = { isRefusal: true, text: refusalText(error as LockstepError) };
+    answer.value = { isRefusal: true, text: (error as Error).message };
   }
-}
-
-/** Formats a refusal as a sentence, without the explanation of its value for programs. */
-export function refusalText({ message }: Pick<LockstepError, "message">): string {
-  const reason = /^The request was rejected: (.*?)(; value (is|counts) .*)?$/s.exec(message)?.[1];
-  if (reason === undefined) return message;
-  return `${reason.charAt(0).toUpperCase()}${reason.slice(1)}${reason.endsWith(".") ? "" : "."}`;
 }

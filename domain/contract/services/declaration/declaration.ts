@@ -146,7 +146,7 @@ export interface Behaviour<
     Resulting<XR>;
   /** Streams that clients subscribe to, as in contracts. */
   readonly channels?: Readonly<Record<string, ChannelDefinition>>;
-  /** Reasons to refuse. Each one completes "The request was rejected: …". */
+  /** Reasons to reject, each a sentence for the caller: `Bid at least {value:cents}.` */
   readonly rejections?: R;
   readonly enums?: N;
   readonly sets?: Readonly<Record<string, SetDefinition>>;

@@ -31,5 +31,5 @@ export const customFieldList = {
 
 /** Rejection of an undeclared field: `{ code, ...undeclaredCustomField }`. */
 export const undeclaredCustomField: Omit<RejectionDefinition, "code"> = {
-  doc: "customFields is not an object, or has a field that no active extension declares; value is the number of that field in it, from 1",
+  doc: "The custom fields must be an object with only the fields that active extensions declare[; check field {value}].",
 };

@@ -49,7 +49,7 @@ export function withImpliedRejections(extension: AnyExtension, known: Numbers): 
     rejectionTextOf(field),
   ]);
   const rejections: Record<string, string> = {
-    [failureOf(extension)]: `the extension ${extension.name} has failed; the node's log has the cause`,
+    [failureOf(extension)]: `The extension ${extension.name} failed. The node's log has the cause.`,
     ...Object.fromEntries(ofFields),
     ...extension.rejections,
   };

@@ -5,6 +5,7 @@ import type {
   MessageDefinition,
   SetDefinition,
 } from "../../contract.ts";
+import { rejectionReference } from "../../errors/rejection-sentence.ts";
 import { builtInRejections, rejectedMessage, resultNameOf } from "../../contract.ts";
 import { integerKinds, integerRange } from "../../values/integer-kinds.ts";
 import { primitiveRange, sizeOf } from "./primitives.ts";
@@ -209,10 +210,10 @@ function rejectionCodes(contract: Contract): Enumeration {
     doc: "Reason for the rejection of a request.",
     primitive: "uint16",
     nullValue: 65_535,
-    values: Object.entries({ ...builtInRejections, ...contract.rejections }).map(([name, { code, doc }]) => ({
-      name,
-      value: code,
-      doc,
+    values: Object.entries({ ...builtInRejections, ...contract.rejections }).map(([name, rejection]) => ({
+name,
+value: rejection.code,
+doc: rejectionReference(rejection),
       since: 0,
     })),
     since: 0,

@@ -38,6 +38,7 @@ export function contractShape(extended: Contract): string {
 
 const LEFT_OUT: ReadonlySet<string> = new Set([
   "example",
+  "valueDoc",
   "absent",
   "movesMoney",
   "grantsAccess",

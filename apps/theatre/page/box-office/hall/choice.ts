@@ -6,7 +6,6 @@ import { dateText } from "@lockstep/web/page/units/time.ts";
 import { loadHold, loadPayment, paymentOf, timedOut } from "../purchase/customer.ts";
 import type { Guests } from "../purchase/held-places.tsx";
 import { proveCustomer } from "../purchase/customer-proof.ts";
-import { refusalText } from "../refusal-text.ts";
 import { showFeed } from "../show-feed.ts";
 import { lookForQueue } from "../waiting/queue.ts";
 
@@ -79,7 +78,7 @@ export async function chooseGuests(holdId: string, guests: Guests): Promise<void
     await command("ticketing.choose-price-types", { holdId, guests });
     await loadHold(client.peek()!, holdId);
   } catch (error) {
-    answer.value = { isRefusal: true, text: refusalText(error as LockstepError) };
+    answer.value = { isRefusal: true, text: (error as Error).message };
   }
 }
 
@@ -182,7 +181,7 @@ export async function act(work: () => Promise<string | undefined>): Promise<void
     const { code, problem } = error as LockstepError;
     if (code === "SEAT_TAKEN") dropTaken(Number(problem["value"]));
     if (code === "NOT_ADMITTED") lookForQueue();
-    answer.value = { isRefusal: true, text: refusalText(error as LockstepError) };
+    answer.value = { isRefusal: true, text: (error as Error).message };
   } finally {
     isBusy.value = false;
   }

@@ -2,7 +2,6 @@ import { DAY_US } from "@lockstep/domain/contract/values/wall-clock";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { accountId } from "@lockstep/web/page/session/reference-data.ts";
-import { refusalText } from "@lockstep/web/page/session/answered.ts";
 import { http } from "@lockstep/web/page/session/http.ts";
 
 /** Rows that the page saves as a table. */
@@ -91,7 +90,7 @@ async function save({ name, path, assetId }: Download): Promise<void> {
     for await (const page of from.csvTable(path, fields)) pages.push(page);
     saveFile([name, first, last].filter((part) => part !== "").join("-"), pages);
   } catch (error) {
-    complaint.value = refusalText(error as Error);
+    complaint.value = (error as Error).message;
   } finally {
     isLoading.value = false;
   }

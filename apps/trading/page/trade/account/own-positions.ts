@@ -1,5 +1,4 @@
 import { computed, effect, type Signal, signal, untracked } from "@preact/signals";
-import { refusalText } from "@lockstep/web/page/session/answered.ts";
 import { accountId } from "@lockstep/web/page/session/reference-data.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
@@ -44,7 +43,7 @@ async function load(): Promise<void> {
       if (accountId.peek() === account) positions.value = list?.positions ?? [];
       positionsComplaint.value = undefined;
     } catch (error) {
-      positionsComplaint.value = refusalText(error as Error);
+      positionsComplaint.value = (error as Error).message;
     }
   }
   isLoading = false;

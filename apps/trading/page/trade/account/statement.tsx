@@ -3,7 +3,6 @@ import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { LinkButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
-import { refusalText } from "@lockstep/web/page/session/answered.ts";
 import { balances } from "../../own-account.ts";
 import { accountId, assets } from "@lockstep/web/page/session/reference-data.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
@@ -125,7 +124,7 @@ async function pageOf(
     const page = await current.query("accounts.statement", { accountId: account, assetId: asset, ...part });
     return { ...page, account, asset };
   } catch (error) {
-    complaint.value = refusalText(error as Error);
+    complaint.value = (error as Error).message;
     return undefined;
   }
 }

@@ -8,7 +8,6 @@ import { ColumnHeads } from "@lockstep/web/page/controls/column-heads.tsx";
 import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
-import { refusalText } from "@lockstep/web/page/session/answered.ts";
 import { accountId, assets } from "@lockstep/web/page/session/reference-data.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
@@ -100,7 +99,7 @@ async function load(): Promise<void> {
     const list = await client.peek()?.query("accounts.withdrawals", { accountId: accountId.peek() });
     withdrawals.value = list?.withdrawals ?? [];
   } catch (error) {
-    complaint.value = refusalText(error as Error);
+    complaint.value = (error as Error).message;
   }
 }
 
@@ -128,6 +127,6 @@ async function tried(send: () => Promise<unknown>): Promise<void> {
     complaint.value = undefined;
   } catch (error) {
     complaint.value =
-      error instanceof RangeError ? `The amount ${error.message}.` : refusalText(error as Error);
+      error instanceof RangeError ? `The amount ${error.message}.` : (error as Error).message;
   }
 }

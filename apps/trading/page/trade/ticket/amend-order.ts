@@ -24,7 +24,7 @@ export async function amendOrder(
   const send = async (): Promise<void> => {
     const isAccepted = await attempt(
       (from, account) => from.command("exchange.amend-order", { ...account, ...fields }),
-      (error) => orderRefusal(error, market, order.side),
+      orderRefusal,
     );
     if (isAccepted) onAccepted?.();
   };

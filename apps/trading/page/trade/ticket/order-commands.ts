@@ -1,6 +1,5 @@
 import type { LockstepClient, LockstepError } from "../../../client/index.ts";
 import { type Signal, signal } from "@preact/signals";
-import { refusalText } from "@lockstep/web/page/session/answered.ts";
 import { accountId } from "@lockstep/web/page/session/reference-data.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
 
@@ -35,7 +34,7 @@ export function cancelAllOrders(): Promise<boolean> {
 
 export async function attempt(
   send: (from: LockstepClient, account: { readonly accountId: number }) => Promise<unknown>,
-  explain: (error: LockstepError) => string = refusalText,
+  explain: (error: LockstepError) => string = ({ message }) => message,
 ): Promise<boolean> {
   confirmChange.value = undefined;
   try {

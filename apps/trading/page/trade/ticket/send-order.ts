@@ -68,7 +68,7 @@ export async function sendOrder(
     if (closingLots !== 0) draft.write("quantity", "");
     draft.closingLots.value = 0;
   } catch (error) {
-    outcome.value = complaint(orderRefusal(error as Error, market, order.side));
+    outcome.value = complaint(orderRefusal(error as Error));
   } finally {
     isSending.value = false;
   }
@@ -140,7 +140,7 @@ async function close(
     const text = `${placedText(market, order, placed)} Exit orders cancelled.`;
     return placed.status === "filled" ? { tone: "buy", text } : complaint(`${text} ${warning}`);
   } catch (error) {
-    return complaint(`${orderRefusal(error as Error, market, order.side)} ${warning}`);
+    return complaint(`${orderRefusal(error as Error)} ${warning}`);
   }
 }
 
