@@ -426,7 +426,13 @@ function clusterProblem(view: DataView): ProblemBody {
     status: 503,
     detail: "The cluster rejected it with a code that this gateway does not know.",
   };
-  return problemBody(label, status, "The cluster refused the request", rejectionSentence(detail, members.value), members);
+  return problemBody(
+    label,
+    status,
+    "The cluster refused the request",
+    rejectionSentence(detail, members.value),
+    members,
+  );
 }
 
 const REJECTED_TITLE = "The service refused the request";

@@ -32,13 +32,17 @@ function showOf({ fields, lookUp, lookUpOwn }: RejectedRequest): ticketing.ShowD
   const { holdId, ticketId } = named;
   let showId = Number(named["showId"] ?? 0);
   if (showId === 0 && (holdId ?? ticketId) !== undefined) {
-    const [path, asked] = holdId === undefined ? ["ticketing.ticket", { ticketId }] : ["ticketing.hold", { holdId }];
+    const [path, asked] =
+      holdId === undefined ? ["ticketing.ticket", { ticketId }] : ["ticketing.hold", { holdId }];
     showId = lookUpOwn<{ showId: number }>(path, asked)?.showId ?? 0;
   }
   return showId === 0 ? undefined : lookUp("ticketing.show", { showId });
 }
 
-function chartOf({ lookUp }: RejectedRequest, show: ticketing.ShowDetails | undefined): ticketing.ChartDetails | undefined {
+function chartOf(
+  { lookUp }: RejectedRequest,
+  show: ticketing.ShowDetails | undefined,
+): ticketing.ChartDetails | undefined {
   return show && lookUp("ticketing.chart", { chartId: show.chartId });
 }
 
@@ -52,12 +56,17 @@ function datedName(rejected: RejectedRequest, show: ticketing.ShowDetails | unde
 function seatName(rejected: RejectedRequest): string | undefined {
   const { value, lookUp } = rejected;
   const chart = chartOf(rejected, showOf(rejected));
-  const at = chart?.sections.findIndex(({ firstSeat, seatCount }) => value >= firstSeat && value < firstSeat + seatCount) ?? -1;
+  const at =
+    chart?.sections.findIndex(
+      ({ firstSeat, seatCount }) => value >= firstSeat && value < firstSeat + seatCount,
+    ) ?? -1;
   if (chart === undefined || at < 0) return undefined;
   const asked = { chartId: chart.chartId, sectionNumber: at + 1, fromSeat: value };
   const seat = lookUp<ticketing.SectionSeatList>("ticketing.section-seats", asked)?.seats[0];
   if (seat === undefined) return undefined;
-  return [chart.sections[at]!.name, seat.rowName && `Row ${seat.rowName}`, `Seat ${seat.label}`].filter(Boolean).join(", ");
+  return [chart.sections[at]!.name, seat.rowName && `Row ${seat.rowName}`, `Seat ${seat.label}`]
+    .filter(Boolean)
+    .join(", ");
 }
 
 function hallTime(chart: ticketing.ChartDetails | undefined, timeUs: number): string | undefined {

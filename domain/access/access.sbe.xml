@@ -75,37 +75,37 @@
       <validValue name="Provider" description="an account at the organisation's OpenID Connect provider">3</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
-      <validValue name="Forbidden" description="the caller's roles do not allow this request">1</validValue>
-      <validValue name="Skipped" description="the handler failed, and an operator skipped the command">2</validValue>
-      <validValue name="Unsupported" description="the active version does not support this request yet">3</validValue>
-      <validValue name="Overloaded" description="too many requests are in flight; nothing has changed; value is their number">4</validValue>
-      <validValue name="UnknownPrincipal" description="there is no such principal; value is its id if the request named one">100</validValue>
-      <validValue name="PrincipalExists" description="the principal's id is taken">101</validValue>
-      <validValue name="PrincipalIdOutOfRange" description="principal ids start at 1">102</validValue>
-      <validValue name="SubjectTaken" description="the subject belongs to another principal; value is that principal">103</validValue>
-      <validValue name="NameEmpty" description="a principal needs a name">104</validValue>
-      <validValue name="LastOperator" description="the cluster needs at least one enabled operator">105</validValue>
-      <validValue name="TooManyPrincipals" description="there is no room for another principal; value is the limit">106</validValue>
-      <validValue name="UnknownApiKey" description="there is no such key">107</validValue>
-      <validValue name="ApiKeyExists" description="the key's name is taken; value is its principal">108</validValue>
-      <validValue name="ApiKeyIdEmpty" description="a key needs a name">109</validValue>
-      <validValue name="ApiKeyRevoked" description="the key is already revoked">110</validValue>
-      <validValue name="SecretEmpty" description="a key needs a secret">111</validValue>
-      <validValue name="TooManyApiKeys" description="there is no room for another key; value is the limit">112</validValue>
-      <validValue name="TooManyKeysOfPrincipal" description="the principal has reached its key limit; value is the limit">113</validValue>
-      <validValue name="UnknownIdentity" description="there is no such identity">114</validValue>
-      <validValue name="IdentityTaken" description="the identity belongs to another principal; value is that principal">115</validValue>
-      <validValue name="IdentityInvalid" description="the text is not a valid identity of this kind, or a passkey has no public key">116</validValue>
-      <validValue name="TooManyIdentities" description="there is no room for another identity; value is the limit">117</validValue>
-      <validValue name="UnknownBrowserSession" description="there is no such session, or it has ended">118</validValue>
-      <validValue name="ProofUsed" description="this proof has already started a session">119</validValue>
-      <validValue name="TooManyBrowserSessions" description="the principal has used up its share of the browser sessions; value is the number that it has">123</validValue>
-      <validValue name="BadKeyAccounts" description="the accounts are not a list of numbers, such as 1 4">120</validValue>
-      <validValue name="BadKeyAddresses" description="the addresses are not a list of IP addresses and networks, such as 192.0.2.7 10.0.0.0/8">121</validValue>
-      <validValue name="BadKeyExpiry" description="the key would expire in the past; value is the current time">122</validValue>
-      <validValue name="FixSeqNumTooLow" description="the Logon's MsgSeqNum was used before; value is the expected one">142</validValue>
-      <validValue name="UnknownFixSession" description="the principal has no such FIX session">140</validValue>
-      <validValue name="FixSessionTaken" description="another connection has opened the FIX session since; value is the number of times that it was opened">141</validValue>
+      <validValue name="Forbidden" description="Your roles do not allow this request.">1</validValue>
+      <validValue name="Skipped" description="The service failed on this command, and an operator skipped it.">2</validValue>
+      <validValue name="Unsupported" description="The active version of the service does not support this request yet.">3</validValue>
+      <validValue name="Overloaded" description="Too many requests ({value}) are in flight. Nothing has changed; retry later.">4</validValue>
+      <validValue name="UnknownPrincipal" description="Principal {value} does not exist.">100</validValue>
+      <validValue name="PrincipalExists" description="A principal with this id already exists.">101</validValue>
+      <validValue name="PrincipalIdOutOfRange" description="A principal's id must be 1 or higher.">102</validValue>
+      <validValue name="SubjectTaken" description="This subject already belongs to principal {value}.">103</validValue>
+      <validValue name="NameEmpty" description="A principal needs a name.">104</validValue>
+      <validValue name="LastOperator" description="The cluster needs at least one enabled operator.">105</validValue>
+      <validValue name="TooManyPrincipals" description="The limit of {value} principals is reached.">106</validValue>
+      <validValue name="UnknownApiKey" description="The API key does not exist.">107</validValue>
+      <validValue name="ApiKeyExists" description="Principal {value} already has an API key with this name.">108</validValue>
+      <validValue name="ApiKeyIdEmpty" description="An API key needs a name.">109</validValue>
+      <validValue name="ApiKeyRevoked" description="The API key is already revoked.">110</validValue>
+      <validValue name="SecretEmpty" description="An API key needs a secret.">111</validValue>
+      <validValue name="TooManyApiKeys" description="The cluster has reached its limit of {value} API keys.">112</validValue>
+      <validValue name="TooManyKeysOfPrincipal" description="The principal has reached its limit of {value} API keys.">113</validValue>
+      <validValue name="UnknownIdentity" description="This sign-in method is not registered.">114</validValue>
+      <validValue name="IdentityTaken" description="This email address or sign-in method already belongs to another user. Value: that principal.">115</validValue>
+      <validValue name="IdentityInvalid" description="The identity is not valid for this sign-in method, or the passkey has no public key.">116</validValue>
+      <validValue name="TooManyIdentities" description="The limit of {value} sign-in methods is reached.">117</validValue>
+      <validValue name="UnknownBrowserSession" description="The session does not exist, or has ended. Sign in again.">118</validValue>
+      <validValue name="ProofUsed" description="This sign-in link or proof was already used. Sign in again.">119</validValue>
+      <validValue name="TooManyBrowserSessions" description="This user has too many browser sessions ({value}). Sign out of one first.">123</validValue>
+      <validValue name="BadKeyAccounts" description="The accounts must be a list of numbers, such as 1 4.">120</validValue>
+      <validValue name="BadKeyAddresses" description="The addresses must be a list of IP addresses and networks, such as 192.0.2.7 10.0.0.0/8.">121</validValue>
+      <validValue name="BadKeyExpiry" description="The key must expire after {value:time}.">122</validValue>
+      <validValue name="FixSeqNumTooLow" description="The Logon's MsgSeqNum is too low; expected {value}.">142</validValue>
+      <validValue name="UnknownFixSession" description="The principal has no such FIX session.">140</validValue>
+      <validValue name="FixSessionTaken" description="Another connection has taken over the FIX session. Value: the number of times that it was opened.">141</validValue>
     </enum>
     <set name="KeyRights" encodingType="uint8">
       <choice name="Read" description="queries, and events of the principal's accounts">0</choice>

@@ -149,8 +149,10 @@ export const fixSessionPart = {
   rejections: {
     FixSeqNumTooLow: { code: 142, doc: "The Logon's MsgSeqNum is too low[; expected {value}]." },
     UnknownFixSession: { code: 140, doc: "The principal has no such FIX session." },
-    FixSessionTaken: {      code: 141,
-      doc: "Another connection has taken over the FIX session.", valueDoc: "the number of times that it was opened",
+    FixSessionTaken: {
+      code: 141,
+      doc: "Another connection has taken over the FIX session.",
+      valueDoc: "the number of times that it was opened",
     },
   },
 } as const;

@@ -58,7 +58,8 @@ export const keyLimitsPart = {
 
   rejections: {
     BadKeyAccounts: { code: 120, doc: "The accounts must be a list of numbers, such as 1 4." },
-    BadKeyAddresses: {      code: 121,
+    BadKeyAddresses: {
+      code: 121,
       doc: "The addresses must be a list of IP addresses and networks, such as 192.0.2.7 10.0.0.0/8.",
     },
     BadKeyExpiry: { code: 122, doc: "The key must expire [after {value:time}|in the future]." },

@@ -155,14 +155,20 @@ export const signInPart = {
 
   rejections: {
     UnknownIdentity: { code: 114, doc: "This sign-in method is not registered." },
-    IdentityTaken: { code: 115, doc: "This email address or sign-in method already belongs to another user.", valueDoc: "that principal" },
-    IdentityInvalid: {      code: 116,
+    IdentityTaken: {
+      code: 115,
+      doc: "This email address or sign-in method already belongs to another user.",
+      valueDoc: "that principal",
+    },
+    IdentityInvalid: {
+      code: 116,
       doc: "The identity is not valid for this sign-in method, or the passkey has no public key.",
     },
     TooManyIdentities: { code: 117, doc: "The limit of[ {value}] sign-in methods is reached." },
     UnknownBrowserSession: { code: 118, doc: "The session does not exist, or has ended. Sign in again." },
     ProofUsed: { code: 119, doc: "This sign-in link or proof was already used. Sign in again." },
-    TooManyBrowserSessions: {      code: 123,
+    TooManyBrowserSessions: {
+      code: 123,
       doc: "This user has too many browser sessions[ ({value})]. Sign out of one first.",
     },
   },

@@ -278,13 +278,13 @@ export const accountsContract = defineContract({
     ...accountsRejections,
     AssetCodeTaken: { code: 100, doc: "[Asset {value}|Another asset] already has this code." },
     BadAssetCode: { code: 101, doc: "An asset needs a code, such as USD." },
-    BadDecimals: {      code: 102,
-      doc: "An asset has at most 12 decimals[, not {value}].",
-    },
-    NotOwed: {      code: 104,
+    BadDecimals: { code: 102, doc: "An asset has at most 12 decimals[, not {value}]." },
+    NotOwed: {
+      code: 104,
       doc: "A clerk may pay out only ticket refunds[, and this account is owed {value:amount}].",
     },
-    NeedsApproval: {      code: 105,
+    NeedsApproval: {
+      code: 105,
       doc: "The withdrawal exceeds the daily limit[, of which {value:amount} is left]. It needs a second person's approval.",
     },
     LedgerFull: { code: 103, doc: "The ledger has no room for another account or asset." },

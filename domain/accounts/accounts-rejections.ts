@@ -8,20 +8,25 @@ import { AccountsRejection } from "./accounts.ts";
 export const accountsRejections: Readonly<
   Record<Exclude<keyof typeof AccountsRejection, "InsufficientHold">, RejectionDefinition>
 > = {
-  UnknownAccount: {    code: AccountsRejection.UnknownAccount,
+  UnknownAccount: {
+    code: AccountsRejection.UnknownAccount,
     doc: "[Account {value}|The account] does not exist.",
   },
   UnknownAsset: { code: AccountsRejection.UnknownAsset, doc: "[Asset {value}|The asset] does not exist." },
-  InsufficientFunds: {    code: AccountsRejection.InsufficientFunds,
+  InsufficientFunds: {
+    code: AccountsRejection.InsufficientFunds,
     doc: "[Account {account}|The account] has [{value:amount} free; this request needs {cost}|only {value:amount} free, which is not enough|insufficient funds].",
   },
-  AmountOutOfRange: {    code: AccountsRejection.AmountOutOfRange,
+  AmountOutOfRange: {
+    code: AccountsRejection.AmountOutOfRange,
     doc: "The amount must be above zero, and no resulting amount may reach 2^53 minor units.",
   },
-  NotOwner: {    code: AccountsRejection.NotOwner,
+  NotOwner: {
+    code: AccountsRejection.NotOwner,
     doc: "[Account {value}|The account] belongs to another user.",
   },
-  AccountSuspended: {    code: AccountsRejection.AccountSuspended,
+  AccountSuspended: {
+    code: AccountsRejection.AccountSuspended,
     doc: "[Account {value}|The account] is suspended. Ask an operator to reinstate it.",
   },
 };

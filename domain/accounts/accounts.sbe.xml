@@ -59,31 +59,31 @@
       <validValue name="Returned" description="it was paid, came back, and was credited again">6</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
-      <validValue name="Forbidden" description="the caller's roles do not allow this request">1</validValue>
-      <validValue name="Skipped" description="the handler failed, and an operator skipped the command">2</validValue>
-      <validValue name="Unsupported" description="the active version does not support this request yet">3</validValue>
-      <validValue name="Overloaded" description="too many requests are in flight; nothing has changed; value is their number">4</validValue>
-      <validValue name="UnknownAccount" description="there is no such account; value is its id">10</validValue>
-      <validValue name="UnknownAsset" description="there is no such asset; value is its id">11</validValue>
-      <validValue name="InsufficientFunds" description="the account's free balance is too low; value is the free balance, in minor units">12</validValue>
-      <validValue name="AmountOutOfRange" description="the amount is zero, or a resulting amount is not below 2^53">14</validValue>
-      <validValue name="NotOwner" description="the account belongs to another principal; value is the account's id">15</validValue>
-      <validValue name="AccountSuspended" description="an operator has suspended the account; value is its id">16</validValue>
-      <validValue name="AssetCodeTaken" description="another asset has this code; value is its id">100</validValue>
-      <validValue name="BadAssetCode" description="the code is empty">101</validValue>
-      <validValue name="BadDecimals" description="an asset has at most 12 decimals; value is the number given">102</validValue>
-      <validValue name="NotOwed" description="clerks may pay out only the account's ticket refunds; value is that amount, in minor units">104</validValue>
-      <validValue name="NeedsApproval" description="the withdrawal exceeds the day's limit, and no other principal has approved it; value is the rest of the limit, in minor units">105</validValue>
-      <validValue name="LedgerFull" description="there is no room for another account or asset">103</validValue>
-      <validValue name="BadReference" description="the reference is empty, or begins or ends with a space">106</validValue>
-      <validValue name="ReferenceTaken" description="a deposit of another account, asset or amount has this reference">107</validValue>
-      <validValue name="BadDestination" description="the destination is empty">108</validValue>
-      <validValue name="UnknownWithdrawal" description="there is no such withdrawal, or it is no longer remembered">109</validValue>
-      <validValue name="WrongWithdrawalStatus" description="the withdrawal's status does not allow this; value is the number of that status">110</validValue>
-      <validValue name="TooManyWithdrawals" description="too many withdrawals are open; value is the limit">111</validValue>
-      <validValue name="PaymentNotAbandoned" description="the effect that pays the withdrawal may still be retried: abandon it first">113</validValue>
-      <validValue name="OwnWithdrawal" description="the principal that requested a withdrawal may not approve it">114</validValue>
-      <validValue name="TooManyDeposits" description="the references of the last 45 days leave no room for another; value is the limit">112</validValue>
+      <validValue name="Forbidden" description="Your roles do not allow this request.">1</validValue>
+      <validValue name="Skipped" description="The service failed on this command, and an operator skipped it.">2</validValue>
+      <validValue name="Unsupported" description="The active version of the service does not support this request yet.">3</validValue>
+      <validValue name="Overloaded" description="Too many requests ({value}) are in flight. Nothing has changed; retry later.">4</validValue>
+      <validValue name="UnknownAccount" description="Account {value} does not exist.">10</validValue>
+      <validValue name="UnknownAsset" description="Asset {value} does not exist.">11</validValue>
+      <validValue name="InsufficientFunds" description="Account {account} has {value:amount} free; this request needs {cost}.">12</validValue>
+      <validValue name="AmountOutOfRange" description="The amount must be above zero, and no resulting amount may reach 2^53 minor units.">14</validValue>
+      <validValue name="NotOwner" description="Account {value} belongs to another user.">15</validValue>
+      <validValue name="AccountSuspended" description="Account {value} is suspended. Ask an operator to reinstate it.">16</validValue>
+      <validValue name="AssetCodeTaken" description="Asset {value} already has this code.">100</validValue>
+      <validValue name="BadAssetCode" description="An asset needs a code, such as USD.">101</validValue>
+      <validValue name="BadDecimals" description="An asset has at most 12 decimals, not {value}.">102</validValue>
+      <validValue name="NotOwed" description="A clerk may pay out only ticket refunds, and this account is owed {value:amount}.">104</validValue>
+      <validValue name="NeedsApproval" description="The withdrawal exceeds the daily limit, of which {value:amount} is left. It needs a second person's approval.">105</validValue>
+      <validValue name="LedgerFull" description="The ledger has no room for another account or asset.">103</validValue>
+      <validValue name="BadReference" description="The reference must not be empty, or begin or end with a space.">106</validValue>
+      <validValue name="ReferenceTaken" description="A deposit with another account, asset or amount already has this reference.">107</validValue>
+      <validValue name="BadDestination" description="A withdrawal needs a destination.">108</validValue>
+      <validValue name="UnknownWithdrawal" description="The withdrawal does not exist, or is too old to be kept.">109</validValue>
+      <validValue name="WrongWithdrawalStatus" description="The withdrawal's current status does not allow this. Value: the number of that status.">110</validValue>
+      <validValue name="TooManyWithdrawals" description="The limit of {value} open withdrawals is reached.">111</validValue>
+      <validValue name="PaymentNotAbandoned" description="The payout of this withdrawal may still be retried. Abandon its effect first.">113</validValue>
+      <validValue name="OwnWithdrawal" description="You cannot approve a withdrawal that you requested.">114</validValue>
+      <validValue name="TooManyDeposits" description="The limit of {value} deposit references in 45 days is reached.">112</validValue>
     </enum>
   </types>
   <sbe:message name="CreateAsset" id="1" description="Adds an asset, such as a currency or a share." blockLength="13">

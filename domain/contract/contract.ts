@@ -331,7 +331,10 @@ export const builtInRejections: Readonly<
   Forbidden: { code: 1, doc: "Your roles do not allow this request." },
   Skipped: { code: 2, doc: "The service failed on this command, and an operator skipped it." },
   Unsupported: { code: 3, doc: "The active version of the service does not support this request yet." },
-  Overloaded: { code: 4, doc: "Too many requests[ ({value})] are in flight. Nothing has changed; retry later." },
+  Overloaded: {
+    code: 4,
+    doc: "Too many requests[ ({value})] are in flight. Nothing has changed; retry later.",
+  },
 };
 
 /** Template id of the rejection in every contract. */

@@ -436,8 +436,10 @@ export const exchangeHistoryContract = defineContract({
     ...pageRejections,
     ...clockRejections,
     UnknownMarket: { code: 111, doc: "[Market {value}|The market] does not exist." },
-    BadUtcOffset: {      code: 110,
-      doc: "The UTC offset must be a multiple of 15 minutes, and at most 14 hours.", valueDoc: "the offset",
+    BadUtcOffset: {
+      code: 110,
+      doc: "The UTC offset must be a multiple of 15 minutes, and at most 14 hours.",
+      valueDoc: "the offset",
     },
   },
 });

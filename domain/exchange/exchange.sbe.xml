@@ -136,62 +136,62 @@
       <validValue name="Taker" description="the incoming side">1</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
-      <validValue name="Forbidden" description="the caller's roles do not allow this request">1</validValue>
-      <validValue name="Skipped" description="the handler failed, and an operator skipped the command">2</validValue>
-      <validValue name="Unsupported" description="the active version does not support this request yet">3</validValue>
-      <validValue name="Overloaded" description="too many requests are in flight; nothing has changed; value is their number">4</validValue>
-      <validValue name="UnknownAccount" description="there is no such account; value is its id">10</validValue>
-      <validValue name="UnknownAsset" description="there is no such asset; value is its id">11</validValue>
-      <validValue name="InsufficientFunds" description="the account's free balance is too low; value is the free balance, in minor units">12</validValue>
-      <validValue name="AmountOutOfRange" description="the amount is zero, or a resulting amount is not below 2^53">14</validValue>
-      <validValue name="NotOwner" description="the account belongs to another principal; value is the account's id">15</validValue>
-      <validValue name="AccountSuspended" description="an operator has suspended the account; value is its id">16</validValue>
-      <validValue name="UnknownMarket" description="there is no such market; value is its id">100</validValue>
-      <validValue name="UnknownOrder" description="the account has no such order, or the order was closed and is forgotten; value is the id">101</validValue>
-      <validValue name="OrderClosed" description="the order is closed; value is the id">102</validValue>
-      <validValue name="BadOrderReference" description="the command must give exactly one of orderId and clientOrderId, and not 0">103</validValue>
-      <validValue name="BadPrice" description="a limit order needs a price from 1 to 2^31 - 2 ticks, and a market order has none; value is the price">104</validValue>
-      <validValue name="BadQuantity" description="the quantity is below the market's minimum or above its maximum; value is the limit">105</validValue>
-      <validValue name="BadNotional" description="price times quantity is below the market's minimum or above its maximum; value is the limit">106</validValue>
-      <validValue name="OutsidePriceBand" description="the price is too far from the last trade's; value is the nearest price allowed">107</validValue>
-      <validValue name="TooManyOpenOrders" description="the account has reached this market's limit of open orders; value is the limit">108</validValue>
-      <validValue name="PostOnlyWouldTrade" description="the order is post-only and would trade immediately; value is the price at which it would trade">109</validValue>
-      <validValue name="BadTimeInForce" description="the time in force is not valid for this order; value is the time in force">110</validValue>
-      <validValue name="BadExpiry" description="a good-till-date order needs an expiry in the future, and other orders have none; value is the current time, in microseconds">111</validValue>
-      <validValue name="ClientOrderIdTaken" description="the account has used this client order id for another order; value is that order's id">112</validValue>
-      <validValue name="BookFull" description="the exchange has no room for another order, or the book has none for another range of prices">113</validValue>
-      <validValue name="BadMarket" description="a field of the market is invalid; value is the number of that field in the command, from 0">114</validValue>
-      <validValue name="SymbolTaken" description="another market has this symbol; value is its id">115</validValue>
-      <validValue name="MarketClosed" description="the market is closed; value is the time at which it opens, in microseconds since 1970, if that is known">117</validValue>
-      <validValue name="BadTradingHours" description="the hours end before they begin, are over, or are shorter than their parts; value is the current time, in microseconds">118</validValue>
-      <validValue name="TradingHoursOverlap" description="the hours overlap with other trading hours of the market; value is the time at which those begin, in microseconds">119</validValue>
-      <validValue name="TooManyTradingHours" description="the market has reached its limit of scheduled trading hours; value is the limit">120</validValue>
-      <validValue name="UnknownTradingHours" description="the market has no trading hours that begin at this time and are not over; value is the time, in microseconds">121</validValue>
-      <validValue name="TooManyMarkets" description="there is no room for another market; value is the number of markets">116</validValue>
-      <validValue name="MarketHalted" description="an operator has halted the market; orders may only be cancelled">122</validValue>
-      <validValue name="OtherOrderStatus" description="the order is open, but does not meet the condition for the cancellation; value is its executed quantity, in lots">123</validValue>
-      <validValue name="MarketHasOrders" description="fees may rise (and, before version 4, tick size and lot size change) only while the market has no open orders; value is their number">124</validValue>
-      <validValue name="UnitsAreFixed" description="a market's tick size and lot size never change, because its prices and quantities are counted in them; delist the market (delist-market) and create it again with the same symbol (create-market); value is its id">160</validValue>
-      <validValue name="UndeclaredCustomField" description="customFields is not an object, or has a field that no active extension declares; value is the number of that field in it, from 1">161</validValue>
-      <validValue name="BadTrigger" description="a waiting order needs a trigger, and a trigger price or distance that the last price has not reached; value is the last price">125</validValue>
-      <validValue name="CannotBeAmended" description="the order is untriggered or an iceberg; cancel it and place a new one; value is its id">126</validValue>
-      <validValue name="BadTerms" description="the terms of the order contradict each other: a quote amount is for market orders without a quantity, and visible lots are for limit orders that may rest">127</validValue>
-      <validValue name="BadTimeout" description="the time must be 0, or from 1 second to 1 day; value is the limit, in microseconds">128</validValue>
-      <validValue name="PositionTooLarge" description="with its bids, the account would own more of the base asset than this market allows; value is the limit, in lots">133</validValue>
-      <validValue name="UnknownTrade" description="the market has no such trade, or the trade is too old, or already busted; value is its id">134</validValue>
-      <validValue name="CannotBust" description="an account no longer has what it received in the trade; value is the account's id">135</validValue>
-      <validValue name="TooManyUnfilledOrders" description="the account has reached this market's limit of unfilled orders per ten seconds; value is the time at which it may place more, in microseconds since 1970">138</validValue>
-      <validValue name="BadFee" description="a fee is at most 10%; value is that limit, in millionths">137</validValue>
-      <validValue name="FeesWouldRise" description="an account's fees may rise only while it has no open order that would pay them; value is the id of such an order">136</validValue>
-      <validValue name="NotInThisPhase" description="the market does not accept such orders in its phase: an auction accepts orders that may rest or that are for auctions alone; value is the phase">130</validValue>
-      <validValue name="BadPhase" description="an operator can set pre-open, auction, halted, post-only and limit-only; value is the requested phase">131</validValue>
-      <validValue name="NoSuchPart" description="the market's scheduled trading hours have no such phase: no close, or no such auction">132</validValue>
-      <validValue name="BadLink" description="an order can be linked only to an open, unlinked order of the same account and market, and one leg of an OCO pair must have a trigger; value is the id of that order">129</validValue>
-      <validValue name="BadParts" description="an algo order has 2 to 1,000 child orders, a ladder at most 100, each of at least one lot; value is the maximum number">140</validValue>
-      <validValue name="BadDuration" description="an algo order lasts at least a second per child order, and at most 30 days; value is the limit, in microseconds">141</validValue>
-      <validValue name="UnknownWorkedOrder" description="the account has no such algo order; value is its id">142</validValue>
-      <validValue name="WorkedOrderOver" description="the algo order has ended; value is its id">143</validValue>
-      <validValue name="TooManyWorkedOrders" description="the account or the exchange has reached its limit of algo orders; value is the limit">144</validValue>
+      <validValue name="Forbidden" description="Your roles do not allow this request.">1</validValue>
+      <validValue name="Skipped" description="The service failed on this command, and an operator skipped it.">2</validValue>
+      <validValue name="Unsupported" description="The active version of the service does not support this request yet.">3</validValue>
+      <validValue name="Overloaded" description="Too many requests ({value}) are in flight. Nothing has changed; retry later.">4</validValue>
+      <validValue name="UnknownAccount" description="Account {value} does not exist.">10</validValue>
+      <validValue name="UnknownAsset" description="Asset {value} does not exist.">11</validValue>
+      <validValue name="InsufficientFunds" description="Account {account} has {value:amount} free; this request needs {cost}.">12</validValue>
+      <validValue name="AmountOutOfRange" description="The amount must be above zero, and no resulting amount may reach 2^53 minor units.">14</validValue>
+      <validValue name="NotOwner" description="Account {value} belongs to another user.">15</validValue>
+      <validValue name="AccountSuspended" description="Account {value} is suspended. Ask an operator to reinstate it.">16</validValue>
+      <validValue name="UnknownMarket" description="Market {value} does not exist.">100</validValue>
+      <validValue name="UnknownOrder" description="Account {account} has no such order, or it was closed too long ago. Value: the id.">101</validValue>
+      <validValue name="OrderClosed" description="Order {value} is already closed.">102</validValue>
+      <validValue name="BadOrderReference" description="Give exactly one of orderId and clientOrderId, and not 0.">103</validValue>
+      <validValue name="BadPrice" description="The price is not valid for this order. A limit order needs one from 1 to 2,147,483,646 ticks, and a market order takes none. Value: the price.">104</validValue>
+      <validValue name="BadQuantity" description="The quantity is outside the range allowed on {market}; the limit is {value:quantity}.">105</validValue>
+      <validValue name="BadNotional" description="The order's notional (price times quantity) is outside the range allowed on {market}; the limit is {value:notional}.">106</validValue>
+      <validValue name="OutsidePriceBand" description="The price is outside the price band of {market}; the nearest price allowed is {value:price}.">107</validValue>
+      <validValue name="TooManyOpenOrders" description="Account {account} has reached the limit of {value} open orders on {market}.">108</validValue>
+      <validValue name="PostOnlyWouldTrade" description="The post-only order would trade immediately at {value:price}. Change its price, or send it without post-only.">109</validValue>
+      <validValue name="BadTimeInForce" description="The time in force is not valid for this order. Value: the time in force.">110</validValue>
+      <validValue name="BadExpiry" description="A good-till-date order needs an expiry after {value:time}, and other orders take none.">111</validValue>
+      <validValue name="ClientOrderIdTaken" description="This client order id is already used by order {value}.">112</validValue>
+      <validValue name="BookFull" description="The order book has no room for another order or price range.">113</validValue>
+      <validValue name="BadMarket" description="A setting of the market is invalid: check field {value} of the command, counting from 0.">114</validValue>
+      <validValue name="SymbolTaken" description="Market {value} already has this symbol.">115</validValue>
+      <validValue name="MarketClosed" description="{market} is closed until {value:time}.">117</validValue>
+      <validValue name="BadTradingHours" description="Trading hours must end after they begin and after {value:time}, and be long enough for their auctions.">118</validValue>
+      <validValue name="TradingHoursOverlap" description="These trading hours overlap with those that begin at {value:time}.">119</validValue>
+      <validValue name="TooManyTradingHours" description="{market} has reached the limit of {value} scheduled trading sessions.">120</validValue>
+      <validValue name="UnknownTradingHours" description="{market} has no current or future trading hours that begin at {value:time}.">121</validValue>
+      <validValue name="TooManyMarkets" description="The limit of {value} markets is reached.">116</validValue>
+      <validValue name="MarketHalted" description="{market} is halted. Orders can only be cancelled.">122</validValue>
+      <validValue name="OtherOrderStatus" description="The order is open, but does not meet the condition for cancelling it. Value: its executed quantity, in lots.">123</validValue>
+      <validValue name="MarketHasOrders" description="{market} has open orders ({value}). Cancel them before you raise its fees or change its units.">124</validValue>
+      <validValue name="UnitsAreFixed" description="The tick size and lot size of {market} cannot change. Delist it (delist-market), and create it again with the same symbol (create-market). Value: its id.">160</validValue>
+      <validValue name="UndeclaredCustomField" description="The custom fields must be an object with only the fields that active extensions declare; check field {value}.">161</validValue>
+      <validValue name="BadTrigger" description="A stop or take-profit order needs a trigger, with a trigger price or trailing distance that the market has not reached yet. Value: the last price.">125</validValue>
+      <validValue name="CannotBeAmended" description="Order {value} is untriggered or an iceberg, and cannot be amended. Cancel it and place a new one.">126</validValue>
+      <validValue name="BadTerms" description="The order's terms contradict each other. A quote amount is for market orders without a quantity, and a visible quantity for limit orders that may rest.">127</validValue>
+      <validValue name="BadTimeout" description="The timeout is out of range; the limit is {value:duration}.">128</validValue>
+      <validValue name="PositionTooLarge" description="With its open bids, account {account} would exceed the position limit of {value:quantity} on {market}.">133</validValue>
+      <validValue name="UnknownTrade" description="Trade {value} does not exist on {market}, is too old, or is already busted.">134</validValue>
+      <validValue name="CannotBust" description="The trade cannot be busted: account {value} no longer has what it received.">135</validValue>
+      <validValue name="TooManyUnfilledOrders" description="Account {account} has placed too many unfilled orders on {market} in ten seconds. Try again at {value:time}.">138</validValue>
+      <validValue name="BadFee" description="A fee is at most {value:percent}.">137</validValue>
+      <validValue name="FeesWouldRise" description="The account's fees cannot rise while order {value} is open.">136</validValue>
+      <validValue name="NotInThisPhase" description="{market} does not accept this order in its current phase. An auction accepts only orders that may rest, and auction-only orders. Value: the phase.">130</validValue>
+      <validValue name="BadPhase" description="An operator can set only the phases pre-open, auction, halted, post-only and limit-only. Value: the requested phase.">131</validValue>
+      <validValue name="NoSuchPart" description="The trading hours of {market} have no close or auction for which this order could be valid.">132</validValue>
+      <validValue name="BadLink" description="The order cannot be linked to order {value}. That must be an open, unlinked order of the same account and market, and one leg of an OCO pair needs a trigger.">129</validValue>
+      <validValue name="BadParts" description="An algo order needs at least 2 child orders, here at most {value}, each of at least one lot.">140</validValue>
+      <validValue name="BadDuration" description="An algo order lasts at least a second per child order, and at most 30 days; the limit here is {value:duration}.">141</validValue>
+      <validValue name="UnknownWorkedOrder" description="Account {account} has no algo order {value}.">142</validValue>
+      <validValue name="WorkedOrderOver" description="Algo order {value} has already ended.">143</validValue>
+      <validValue name="TooManyWorkedOrders" description="The account or the exchange has reached its limit of {value} algo orders.">144</validValue>
     </enum>
   </types>
   <sbe:message name="CreateMarket" id="1" description="Opens a market." blockLength="109">

@@ -136,7 +136,8 @@ export const partitionsContract = defineContract({
   },
   rejections: {
     ...accountsRejections,
-    UnknownPartition: {      code: 100,
+    UnknownPartition: {
+      code: 100,
       doc: "[Partition {value}|The partition] does not exist, or already holds the money.",
     },
     OtherPartition: { code: 101, doc: "This log belongs to [partition {value}|another partition]." },

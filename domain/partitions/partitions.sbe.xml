@@ -33,20 +33,20 @@
       <validValue name="Unknown" description="one of the two partitions has lost a part of its log; an operator must check the balances">4</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
-      <validValue name="Forbidden" description="the caller's roles do not allow this request">1</validValue>
-      <validValue name="Skipped" description="the handler failed, and an operator skipped the command">2</validValue>
-      <validValue name="Unsupported" description="the active version does not support this request yet">3</validValue>
-      <validValue name="Overloaded" description="too many requests are in flight; nothing has changed; value is their number">4</validValue>
-      <validValue name="UnknownAccount" description="there is no such account; value is its id">10</validValue>
-      <validValue name="UnknownAsset" description="there is no such asset; value is its id">11</validValue>
-      <validValue name="InsufficientFunds" description="the account's free balance is too low; value is the free balance, in minor units">12</validValue>
-      <validValue name="AmountOutOfRange" description="the amount is zero, or a resulting amount is not below 2^53">14</validValue>
-      <validValue name="NotOwner" description="the account belongs to another principal; value is the account's id">15</validValue>
-      <validValue name="AccountSuspended" description="an operator has suspended the account; value is its id">16</validValue>
-      <validValue name="UnknownPartition" description="there is no such partition, or the transfer names the money's own partition; value is its number">100</validValue>
-      <validValue name="OtherPartition" description="this log is another partition; value is its number">101</validValue>
-      <validValue name="PartitionInUse" description="the log has markets or shows that were made without partitions">102</validValue>
-      <validValue name="RegisterGap" description="assets or accounts before these are missing; value is the next id">103</validValue>
+      <validValue name="Forbidden" description="Your roles do not allow this request.">1</validValue>
+      <validValue name="Skipped" description="The service failed on this command, and an operator skipped it.">2</validValue>
+      <validValue name="Unsupported" description="The active version of the service does not support this request yet.">3</validValue>
+      <validValue name="Overloaded" description="Too many requests ({value}) are in flight. Nothing has changed; retry later.">4</validValue>
+      <validValue name="UnknownAccount" description="Account {value} does not exist.">10</validValue>
+      <validValue name="UnknownAsset" description="Asset {value} does not exist.">11</validValue>
+      <validValue name="InsufficientFunds" description="Account {account} has {value:amount} free; this request needs {cost}.">12</validValue>
+      <validValue name="AmountOutOfRange" description="The amount must be above zero, and no resulting amount may reach 2^53 minor units.">14</validValue>
+      <validValue name="NotOwner" description="Account {value} belongs to another user.">15</validValue>
+      <validValue name="AccountSuspended" description="Account {value} is suspended. Ask an operator to reinstate it.">16</validValue>
+      <validValue name="UnknownPartition" description="Partition {value} does not exist, or already holds the money.">100</validValue>
+      <validValue name="OtherPartition" description="This log belongs to partition {value}.">101</validValue>
+      <validValue name="PartitionInUse" description="This log has markets or shows that were created without partitions.">102</validValue>
+      <validValue name="RegisterGap" description="Earlier assets or accounts are missing; the next id is {value}.">103</validValue>
     </enum>
   </types>
   <sbe:message name="FoundPartition" id="1" description="Makes this log a partition, before it has any market or show. Gateways send the command." blockLength="4">

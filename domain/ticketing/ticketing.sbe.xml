@@ -278,109 +278,109 @@
       <validValue name="EmailFailed" description="an email could not be delivered">20</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
-      <validValue name="Forbidden" description="the caller's roles do not allow this request">1</validValue>
-      <validValue name="Skipped" description="the handler failed, and an operator skipped the command">2</validValue>
-      <validValue name="Unsupported" description="the active version does not support this request yet">3</validValue>
-      <validValue name="Overloaded" description="too many requests are in flight; nothing has changed; value is their number">4</validValue>
-      <validValue name="UnknownAccount" description="there is no such account; value is its id">10</validValue>
-      <validValue name="UnknownAsset" description="there is no such asset; value is its id">11</validValue>
-      <validValue name="InsufficientFunds" description="the account's free balance is too low; value is the free balance, in minor units">12</validValue>
-      <validValue name="AmountOutOfRange" description="the amount is zero, or a resulting amount is not below 2^53">14</validValue>
-      <validValue name="NotOwner" description="the account belongs to another principal; value is the account's id">15</validValue>
-      <validValue name="AccountSuspended" description="an operator has suspended the account; value is its id">16</validValue>
-      <validValue name="UnknownChart" description="there is no such chart">100</validValue>
-      <validValue name="ChartExists" description="the chart's id is taken">101</validValue>
-      <validValue name="IdOutOfRange" description="ids of charts and shows are 1 to 1,000,000; value is the id given">102</validValue>
-      <validValue name="ChartIsSealed" description="a sealed chart never changes">103</validValue>
-      <validValue name="ChartNotSealed" description="the chart is still being built: seal it first">104</validValue>
-      <validValue name="ChartEmpty" description="the chart has no place to sell">105</validValue>
-      <validValue name="OutOfTurn" description="sections, rows and seats must be added in order; value is the expected number">106</validValue>
-      <validValue name="UnknownSection" description="the chart has no such section, or the section is of the wrong kind; value is its number">107</validValue>
-      <validValue name="CategoryOutOfRange" description="categories are 1 to 32; value is the category given">108</validValue>
-      <validValue name="CoordinateOutOfRange" description="coordinates are from -1,000,000 to 1,000,000; value is the coordinate given">109</validValue>
-      <validValue name="CapacityOutOfRange" description="a general-admission area has 1 to 1,000,000 places, and a section with seats has none; value is the capacity given">110</validValue>
-      <validValue name="NoSeats" description="the command names no seat">111</validValue>
-      <validValue name="LimitReached" description="the limit for these is reached; value is the limit">112</validValue>
-      <validValue name="UnknownShow" description="there is no such show">113</validValue>
-      <validValue name="ShowExists" description="the show's id is taken">114</validValue>
-      <validValue name="PriceMissing" description="a category of the chart has no price; value is the category">115</validValue>
-      <validValue name="PriceRepeated" description="a category has two prices; value is the category">116</validValue>
-      <validValue name="PriceOutOfRange" description="prices are at most 1,000,000,000,000 minor units; value is the price given">117</validValue>
-      <validValue name="DurationOutOfRange" description="a hold must last longer than 0, and with its extension at most a day; value is the time given">118</validValue>
-      <validValue name="NotOnSale" description="the show is not on sale yet; value is its on-sale time">119</validValue>
-      <validValue name="SalePaused" description="the sale is paused: try again later">120</validValue>
-      <validValue name="SaleClosed" description="the sale is closed">121</validValue>
-      <validValue name="CountOutOfRange" description="a hold is for 1 to 200 seats or places, 32 before version 2; value is the number requested">122</validValue>
-      <validValue name="UnknownSeat" description="the chart has no such seat; value is its index">123</validValue>
-      <validValue name="SeatRepeated" description="a seat is named twice; value is its index">124</validValue>
-      <validValue name="SeatTaken" description="a seat is held or sold; value is its index">125</validValue>
-      <validValue name="SeatNotForSale" description="a seat is a house seat or blocked; value is its index">126</validValue>
-      <validValue name="LeavesSingleSeat" description="the choice leaves a single-seat gap that another choice would avoid; value is its index">127</validValue>
-      <validValue name="SoldOut" description="too few seats or places are free; value is the free number">128</validValue>
-      <validValue name="NotTogether" description="enough seats are free, but not together as requested; value is the free number">129</validValue>
-      <validValue name="AccountLimit" description="the customer would exceed the show's limit of seats; value is the number of seats still allowed">130</validValue>
-      <validValue name="UnknownHold" description="there is no such hold, or it ended long ago">131</validValue>
-      <validValue name="HoldPosted" description="the hold has been bought; value is its first ticket">132</validValue>
-      <validValue name="HoldVoided" description="the hold has been released">133</validValue>
-      <validValue name="HoldTimedOut" description="the hold's deadline has passed; value is the deadline">134</validValue>
-      <validValue name="HoldAlreadyExtended" description="a hold can be extended only once; value is its deadline">135</validValue>
-      <validValue name="NotExtendable" description="holds of this show cannot be extended">136</validValue>
-      <validValue name="NotExchangeable" description="places of a general-admission area cannot be exchanged">137</validValue>
-      <validValue name="UnknownTicket" description="there is no such ticket; value is its id">138</validValue>
-      <validValue name="TicketRefunded" description="a ticket has already been refunded; value is its id">139</validValue>
-      <validValue name="NotOnePurchase" description="the tickets were not bought together; value is the first ticket of another purchase">140</validValue>
-      <validValue name="RefundNotCovered" description="the payee's balance is too low for the refund; value is its free balance, in minor units">141</validValue>
-      <validValue name="UnknownPriceType" description="one of the seats has no price of this type; value is the price type">142</validValue>
-      <validValue name="KeptForWheelchairs" description="a place is reserved for wheelchairs or their companions while other seats are free; value is its index">143</validValue>
-      <validValue name="NameEmpty" description="a show needs a name">144</validValue>
-      <validValue name="TimeOutOfRange" description="times are microseconds since 1970, from a day ago to ten years ahead; value is the time given">145</validValue>
-      <validValue name="SeatsInUse" description="seats or places to change are held or sold; value is the seat, or the number of places">147</validValue>
-      <validValue name="ShowCancelled" description="the show is cancelled">148</validValue>
-      <validValue name="TicketInside" description="the ticket is already checked in; value is the time of its first scan">149</validValue>
-      <validValue name="TicketNotInside" description="the ticket is not checked in; value is its id">150</validValue>
-      <validValue name="OtherShow" description="the ticket is for another show; value is that show">151</validValue>
-      <validValue name="CodeReplaced" description="the ticket was exchanged or transferred and has a newer code">152</validValue>
-      <validValue name="TicketUsed" description="the ticket was checked in: it can no longer be exchanged or transferred, and can be refunded only after check-out; value is its id">153</validValue>
-      <validValue name="NotOneAccount" description="the tickets must belong to one account and one show; value is the first ticket that differs">154</validValue>
-      <validValue name="PriceAboveCap" description="the price is above the price paid for the ticket; value is the price paid">155</validValue>
-      <validValue name="NotOffered" description="the ticket is not offered at this price; value is its price, or 0 without an offer">156</validValue>
-      <validValue name="UnknownTransfer" description="the transfer is unknown, or already settled; value is its id">200</validValue>
-      <validValue name="InvoiceNotOpen" description="the invoice is unknown, paid or cancelled; value is its payment">201</validValue>
-      <validValue name="TooMuchAssigned" description="the amount is more than the transfer has left or the invoice lacks, or in another currency; value is the most that can be assigned">202</validValue>
-      <validValue name="UnknownPayment" description="there is no such payment or refund; value is its id">157</validValue>
-      <validValue name="PaymentUnderWay" description="a payment for the hold is already in progress; value is the payment">158</validValue>
-      <validValue name="NotInQueue" description="the account has not joined the queue; value is the account">159</validValue>
-      <validValue name="NoQueue" description="the show has no queue; value is the show">160</validValue>
-      <validValue name="UnknownVoucher" description="the show has no such voucher, or its organiser has withdrawn it">161</validValue>
-      <validValue name="VoucherExists" description="the show has a voucher with this code">162</validValue>
-      <validValue name="VoucherUsedUp" description="the voucher has reached its limit of accounts; value is the limit">163</validValue>
-      <validValue name="NotAdmitted" description="the account is not admitted yet, or its admission has ended: join the queue of the show">164</validValue>
-      <validValue name="BoughtTogether" description="the hold belongs to a subscription, whose holds must be bought together; value is the first of them">165</validValue>
-      <validValue name="NotPaidTogether" description="one payment can only be for holds of one account and one asset; value is the first hold that differs">166</validValue>
-      <validValue name="UnknownSeries" description="there is no such series; value is its id">167</validValue>
-      <validValue name="HeldTooLong" description="the account has held these seats too often without buying them; value is the time from which it may hold them again">168</validValue>
-      <validValue name="ProofNeeded" description="the customer must pass bot protection first">169</validValue>
-      <validValue name="UnknownSeatName" description="no seat has this name: write row and number, A 12, A 13 or A 12-15; value is the position of the name in the list, from 1">170</validValue>
-      <validValue name="SeatNameUnclear" description="the name fits several seats: write each seat with its row, A 12, A 13, and with its section if several sections have that row, Balcony A 12; value is the position of the name in the list, from 1">171</validValue>
-      <validValue name="SeatNameTaken" description="the section has a seat of this name; value is the seat's index">172</validValue>
-      <validValue name="ShowNotBegun" description="the organiser can settle the show only after it has begun; value is the time at which it begins">173</validValue>
-      <validValue name="PayByOutOfRange" description="the date is in the past, or later than the show allows; value is the latest time allowed">174</validValue>
-      <validValue name="PlanUnclear" description="a line of the hall's plan is unreadable; value is the number of the line, from 1">175</validValue>
-      <validValue name="TooFewForWheelchairs" description="the hall has fewer places for wheelchairs than the party needs; value is their number">176</validValue>
-      <validValue name="BadTimeZone" description="a time zone is an IANA name, such as Europe/Berlin, or UTC">177</validValue>
-      <validValue name="SiteTopicMismatch" description="the topic does not suit the command: only a description or poster names a production, and only a welcome, terms or description a language such as de">190</validValue>
-      <validValue name="BadSiteText" description="a colour has the form #8a1c3b; a name or address is one line of at most 200 characters, and a name is not empty">191</validValue>
-      <validValue name="NotAPicture" description="the file is not a PNG, JPEG or WebP image">192</validValue>
-      <validValue name="PartOutOfOrder" description="the part does not continue the upload: start it again; value is the expected offset">193</validValue>
-      <validValue name="UnknownSiteItem" description="the text or picture was replaced or removed; value is its revision">194</validValue>
-      <validValue name="PriceChanged" description="the price difference is not the one that the customer expects">178</validValue>
-      <validValue name="UndeclaredCustomField" description="customFields is not an object, or has a field that no active extension declares; value is the number of that field in it, from 1">179</validValue>
-      <validValue name="UnknownOrder" description="there is no such order, or its shows have left memory; value is its number">180</validValue>
-      <validValue name="OrderWithoutAddress" description="the order has no email address; value is its number">181</validValue>
-      <validValue name="NothingToSend" description="the order has no valid ticket for a coming show and no reservation; value is its number">182</validValue>
-      <validValue name="NothingToPay" description="the order is paid, or its seats are no longer reserved">183</validValue>
-      <validValue name="PaymentWayUnfit" description="the box office records payments in cash, at the terminal, or by transfer for an order with an invoice">184</validValue>
-      <validValue name="TimesOutOfOrder" description="the sale must end after it begins; value is the end time given">146</validValue>
+      <validValue name="Forbidden" description="Your roles do not allow this request.">1</validValue>
+      <validValue name="Skipped" description="The service failed on this command, and an operator skipped it.">2</validValue>
+      <validValue name="Unsupported" description="The active version of the service does not support this request yet.">3</validValue>
+      <validValue name="Overloaded" description="Too many requests ({value}) are in flight. Nothing has changed; retry later.">4</validValue>
+      <validValue name="UnknownAccount" description="Account {value} does not exist.">10</validValue>
+      <validValue name="UnknownAsset" description="Asset {value} does not exist.">11</validValue>
+      <validValue name="InsufficientFunds" description="Account {account} has {value:amount} free; this request needs {cost}.">12</validValue>
+      <validValue name="AmountOutOfRange" description="The amount must be above zero, and no resulting amount may reach 2^53 minor units.">14</validValue>
+      <validValue name="NotOwner" description="Account {value} belongs to another user.">15</validValue>
+      <validValue name="AccountSuspended" description="Account {value} is suspended. Ask an operator to reinstate it.">16</validValue>
+      <validValue name="UnknownChart" description="The seating chart does not exist.">100</validValue>
+      <validValue name="ChartExists" description="A seating chart with this id already exists.">101</validValue>
+      <validValue name="IdOutOfRange" description="The id of a chart or show must be from 1 to 1,000,000, not {value}.">102</validValue>
+      <validValue name="ChartIsSealed" description="The seating chart is sealed, and can no longer change.">103</validValue>
+      <validValue name="ChartNotSealed" description="The seating chart is still being built. Seal it first.">104</validValue>
+      <validValue name="ChartEmpty" description="The seating chart has no seats or places to sell.">105</validValue>
+      <validValue name="OutOfTurn" description="Sections, rows and seats must be added in order; the next number is {value}.">106</validValue>
+      <validValue name="UnknownSection" description="Section {value} does not exist in this chart, or is of the wrong kind.">107</validValue>
+      <validValue name="CategoryOutOfRange" description="A category must be from 1 to 32, not {value}.">108</validValue>
+      <validValue name="CoordinateOutOfRange" description="A coordinate must be from -1,000,000 to 1,000,000, not {value}.">109</validValue>
+      <validValue name="CapacityOutOfRange" description="The capacity {value} is invalid. A general-admission area has 1 to 1,000,000 places, and a section with seats has none.">110</validValue>
+      <validValue name="NoSeats" description="Choose at least one seat.">111</validValue>
+      <validValue name="LimitReached" description="The request would exceed the box office's limit of {value} for such items.">112</validValue>
+      <validValue name="UnknownShow" description="The show does not exist.">113</validValue>
+      <validValue name="ShowExists" description="A show with this id already exists.">114</validValue>
+      <validValue name="PriceMissing" description="Category {value} of the seating chart has no price.">115</validValue>
+      <validValue name="PriceRepeated" description="Category {value} has two prices.">116</validValue>
+      <validValue name="PriceOutOfRange" description="A price or fee is at most 1,000,000,000,000 minor units, and a rate at most 100%. Value: the price given.">117</validValue>
+      <validValue name="DurationOutOfRange" description="The duration of {value:duration} is out of range. A hold must last longer than 0, and at most a day with its extension.">118</validValue>
+      <validValue name="NotOnSale" description="{show} is not on sale until {value:time}.">119</validValue>
+      <validValue name="SalePaused" description="Sales for {show} are paused. Try again later.">120</validValue>
+      <validValue name="SaleClosed" description="Sales for {show} are closed.">121</validValue>
+      <validValue name="CountOutOfRange" description="The number of seats ({value}) is out of range. A hold is for 1 to 200 seats or places (32 before version 2).">122</validValue>
+      <validValue name="UnknownSeat" description="The seating chart has no seat with index {value}.">123</validValue>
+      <validValue name="SeatRepeated" description="{value:seatName} is listed twice.">124</validValue>
+      <validValue name="SeatTaken" description="{value:seatName} has just been taken, or is already sold. Choose another seat.">125</validValue>
+      <validValue name="SeatNotForSale" description="{value:seatName} is not for sale.">126</validValue>
+      <validValue name="LeavesSingleSeat" description="{value:seatName} would be left as a single empty seat. Move along by one, or add it.">127</validValue>
+      <validValue name="SoldOut" description="Not enough seats or places are free for {show}: {value} left.">128</validValue>
+      <validValue name="NotTogether" description="Enough seats are free ({value}), but not together. Try fewer, or another section.">129</validValue>
+      <validValue name="AccountLimit" description="This exceeds the seat limit per customer for {show}; {value} more can be booked.">130</validValue>
+      <validValue name="UnknownHold" description="The hold does not exist, or ended long ago.">131</validValue>
+      <validValue name="HoldPosted" description="The hold has already been bought; its first ticket is {value}.">132</validValue>
+      <validValue name="HoldVoided" description="The hold has been released. Choose seats again.">133</validValue>
+      <validValue name="HoldTimedOut" description="The hold expired at {value:time}. Choose seats again.">134</validValue>
+      <validValue name="HoldAlreadyExtended" description="A hold can be extended only once; this one expires at {value:time}.">135</validValue>
+      <validValue name="NotExtendable" description="Holds for {show} cannot be extended.">136</validValue>
+      <validValue name="NotExchangeable" description="General admission tickets cannot be swapped.">137</validValue>
+      <validValue name="UnknownTicket" description="Ticket {value} does not exist.">138</validValue>
+      <validValue name="TicketRefunded" description="Ticket {value} was refunded.">139</validValue>
+      <validValue name="NotOnePurchase" description="The tickets were not bought together: ticket {value} is from another purchase.">140</validValue>
+      <validValue name="RefundNotCovered" description="The account that pays the refund has only {value:amount} free.">141</validValue>
+      <validValue name="UnknownPriceType" description="One of the seats has no price of price type {value}.">142</validValue>
+      <validValue name="KeptForWheelchairs" description="{value:seatName} is reserved for wheelchair users and their companions while other seats are available.">143</validValue>
+      <validValue name="NameEmpty" description="A show needs a name.">144</validValue>
+      <validValue name="TimeOutOfRange" description="The time {value:time} is out of range. Give one from a day ago to ten years ahead, as a date or in microseconds since 1970.">145</validValue>
+      <validValue name="SeatsInUse" description="Some of the seats or places to change are held or sold. Value: the seat, or the number of places.">147</validValue>
+      <validValue name="ShowCancelled" description="{show} is cancelled.">148</validValue>
+      <validValue name="TicketInside" description="The ticket was already checked in at {value:time}.">149</validValue>
+      <validValue name="TicketNotInside" description="Ticket {value} is not checked in.">150</validValue>
+      <validValue name="OtherShow" description="This ticket is for {value:showName}.">151</validValue>
+      <validValue name="CodeReplaced" description="This ticket was exchanged or transferred, and has a new code.">152</validValue>
+      <validValue name="TicketUsed" description="Ticket {value} is checked in. It cannot be exchanged or transferred. To refund it, check it out first.">153</validValue>
+      <validValue name="NotOneAccount" description="The tickets must belong to one account and one show, and ticket {value} does not.">154</validValue>
+      <validValue name="PriceAboveCap" description="The resale price may not exceed the {value:amount} paid for the ticket.">155</validValue>
+      <validValue name="NotOffered" description="The ticket is not offered for resale at this price. Value: its price, or 0 without an offer.">156</validValue>
+      <validValue name="UnknownTransfer" description="The bank transfer is unknown, or already settled. Value: its id.">200</validValue>
+      <validValue name="InvoiceNotOpen" description="The invoice of payment {value} is unknown, paid or cancelled.">201</validValue>
+      <validValue name="TooMuchAssigned" description="The amount exceeds what is left of the transfer or open on the invoice, or their currencies differ; at most {value:amount} can be assigned.">202</validValue>
+      <validValue name="UnknownPayment" description="Payment or refund {value} does not exist.">157</validValue>
+      <validValue name="PaymentUnderWay" description="Payment {value} for this hold is already in progress.">158</validValue>
+      <validValue name="NotInQueue" description="Account {value} has not joined the queue.">159</validValue>
+      <validValue name="NoQueue" description="{value:showName} has no queue.">160</validValue>
+      <validValue name="UnknownVoucher" description="The voucher is not valid for {show}, or was withdrawn.">161</validValue>
+      <validValue name="VoucherExists" description="{show} already has a voucher with this code.">162</validValue>
+      <validValue name="VoucherUsedUp" description="The voucher has reached its limit of customers ({value}).">163</validValue>
+      <validValue name="NotAdmitted" description="{show} has a waiting room. Join the queue to choose seats.">164</validValue>
+      <validValue name="BoughtTogether" description="The hold is part of a subscription, whose holds must be bought together, starting with hold {value}.">165</validValue>
+      <validValue name="NotPaidTogether" description="One payment covers only holds of one account and one currency, and hold {value} differs.">166</validValue>
+      <validValue name="UnknownSeries" description="Series {value} does not exist.">167</validValue>
+      <validValue name="HeldTooLong" description="These seats were held too often without a purchase. They can be held again from {value:time}.">168</validValue>
+      <validValue name="ProofNeeded" description="The customer must pass bot protection first.">169</validValue>
+      <validValue name="UnknownSeatName" description="Name {value} in the list matches no seat. Write row and number, such as A 12, A 13 or A 12-15.">170</validValue>
+      <validValue name="SeatNameUnclear" description="Name {value} in the list matches several seats. Write each seat with its row (A 12, A 13), and with its section if several have that row (Balcony A 12).">171</validValue>
+      <validValue name="SeatNameTaken" description="The section already has a seat with this name. Value: the seat's index.">172</validValue>
+      <validValue name="ShowNotBegun" description="{show} can be settled only after it begins, at {value:time}.">173</validValue>
+      <validValue name="PayByOutOfRange" description="The payment deadline must be in the future, and no later than {value:time}.">174</validValue>
+      <validValue name="PlanUnclear" description="Line {value} of the seating plan cannot be read.">175</validValue>
+      <validValue name="TooFewForWheelchairs" description="The hall has fewer wheelchair spaces ({value}) than the party needs.">176</validValue>
+      <validValue name="BadTimeZone" description="The time zone must be UTC or an IANA name, such as Europe/Berlin.">177</validValue>
+      <validValue name="SiteTopicMismatch" description="The topic does not suit the command. Only a description or poster names a production, and only a welcome, terms or description has a language.">190</validValue>
+      <validValue name="BadSiteText" description="A colour has the form #8a1c3b. A name or address is one line of at most 200 characters, and a name must not be empty.">191</validValue>
+      <validValue name="NotAPicture" description="The file is not a PNG, JPEG or WebP image.">192</validValue>
+      <validValue name="PartOutOfOrder" description="This part does not continue the upload at byte {value}. Start the upload again.">193</validValue>
+      <validValue name="UnknownSiteItem" description="The text or picture of revision {value} was replaced or removed.">194</validValue>
+      <validValue name="PriceChanged" description="The price difference has changed. Check the new price, and confirm again.">178</validValue>
+      <validValue name="UndeclaredCustomField" description="The custom fields must be an object with only the fields that active extensions declare; check field {value}.">179</validValue>
+      <validValue name="UnknownOrder" description="Order {value} does not exist, or its shows are archived.">180</validValue>
+      <validValue name="OrderWithoutAddress" description="Order {value} has no email address.">181</validValue>
+      <validValue name="NothingToSend" description="Order {value} has no reservation, and no valid ticket for an upcoming show.">182</validValue>
+      <validValue name="NothingToPay" description="The order is already paid, or its seats are no longer reserved.">183</validValue>
+      <validValue name="PaymentWayUnfit" description="The box office records payments in cash, at the card terminal, or by bank transfer for an order with an invoice.">184</validValue>
+      <validValue name="TimesOutOfOrder" description="The sale must end after it begins, not at {value:time}.">146</validValue>
     </enum>
     <set name="SeatAttributes" encodingType="uint8">
       <choice name="Accessible" description="for a wheelchair">0</choice>

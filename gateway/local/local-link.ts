@@ -137,7 +137,8 @@ export class LocalLink implements Link {
       const entry = catalog.request("command", command);
       if (entry.whenGone() !== undefined) return this.#submitWatched(id, { command, body }, sequence);
       requests.submit(this.#login.principal, entry.encode(body), this.#placeOf(sequence), {
-        onAnswer: (outcome, bytes, position) => this.#answer(id, entry, body as RequestSource, outcome, bytes, position, needsReply),
+        onAnswer: (outcome, bytes, position) =>
+          this.#answer(id, entry, body as RequestSource, outcome, bytes, position, needsReply),
       });
     } catch (error) {
       this.#refuse(id, error);
@@ -163,7 +164,15 @@ export class LocalLink implements Link {
     return sequences.of(number);
   }
 
-  #answer(id: number, entry: RequestEntry, request: RequestSource, outcome: Outcome, bytes: Uint8Array, position: number, needsReply: boolean): void {
+  #answer(
+    id: number,
+    entry: RequestEntry,
+    request: RequestSource,
+    outcome: Outcome,
+    bytes: Uint8Array,
+    position: number,
+    needsReply: boolean,
+  ): void {
     try {
       if (outcome !== Outcome.Replied) throw outcomeProblem(outcome, bytes, "command", true);
       const { catalog, cluster } = this.#options.services;
@@ -171,7 +180,8 @@ export class LocalLink implements Link {
         return this.#socket.send({ type: "reply", id, position, reply: undefined });
       }
       const answer = catalog.answer(bytes);
-      if (answer.kind === "reply") return this.#socket.send({ type: "reply", id, position, reply: answer.body });
+      if (answer.kind === "reply")
+        return this.#socket.send({ type: "reply", id, position, reply: answer.body });
       cluster.rejectionTexts.explain(answer.problem, entry, request, this.#login.principal, (rejection) =>
         this.#socket.send({ type: "rejection", id, position, rejection }),
       );

@@ -17,7 +17,10 @@ export function isIdempotencyTableFull(message: Uint8Array): boolean {
 /** HTTP status and text of each rejection. */
 const rejections: Readonly<Record<keyof typeof SystemRejection, readonly [status: number, detail: string]>> =
   {
-    REPLY_DROPPED: [409, "The command was applied before, and its reply is no longer kept. Query the outcome."],
+    REPLY_DROPPED: [
+      409,
+      "The command was applied before, and its reply is no longer kept. Query the outcome.",
+    ],
     CORRELATION_GAP: [503, "The gateway's session is out of sequence. Nothing was applied; retry."],
     SESSION_UNKNOWN: [503, "The gateway's session has ended. Nothing was applied; retry."],
     SESSIONS_FULL: [503, "The cluster has no room for another session. Nothing was applied; retry later."],

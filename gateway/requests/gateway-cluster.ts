@@ -52,7 +52,8 @@ export class GatewayCluster {
     this.hub = hub;
     this.requests = requests;
     this.rejectionTexts = new RejectionTexts(
-      async (caller, path, fields) => (await this.query(caller ?? ANONYMOUS, path, fields, { consistency: "local" })).body,
+      async (caller, path, fields) =>
+        (await this.query(caller ?? ANONYMOUS, path, fields, { consistency: "local" })).body,
       options.logger,
     );
   }
@@ -93,7 +94,9 @@ export class GatewayCluster {
     ).catch(async (error: unknown) => {
       if (!(error instanceof RejectedError)) throw error;
       throw new RejectedError(
-        await new Promise((resolve) => this.rejectionTexts.explain(error.problem, entry, body, known(caller), resolve)),
+        await new Promise((resolve) =>
+          this.rejectionTexts.explain(error.problem, entry, body, known(caller), resolve),
+        ),
       );
     });
   }

@@ -66,7 +66,13 @@ export class RejectionTexts {
     const value = problem["value"] as number | undefined;
     const [shared, own] = [this.#sharedReplies(), new Map() as Replies];
     const loading: Promise<void>[] = [];
-    const read = (replies: Replies, as: Caller | undefined, path: string, fields: Fields, wanted = 0): never => {
+    const read = (
+      replies: Replies,
+      as: Caller | undefined,
+      path: string,
+      fields: Fields,
+      wanted = 0,
+    ): never => {
       const key = `${path} ${JSON.stringify(fields)} ${wanted}`;
       if (!replies.has(key)) this.#load(replies, key, this.#query(as, path, fields));
       const reply = replies.get(key)!;
@@ -105,8 +111,14 @@ export class RejectionTexts {
   }
 
   #word(term: string, rejected: RejectedRequest): string | undefined {
-    if (term === "account") return Number(rejected.fields["accountId"]) > 0 ? String(Number(rejected.fields["accountId"])) : undefined;
-    return this.wordings.reduce<string | undefined>((word, wording) => word ?? wording(term, rejected), undefined);
+    if (term === "account")
+      return Number(rejected.fields["accountId"]) > 0
+        ? String(Number(rejected.fields["accountId"]))
+        : undefined;
+    return this.wordings.reduce<string | undefined>(
+      (word, wording) => word ?? wording(term, rejected),
+      undefined,
+    );
   }
 
   #sharedReplies(): Replies {

@@ -236,7 +236,11 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     const { principal } = this.login;
     const identity = this.#identityOf(idempotencyKey, sequence);
     if (this.#redirects(id, forward, identity)) return;
-    this.#submit(bytes, identity, this.#handler(id, entry, () => parseMessage(data).body, principal, identity !== undefined));
+    this.#submit(
+      bytes,
+      identity,
+      this.#handler(id, entry, () => parseMessage(data).body, principal, identity !== undefined),
+    );
   }
 
   /**
@@ -298,7 +302,14 @@ export class JsonSession extends ClientSession implements WebSocketSession {
       return this.#translate(message, kind, identity, forms!.translate(entry, fields, principal));
     }
     const bytes = entry.encode(fields);
-    const handler = this.#handler(message.id, entry, fields as RequestSource, principal, identity !== undefined, translation);
+    const handler = this.#handler(
+      message.id,
+      entry,
+      fields as RequestSource,
+      principal,
+      identity !== undefined,
+      translation,
+    );
     if (kind === "query") {
       const { consistency, minPosition } = message;
       const read = parseReadOptions({ consistency, minPosition });
@@ -364,8 +375,12 @@ export class JsonSession extends ClientSession implements WebSocketSession {
           const watch = this.lastCommands.note(entry, principal, answer);
           if (this.socket.isClosed) this.lastCommands.send(); // The client was gone before the answer arrived.
           if (answer.kind === "rejection") {
-            return this.services.cluster.rejectionTexts.explain(answer.problem, entry, request, principal, (rejection) =>
-              this.#send({ type: "rejection", id, position, rejection }),
+            return this.services.cluster.rejectionTexts.explain(
+              answer.problem,
+              entry,
+              request,
+              principal,
+              (rejection) => this.#send({ type: "rejection", id, position, rejection }),
             );
           }
           const body = JSON.stringify(translation?.answer(answer.body) ?? answer.body);
@@ -485,7 +500,12 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     return true;
   }
 
-  #sendReply(id: RequestId, position: number, answer: Answer<string> & { kind: "reply" }, watch?: Watch): void {
+  #sendReply(
+    id: RequestId,
+    position: number,
+    answer: Answer<string> & { kind: "reply" },
+    watch?: Watch,
+  ): void {
     // Most messages are replies, and their bodies are text already.
     const { name, body } = answer;
     const head = `{"type":"reply","id":${typeof id === "number" ? id : JSON.stringify(id)},"position":${position}`;

@@ -184,8 +184,12 @@ export const bettingContract = defineContract({
     MarketNotOpen: { code: 103, doc: "The market no longer takes bets." },
     AlreadyClosed: { code: 104, doc: "The market is already settled or void." },
     BadOdds: { code: 105, doc: "Odds must be from 1.01 to 1,000.00, not {value:cents}." },
-    BadStake: { code: 106, doc: "A stake must be a multiple of 100 minor units, so that every payout is whole." },
-    BadTerms: {      code: 107,
+    BadStake: {
+      code: 106,
+      doc: "A stake must be a multiple of 100 minor units, so that every payout is whole.",
+    },
+    BadTerms: {
+      code: 107,
       doc: "A market needs two runners, a start in the future, and a commission of at most 10%.",
     },
   },

@@ -113,7 +113,8 @@ export const cacheContract = defineContract({
   },
   rejections: {
     UnknownKey: { code: 10, doc: "The key does not exist." },
-    RevisionMismatch: {      code: 11,
+    RevisionMismatch: {
+      code: 11,
       doc: "The entry has changed; its revision is now {value} (0 means no entry).",
     },
     UnknownLease: { code: 12, doc: "Lease {value} does not exist, or has ended." },

@@ -2,7 +2,6 @@ import {
   type ChannelSubscription,
   type exchange,
   LockstepError,
-  type Market,
   type Markets,
 } from "@lockstep/trading/client";
 import { isClosed } from "@lockstep/domain/exchange/order-life";

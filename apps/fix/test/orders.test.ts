@@ -188,7 +188,9 @@ test("a rejection names prices and quantities as the client writes them, and no 
     return (await client.expectReport("8")).get(Tag.Text);
   };
   expect(await textOf("units-1", { [Tag.Price]: "95.001" })).toContain("such as 95.00 or 96.00");
-  expect(await textOf("units-2", { [Tag.OrderQty]: "1000000" })).toMatch(/^BAD_QUANTITY: .*: \d+\.00\)$/);
+  expect(await textOf("units-2", { [Tag.OrderQty]: "1000000" })).toMatch(
+    /^BAD_QUANTITY: The quantity is outside .* BTC-USD; the limit is \d+\.00 BTC\.$/,
+  );
   client.send("F", change("units-3", "never-placed"));
-  expect((await client.expect("9")).get(Tag.Text)).toMatch(/^UNKNOWN_ORDER: \D+$/);
+  expect((await client.expect("9")).get(Tag.Text)).toMatch(/^UNKNOWN_ORDER: Account 2 has no such order\D+$/);
 });

@@ -1,10 +1,4 @@
-import {
-  type exchange,
-  inDecimals,
-  type Market,
-  Markets,
-  writeAmount,
-} from "../client/index.ts";
+import { type exchange, inDecimals, type Market, Markets, writeAmount } from "../client/index.ts";
 import type { CustomValues } from "@lockstep/domain/contract/contract";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
@@ -138,12 +132,12 @@ export function addOrderCommands(program: Command, cluster: NamedCluster): void 
       const order = { accountId, orderId };
       const { quantityLots } = await client.query("exchange.order", order);
       const amended = await inDecimals(client).command("exchange.amend-order", {
-          ...order,
-          price,
-          triggerPrice: trigger,
-          trailing: trail,
-          ...(quantity === undefined ? { quantityLots } : { quantity }),
-        });
+        ...order,
+        price,
+        triggerPrice: trigger,
+        trailing: trail,
+        ...(quantity === undefined ? { quantityLots } : { quantity }),
+      });
       const { keptPriority, status, remaining, triggerPrice } = amended;
       const place = keptPriority ? "kept its place" : "has a new place in the queue";
       const isWaiting = triggerPrice !== undefined;

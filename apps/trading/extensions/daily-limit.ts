@@ -19,7 +19,9 @@ export const dailyLimit = defineExtension(trading, {
       handle: ({ limit }, { state }) => void (state.limit = limit),
     },
   },
-  rejections: { DailyLimitExceeded: "The order exceeds the account's daily limit; {value:notional} is left." },
+  rejections: {
+    DailyLimitExceeded: "The order exceeds the account's daily limit; {value:notional} is left.",
+  },
 
   beforeOrder(order, { state, now, reject }) {
     if (order.isBracketLeg) return; // A position keeps its stop loss.

@@ -1,6 +1,8 @@
 import type { Context, Service } from "@lockstep/domain/contract/context";
 import { Role } from "@lockstep/domain/contract/context";
 import { application as usual } from "../application.ts";
+import { readableFormsOf } from "@lockstep/host/node/forms/readable-forms";
+import { marketUnit } from "../markets/market-unit.ts";
 import { createGateway, type Gateway, type GatewayOptions } from "@lockstep/gateway/gateway";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { allProtocolsOf, type Application } from "@lockstep/host/application";
@@ -52,7 +54,7 @@ export async function startExchangeInMemory(
     plugins,
     now: () => run.nowUs / 1_000,
   };
-  const gateway = await createGateway(options);
+  const gateway = await createGateway({ forms: readableFormsOf([marketUnit]), ...options });
   await fill(gateway);
   return { gateway, options, cluster, run };
 }

@@ -180,19 +180,23 @@ export const funding = {
   },
   rejections: {
     BadReference: { code: 106, doc: "The reference must not be empty, or begin or end with a space." },
-    ReferenceTaken: { code: 107, doc: "A deposit with another account, asset or amount already has this reference." },
+    ReferenceTaken: {
+      code: 107,
+      doc: "A deposit with another account, asset or amount already has this reference.",
+    },
     BadDestination: { code: 108, doc: "A withdrawal needs a destination." },
     UnknownWithdrawal: { code: 109, doc: "The withdrawal does not exist, or is too old to be kept." },
-    WrongWithdrawalStatus: {      code: 110,
-      doc: "The withdrawal's current status does not allow this.", valueDoc: "the number of that status",
+    WrongWithdrawalStatus: {
+      code: 110,
+      doc: "The withdrawal's current status does not allow this.",
+      valueDoc: "the number of that status",
     },
     TooManyWithdrawals: { code: 111, doc: "The limit of[ {value}] open withdrawals is reached." },
-    PaymentNotAbandoned: {      code: 113,
+    PaymentNotAbandoned: {
+      code: 113,
       doc: "The payout of this withdrawal may still be retried. Abandon its effect first.",
     },
     OwnWithdrawal: { code: 114, doc: "You cannot approve a withdrawal that you requested." },
-    TooManyDeposits: {      code: 112,
-      doc: "The limit of[ {value}] deposit references in 45 days is reached.",
-    },
+    TooManyDeposits: { code: 112, doc: "The limit of[ {value}] deposit references in 45 days is reached." },
   },
 } as const;

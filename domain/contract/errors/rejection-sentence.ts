@@ -16,7 +16,8 @@ const FORMATS: Readonly<Record<string, (value: number) => string>> = {
   notional: (value) => `${counted(value, "minor unit")} of the quote asset`,
   price: (value) => counted(value, "tick"),
   quantity: (value) => counted(value, "lot"),
-  cents: (value) => `${value < 0 ? "-" : ""}${String(Math.abs(value)).padStart(3, "0").replace(/..$/, ".$&")}`,
+  cents: (value) =>
+    `${value < 0 ? "-" : ""}${String(Math.abs(value)).padStart(3, "0").replace(/..$/, ".$&")}`,
   percent: (value) => `${value / 10_000}%`,
   time: (value) => `${new Date(value / 1_000).toISOString().slice(0, 19).replace("T", " ")} UTC`,
   duration(value) {
@@ -50,9 +51,12 @@ export function rejectionSentence(doc: string, value?: number, terms: Terms = ()
   };
   // One pass, because a name that was filled in may have braces of its own.
   const parts = new RegExp(`${CHOICE.source}|${PLACEHOLDER.source}`, "g");
-  const choose = (choice: string): string => choice.split("|").reduce<string | undefined>((found, each) => found ?? fill(each), undefined) ?? "";
+  const choose = (choice: string): string =>
+    choice.split("|").reduce<string | undefined>((found, each) => found ?? fill(each), undefined) ?? "";
   return finished(
-    doc.replace(parts, (part, choice?: string) => (choice === undefined ? (fill(part) ?? "(not given)") : choose(choice))),
+    doc.replace(parts, (part, choice?: string) =>
+      choice === undefined ? (fill(part) ?? "(not given)") : choose(choice),
+    ),
   );
 }
 

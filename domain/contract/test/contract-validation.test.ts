@@ -100,7 +100,7 @@ describe("validation of bytes from outside", () => {
   });
 
   test.each([
-    ["another template", [0, 0, 9, 0], "template 9 is no command or query of warehouse"],
+    ["another template", [0, 0, 9, 0], "template 9 is not a command or query of warehouse"],
     ["a reply sent as a command", [0, 0, 20, 0], "template 20"],
     ["another schema", [0, 0, 2, 0, 61, 0], "schema 61 is not warehouse, 60"],
     ["too short a block", [7, 0], "ShipPallet has a block of 7 bytes; it takes 8"],

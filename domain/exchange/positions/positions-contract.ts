@@ -106,6 +106,9 @@ export const positionsContract = defineContract({
   rejections: {
     ...accountsRejections,
     ...pageRejections,
-    AssetNotTraded: { code: 103, doc: "No market trades [{value:assetName}|this asset], so it has no price." },
+    AssetNotTraded: {
+      code: 103,
+      doc: "No market trades [{value:assetName}|this asset], so it has no price.",
+    },
   },
 });

@@ -30,19 +30,19 @@
       <validValue name="Month">4</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
-      <validValue name="Forbidden" description="the caller's roles do not allow this request">1</validValue>
-      <validValue name="Skipped" description="the handler failed, and an operator skipped the command">2</validValue>
-      <validValue name="Unsupported" description="the active version does not support this request yet">3</validValue>
-      <validValue name="Overloaded" description="too many requests are in flight; nothing has changed; value is their number">4</validValue>
-      <validValue name="UnknownAccount" description="there is no such account; value is its id">10</validValue>
-      <validValue name="UnknownAsset" description="there is no such asset; value is its id">11</validValue>
-      <validValue name="InsufficientFunds" description="the account's free balance is too low; value is the free balance, in minor units">12</validValue>
-      <validValue name="AmountOutOfRange" description="the amount is zero, or a resulting amount is not below 2^53">14</validValue>
-      <validValue name="NotOwner" description="the account belongs to another principal; value is the account's id">15</validValue>
-      <validValue name="AccountSuspended" description="an operator has suspended the account; value is its id">16</validValue>
-      <validValue name="BadCursor" description="the cursor does not come from another page">100</validValue>
-      <validValue name="BadLimit" description="a page has 1 to 1,000 rows; value is the number that was requested">101</validValue>
-      <validValue name="AssetNotTraded" description="no market trades this asset, so it has no price; value is its id">103</validValue>
+      <validValue name="Forbidden" description="Your roles do not allow this request.">1</validValue>
+      <validValue name="Skipped" description="The service failed on this command, and an operator skipped it.">2</validValue>
+      <validValue name="Unsupported" description="The active version of the service does not support this request yet.">3</validValue>
+      <validValue name="Overloaded" description="Too many requests ({value}) are in flight. Nothing has changed; retry later.">4</validValue>
+      <validValue name="UnknownAccount" description="Account {value} does not exist.">10</validValue>
+      <validValue name="UnknownAsset" description="Asset {value} does not exist.">11</validValue>
+      <validValue name="InsufficientFunds" description="Account {account} has {value:amount} free; this request needs {cost}.">12</validValue>
+      <validValue name="AmountOutOfRange" description="The amount must be above zero, and no resulting amount may reach 2^53 minor units.">14</validValue>
+      <validValue name="NotOwner" description="Account {value} belongs to another user.">15</validValue>
+      <validValue name="AccountSuspended" description="Account {value} is suspended. Ask an operator to reinstate it.">16</validValue>
+      <validValue name="BadCursor" description="The cursor is invalid. Use the one from the previous page.">100</validValue>
+      <validValue name="BadLimit" description="A page has 1 to 1,000 rows, not {value}.">101</validValue>
+      <validValue name="AssetNotTraded" description="No market trades {value:assetName}, so it has no price.">103</validValue>
     </enum>
   </types>
   <sbe:message name="Positions" id="1" description="Position of an account in each market in which it has traded, by market id." blockLength="38">

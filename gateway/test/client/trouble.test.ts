@@ -83,7 +83,7 @@ test.each(clients)("over %s, a wrong field is refused by name, and not sent agai
 
 test.each(clients)("over %s, a rejection has its reason and its value", async (_, connect) => {
   await expect(connect().query("kiosk.shelf", { shelfId: 7 })).rejects.toThrow(
-    "there is no such shelf; value is its id: 7.",
+    "There is no such shelf (its id: 7).",
   );
 });
 

@@ -37,7 +37,9 @@ export const assetUnit: Unit<Asset> = {
     const { fields, value } = rejected;
     if (term === "assetName") return assetOf(rejected, value)?.code;
     const minorUnits = term === "amount" ? value : term === "cost" ? Number(fields["amount"]) : NaN;
-    return Number.isNaN(minorUnits) ? undefined : moneyText(assetOf(rejected, Number(fields["assetId"])), minorUnits);
+    return Number.isNaN(minorUnits)
+      ? undefined
+      : moneyText(assetOf(rejected, Number(fields["assetId"])), minorUnits);
   },
   open(cluster) {
     const cache = new CachedList(cluster, async () => {

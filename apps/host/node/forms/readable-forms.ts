@@ -35,14 +35,22 @@ export function readableFormsOf(
   return (cluster) => {
     const { requests } = cluster.catalog;
     const paths = new Set(requests.map(({ service, name }) => `${service}.${name}`));
-    const all = [...ofFeatures, assetUnit].filter((unit) => !("listedBy" in unit) || paths.has(unit.listedBy));
+    const all = [...ofFeatures, assetUnit].filter(
+      (unit) => !("listedBy" in unit) || paths.has(unit.listedBy),
+    );
     const units = all.filter((unit) => "listedBy" in unit);
     const hasForms = requests.some(({ fields, replies }) =>
       [fields, ...replies.map(({ definition }) => definition.fields)].some(
         (each) => !isEmpty(formTreeOf(each, units)),
       ),
     );
-    return hasForms ? new ReadableForms(cluster, units, all.flatMap(({ wording }) => wording ?? [])) : undefined;
+    return hasForms
+      ? new ReadableForms(
+          cluster,
+          units,
+          all.flatMap(({ wording }) => wording ?? []),
+        )
+      : undefined;
   };
 }
 
@@ -57,7 +65,11 @@ class ReadableForms implements FieldForms {
   readonly #ofEntries = new Map<RequestEntry, FormTree>();
   readonly #ofReplies = new WeakMap<object, ReadonlyMap<string, OtherForm>>();
 
-  constructor(cluster: GatewayCluster, units: readonly Unit[], readonly wordings: readonly Wording[]) {
+  constructor(
+    cluster: GatewayCluster,
+    units: readonly Unit[],
+    readonly wordings: readonly Wording[],
+  ) {
     this.#units = units;
     this.#sources = units.map((unit) => unit.open(cluster));
     this.#things = new NamedThings(

@@ -7,9 +7,7 @@ test("an order without an answer is not to be sent again unseen", () => {
     "OUTCOME_UNKNOWN",
     "No answer came in time: the command may have been applied.",
   );
-  expect(orderRefusal(lost)).toMatch(
-    /^The request timed out\. Check your orders and fills before /,
-  );
+  expect(orderRefusal(lost)).toMatch(/^The request timed out\. Check your orders and fills before /);
 });
 
 test("a rejection is shown as the gateway wrote it", () => {

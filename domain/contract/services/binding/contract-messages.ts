@@ -81,7 +81,7 @@ export class ContractMessages<C extends Contract = Contract> extends MessageSet 
       let validate: BodyValidator | undefined = validators[templateId];
       if (validate === undefined) {
         const request = names.get(templateId);
-        if (request === undefined) return `template ${templateId} is no command or query of ${name}`;
+        if (request === undefined) return `template ${templateId} is not a command or query of ${name}`;
         validate = validators[templateId] = this.bodyValidator(request);
       }
       const schema = view.getUint16(offset + 4, true);

@@ -109,7 +109,7 @@ export function outcomeValidator(messages: ContractMessages): OutcomeValidator {
     if (schema !== schemaId) return `schema ${schema} is not that of ${name}, ${schemaId}`;
     const reply = view.getUint16(offset + 2, true);
     if (reply !== REJECTED_TEMPLATE_ID && answers.get(templateId)?.has(reply) !== true) {
-      return `template ${reply} is no answer to command ${templateId} of ${name}`;
+      return `template ${reply} is not an answer to command ${templateId} of ${name}`;
     }
     const validate = validators.get(reply) ?? messages.validator(names.get(reply) ?? "Rejected");
     validators.set(reply, validate);

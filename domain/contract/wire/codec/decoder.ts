@@ -183,7 +183,10 @@ interface FieldGetters {
 }
 
 function compositeField(shape: Shape, field: Field, at: number, end: number): FieldGetters {
-  if (field.type.kind !== "composite") throw new Error(`${field.name} is no composite`);
+  if (field.type.kind !== "composite")
+    throw new Error(
+      `${field.name} has no members, because its type is not a composite; read it as a single value`,
+    );
   const Inner = compositeDecoder(compositeShape(shape.schema, field.type)) as new () => Wrapped;
   const nothing = new DataView(new ArrayBuffer(fieldSize(field)));
   return {
@@ -205,7 +208,10 @@ interface Wrapped extends Reader {
 
 function scalarField(Class: ReaderClass, shape: Shape, field: Field, at: number, end: number): FieldGetters {
   const { type } = field;
-  if (type.kind === "composite") throw new Error(`${field.name} is a composite`);
+  if (type.kind === "composite")
+    throw new Error(
+      `${field.name} has a composite type, which this codec does not support; declare its members as separate fields`,
+    );
   const scalar = scalarOf(type, shape.schema.byteOrder);
   const name = propertyName(field.name);
   const { read, isNull } = scalar;

@@ -211,9 +211,9 @@ function rejectionCodes(contract: Contract): Enumeration {
     primitive: "uint16",
     nullValue: 65_535,
     values: Object.entries({ ...builtInRejections, ...contract.rejections }).map(([name, rejection]) => ({
-name,
-value: rejection.code,
-doc: rejectionReference(rejection),
+      name,
+      value: rejection.code,
+      doc: rejectionReference(rejection),
       since: 0,
     })),
     since: 0,

@@ -126,7 +126,6 @@ async function tried(send: () => Promise<unknown>): Promise<void> {
     await send();
     complaint.value = undefined;
   } catch (error) {
-    complaint.value =
-      error instanceof RangeError ? `The amount ${error.message}.` : (error as Error).message;
+    complaint.value = error instanceof RangeError ? `The amount ${error.message}.` : (error as Error).message;
   }
 }

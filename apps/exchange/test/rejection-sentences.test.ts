@@ -1,0 +1,49 @@
+import { readdirSync } from "node:fs";
+import { defineContract } from "@lockstep/domain/contract/define-contract";
+import { rejectionSentence } from "@lockstep/domain/contract/errors/rejection-sentence";
+import { clusterRejections } from "@lockstep/gateway/requests/cluster-rejections";
+import { allProtocolsOf, type Application } from "@lockstep/host/application";
+import { expect, test } from "vitest";
+import { application } from "../application.ts";
+
+const EXAMPLES = new URL("../../examples/", import.meta.url);
+
+test("every rejection of the demo and the examples is a sentence, with and without reference data", async () => {
+  const modules = readdirSync(EXAMPLES, { recursive: true, encoding: "utf8" }).filter(
+    (path) => path.endsWith("/application.ts") && !/dist|node_modules/.test(path),
+  );
+  const examples = await Promise.all(
+    modules.map((path) => import(new URL(path, EXAMPLES).pathname) as Promise<{ application: Application }>),
+  );
+  const docs = [application, ...examples.map((each) => each.application)]
+    .flatMap((each) => allProtocolsOf(each))
+    .flatMap(({ contract }) => Object.values(contract.rejections).map(({ doc }) => doc));
+  expect(examples.length).toBeGreaterThan(5);
+  for (const doc of new Set([...docs, ...Object.values(clusterRejections).map(({ detail }) => detail)])) {
+    expect(doc).toMatch(/^[A-Z[].*\.$/);
+    const texts = [rejectionSentence(doc), rejectionSentence(doc, 7), rejectionSentence(doc, 7, () => "X")];
+    for (const text of texts) {
+      expect(text).toMatch(/^[A-Z].*\.$/);
+      expect(text).not.toMatch(/[{}[\]|]|value is|undefined| {2}| [.,;]\B/);
+    }
+  }
+}, 60_000);
+
+test("a value without reference data keeps its unit", () => {
+  const doc = "[Account {account}|The account] has {value:amount} free.";
+  expect(rejectionSentence(doc, 1_250)).toBe("The account has 1250 minor units free.");
+});
+
+test("a description of an earlier release becomes a sentence", () => {
+  expect(rejectionSentence("too many pieces; value is the most", 9)).toBe("Too many pieces (the most: 9).");
+});
+
+test.each(["Bid {vlaue}.", "Bid {value:euros}.", "{market} is closed."])(
+  "a contract may not say %j",
+  (doc) => {
+    const rejections = { Low: { code: 10, doc } };
+    expect(() => defineContract({ name: "lots", schemaId: 900, version: 1, doc: "", rejections })).toThrow(
+      "a placeholder of rejection Low",
+    );
+  },
+);

@@ -1,0 +1,70 @@
+import { addCommands } from "@lockstep/cli/commands/services/request-commands";
+import { NamedCluster } from "@lockstep/cli/connection/named-cluster";
+import { refusalText } from "@lockstep/cli/output/rejection-text";
+import { Acceptor } from "@lockstep/fix/acceptor";
+import { Tag } from "@lockstep/fix/dictionary/fields";
+import type { ApplicationNode } from "@lockstep/host/application-node";
+import { Command } from "commander";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { DEVELOPMENT_KEY, openWebSocket, startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { connected, order } from "../../fix/test/fix-exchange.ts";
+import { application } from "../application.ts";
+
+let node: ApplicationNode;
+beforeAll(async () => {
+  node = await startNodeInProcess(application);
+});
+afterAll(() => node.stop());
+
+async function post(path: string, body: object): Promise<Record<string, unknown>> {
+  const headers = { "x-lockstep-key": DEVELOPMENT_KEY, "content-type": "application/json" };
+  const response = await fetch(`${node.url}/v1/${path}`, {
+    method: "POST",
+    headers,
+    body: JSON.stringify(body),
+  });
+  return (await response.json()) as Record<string, unknown>;
+}
+
+test("a trader who lacks money reads one sentence over HTTP, WebSocket and FIX, and in the CLI", async () => {
+  const { accountId } = await post("accounts/open-account", { ownerPrincipalId: 1 });
+  await post("accounts/deposit", { accountId, asset: "USD", amountDecimal: "12.50" });
+  const body = { accountId, market: "BTC-USD", side: "buy", price: "64000.00", quantity: "0.01" };
+  const detail = `Account ${String(accountId)} has 12.50 USD free; this request needs 640.00 USD before fees.`;
+
+  expect(await post("exchange/place-order", body)).toMatchObject({
+    code: "INSUFFICIENT_FUNDS",
+    value: 1_250,
+    detail,
+  });
+
+  const socket = await openWebSocket(node);
+  expect(await socket.ask({ id: 1, command: "exchange.place-order", body })).toMatchObject({
+    rejection: { detail },
+  });
+  socket.webSocket.terminate();
+
+  const logger = { info: () => {}, warn: () => {} };
+  const acceptor = await Acceptor.open({ urls: [node.url], host: "127.0.0.1", port: 0, logger });
+  const fix = await connected(acceptor, "POOR", [[Tag.Username, DEVELOPMENT_KEY]]);
+  fix.send(
+    "D",
+    order("1", { [Tag.Account]: String(accountId), [Tag.Price]: "64000", [Tag.OrderQty]: "0.01" }),
+  );
+  expect((await fix.expectReport("8")).get(Tag.Text)).toBe(`INSUFFICIENT_FUNDS: ${detail}`);
+  await acceptor.close();
+
+  const program = new Command();
+  const cluster = new NamedCluster(application, () => [{ url: [node.url], key: DEVELOPMENT_KEY }]);
+  addCommands(program, cluster);
+  const sent = program.parseAsync(["send", "place-order", JSON.stringify(body)], { from: "user" });
+  expect(await sent.catch(refusalText)).toBe(`INSUFFICIENT_FUNDS: ${detail}`);
+});
+
+test("a taken seat is named as on the ticket", async () => {
+  const hold = { showId: 1, accountId: 1, seats: [{ seat: 0 }] };
+  await post("ticketing/hold-seats", hold);
+  expect((await post("ticketing/hold-seats", { ...hold, accountId: 2 }))["detail"]).toMatch(
+    /^\w.*, Row \w+, Seat \w+ /,
+  );
+});
