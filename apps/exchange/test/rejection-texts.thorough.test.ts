@@ -26,7 +26,7 @@ async function post(path: string, body: object): Promise<Record<string, unknown>
   return (await response.json()) as Record<string, unknown>;
 }
 
-test("a trader who lacks money reads one sentence over HTTP, WebSocket and FIX, and in the CLI", async () => {
+test("a trader reads the same sentence over HTTP, WebSocket and FIX, and in the CLI", async () => {
   const { accountId } = await post("accounts/open-account", { ownerPrincipalId: 1 });
   await post("accounts/deposit", { accountId, asset: "USD", amountDecimal: "12.50" });
   const body = { accountId, market: "BTC-USD", side: "buy", price: "64000.00", quantity: "0.01" };
@@ -47,11 +47,13 @@ test("a trader who lacks money reads one sentence over HTTP, WebSocket and FIX, 
   const logger = { info: () => {}, warn: () => {} };
   const acceptor = await Acceptor.open({ urls: [node.url], host: "127.0.0.1", port: 0, logger });
   const fix = await connected(acceptor, "POOR", [[Tag.Username, DEVELOPMENT_KEY]]);
-  fix.send(
-    "D",
-    order("1", { [Tag.Account]: String(accountId), [Tag.Price]: "64000", [Tag.OrderQty]: "0.01" }),
+  // The session trades for account 1, which is rich.
+  const tooLarge = await post("exchange/place-order", { ...body, accountId: 1, quantity: "1000000" });
+  expect(tooLarge["detail"]).toMatch(/^Account 1 has [\d.]+ USD free; /);
+  fix.send("D", order("1", { [Tag.Price]: "64000", [Tag.OrderQty]: "1000000" }));
+  expect((await fix.expectReport("8")).get(Tag.Text)).toBe(
+    `INSUFFICIENT_FUNDS: ${String(tooLarge["detail"])}`,
   );
-  expect((await fix.expectReport("8")).get(Tag.Text)).toBe(`INSUFFICIENT_FUNDS: ${detail}`);
   await acceptor.close();
 
   const program = new Command();
