@@ -180,8 +180,9 @@ export class LocalLink implements Link {
         return this.#socket.send({ type: "reply", id, position, reply: undefined });
       }
       const answer = catalog.answer(bytes);
-      if (answer.kind === "reply")
+      if (answer.kind === "reply") {
         return this.#socket.send({ type: "reply", id, position, reply: answer.body });
+      }
       cluster.rejectionTexts.explain(answer.problem, entry, request, this.#login.principal, (rejection) =>
         this.#socket.send({ type: "rejection", id, position, rejection }),
       );

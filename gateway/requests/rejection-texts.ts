@@ -111,10 +111,11 @@ export class RejectionTexts {
   }
 
   #word(term: string, rejected: RejectedRequest): string | undefined {
-    if (term === "account")
+    if (term === "account") {
       return Number(rejected.fields["accountId"]) > 0
         ? String(Number(rejected.fields["accountId"]))
         : undefined;
+    }
     return this.wordings.reduce<string | undefined>(
       (word, wording) => word ?? wording(term, rejected),
       undefined,

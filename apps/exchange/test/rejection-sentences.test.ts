@@ -34,6 +34,13 @@ test("a value without reference data keeps its unit", () => {
   expect(rejectionSentence(doc, 1_250)).toBe("The account has 1250 minor units free.");
 });
 
+test("a time is written in UTC", () => {
+  for (let ms = 1_000; ms < 5e12; ms += 7_654_321_000) {
+    const written = new Date(ms).toISOString().slice(0, 19).replace("T", " ");
+    expect(rejectionSentence("At {value:time}.", ms * 1_000)).toBe(`At ${written} UTC.`);
+  }
+});
+
 test("a description of an earlier release becomes a sentence", () => {
   expect(rejectionSentence("too many pieces; value is the most", 9)).toBe("Too many pieces (the most: 9).");
 });

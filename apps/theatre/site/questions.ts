@@ -38,11 +38,11 @@ export class Questions {
   }
 
   /** Explains the rejection of an extension; undefined for any other code, and for a failure, which no guest can mend. */
-  explain(code: unknown, language: Language): string | undefined {
+  explain(code: unknown, language: Language, value?: number): string | undefined {
     const question = this.#labels.get(String(code));
     if (question !== undefined) return language.say("badAnswer", { question });
     const text = this.#texts.get(String(code));
-    return text && rejectionSentence(text);
+    return text && rejectionSentence(text, value);
   }
 }
 

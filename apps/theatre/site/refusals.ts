@@ -59,5 +59,7 @@ export async function explain(
     const { onSaleAt } = performance.show;
     return notice(language.say("onSaleFrom", { time: language.moment(onSaleAt, performance.timeZone) }));
   }
-  return notice(questions.explain(refused, language) ?? language.say(OTHERS[refused] ?? "refused"));
+  return notice(
+    questions.explain(refused, language, count || 0) ?? language.say(OTHERS[refused] ?? "refused"),
+  );
 }

@@ -102,8 +102,9 @@ const TERMS: readonly string[] = ["market", "price", "quantity", "notional", "am
 function costOf(order: Partial<exchange.PlaceOrder>, { terms, base, quote }: Market): string | undefined {
   const { side, priceTicks = 0, quantityLots = 0, insteadOfOrderId, afterOrderId } = order;
   const cost = quantityLots * (side === "sell" ? terms.lotSize : priceTicks * terms.tickSize);
-  if (cost === 0 || !Number.isSafeInteger(cost) || (insteadOfOrderId ?? afterOrderId) !== undefined)
+  if (cost === 0 || !Number.isSafeInteger(cost) || (insteadOfOrderId ?? afterOrderId) !== undefined) {
     return undefined;
+  }
   return side === "sell" ? moneyText(base, cost) : `${moneyText(quote, cost)} before fees`;
 }
 

@@ -19,7 +19,7 @@ const FORMATS: Readonly<Record<string, (value: number) => string>> = {
   cents: (value) =>
     `${value < 0 ? "-" : ""}${String(Math.abs(value)).padStart(3, "0").replace(/..$/, ".$&")}`,
   percent: (value) => `${value / 10_000}%`,
-  time: (value) => `${new Date(value / 1_000).toISOString().slice(0, 19).replace("T", " ")} UTC`,
+  time: utcText,
   duration(value) {
     const [name, us] = DURATIONS.find(([, each]) => value >= each && value % each === 0) ?? ["second", 1e6];
     return counted(value / us, name);
@@ -101,6 +101,22 @@ function describe(doc: string, value: number | undefined): string {
 function finished(text: string): string {
   const isName = /^[a-z]+[A-Z]/.test(text); // A field's name keeps its case.
   return `${isName ? text : text.charAt(0).toUpperCase() + text.slice(1)}${/[.!?]$/.test(text) ? "" : "."}`;
+}
+
+/** Writes `2026-01-31 09:30:00 UTC` without `Date`, which the domain may not use (Hinnant's `civil_from_days`). */
+function utcText(timeUs: number): string {
+  const { floor } = Math;
+  const seconds = floor(timeUs / 1e6);
+  const days = floor(seconds / 86_400) + 719_468;
+  const ofEra = days % 146_097;
+  const years = floor((ofEra - floor(ofEra / 1_460) + floor(ofEra / 36_524) - floor(ofEra / 146_096)) / 365);
+  const ofYear = ofEra - (365 * years + floor(years / 4) - floor(years / 100));
+  const fromMarch = floor((5 * ofYear + 2) / 153);
+  const year = floor(days / 146_097) * 400 + years + (fromMarch < 10 ? 0 : 1);
+  const date = [year, ((fromMarch + 2) % 12) + 1, ofYear - floor((153 * fromMarch + 2) / 5) + 1];
+  const clock = [floor(seconds / 3_600) % 24, floor(seconds / 60) % 60, seconds % 60];
+  const padded = (part: number): string => String(part).padStart(2, "0");
+  return `${date.map(padded).join("-")} ${clock.map(padded).join(":")} UTC`;
 }
 
 function counted(count: number, unit: string): string {

@@ -79,7 +79,7 @@ test("a misspelt or wrong custom field is named", async () => {
   await expect(
     // @ts-expect-error It knows their types, too.
     http.command("exchange.place-order", { ...order, customFields: { strategyId: "7" } }),
-  ).rejects.toThrow("the custom field strategyId must be an integer from 0 to 4294967295");
+  ).rejects.toThrow("The custom field strategyId must be an integer from 0 to 4294967295");
 });
 
 test("forms and OpenAPI know the field and the rejections", async () => {

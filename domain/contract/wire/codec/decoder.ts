@@ -183,10 +183,11 @@ interface FieldGetters {
 }
 
 function compositeField(shape: Shape, field: Field, at: number, end: number): FieldGetters {
-  if (field.type.kind !== "composite")
+  if (field.type.kind !== "composite") {
     throw new Error(
       `${field.name} has no members, because its type is not a composite; read it as a single value`,
     );
+  }
   const Inner = compositeDecoder(compositeShape(shape.schema, field.type)) as new () => Wrapped;
   const nothing = new DataView(new ArrayBuffer(fieldSize(field)));
   return {
@@ -208,10 +209,11 @@ interface Wrapped extends Reader {
 
 function scalarField(Class: ReaderClass, shape: Shape, field: Field, at: number, end: number): FieldGetters {
   const { type } = field;
-  if (type.kind === "composite")
+  if (type.kind === "composite") {
     throw new Error(
       `${field.name} has a composite type, which this codec does not support; declare its members as separate fields`,
     );
+  }
   const scalar = scalarOf(type, shape.schema.byteOrder);
   const name = propertyName(field.name);
   const { read, isNull } = scalar;

@@ -119,10 +119,11 @@ interface MemberCode {
 
 function fieldCode(shape: Shape, member: Member, nth: number, constant: Constant): MemberCode {
   const field = shape.fields.find(({ name }) => name === member.name)!;
-  if (field.type.kind === "composite")
+  if (field.type.kind === "composite") {
     throw new Error(
       `${member.path} has a composite type, which this codec does not support; declare its members as separate fields`,
     );
+  }
   const { write, nullValue } = scalarOf(field.type, shape.schema.byteOrder);
   const { byOther, otherAt, missing, name } = member;
   const absent =

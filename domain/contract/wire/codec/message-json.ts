@@ -65,10 +65,11 @@ function objectReader(contract: Contract, shape: Shape, fields: Fields): BlockRe
 
 /** Writes the expression for a field's value, which is undefined if the field is absent. */
 function fieldExpression(shape: Shape, field: Field, constant: (value: unknown) => string): string {
-  if (field.type.kind === "composite")
+  if (field.type.kind === "composite") {
     throw new Error(
       `${shape.path}.${field.name} has a composite type, which this codec does not support; declare its members as separate fields`,
     );
+  }
   const { read, isNull, nullValue } = scalarOf(field.type, shape.schema.byteOrder);
   const isOptional = field.presence === "optional";
   const place = `(view, at + ${field.offset})`;

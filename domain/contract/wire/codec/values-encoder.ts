@@ -25,10 +25,11 @@ export function valuesEncoder(shape: Shape): ValuesEncoder | undefined {
   const first = firstVersion(shape);
   const empty = byVersion((version) => emptyMessage(shape, version));
   const fields = shape.fields.map((field) => {
-    if (field.type.kind === "composite")
+    if (field.type.kind === "composite") {
       throw new Error(
         `${shape.path}.${field.name} has a composite type, which this codec does not support; declare its members as separate fields`,
       );
+    }
     const { write, nullValue }: Scalar = scalarOf(field.type, shape.schema.byteOrder);
     return {
       at: shape.origin + field.offset,
