@@ -9,8 +9,6 @@ const CATCH_UP_MS_MAX = 10_000;
 const LOOK_AGAIN_MS = 10;
 /** Stands for the OrderID of a request before its first report. */
 const UNREPORTED = "";
-/** Length from which V8 makes a substring a view of the whole string. */
-const SLICED_LENGTH_MIN = 13;
 
 /** Clients' ids of an account's orders. The exchange knows an order by a number, and reports its text by an event. */
 export class ClientIds {
@@ -97,5 +95,5 @@ export class ClientIds {
   }
 }
 
-/** Copies an id that a table may keep, which would otherwise keep its whole message of up to 64 KiB in memory. */
-const copyOf = (text: string): string => (text.length < SLICED_LENGTH_MIN ? text : structuredClone(text));
+/** Copies an id that a table may keep. In V8, a substring keeps its whole message of up to 64 KiB in memory. */
+const copyOf = (text: string): string => ` ${text}`.slice(1);
