@@ -160,7 +160,8 @@ function messageProtocol(
   let encodeJson: MessageProtocol["fromJson"] | undefined;
   let encodeCompiled: ReturnType<typeof jsonEncoder> | undefined;
   let encodeUsual: MessageProtocol["fromUsualJson"] | undefined;
-  // With `toJson` in its place, a FIX request takes 15 % more CPU time: `npm run loadtest -- against HEAD --loads fix`.
+  // With `toJson` in its place, a FIX request took 15 % more CPU time in one noisy paired run. Repeat it
+  // with `npm run loadtest -- against HEAD --loads fix`.
   const toJsonCompiled = (view: DataView, offset: number): JsonObject =>
     (compiled ??= messageJson(contract, codec.name, definition.fields))(view, offset);
   return {
@@ -176,7 +177,7 @@ function messageProtocol(
     toJsonCompiled,
     toJsonText: (view, offset) => JSON.stringify(toJsonCompiled(view, offset)),
     fromJson(json, output) {
-      // Without the compiled encoder, a FIX request takes 7 % more CPU time, measured like `toJsonCompiled`.
+      // Without the compiled encoder, a FIX request took 7 % more CPU time, in the run of `toJsonCompiled`.
       // Generated code may be older than the contract.
       if (output instanceof MessageBuffer && codec.madeFrom === contract) {
         encodeCompiled ??= jsonEncoder(contract, codec.name, definition.fields);
