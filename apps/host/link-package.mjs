@@ -1,5 +1,6 @@
-// Lets a clone import `lockstep/NAME/…` as a project does: writes `node_modules/lockstep`, which links to the workspaces
-// `@lockstep/NAME` and exports what they do. npm deletes the folder as extraneous, so `prepare` and install.mjs write it again.
+// Lets a clone import `lockstep` as a project does: writes `node_modules/lockstep`, which links to the workspaces
+// `@lockstep/NAME`, and exports the entry points and whatever the workspaces do. npm deletes the folder as extraneous, so the
+// scripts `prepare` and `dependencies` and install.mjs write it again.
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 
 const SCOPE = "node_modules/@lockstep";
@@ -16,10 +17,24 @@ function exportsOf(name) {
   ]);
 }
 
+/** @type {(exported: Record<string, unknown>) => [subpath: string, targets: unknown][]} */
+function entryPoints(exported) {
+  /** @type {Record<string, string[]>} */
+  const table = JSON.parse(readFileSync(new URL("entry-points.json", import.meta.url), "utf8"));
+  return Object.entries(table).flatMap(([specifier, modules]) => {
+    const subpath = specifier.replace("lockstep", ".");
+    const module = modules.find((each) => existsSync(`${SCOPE}/${each}.ts`));
+    if (module === undefined || subpath in exported) return [];
+    const compiled = `./${module.replace("/", "/dist/")}`;
+    return [[subpath, { source: `./${module}.ts`, types: `${compiled}.d.ts`, default: `${compiled}.js` }]];
+  });
+}
+
 function linkPackage() {
   if (!existsSync(SCOPE)) return;
   const names = readdirSync(SCOPE).filter((name) => existsSync(`${SCOPE}/${name}/package.json`));
-  const exports = Object.fromEntries(names.flatMap(exportsOf));
+  const exported = Object.fromEntries(names.flatMap(exportsOf));
+  const exports = { ...exported, ...Object.fromEntries(entryPoints(exported)) };
   const manifest = JSON.stringify({
     name: "lockstep",
     version: "0.0.0",

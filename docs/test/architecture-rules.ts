@@ -6,6 +6,7 @@ import {
   type Span,
   Visitor,
 } from "oxc-parser";
+import { entryPointTable } from "../../apps/host/tools/packaging/entry-points.ts";
 
 /**
  * The import table and the banned calls of docs/internals/architecture.md, as data. `docs/test/architecture.test.ts`
@@ -83,10 +84,11 @@ const deterministic: readonly string[] = [
 const deterministicInApps = /^apps\/(examples\/)?[^/]+\/[^/]+-(contract|messages|service|model)\.ts$/;
 
 /** And a service in one file, whatever its name. */
-const isServiceInOneFile = /^import .*\bdefineService\b.* from "@?lockstep\/host\/service";$/m;
+const isServiceInOneFile =
+  /^import [^;]*\bdefineService\b[^;]* from "(lockstep|@lockstep\/host\/service)";$/m;
 
 /** What those may import: each other and the domain, no library and nothing of the machine. */
-const importedByServices: readonly string[] = ["apps/*", "domain/*", "host/service"];
+const importedByServices: readonly string[] = ["apps/*", "domain/*", "host/index", "host/service"];
 /** And of a service that they call, in a package of its own, what it is asked and answers. */
 const calledService = /^@lockstep\/([^/]+)\/\1-(contract|messages)$/;
 
@@ -220,6 +222,7 @@ function matches(pattern: string, target: string): boolean {
 
 /** A path of this repository without its ending, or the specifier itself. */
 function resolve(from: string, specifier: string): string {
+  if (specifier in entryPointTable) return entryPointTable[specifier][0];
   if (/^@?lockstep\//.test(specifier)) return specifier.slice(specifier.indexOf("/") + 1);
   if (!specifier.startsWith(".")) return specifier;
   const parts = from.split("/").slice(0, -1);

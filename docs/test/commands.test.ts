@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { publicModules } from "../../apps/host/tools/packaging/public-modules.ts";
+import { entryPointTable } from "../../apps/host/tools/packaging/entry-points.ts";
 import { repositoryFiles } from "../../apps/host/tools/fork/repository-files.ts";
 
 const pages = repositoryFiles(".", "*.md");
@@ -21,10 +21,10 @@ test("examples import from lockstep/…, which works in a clone and in a project
   expect(pages.filter((page) => scoped.test(readFileSync(page, "utf8")))).toEqual([]);
 });
 
-test("every module that a page names is public", () => {
+test("every module that a page names is an entry point", () => {
   const named = pages.flatMap((page) =>
-    [...readFileSync(page, "utf8").matchAll(/[`"]lockstep\/([a-z/-]+)[`"]/g)].map(([, name]) => name!),
+    [...readFileSync(page, "utf8").matchAll(/[`"](lockstep\/[a-z/-]+)[`"]/g)].map(([, name]) => name!),
   );
-  expect(named.length).toBeGreaterThan(50);
-  expect(named.filter((name) => !publicModules.includes(name))).toEqual([]);
+  expect(named.length).toBeGreaterThan(20);
+  expect(named.filter((name) => !(name in entryPointTable))).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { asInManual, snippetsOf } from "./page-snippets.ts";
+import { snippetsOf } from "./page-snippets.ts";
 
 const snippets = snippetsOf(readFileSync("docs/getting-started/first-service.md", "utf8"));
 
@@ -8,13 +8,13 @@ test("the page shows the counter and its test as they are", () => {
   const files = snippets.filter(({ language }) => language === "ts");
   expect(files.map(({ file }) => file)).toEqual(["counter.ts", "test/counter.test.ts"]);
   for (const { file, text } of files) {
-    expect(text).toBe(asInManual(readFileSync(`apps/examples/counter/${file}`, "utf8")));
+    expect(text).toBe(readFileSync(`apps/examples/counter/${file}`, "utf8"));
   }
 });
 
 test("the page on production shows the appointment service as it is", () => {
   const [{ file, text }] = snippetsOf(readFileSync("docs/building/one-file.md", "utf8"));
-  expect(text).toBe(asInManual(readFileSync(file!, "utf8")));
+  expect(text).toBe(readFileSync(file!, "utf8"));
   expect(text.split("\n").length).toBeLessThanOrEqual(120);
 });
 

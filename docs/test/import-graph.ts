@@ -3,6 +3,7 @@ import { posix } from "node:path";
 import { parseSync } from "oxc-parser";
 import { FRAMEWORK, layerOf, layers } from "../../apps/host/tools/fork/layers.ts";
 import { repositoryFiles } from "../../apps/host/tools/fork/repository-files.ts";
+import { entryPointTable } from "../../apps/host/tools/packaging/entry-points.ts";
 
 /** A file's use of another file or folder of the repository. */
 export interface Dependency {
@@ -13,7 +14,7 @@ export interface Dependency {
 }
 
 /** Applications, and the projects and manifests around them, list the adapters that import their features. */
-const APPLICATION = /^apps\/[^/]+\/(application\.ts|starter\/.*|tsconfig\.json|package\.json)$/;
+const APPLICATION = /^apps\/[^/]+\/((application|index)\.ts|starter\/.*|tsconfig\.json|package\.json)$/;
 /** The one example that calls another. */
 const CALLED_EXAMPLES: Readonly<Record<string, string>> = { atm: "account" };
 
@@ -25,14 +26,18 @@ export function readDependencies(): Dependency[] {
   const known = new Set(files);
   return files.flatMap((from) =>
     specifiersOf(from).flatMap(({ specifier, isLoaded }) => {
-      const [, name = "", inner = ""] =
-        /^(@lockstep\/[^/]+)(.*)$/.exec(specifier.replace(/^lockstep\//, "@$&")) ?? [];
+      const [, name = "", inner = ""] = /^(@lockstep\/[^/]+)(.*)$/.exec(scoped(specifier)) ?? [];
       if (!specifier.startsWith(".") && !folders.has(name)) return [];
       const path = posix.join(folders.get(name) ?? posix.dirname(from), name === "" ? specifier : inner);
       const to = [`${path}.ts`, `${path}/index.ts`].find((each) => known.has(each)) ?? path;
       return [{ from, to, isLoaded }];
     }),
   );
+}
+
+/** Returns the workspace's name for what `lockstep` exports. */
+function scoped(specifier: string): string {
+  return specifier in entryPointTable ? `@lockstep/${entryPointTable[specifier][0]}` : specifier;
 }
 
 const nameIn = (manifest: string): string =>

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { asInManual, snippetsOf } from "./page-snippets.ts";
+import { snippetsOf } from "./page-snippets.ts";
 
 const page = readFileSync("docs/building/tutorial.md", "utf8");
 const snippets = snippetsOf(page);
@@ -18,7 +18,7 @@ test.each(snippets.filter(({ language }) => language === "ts").map((each) => [ea
   (file, { text }) => {
     const example = readFileSync(inExample(file!).replace("apps/auction", "apps/examples/auction"), "utf8");
     const lines = example.split("\n").filter((line) => !line.includes("startCommand:")); // It is no `npm run` of its own.
-    const source = asInManual(lines.join("\n"));
+    const source = lines.join("\n");
     // The page shows only the first scenarios of the test.
     expect(inExample(text)).toBe(
       file!.endsWith(".test.ts") ? source.slice(0, inExample(text).length) : source,

@@ -5,7 +5,7 @@ import { readSbeSchema } from "./read-sbe-schema.ts";
 import { readXmlFile } from "./xml-element.ts";
 
 /** Default module from which generated codecs import their shared functions. */
-export const DEFAULT_RUNTIME = "@lockstep/domain/contract/runtime";
+export const DEFAULT_RUNTIME = "lockstep/codec";
 
 /**
  * Generates TypeScript codecs for a schema: constants, plain interfaces, flyweight decoders and encoders,

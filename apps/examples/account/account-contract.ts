@@ -1,6 +1,4 @@
-import { Role } from "@lockstep/domain/contract/context";
-import { defineContract } from "@lockstep/domain/contract/define-contract";
-import { id, u32, u53 } from "@lockstep/domain/contract/fields";
+import { defineContract, id, Role, u32, u53 } from "lockstep/contract";
 
 /**
  * Contract of a bank's accounts, for services that take money from them: money is first held, then settled or released.

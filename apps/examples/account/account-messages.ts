@@ -1,4 +1,4 @@
-import * as codec from "@lockstep/domain/contract/runtime";
+import * as codec from "lockstep/codec";
 import { accountContract } from "./account-contract.ts";
 
 interface Account extends codec.ContractOf<typeof accountContract> {}

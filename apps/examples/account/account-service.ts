@@ -1,10 +1,12 @@
-import type { Context, StateReader, StateWriter } from "@lockstep/domain/contract/context";
 import {
+  type Context,
   key,
   number,
+  type StateReader,
+  type StateWriter,
   StoredEntity,
   type StoredIn,
-} from "@lockstep/domain/contract/services/state/stored-entity";
+} from "lockstep/contract";
 import { type AccountHandlers, type Decoder, encoders, RejectionCode } from "./account-messages.ts";
 
 const balances = new StoredEntity("account", {

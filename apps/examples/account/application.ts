@@ -1,5 +1,5 @@
-import { protocol } from "@lockstep/domain/contract/protocol";
-import type { Application } from "@lockstep/host/application";
+import type { Application } from "lockstep";
+import { protocol } from "lockstep/contract";
 import { accountContract } from "./account-contract.ts";
 import { accountCodecs, accountService } from "./account-messages.ts";
 import { Account } from "./account-service.ts";

@@ -1,4 +1,4 @@
-import { defineService, EffectFailed, group, id, Role, table, u32, u53, utf8 } from "@lockstep/host/service";
+import { defineService, EffectFailed, group, id, Role, table, u32, u53, utf8 } from "lockstep";
 
 const SLOT_US = 30 * 60 * 1_000_000;
 const DAY_US = 48 * SLOT_US;

@@ -1,8 +1,7 @@
 import { AccountBinding } from "@lockstep/account/account-messages";
 import { application as account } from "@lockstep/account/application";
-import { Role } from "@lockstep/domain/contract/context";
-import { protocol } from "@lockstep/domain/contract/protocol";
-import type { Application } from "@lockstep/host/application";
+import type { Application } from "lockstep";
+import { protocol, Role } from "lockstep/contract";
 import { atmContract } from "./atm-contract.ts";
 import { atmCodecs, atmService } from "./atm-messages.ts";
 import { Atm } from "./atm-service.ts";

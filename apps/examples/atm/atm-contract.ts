@@ -1,7 +1,5 @@
 import { accountContract } from "@lockstep/account/account-contract";
-import { Role } from "@lockstep/domain/contract/context";
-import { defineContract } from "@lockstep/domain/contract/define-contract";
-import { enumeration, enumOf, id, u16, u32, u53 } from "@lockstep/domain/contract/fields";
+import { defineContract, enumeration, enumOf, id, Role, u16, u32, u53 } from "lockstep/contract";
 
 /** Contract of the cash machines. Another service keeps the money, in this cluster or in another one. */
 export const atmContract = defineContract({

@@ -1,5 +1,5 @@
 import type { accountContract } from "@lockstep/account/account-contract";
-import * as codec from "@lockstep/domain/contract/runtime";
+import * as codec from "lockstep/codec";
 import { atmContract } from "./atm-contract.ts";
 
 interface Atm extends codec.ContractOf<typeof atmContract> {}

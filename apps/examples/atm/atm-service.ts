@@ -1,13 +1,15 @@
 import type { Decoder as AccountDecoder } from "@lockstep/account/account-messages";
-import type { Context, StateReader, StateWriter } from "@lockstep/domain/contract/context";
 import {
+  type Context,
   key,
   number,
   oneOf,
+  type OutcomeUnknown,
+  type StateReader,
+  type StateWriter,
   StoredEntity,
   type StoredIn,
-} from "@lockstep/domain/contract/services/state/stored-entity";
-import type { OutcomeUnknown } from "@lockstep/domain/contract/outcome";
+} from "lockstep/contract";
 import {
   type AtmAccount,
   type AtmHandlers,

@@ -1,4 +1,4 @@
-import { defineRoles, defineService, table, u32, u53, utf8 } from "@lockstep/host/service";
+import { defineRoles, defineService, table, u32, u53, utf8 } from "lockstep";
 
 export const Role = defineRoles(["Bidder"]);
 

@@ -1,5 +1,5 @@
-import { protocol } from "@lockstep/domain/contract/protocol";
-import type { Application } from "@lockstep/host/application";
+import type { Application } from "lockstep";
+import { protocol } from "lockstep/contract";
 import { auctionContract, Role } from "./auction-contract.ts";
 import { auctionHistory } from "./auction-history.ts";
 import type { AuctionHistoryMessages } from "./auction-history-messages.ts";

@@ -1,6 +1,4 @@
-import { defineContract } from "@lockstep/domain/contract/define-contract";
-import { bool, u32, u53, utf8 } from "@lockstep/domain/contract/fields";
-import { defineRoles } from "@lockstep/domain/contract/roles";
+import { bool, defineContract, defineRoles, u32, u53, utf8 } from "lockstep/contract";
 
 export const Role = defineRoles(["Bidder"]);
 

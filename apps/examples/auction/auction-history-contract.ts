@@ -1,6 +1,13 @@
-import { defineContract } from "@lockstep/domain/contract/define-contract";
-import { group, u32, u53 } from "@lockstep/domain/contract/fields";
-import { cursor, pageFields, pageRejections, timeUs } from "@lockstep/domain/contract/history-page";
+import {
+  cursor,
+  defineContract,
+  group,
+  pageFields,
+  pageRejections,
+  timeUs,
+  u32,
+  u53,
+} from "lockstep/contract";
 
 const lotId = u32("number of the lot");
 

@@ -1,4 +1,4 @@
-import * as codec from "@lockstep/domain/contract/runtime";
+import * as codec from "lockstep/codec";
 import { auctionHistoryContract } from "./auction-history-contract.ts";
 
 interface AuctionHistory extends codec.ContractOf<typeof auctionHistoryContract> {}

@@ -1,7 +1,11 @@
-import type { Context } from "@lockstep/domain/contract/context";
-import { readPage } from "@lockstep/domain/contract/history-page";
-import { type History, type Projection, ProjectionHandlers } from "@lockstep/domain/contract/projection";
-import { protocol } from "@lockstep/domain/contract/protocol";
+import {
+  type Context,
+  type History,
+  type Projection,
+  ProjectionHandlers,
+  protocol,
+  readPage,
+} from "lockstep/contract";
 import { auctionHistoryContract } from "./auction-history-contract.ts";
 import {
   auctionHistoryCodecs,

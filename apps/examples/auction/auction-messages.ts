@@ -1,4 +1,4 @@
-import * as codec from "@lockstep/domain/contract/runtime";
+import * as codec from "lockstep/codec";
 import { auctionContract } from "./auction-contract.ts";
 
 interface Auction extends codec.ContractOf<typeof auctionContract> {}

@@ -1,4 +1,4 @@
-import type { Context, StateReader, StateWriter } from "@lockstep/domain/contract/context";
+import type { Context, StateReader, StateWriter } from "lockstep/contract";
 import { type AuctionHandlers, type Decoder, encoders, RejectionCode } from "./auction-messages.ts";
 import { leastBid, type Lot, takeBid } from "./auction-model.ts";
 

@@ -1,9 +1,12 @@
-import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
-import { accountsCodecs, type AccountsMessages } from "@lockstep/domain/accounts/accounts-messages";
-import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
-import { Ledger } from "@lockstep/domain/accounts/ledger";
-import { protocol } from "@lockstep/domain/contract/protocol";
-import type { Application } from "@lockstep/host/application";
+import type { Application } from "lockstep";
+import {
+  accountsCodecs,
+  accountsContract,
+  type AccountsMessages,
+  createAccounts,
+  Ledger,
+} from "lockstep/accounts";
+import { protocol } from "lockstep/contract";
 import { bettingContract, Role } from "./betting-contract.ts";
 import { bettingCodecs, type BettingMessages, bettingService } from "./betting-messages.ts";
 import { Betting } from "./betting-service.ts";

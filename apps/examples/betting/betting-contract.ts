@@ -1,7 +1,8 @@
-import { accountsRejections } from "@lockstep/domain/accounts/accounts-rejections";
-import { defineContract } from "@lockstep/domain/contract/define-contract";
+import { accountsRejections } from "lockstep/accounts";
 import {
   ascii,
+  defineContract,
+  defineRoles,
   enumeration,
   enumOf,
   group,
@@ -11,8 +12,7 @@ import {
   u32,
   u53,
   utf8,
-} from "@lockstep/domain/contract/fields";
-import { defineRoles } from "@lockstep/domain/contract/roles";
+} from "lockstep/contract";
 
 export const Role = defineRoles(["Player"]);
 

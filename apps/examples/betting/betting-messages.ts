@@ -1,4 +1,4 @@
-import * as codec from "@lockstep/domain/contract/runtime";
+import * as codec from "lockstep/codec";
 import { bettingContract } from "./betting-contract.ts";
 
 interface Betting extends codec.ContractOf<typeof bettingContract> {}

@@ -1,11 +1,4 @@
-import {
-  key,
-  number,
-  oneOf,
-  type StateOf,
-  StoredEntity,
-  type StoredIn,
-} from "@lockstep/domain/contract/services/state/stored-entity";
+import { key, number, oneOf, type StateOf, StoredEntity, type StoredIn } from "lockstep/contract";
 import { Side } from "./betting-messages.ts";
 
 /** Bets that wait for others; `offered` is the part that is left. */

@@ -1,13 +1,15 @@
-import type { Accounts } from "@lockstep/domain/accounts/accounts";
-import type { Context, StateReader, StateWriter } from "@lockstep/domain/contract/context";
+import type { Accounts } from "lockstep/accounts";
 import {
+  type Context,
   key,
   number,
   oneOf,
+  type StateReader,
+  type StateWriter,
   StoredEntity,
   type StoredIn,
   text,
-} from "@lockstep/domain/contract/services/state/stored-entity";
+} from "lockstep/contract";
 import {
   type BettingHandlers,
   type Decoder,

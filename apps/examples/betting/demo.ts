@@ -1,8 +1,6 @@
-import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
-import type { ClientChannel } from "@lockstep/domain/contract/service";
-import type { Demo } from "@lockstep/host/application";
-import { accepted } from "@lockstep/host/cluster-channel";
-import { DEVELOPER_PRINCIPAL_ID } from "@lockstep/host/node/developer";
+import { accepted, type Demo, DEVELOPER_PRINCIPAL_ID } from "lockstep";
+import { AccountsClient } from "lockstep/accounts";
+import type { ClientChannel } from "lockstep/contract";
 import { BettingClient } from "./betting-messages.ts";
 
 const CURRENCY = "EUR";

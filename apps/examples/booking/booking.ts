@@ -1,4 +1,4 @@
-import { defineService, group, table, u32, u53, utf8 } from "@lockstep/host/service";
+import { defineService, group, table, u32, u53, utf8 } from "lockstep";
 
 const bookingId = u32("number of the booking");
 const room = utf8(40, "name of the room");

@@ -1,5 +1,5 @@
-import { protocol } from "@lockstep/domain/contract/protocol";
-import type { Application } from "@lockstep/host/application";
+import type { Application } from "lockstep";
+import { protocol } from "lockstep/contract";
 import { cacheContract, Role } from "./cache-contract.ts";
 import { cacheCodecs, type CacheMessages, cacheService } from "./cache-messages.ts";
 import { Cache } from "./cache-service.ts";

@@ -1,6 +1,15 @@
-import { defineContract } from "@lockstep/domain/contract/define-contract";
-import { enumOf, enumeration, group, id, optional, u32, u53, utf8 } from "@lockstep/domain/contract/fields";
-import { defineRoles } from "@lockstep/domain/contract/roles";
+import {
+  defineContract,
+  defineRoles,
+  enumeration,
+  enumOf,
+  group,
+  id,
+  optional,
+  u32,
+  u53,
+  utf8,
+} from "lockstep/contract";
 
 export const Role = defineRoles(["User"]);
 

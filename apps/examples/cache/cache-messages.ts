@@ -1,4 +1,4 @@
-import * as codec from "@lockstep/domain/contract/runtime";
+import * as codec from "lockstep/codec";
 import { cacheContract } from "./cache-contract.ts";
 
 interface Cache extends codec.ContractOf<typeof cacheContract> {}

@@ -1,4 +1,4 @@
-import type { Context, StateReader, StateWriter } from "@lockstep/domain/contract/context";
+import type { Context, StateReader, StateWriter } from "lockstep/contract";
 import { type CacheHandlers, type Decoder, encoders, RejectionCode, Removal } from "./cache-messages.ts";
 import { type Lease, Store } from "./cache-model.ts";
 

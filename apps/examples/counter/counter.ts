@@ -1,4 +1,4 @@
-import { defineService, u53 } from "@lockstep/host/service";
+import { defineService, u53 } from "lockstep";
 
 const total = u53("sum of all amounts");
 

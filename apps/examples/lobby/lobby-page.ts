@@ -1,4 +1,4 @@
-import { ANONYMOUS, type GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import { ANONYMOUS, type GatewayPlugin } from "lockstep";
 
 interface OpenRoom {
   readonly roomId: number;

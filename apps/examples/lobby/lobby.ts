@@ -1,18 +1,18 @@
-import type { CommandContext } from "@lockstep/domain/contract/services/declaration/declaration";
-import type { FirstStepsAt } from "@lockstep/host/application";
 import {
   bool,
+  type CommandContext,
   defineRoles,
   defineService,
   enumeration,
   enumOf,
+  type FirstStepsAt,
   group,
   table,
   u16,
   u32,
   u53,
   u8,
-} from "@lockstep/host/service";
+} from "lockstep";
 import { lobbyPage } from "./lobby-page.ts";
 
 export const Role = defineRoles(["Player"]);

@@ -1,4 +1,4 @@
-import type { ApiOf } from "@lockstep/domain/contract/wire/json/api-types";
+import type { ApiOf } from "lockstep/contract";
 import type { templateContract } from "./template-contract.ts";
 import type { templateHistoryContract } from "./template-history-contract.ts";
 

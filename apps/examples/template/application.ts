@@ -1,5 +1,5 @@
-import { protocol } from "@lockstep/domain/contract/protocol";
-import type { Application } from "@lockstep/host/application";
+import type { Application } from "lockstep";
+import { protocol } from "lockstep/contract";
 import { Role, templateContract } from "./template-contract.ts";
 import { templateHistory } from "./template-history.ts";
 import type { TemplateHistoryMessages } from "./template-history-messages.ts";

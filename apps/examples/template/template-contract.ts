@@ -1,6 +1,4 @@
-import { defineContract } from "@lockstep/domain/contract/define-contract";
-import { u53 } from "@lockstep/domain/contract/fields";
-import { defineRoles } from "@lockstep/domain/contract/roles";
+import { defineContract, defineRoles, u53 } from "lockstep/contract";
 
 /** The application's roles, besides Operator and Viewer. Add new ones at the end. */
 export const Role = defineRoles(["User"]);

@@ -1,13 +1,14 @@
-import { defineContract } from "@lockstep/domain/contract/define-contract";
-import { group, u53 } from "@lockstep/domain/contract/fields";
 import {
   completeSinceUs,
   cursor,
+  defineContract,
+  group,
   PAGE_ROWS_MAX,
   pageFields,
   pageRejections,
   timeUs,
-} from "@lockstep/domain/contract/history-page";
+  u53,
+} from "lockstep/contract";
 
 /** Queries about the past. After a change, run npm run generate. */
 export const templateHistoryContract = defineContract({

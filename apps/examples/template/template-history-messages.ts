@@ -1,4 +1,4 @@
-import * as codec from "@lockstep/domain/contract/runtime";
+import * as codec from "lockstep/codec";
 import { templateHistoryContract } from "./template-history-contract.ts";
 
 interface TemplateHistory extends codec.ContractOf<typeof templateHistoryContract> {}

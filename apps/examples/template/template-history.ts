@@ -1,13 +1,14 @@
-import type { Context } from "@lockstep/domain/contract/context";
-import { readRows, tellGap } from "@lockstep/domain/contract/history-page";
 import {
+  type Context,
   type History,
   on,
   type Projection,
   ProjectionHandlers,
+  protocol,
+  readRows,
   type Table,
-} from "@lockstep/domain/contract/projection";
-import { protocol } from "@lockstep/domain/contract/protocol";
+  tellGap,
+} from "lockstep/contract";
 import { templateContract } from "./template-contract.ts";
 import { templateHistoryContract } from "./template-history-contract.ts";
 import {

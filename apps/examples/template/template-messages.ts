@@ -1,4 +1,4 @@
-import * as codec from "@lockstep/domain/contract/runtime";
+import * as codec from "lockstep/codec";
 import { templateContract } from "./template-contract.ts";
 
 interface Template extends codec.ContractOf<typeof templateContract> {}

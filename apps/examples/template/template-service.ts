@@ -1,4 +1,4 @@
-import type { Context, StateReader, StateWriter } from "@lockstep/domain/contract/context";
+import type { Context, StateReader, StateWriter } from "lockstep/contract";
 import { type Decoder, encoders, RejectionCode, type TemplateHandlers } from "./template-messages.ts";
 import { Sum } from "./template-model.ts";
 

@@ -1,4 +1,4 @@
-import { runApplication } from "@lockstep/host/run-application";
+import { runApplication } from "lockstep";
 import { application } from "./wallet.ts";
 
 await runApplication(application);

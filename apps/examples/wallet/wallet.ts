@@ -1,4 +1,4 @@
-import { defineService, Role, table, u32, u53, utf8 } from "@lockstep/host/service";
+import { defineService, Role, table, u32, u53, utf8 } from "lockstep";
 
 const accountId = u32("number of the account");
 const holdId = u32("number of the hold");

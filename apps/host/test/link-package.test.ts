@@ -5,9 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { repositoryRoot } from "../node/application-folder.ts";
-import { publicModules } from "../tools/packaging/public-modules.ts";
+import { entryPointsOf } from "../tools/packaging/entry-points.ts";
+import { sourcesOf } from "../tools/packaging/surface.ts";
 
-test("in a clone, each public module lockstep/NAME is the file of @lockstep/NAME", () => {
+test("in a clone, each entry point is the compiled module behind it, and released paths still resolve", () => {
   const clone = mkdtempSync(join(tmpdir(), "lockstep-link-"));
   onTestFinished(() => rmSync(clone, { recursive: true }));
   mkdirSync(join(clone, "node_modules"));
@@ -15,17 +16,13 @@ test("in a clone, each public module lockstep/NAME is the file of @lockstep/NAME
   execFileSync(process.execPath, [join(repositoryRoot, "apps/host/link-package.mjs")], { cwd: clone });
 
   const require = createRequire(join(clone, "index.js"));
-  const fileOf = (specifier: string): string | undefined => {
-    try {
-      return require.resolve(specifier);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === "ERR_PACKAGE_PATH_NOT_EXPORTED") return undefined;
-      if ((error as NodeJS.ErrnoException).code === "MODULE_NOT_FOUND") return undefined; // A fork has deleted it.
-      throw error;
-    }
-  };
-  expect(fileOf("lockstep/host/service")).toContain(join("apps", "host"));
-  expect(publicModules.map((name) => fileOf(`lockstep/${name}`))).toEqual(
-    publicModules.map((name) => fileOf(`@lockstep/${name}`)),
-  );
+  const sources = sourcesOf(repositoryRoot);
+  const entryPoints = entryPointsOf(sources);
+  expect(entryPoints.size).toBeGreaterThan(5);
+  for (const [specifier, module] of entryPoints) {
+    expect(require.resolve(specifier).replace("/dist/", "/").replace(/js$/, "ts")).toBe(sources.get(module));
+  }
+  for (const name of ["host/service", "host/options/options"]) {
+    expect(require.resolve(`lockstep/${name}`)).toBe(require.resolve(`@lockstep/${name}`));
+  }
 });

@@ -8,9 +8,10 @@ import { parseSurfaces } from "../tools/packaging/surface.ts";
 describe("the table of moves", () => {
   /** Returns the code of each alias, and the problems. A line of a surface is a module with its exports. */
   function plan(released: string, present: string, moves: Moves): Record<string, unknown> {
-    const { aliases, problems } = planAliases(parseSurfaces([released]), parseSurfaces([present]), moves);
+    const surface = parseSurfaces([present]);
+    const { aliases, problems } = planAliases(parseSurfaces([released]), surface, moves);
     const codes = aliases.map((alias) => {
-      const { code } = aliasSources(alias, alias.module, () => true);
+      const { code } = aliasSources(alias, [], alias.module, surface);
       return [alias.module, code.split("\n").slice(0, -2)];
     });
     return { ...Object.fromEntries(codes), problems };

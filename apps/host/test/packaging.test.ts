@@ -1,11 +1,11 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { repositoryRoot } from "../node/application-folder.ts";
+import { repositoryFiles } from "../tools/fork/repository-files.ts";
+import { entryPointTable } from "../tools/packaging/entry-points.ts";
 import { librariesOf, numbersFilesOf, partsOf } from "../tools/packaging/parts.ts";
-import { publicModules } from "../tools/packaging/public-modules.ts";
 import { sampleSources } from "../tools/packaging/sample-sources.ts";
-import { importedModule, sourcesOf } from "../tools/packaging/surface.ts";
 
 const read = (path: string): string => readFileSync(join(repositoryRoot, path), "utf8");
 
@@ -28,29 +28,25 @@ test("the package has the numbers files of its services, and none of a test", ()
   expect(numbersFilesOf(host)).toEqual(["features/webhooks/webhooks.numbers.json"]);
 });
 
-test("the manual lists the public modules, and each of them exists", () => {
-  const table = read("docs/building/packages.md").split("\n## Modules\n")[1].split("\n#")[0];
-  const listed = [...table.matchAll(/^\| (`lockstep\/.*?) \|/gm)].flatMap(([, cell]) =>
-    [...cell.matchAll(/`lockstep\/([^`]+)`/g)].map(([, name]) => name),
-  );
-  expect(listed.toSorted()).toEqual(publicModules.toSorted());
-  const sources = sourcesOf(repositoryRoot);
-  const folderOf = (name: string): string => name.split("/", name.startsWith("domain/") ? 2 : 1).join("/");
-  const isKept = (name: string): boolean =>
-    ["", "apps"].some((parent) =>
-      existsSync(join(repositoryRoot, parent, folderOf(name).replace("test-kit", "testing"))),
-    );
-  const missing = publicModules.filter(
-    (name) => isKept(name) && !sources.has(importedModule("", `@lockstep/${name}`)),
-  );
-  expect(missing).toEqual([]);
+test("the manual lists the entry points", () => {
+  const table = read("docs/building/packages.md").split("\n## Entry points\n")[1].split("\n#")[0];
+  const listed = [...table.matchAll(/^\| `(lockstep[^`]*)` \|/gm)].map(([, name]) => name);
+  expect(listed).toEqual(Object.keys(entryPointTable));
 });
 
-test("the samples of lockstep create import only public modules", () => {
-  const texts = sampleSources(repositoryRoot).flatMap(({ files }) => files.map(({ text }) => text));
-  const imported = new Set(
-    [...texts.join("\n").matchAll(/from "@lockstep\/([^"]+)"/g)].map(([, name]) => name),
-  );
-  expect(imported.size).toBeGreaterThan(5);
-  expect([...imported].filter((name) => !publicModules.includes(name))).toEqual([]);
+test("the samples of lockstep create, the examples and the extensions import only entry points", () => {
+  // The examples' plays and workloads, and the tests of those that are no samples, check Lockstep itself.
+  const isExample = /^apps\/(examples|\w+\/extensions)\/(?!(.*\/)?test(ing)?\/).*\.ts$/;
+  const texts = [
+    ...sampleSources(repositoryRoot).flatMap(({ files }) => files.map(({ text }) => text)),
+    ...repositoryFiles(repositoryRoot)
+      .filter((path) => isExample.test(path))
+      .map(read),
+  ];
+  const imported = [...texts.join("\n").matchAll(/from "(@?lockstep[^"]*)"/g)].map(([, name]) => name);
+  expect(imported.length).toBeGreaterThan(50);
+  // One example calls another.
+  const isAllowed = (name: string): boolean =>
+    name in entryPointTable || name.startsWith("@lockstep/account/");
+  expect(imported.filter((name) => !isAllowed(name))).toEqual([]);
 });

@@ -1,5 +1,5 @@
-import { defineExtension, optional, Role, table, u32, u53 } from "@lockstep/host/extension";
-import { theatre } from "@lockstep/theatre/feature";
+import { defineExtension, optional, Role, table, u32, u53 } from "lockstep";
+import { theatre } from "lockstep/theatre";
 
 const DISCOUNT_PERCENT = 20;
 

@@ -1,5 +1,5 @@
-import { access, accounts, defineApplication, email } from "@lockstep/host/features";
-import { theatre } from "@lockstep/theatre/feature";
+import { access, accounts, defineApplication, email } from "lockstep";
+import { theatre } from "lockstep/theatre";
 
 export const application = defineApplication({
   name: "starter",

@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { asInManual } from "../../../docs/test/page-snippets.ts";
 import { expect, test } from "vitest";
 import { membersDiscount } from "../extensions/members-discount.ts";
 import { ann, inTheatre, operator, seatsOf } from "./extended-office.ts";
@@ -35,7 +34,7 @@ test("only staff store members", () =>
 test("the manual shows the whole example, which has fewer than 60 lines", () => {
   const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8");
   const source = read("../extensions/members-discount.ts");
-  expect(read("../../../docs/theatre/customise-theatre.md")).toContain(asInManual(source));
+  expect(read("../../../docs/theatre/customise-theatre.md")).toContain(source);
   expect(source.split("\n").length).toBeLessThan(60);
 });
 

@@ -1,12 +1,13 @@
-import { defineApplication } from "@lockstep/host/features";
-import { application as exchange } from "@lockstep/trading/application";
+import { access, accounts, defineApplication, email } from "lockstep";
+import { binance, fix, trading } from "lockstep/trading";
 import { dailyLimit } from "./daily-limit.ts";
 import { makerRebates } from "./maker-rebates.ts";
 import { strategyId } from "./strategy-id.ts";
 
 /** The exchange with the three examples, for tests and the load test. */
 export const application = defineApplication({
-  ...exchange,
+  name: "trading",
+  description: "An exchange with three extensions.",
   module: import.meta.url,
-  features: [...exchange.features!, dailyLimit, makerRebates, strategyId],
+  features: [accounts, email, trading, access, binance, fix, dailyLimit, makerRebates, strategyId],
 });

@@ -1,5 +1,5 @@
-import { defineExtension, Role, table, u32, u53, whenAbsent } from "@lockstep/host/extension";
-import { trading } from "@lockstep/trading/feature";
+import { defineExtension, Role, table, u32, u53, whenAbsent } from "lockstep";
+import { trading } from "lockstep/trading";
 
 const dayOf = (nowUs: number): number => Math.floor(nowUs / 86_400_000_000);
 

@@ -1,5 +1,5 @@
-import { defineExtension, table, u32, u53 } from "@lockstep/host/extension";
-import { trading } from "@lockstep/trading/feature";
+import { defineExtension, table, u32, u53 } from "lockstep";
+import { trading } from "lockstep/trading";
 
 /** Rebates in millionths of the notional, from a volume on, in minor units of the quote asset. */
 const TIERS = [

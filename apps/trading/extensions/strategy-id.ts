@@ -1,5 +1,5 @@
-import { defineExtension, optional, u32 } from "@lockstep/host/extension";
-import { trading } from "@lockstep/trading/feature";
+import { defineExtension, optional, u32 } from "lockstep";
+import { trading } from "lockstep/trading";
 
 export const strategyId = defineExtension(trading, {
   name: "strategy-id",

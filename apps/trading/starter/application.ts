@@ -1,7 +1,5 @@
-import { access, accounts, defineApplication, email } from "@lockstep/host/features";
-import { binance } from "@lockstep/binance/feature";
-import { fix } from "@lockstep/fix/feature";
-import { trading } from "@lockstep/trading/feature";
+import { access, accounts, defineApplication, email } from "lockstep";
+import { binance, fix, trading } from "lockstep/trading";
 
 export const application = defineApplication({
   name: "starter",

@@ -1,10 +1,9 @@
 import { accountContract } from "@lockstep/account/account-contract";
 import { AccountBinding, accountCodecs, accountService } from "@lockstep/account/account-messages";
 import { Account } from "@lockstep/account/account-service";
-import { Role } from "@lockstep/domain/contract/context";
-import { protocol } from "@lockstep/domain/contract/protocol";
+import { protocol, Role } from "lockstep/contract";
+import { testKit } from "lockstep/testing";
 import { describe, expect, test } from "vitest";
-import { testKit } from "@lockstep/test-kit/test-kit";
 import { atmContract } from "../atm-contract.ts";
 import { atmCodecs, atmService, RejectionCode, State } from "../atm-messages.ts";
 import { Atm } from "../atm-service.ts";

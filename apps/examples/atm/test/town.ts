@@ -7,9 +7,8 @@ import {
 } from "@lockstep/account/account-messages";
 import { Account } from "@lockstep/account/account-service";
 import type { Dialer } from "@lockstep/cluster/transport/connection";
-import { Role } from "@lockstep/domain/contract/context";
-import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
-import { Random } from "@lockstep/test-kit/drawing/random";
+import { MessageBuffer, Role } from "lockstep/contract";
+import { Random } from "lockstep/testing";
 import { Ear, Rig } from "../../../../cluster/test/node-rig.ts";
 import { slowDialer } from "../../../../cluster/test/slow-dialer.ts";
 import { atmService, decoders, encoders, type Message } from "../atm-messages.ts";

@@ -1,7 +1,7 @@
 import { test } from "vitest";
 import { application } from "../application.ts";
 import { Role } from "../auction-contract.ts";
-import { testKit } from "@lockstep/test-kit/test-kit";
+import { testKit } from "lockstep/testing";
 
 const scenario = testKit(application);
 const seller = { principalId: 1, roles: Role.Operator };

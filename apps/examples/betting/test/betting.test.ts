@@ -1,5 +1,4 @@
-import { drawTable } from "@lockstep/test-kit/drawing/table-drawing";
-import { type ScenarioOf, testKit } from "@lockstep/test-kit/test-kit";
+import { drawTable, type ScenarioOf, testKit } from "lockstep/testing";
 import { describe, expect, test } from "vitest";
 import { application } from "../application.ts";
 import { Role } from "../betting-contract.ts";

@@ -1,6 +1,6 @@
 import { START_US } from "@lockstep/cluster/test/state-machine-batches";
-import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
-import { accepted } from "@lockstep/host/cluster-channel";
+import { accepted } from "lockstep";
+import { AccountsClient } from "lockstep/accounts";
 import { expect, test } from "vitest";
 import { MachineChannel } from "../../../host/test/machine-channel.ts";
 import { application } from "../application.ts";

@@ -1,4 +1,4 @@
-import { testKit } from "@lockstep/test-kit/test-kit";
+import { testKit } from "lockstep/testing";
 import { test } from "vitest";
 import { application } from "../counter.ts";
 

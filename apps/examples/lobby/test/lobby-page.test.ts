@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import { type ApplicationNode, startApplicationNode } from "lockstep";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { application } from "../lobby.ts";
 

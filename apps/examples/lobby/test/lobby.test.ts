@@ -1,4 +1,4 @@
-import { testKit } from "@lockstep/test-kit/test-kit";
+import { testKit } from "lockstep/testing";
 import { describe, expect, test } from "vitest";
 import { application, Phase, TurnEnd, Role } from "../lobby.ts";
 

@@ -1,6 +1,6 @@
 import { copyFileSync } from "node:fs";
 import { clientSecretPath } from "@lockstep/cluster/client-protocol/client-secret";
-import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
+import { MessageBuffer } from "lockstep/contract";
 import { afterEach, expect, test } from "vitest";
 import { decoders, encoders } from "../v1/points-messages.ts";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";

@@ -1,7 +1,7 @@
-import { Role } from "@lockstep/domain/contract/context";
+import { Role } from "lockstep/contract";
+import { testKit } from "lockstep/testing";
 import { expect, test } from "vitest";
 import { application } from "../v2/application.ts";
-import { testKit } from "@lockstep/test-kit/test-kit";
 
 const scenario = testKit(application);
 const clerk = { principalId: 3, roles: Role.Trader };

@@ -1,6 +1,4 @@
-import { Role } from "@lockstep/domain/contract/context";
-import { defineContract } from "@lockstep/domain/contract/define-contract";
-import { id, u53 } from "@lockstep/domain/contract/fields";
+import { defineContract, id, Role, u53 } from "lockstep/contract";
 
 /** Points for purchases. */
 export const pointsContract = defineContract({

@@ -1,4 +1,4 @@
-import * as codec from "@lockstep/domain/contract/runtime";
+import * as codec from "lockstep/codec";
 import { pointsContract } from "./points-contract.ts";
 
 interface Points extends codec.ContractOf<typeof pointsContract> {}

@@ -1,4 +1,4 @@
-import type { Context, StateReader, StateWriter } from "@lockstep/domain/contract/context";
+import type { Context, StateReader, StateWriter } from "lockstep/contract";
 import { type Decoder, encoders, type PointsHandlers } from "./points-messages.ts";
 
 /** Gives a point for every euro. */

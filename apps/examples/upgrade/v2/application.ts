@@ -1,5 +1,5 @@
-import { protocol } from "@lockstep/domain/contract/protocol";
-import type { Application } from "@lockstep/host/application";
+import type { Application } from "lockstep";
+import { protocol } from "lockstep/contract";
 import { pointsContract } from "./points-contract.ts";
 import { pointsCodecs, type PointsMessages, pointsService } from "./points-messages.ts";
 import { Points } from "./points-service.ts";

@@ -1,6 +1,4 @@
-import { Role } from "@lockstep/domain/contract/context";
-import { defineContract } from "@lockstep/domain/contract/define-contract";
-import { bool, id, since, u53 } from "@lockstep/domain/contract/fields";
+import { bool, defineContract, id, Role, since, u53 } from "lockstep/contract";
 
 /** Points for purchases: more for presents and large ones, and they can be redeemed. */
 export const pointsContract = defineContract({

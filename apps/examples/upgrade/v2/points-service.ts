@@ -1,11 +1,13 @@
-import type { Context, StateReader, StateWriter } from "@lockstep/domain/contract/context";
 import {
+  type Context,
   key,
   number,
-  since,
+  type StateReader,
+  type StateWriter,
   StoredEntity,
   type StoredIn,
-} from "@lockstep/domain/contract/services/state/stored-entity";
+  storedSince,
+} from "lockstep/contract";
 import { type Decoder, encoders, type PointsHandlers, RejectionCode } from "./points-messages.ts";
 
 const LARGE_CENTS = 5_000;
@@ -14,7 +16,7 @@ const PRESENT_POINTS = 10;
 const customers = new StoredEntity("customer", {
   customerId: key,
   points: number,
-  redeemed: since(2, number, 0),
+  redeemed: storedSince(2, number, 0),
 });
 type Customer = StoredIn<typeof customers>;
 

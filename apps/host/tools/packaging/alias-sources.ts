@@ -1,32 +1,41 @@
 import { type Alias, REFERENCE } from "./aliases.ts";
 import { isPlace } from "./move-table.ts";
-import { relativeImport } from "./surface.ts";
+import { relativeImport, type Surface } from "./surface.ts";
+
+const DEPRECATED = "/** @deprecated Import from an entry point: see docs/building/packages.md. */";
 
 /**
- * Writes an alias as a module of the package.
+ * Writes an alias as a module of the package. Its types mark every released name as deprecated, which editors show.
  * @param file path of the alias among the modules, without its extension
  */
 export function aliasSources(
   { successors, exports, used }: Alias,
+  releasedNames: readonly string[],
   file: string,
-  isValue: (module: string, name: string) => boolean,
+  present: Surface,
 ): { readonly code: string; readonly types: string } {
   const from = (target: string): string => `from "${relativeImport(file, target)}";`;
   const locals = [...used.keys()];
   const code = successors.slice(0, 1).map((successor) => `export * ${from(successor)}`);
   const types = [...code];
-  for (const [name, found] of exports) {
+  const [module] = successors;
+  const unchanged = releasedNames
+    .filter((name) => !exports.has(name) && present.get(module)?.has(name))
+    .map((name) => [name, { module, name }] as const);
+  for (const [name, found] of [...unchanged, ...exports]) {
     if (isPlace(found)) {
-      const line = `export { ${found.name} as ${name} } ${from(found.module)}`;
-      types.push(line);
-      if (isValue(found.module, found.name)) code.push(line);
+      const rest = `${found.name} as ${name} } ${from(found.module)}`;
+      types.push(`export {\n${DEPRECATED}\n${rest}`);
+      // `export *` covers the unchanged names, but never a default export.
+      const isCovered = !exports.has(name) && name !== "default";
+      if (!isCovered && present.get(found.module)?.get(found.name) === "value") code.push(`export { ${rest}`);
       continue;
     }
     if (found.value !== undefined) {
       code.push(`export const ${name} = ${found.value[0]};`);
-      types.push(`export declare const ${name}: ${found.value[1]};`);
+      types.push(DEPRECATED, `export declare const ${name}: ${found.value[1]};`);
     }
-    if (found.type !== undefined) types.push(`export type ${name} = ${found.type};`);
+    if (found.type !== undefined) types.push(DEPRECATED, `export type ${name} = ${found.type};`);
   }
   const withImports = (lines: readonly string[]): string => {
     const text = lines.join("\n");

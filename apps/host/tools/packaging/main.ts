@@ -3,16 +3,16 @@ import { basename, dirname, join, sep } from "node:path";
 import { repositoryRoot } from "../../node/application-folder.ts";
 import { aliasSources } from "./alias-sources.ts";
 import { type Alias, planAliases, unexportedPlaces } from "./aliases.ts";
+import { entryPointsOf } from "./entry-points.ts";
 import { movedModules } from "./moved-modules.ts";
 import { modulesOf, numbersFilesOf, type Part, partsOf, SCOPE } from "./parts.ts";
-import { publicModules } from "./public-modules.ts";
 import { releasedSurface } from "./releases.ts";
 import { sampleSources } from "./sample-sources.ts";
-import { importedModule, readSurface, relativeImport } from "./surface.ts";
+import { type Exports, importedModule, readSurface, relativeImport } from "./surface.ts";
 
 /**
  * Build step of `npm pack`: puts the compiled parts of the clone into `dist`, as one package. Users import from
- * `dist/public`, which has a short file for each public module and for each module of an earlier release.
+ * `dist/public`, which has a short file for each entry point and for each module of an earlier release.
  */
 const output = join(repositoryRoot, "dist");
 const PUBLIC = "public";
@@ -27,8 +27,10 @@ const unexported = unexportedPlaces(aliases);
 
 rmSync(output, { recursive: true, force: true });
 for (const part of partsOf(repositoryRoot)) copyCompiled(part);
-for (const module of [...released.keys(), ...publicModules]) writePublic(module);
-aliases.forEach(writeAlias);
+for (const [module, exports] of released) writeReleased(module, exports);
+for (const [specifier, module] of entryPointsOf(present)) {
+  writeReexport(specifier.replace(/^lockstep\/?/, "") || "index", module);
+}
 cpSync(join(repositoryRoot, "apps/web/dist/page"), join(output, "web/page"), { recursive: true });
 copySamples(join(output, "samples"));
 copyExamples(join(repositoryRoot, "apps/examples"), join(output, "examples"));
@@ -60,28 +62,29 @@ function withRelativeImports(module: string, text: string): string {
   );
 }
 
-function writePublic(module: string): void {
-  const own = importedModule("", SCOPE + module);
-  // A fork has no client of both businesses, but one of its own.
-  const clients = [...present.keys()].filter((each) => each.endsWith("/client/index"));
-  const targets = present.has(own) ? [own] : own === "client/index" ? clients : [];
-  if (targets.length === 0) return;
-  const lines = targets.map((target) => {
-    const from = `from "${relativeImport(`${PUBLIC}/${module}`, target)}";\n`;
-    return `export * ${from}${present.get(target)!.has("default") ? `export { default } ${from}` : ""}`;
-  });
-  for (const extension of [".js", ".d.ts"]) write(join(output, PUBLIC, module + extension), lines.join(""));
+function writeReexport(name: string, module: string): void {
+  const file = `${PUBLIC}/${name}`;
+  const text = `export * from "${relativeImport(file, module)}";\n`;
+  for (const extension of [".js", ".d.ts"]) write(join(output, file + extension), text);
 }
 
-function writeAlias(alias: Alias): void {
-  const file = `${PUBLIC}/${alias.module}`;
-  const { code, types } = aliasSources(
-    alias,
-    file,
-    (module, name) => present.get(module)?.get(name) === "value",
-  );
-  write(join(output, `${file}.js`), code);
-  write(join(output, `${file}.d.ts`), types);
+/** Writes the deprecated alias of a released module, unless it is gone or a fork has deleted it. */
+function writeReleased(module: string, exports: Exports): void {
+  const alias = aliases.find((each) => each.module === module) ?? unmoved(module);
+  if (alias === undefined) return;
+  // Releases also offered `gateway/client/index` by the name of its folder.
+  for (const name of new Set([module, module.replace(/\/index$/, "")])) {
+    const file = `${PUBLIC}/${name}`;
+    const { code, types } = aliasSources(alias, [...exports.keys()], file, present);
+    write(join(output, `${file}.js`), code);
+    write(join(output, `${file}.d.ts`), types);
+  }
+}
+
+function unmoved(module: string): Alias | undefined {
+  return present.has(module)
+    ? { module, successors: [module], exports: new Map(), used: new Map() }
+    : undefined;
 }
 
 /** Adds the source text to a source map, because the package has no sources. */

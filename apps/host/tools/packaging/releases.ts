@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { repositoryRoot } from "../../node/application-folder.ts";
-import { publicModules } from "./public-modules.ts";
+import { entryPointTable } from "./entry-points.ts";
 import { parseSurfaces, readSurface, type Surface, writeSurface } from "./surface.ts";
 
 /** Has a file for each release, named after its commit. The files are generated, and never change. */
@@ -26,8 +26,9 @@ export function recordRelease(commit: string): string {
     rmSync(path, { force: true });
     // Internal modules cannot be imported, so the release promises nothing about them.
     const earlier = releasedSurface();
+    const entryPoints = Object.values(entryPointTable).flat();
     const offered = [...readSurface(folder)].filter(
-      ([name]) => earlier.has(name) || publicModules.includes(name.replace(/\/index$/, "")),
+      ([name]) => earlier.has(name) || entryPoints.includes(name),
     );
     writeFileSync(path, writeSurface(new Map(offered)));
   } finally {

@@ -1,5 +1,5 @@
-import { Role } from "@lockstep/domain/contract/context";
-import { testKit } from "@lockstep/test-kit/test-kit";
+import { Role } from "lockstep/contract";
+import { testKit } from "lockstep/testing";
 import { test } from "vitest";
 import { application } from "../application.ts";
 

@@ -1,0 +1,13 @@
+import { expect, test } from "vitest";
+import { repositoryRoot } from "../node/application-folder.ts";
+import { ApiReporter } from "../tools/packaging/api-report.ts";
+import { entryPointTable } from "../tools/packaging/entry-points.ts";
+import { sourcesOf } from "../tools/packaging/surface.ts";
+
+const sources = sourcesOf(repositoryRoot);
+const reporter = new ApiReporter(repositoryRoot);
+const kept = Object.entries(entryPointTable).filter(([, [module]]) => sources.has(module));
+
+test.each(kept)("%s exports what its report says; npm run generate writes that", async (_, [module]) => {
+  await expect(reporter.report(module)).toMatchFileSnapshot(sources.get(module)!.replace(/ts$/, "api.txt"));
+});

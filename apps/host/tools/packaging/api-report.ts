@@ -1,0 +1,88 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { type ModuleExportName, parseSync, type Program } from "oxc-parser";
+import { partsOf } from "./parts.ts";
+import { importedModule, readSurface, type Surface } from "./surface.ts";
+
+interface Declarations {
+  /** The compiled `.d.ts`, with blanks in place of its comments. */
+  readonly text: string;
+  readonly body: Program["body"];
+}
+
+/** Lists what modules export, with the declarations that the compiler wrote, so that a change to the API shows in a diff. */
+export class ApiReporter {
+  readonly #folders: ReadonlyMap<string, string>;
+  readonly #surface: Surface;
+  readonly #parsed = new Map<string, Declarations>();
+
+  /** @param root of a compiled clone */
+  constructor(root: string) {
+    this.#folders = new Map(partsOf(root).map(({ name, folder }) => [name, folder]));
+    this.#surface = readSurface(root);
+  }
+
+  report(module: string): string {
+    const names = [...this.#surface.get(module)!.keys()].sort();
+    return names.map((name) => `// ${name}\n${this.#declarationOf(module, name)}\n`).join("\n");
+  }
+
+  /** Follows re-exports to the module that declares a name. */
+  #declarationOf(module: string, name: string): string {
+    const { text, body } = this.#declarationsOf(module);
+    const own = body.filter((statement) => declaredNames(statement).includes(name));
+    if (own.length > 0) return tidy(own.map(({ start, end }) => text.slice(start, end)).join("\n"));
+    for (const statement of body) {
+      if (!("source" in statement) || statement.source === null) continue;
+      const from = importedModule(module, statement.source.value);
+      if (statement.type === "ExportAllDeclaration") {
+        if (statement.exported === null && this.#surface.get(from)?.has(name))
+          return this.#declarationOf(from, name);
+        if (statement.exported !== null && nameOf(statement.exported) === name) {
+          return `namespace ${name} {\n${this.report(from).replaceAll(/^(?=.)/gm, "    ")}}`;
+        }
+      } else if (statement.type === "ExportNamedDeclaration") {
+        const found = statement.specifiers.find(({ exported }) => nameOf(exported) === name);
+        if (found !== undefined) return this.#declarationOf(from, nameOf(found.local));
+      } else {
+        const found = statement.specifiers.find(({ local }) => local.name === name);
+        if (found?.type === "ImportSpecifier") return this.#declarationOf(from, nameOf(found.imported));
+      }
+    }
+    throw new RangeError(`${module} does not declare ${name}: compile first`);
+  }
+
+  #declarationsOf(module: string): Declarations {
+    const known = this.#parsed.get(module);
+    if (known !== undefined) return known;
+    const [part, ...rest] = module.split("/");
+    const path = `${join(this.#folders.get(part)!, "dist", ...rest)}.d.ts`;
+    let text = readFileSync(path, "utf8");
+    const { program, comments } = parseSync(path, text);
+    for (const { start, end } of comments) text = text.slice(0, start).padEnd(end) + text.slice(end);
+    this.#parsed.set(module, { text, body: program.body });
+    return { text, body: program.body };
+  }
+}
+
+function declaredNames(statement: Program["body"][number]): string[] {
+  const declaration = statement.type === "ExportNamedDeclaration" ? statement.declaration : statement;
+  if (declaration === null) return [];
+  const declared = declaration.type === "VariableDeclaration" ? declaration.declarations : [declaration];
+  return declared.flatMap((each) => ("id" in each && each.id?.type === "Identifier" ? [each.id.name] : []));
+}
+
+function nameOf(name: ModuleExportName): string {
+  return name.type === "Identifier" ? name.name : name.value;
+}
+
+/** Leaves out what changes without a change to the API: private members, and the paths of imported types. */
+function tidy(declaration: string): string {
+  return declaration
+    .replaceAll(/^(export )?(declare )?/gm, "")
+    .replaceAll(/import\("[^"]*"\)\./g, "")
+    .split("\n")
+    .map((line) => line.trimEnd())
+    .filter((line) => line !== "" && !/^(private |#private)/.test(line.trimStart()))
+    .join("\n");
+}

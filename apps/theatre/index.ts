@@ -1,0 +1,4 @@
+// The entry point `lockstep/theatre`: the ticket office as a feature, and its messages.
+export { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
+export * from "@lockstep/domain/ticketing/ticketing-messages";
+export { theatre } from "./feature.ts";

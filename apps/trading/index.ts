@@ -1,0 +1,6 @@
+// The entry point `lockstep/trading`: the exchange and its adapters as features, and its messages.
+export { binance } from "@lockstep/binance/feature";
+export { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
+export * from "@lockstep/domain/exchange/exchange-messages";
+export { fix } from "@lockstep/fix/feature";
+export { trading } from "./feature.ts";
