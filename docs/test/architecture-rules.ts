@@ -85,7 +85,7 @@ const deterministicInApps = /^apps\/(examples\/)?[^/]+\/[^/]+-(contract|messages
 
 /** And a service in one file, whatever its name. */
 const isServiceInOneFile =
-  /^import [^;]*\bdefineService\b[^;]* from "(lockstep|@lockstep\/host\/service)";$/m;
+  /^import (.*\bdefineService\b.* from "@lockstep\/host\/service"|[^;]*\bdefineService\b[^;]* from "lockstep");$/m;
 
 /** What those may import: each other and the domain, no library and nothing of the machine. */
 const importedByServices: readonly string[] = ["apps/*", "domain/*", "host/index", "host/service"];

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type ModuleExportName, parseSync, type Program } from "oxc-parser";
+import { type ModuleExportName, parseSync, type Program, type Span } from "oxc-parser";
 import { partsOf } from "./parts.ts";
 import { importedModule, readSurface, type Surface } from "./surface.ts";
 
@@ -9,6 +9,8 @@ interface Declarations {
   readonly text: string;
   readonly body: Program["body"];
 }
+
+type Declared = Span & { readonly id?: { readonly type: string; readonly name?: string } | null };
 
 /** Lists what modules export, with the declarations that the compiler wrote, so that a change to the API shows in a diff. */
 export class ApiReporter {
@@ -30,7 +32,7 @@ export class ApiReporter {
   /** Follows re-exports to the module that declares a name. */
   #declarationOf(module: string, name: string): string {
     const { text, body } = this.#declarationsOf(module);
-    const own = body.filter((statement) => declaredNames(statement).includes(name));
+    const own = body.flatMap(declaredBy).filter(({ id }) => id?.type === "Identifier" && id.name === name);
     if (own.length > 0) return tidy(own.map(({ start, end }) => text.slice(start, end)).join("\n"));
     for (const statement of body) {
       if (!("source" in statement) || statement.source === null) continue;
@@ -39,17 +41,22 @@ export class ApiReporter {
         if (statement.exported === null && this.#surface.get(from)?.has(name))
           return this.#declarationOf(from, name);
         if (statement.exported !== null && nameOf(statement.exported) === name) {
-          return `namespace ${name} {\n${this.report(from).replaceAll(/^(?=.)/gm, "    ")}}`;
+          return this.#namespace(name, from);
         }
       } else if (statement.type === "ExportNamedDeclaration") {
         const found = statement.specifiers.find(({ exported }) => nameOf(exported) === name);
         if (found !== undefined) return this.#declarationOf(from, nameOf(found.local));
       } else {
         const found = statement.specifiers.find(({ local }) => local.name === name);
+        if (found?.type === "ImportNamespaceSpecifier") return this.#namespace(name, from);
         if (found?.type === "ImportSpecifier") return this.#declarationOf(from, nameOf(found.imported));
       }
     }
     throw new RangeError(`${module} does not declare ${name}: compile first`);
+  }
+
+  #namespace(name: string, module: string): string {
+    return `namespace ${name} {\n${this.report(module).replaceAll(/^(?=.)/gm, "    ")}}`;
   }
 
   #declarationsOf(module: string): Declarations {
@@ -65,11 +72,11 @@ export class ApiReporter {
   }
 }
 
-function declaredNames(statement: Program["body"][number]): string[] {
+/** One statement may declare several variables. */
+function declaredBy(statement: Program["body"][number]): Declared[] {
   const declaration = statement.type === "ExportNamedDeclaration" ? statement.declaration : statement;
   if (declaration === null) return [];
-  const declared = declaration.type === "VariableDeclaration" ? declaration.declarations : [declaration];
-  return declared.flatMap((each) => ("id" in each && each.id?.type === "Identifier" ? [each.id.name] : []));
+  return (declaration.type === "VariableDeclaration" ? declaration.declarations : [declaration]) as Declared[];
 }
 
 function nameOf(name: ModuleExportName): string {
