@@ -39,7 +39,8 @@ export function evolve<Order extends LivingOrder>(
       return { ...order, status, executedLots: order.executedLots + quantityLots, remainingLots };
     }
     case "order-amended":
-      return { ...order, priceTicks: body.priceTicks, quantityLots, remainingLots };
+      // A waiting market order has no price, for which this event has 0.
+      return { ...order, priceTicks: body.priceTicks || order.priceTicks, quantityLots, remainingLots };
     case "order-waits":
       return { ...order, ...body, status: "waiting" };
     case "order-triggered":

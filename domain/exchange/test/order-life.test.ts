@@ -44,3 +44,15 @@ test("an event without an effect on the order leaves it as it is, and none begin
   expect(evolve(order, { event: "order-of-a-newer-version", body: { orderId } })).toBe(order);
   expect(lifeOf({ event: "order-expired", body: { orderId } })).toBeUndefined();
 });
+
+test("a waiting market order still has no price after an amendment", () => {
+  const market = { event: "order-accepted", body: { orderId, quantityLots: 5 } };
+  const body = { orderId, priceTicks: 0, quantityLots: 4, remainingLots: 4 };
+  expect(lifeOf(market, { event: "order-amended", body })).toEqual({
+    orderId,
+    status: "open",
+    quantityLots: 4,
+    executedLots: 0,
+    remainingLots: 4,
+  });
+});
