@@ -31,6 +31,16 @@ describe("layers", () => {
   });
 
   test.each([
+    ["a node loads no development tool", /^apps\/host\/(?!tools\/|test\/)/, "apps/host/tools/"],
+    ["the history knows no feature", /^apps\/host\/history\//, "apps/host/features/"],
+    ["wire formats know no service", /^domain\/contract\/wire\//, "domain/contract/services/"],
+  ])("%s", (_, importers, folder) => {
+    const own = dependencies.filter(({ from }) => importers.test(from));
+    expect(own.length).toBeGreaterThan(20);
+    expect(own.filter(({ to }) => to.startsWith(folder))).toEqual([]);
+  });
+
+  test.each([
     ["apps/host/application.ts", "apps/trading/feature.ts", false],
     ["apps/testing/test/fuzz.thorough.test.ts", "domain/ticketing/ticketing-service.ts", false],
     ["apps/testing/products.ts", "apps/examples/betting/application.ts", false],
