@@ -76,7 +76,9 @@ export class ApiReporter {
 function declaredBy(statement: Program["body"][number]): Declared[] {
   const declaration = statement.type === "ExportNamedDeclaration" ? statement.declaration : statement;
   if (declaration === null) return [];
-  return (declaration.type === "VariableDeclaration" ? declaration.declarations : [declaration]) as Declared[];
+  return (
+    declaration.type === "VariableDeclaration" ? declaration.declarations : [declaration]
+  ) as Declared[];
 }
 
 function nameOf(name: ModuleExportName): string {
