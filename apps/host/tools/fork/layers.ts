@@ -26,6 +26,7 @@ export const layers: readonly Layer[] = [
       "operating/history.md#Positions",
       "operating/history.md#Portfolio value",
       "building/debugging.md#Step through the core",
+      "internals/architecture.md#Add a field to an order",
     ],
   },
   {
@@ -38,6 +39,7 @@ export const layers: readonly Layer[] = [
       "operating/limits.md#Ticket office",
       "getting-started/web-ui.md#Pay by card",
       "operating/reconcile.md#Ticket office",
+      "internals/architecture.md#A card purchase",
     ],
   },
   { name: "binance", folders: ["apps/binance"], uses: ["trading"], docs: ["exchange/bots.md"] },
