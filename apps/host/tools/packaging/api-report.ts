@@ -38,8 +38,9 @@ export class ApiReporter {
       if (!("source" in statement) || statement.source === null) continue;
       const from = importedModule(module, statement.source.value);
       if (statement.type === "ExportAllDeclaration") {
-        if (statement.exported === null && this.#surface.get(from)?.has(name))
+        if (statement.exported === null && this.#surface.get(from)?.has(name)) {
           return this.#declarationOf(from, name);
+        }
         if (statement.exported !== null && nameOf(statement.exported) === name) {
           return this.#namespace(name, from);
         }
