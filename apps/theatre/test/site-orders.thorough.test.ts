@@ -276,6 +276,6 @@ test("the office finds an order by its number, a ticket's number or code, and pa
   }
   expect((await client.query("ticketing.find-orders", { text: "sought" })).orders).toEqual([]);
   await expect(client.query("ticketing.find-guests", { showId: 6, text: " s " })).rejects.toThrow(
-    "two letters",
+    "Type at least 2 letters",
   );
 });

@@ -35,7 +35,7 @@ const SUBJECTS: readonly string[] = ["account", "market", "show", "cost"];
 const DURATIONS = [["day", 864e8], ["hour", 36e8], ["minute", 6e7]] as const; // prettier-ignore
 const PLACEHOLDER = /\{(\w+)(?::(\w+))?\}/g;
 /** Brackets without a placeholder are plain text. */
-const CHOICE = /\[([^[\]]*\{\w[^[\]]*)\]/g;
+const CHOICE = /\[([^[\]{]*\{\w[^[\]]*)\]/g;
 
 /** Fills in a rejection's sentence. Of `[one|other]` it takes the first whose placeholders are all known, or none. */
 export function rejectionSentence(doc: string, value?: number, terms: Terms = () => undefined): string {
