@@ -22,7 +22,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/contract/define-contract.ts": "c60fe634e3ef 00aa8f85c248",
   "domain/contract/errors/coded-error.ts": "32b2ac7f14f8 7ae70b1f5bf7",
   "domain/contract/errors/contract-error.ts": "f08b8864c5c1 26912fd41525",
-  "domain/contract/errors/rejection-sentence.ts": "89243ba3ef13 a0e4d596c76a",
+  "domain/contract/errors/rejection-sentence.ts": "57403225d1ca 3e9d053d8413",
   "domain/contract/fields.ts": "5975da333656 545666bf1a3c",
   "domain/contract/memory.ts": "be92ea7d8ff3 155bfb81fd56",
   "domain/contract/message-buffer.ts": "9d591306d6cf 29029b40c519",
