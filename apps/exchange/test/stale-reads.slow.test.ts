@@ -3,8 +3,8 @@ import { Catalog, type RequestEntry } from "@lockstep/gateway/catalog";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
+import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
-import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { application } from "../application.ts";
@@ -79,9 +79,7 @@ test.each([0, 1])(
     const [leader, ...followers] = await cluster.leaderAndFollowers();
     const url = cluster.urlOf(leader);
     const paths = [...queries.map(pathOf), ...OTHER_PATHS];
-    const hasRows = async (): Promise<boolean> =>
-      (await cluster.query(leader, "exchange/trades?marketId=2")).status === 200;
-    await until(hasRows, "the history has started");
+    await historyCaughtUp(url);
     const before = await statusesOf(url, OTHER_PATHS);
     expect(OTHER_PATHS.filter((path) => before[path] !== 200)).toEqual([]);
     const socket = new WebSocket(`${url.replace("http", "ws")}/v1/ws`, { headers });

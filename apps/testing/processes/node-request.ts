@@ -1,3 +1,5 @@
+import { until } from "../until.ts";
+
 /** Development key, which gives all roles on the loopback address. */
 export const DEVELOPMENT_KEY = "dev";
 
@@ -32,4 +34,16 @@ export function command(
 
 export function query(url: string, path: string): Promise<NodeAnswer> {
   return request(`${url}/v1/${path}`, { headers: { "x-lockstep-key": DEVELOPMENT_KEY } });
+}
+
+/**
+ * Waits until a node's history, if it has one, has the rows of all applied commands. A node is ready before its history's
+ * thread has started, and on a busy machine a query times out meanwhile.
+ */
+export async function historyCaughtUp(url: string): Promise<void> {
+  const isCaughtUp = async (): Promise<boolean> => {
+    const metrics = await (await fetch(`${url}/metrics`)).text();
+    return !/^lockstep_history_lag_commands\S* [1-9]/m.test(metrics);
+  };
+  await until(isCaughtUp, `the history of ${url} has caught up`);
 }

@@ -4,8 +4,9 @@ import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { allProtocolsOf, type Application } from "@lockstep/host/application";
 import { editionOf, noteEdition } from "@lockstep/host/node/versions/contract-editions";
 import { filesWith } from "@lockstep/test-kit/files-with";
+import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
-import { afterAll, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
 import { LockstepClient } from "../client/index.ts";
 import { application } from "../testing/extended-application.ts";
@@ -24,8 +25,7 @@ async function theatre(served: Application = application, data = makeDirectory()
   let stopped: Promise<void> | undefined;
   const stop = (): Promise<void> => (stopped ??= (client.close(), node.stop()));
   onTestFinished(stop);
-  // The history's thread starts after the node, at a low priority.
-  await vi.waitFor(() => client.query("ticketing.payees", {}), { timeout: 120_000, interval: 200 });
+  await historyCaughtUp(node.url);
   const firstPosition = node.node.status().appliedPosition;
   const { app } = node.gateway;
   const get = async (url: string): Promise<string> => {

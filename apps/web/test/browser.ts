@@ -2,8 +2,8 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { onTestFailed } from "vitest";
 import { hasChromium, launchChromium } from "@lockstep/test-kit/processes/chromium";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
+import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, Program } from "@lockstep/test-kit/processes/program";
-import { until } from "@lockstep/test-kit/until";
 import { buildPage } from "../page-build.ts";
 
 export const hasBrowser: boolean = hasChromium;
@@ -37,12 +37,10 @@ export class PageInBrowser {
     const [gateway, client, peer] = await firstOfFreePorts(3, 3);
     const ports = ["--port", `${gateway}`, "--client-port", `${client}`, "--peer-port", `${peer}`];
     const program = new Program(script, ["--data", makeDirectory(), ...ports, ...args]);
-    const isUp = (): boolean => program.stdout.includes("Ctrl-C") || program.child.exitCode !== null;
-    await until(isUp, "the application is ready");
-    return new PageInBrowser(
-      `http://127.0.0.1:${gateway}`,
-      await launchChromium(`--host-resolver-rules=MAP ${OTHER_HOST} 127.0.0.1`),
-    );
+    await program.prints(/Ctrl-C/);
+    const url = `http://127.0.0.1:${gateway}`;
+    await historyCaughtUp(url);
+    return new PageInBrowser(url, await launchChromium(`--host-resolver-rules=MAP ${OTHER_HOST} 127.0.0.1`));
   }
 
   /** Opens a new page and closes the previous one. */

@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
+import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { askNode } from "@lockstep/cli/connection/cluster-status";
 import { application } from "../../application.ts";
-import { history } from "../history-rows.ts";
 
 let node: NodeProcess;
 let http: string[];
@@ -17,7 +17,7 @@ const NOBODY = "127.0.0.1:2";
 
 beforeAll(async () => {
   node = await NodeProcess.start({ application });
-  await history(node); // `cancel` asks the history, whose thread starts late on a busy machine.
+  await historyCaughtUp(node.url); // `cancel` asks it.
   http = ["--url", node.url];
   orders = join(makeDirectory(), "orders.csv");
   writeFileSync(orders, "34200.1,1,17,10,1000000,1\n");
