@@ -9,7 +9,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import type { Application } from "../application.ts";
 import type { NodeOptions } from "../node/options/options.ts";
 import { startNodeInProcess } from "./node-in-process.ts";
-import { application } from "./pager.ts";
+import { application, pagerWith } from "./pager.ts";
 
 type Answer = readonly [status: number, body: string] | "silence";
 
@@ -55,20 +55,23 @@ async function pager(options: Partial<NodeOptions> = {}, served: Application = a
     node,
     stop,
     http,
-    ask: (request: AdminRequest) => admin.ask(request, "leader"),
+    ask: (request: AdminRequest) => admin.ask(request, "leader", 50_000),
     page: async (url: string, text = "hello", line = "") =>
       (await http("pager/page", { url, text, line }))["pageId"]!,
     async comesTo(this: void, pageId: string, expected: string): Promise<void> {
-      await expect.poll(() => outcomes(pageId), { timeout: 8_000, interval: 20 }).toBe(expected);
+      await expect.poll(() => outcomes(pageId), { interval: 20 }).toBe(expected);
     },
   };
 }
 
 describe("effects on a node", () => {
   it("retries an error and a timeout on an idle cluster, with one idempotency key", async () => {
-    const [{ url, calls }, { page, comesTo }] = await Promise.all([outside([500, ""], "silence"), pager()]);
+    // On a busy machine, attempts that get an answer time out too.
+    const { page, comesTo } = await pager({}, pagerWith({ timeoutMs: 300, attemptsMax: 20 }));
+    const { url, calls } = await outside([500, ""], "silence");
     await comesTo(await page(url), "succeeded: ok;");
-    expect(calls.map(({ key }) => key)).toEqual(Array.from({ length: 3 }, () => calls[0]!.key));
+    expect(calls.length).toBeGreaterThanOrEqual(3);
+    expect(new Set(calls.map(({ key }) => key)).size).toBe(1);
   });
 
   it("does not retry what has failed for good, or what the function calls unknown", async () => {
@@ -137,11 +140,11 @@ describe("effects on a node", () => {
     };
     const { http } = await pager({}, spinner.application);
     const last = async (): Promise<unknown> => (await http("spinner/last"))["report"];
-    await http("spinner/compute", { milliseconds: 60_000 });
-    await expect.poll(last, { timeout: 8_000 }).toBe("no result within 4000 ms");
-    await http("spinner/compute", { milliseconds: 10 });
+    await http("spinner/compute", { milliseconds: 600_000 });
+    await expect.poll(last, { interval: 50 }).toBe("no result within 4000 ms");
+    await http("spinner/glance", {});
     await expect
-      .poll(last, { timeout: 8_000 })
+      .poll(last, { interval: 50 })
       .toBe("main thread false, 32 bytes, after: no result within 4000 ms");
   });
 

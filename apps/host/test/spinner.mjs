@@ -10,18 +10,30 @@ export const application = defineService({
   doc: "Keeps a core busy.",
   module: import.meta.url,
   state: report,
-  commands: { Compute: { fields, handle: (given, { start }) => start("Spin", given) } },
+  commands: {
+    Compute: { fields, handle: (given, { start }) => start("Spin", given) },
+    Glance: { handle: (_, { start }) => start("Look", {}) },
+  },
   queries: { Last: { reply: report, handle: (_, { state }) => ({ report: state.report }) } },
   effects: {
     Spin: {
       fields,
-      result: report,
       worker: true,
       attemptsMax: 1,
       timeoutMs: 4_000,
-      async run({ milliseconds }, { query, secretFor }) {
+      async run({ milliseconds }) {
         const endMs = performance.now() + milliseconds;
         while (performance.now() < endMs);
+      },
+      handle({ reason }, { state }) {
+        state.report = reason;
+      },
+    },
+    // Without a short timeout, which the start of a thread would use up on a busy machine.
+    Look: {
+      result: report,
+      worker: true,
+      async run(_, { query, secretFor }) {
         const last = await query("spinner.last");
         return {
           report: `main thread ${isMainThread}, ${secretFor("test").length} bytes, after: ${String(last.report)}`,
