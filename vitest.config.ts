@@ -1,4 +1,5 @@
-import { mkdtempSync, rmSync, statfsSync } from "node:fs";
+import { accessSync, constants, mkdtempSync, rmSync, statfsSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
 import { compiledModules } from "./apps/testing/test/compiled-modules.ts";
@@ -16,12 +17,19 @@ const LATE_OPTIMIZATION = process.versions.node.startsWith("20.")
   ? "--interrupt-budget=1000000"
   : "--invocation-count-for-turbofan=20000";
 
-const V8_OPTIONS = [
+/** For workers and the programs that tests start, where they save a fifth of a start's CPU time. */
+const SHORT_RUN_OPTIONS = [
   // V8 optimizes a function when it has run for longer: most tests are over by then, and a third of their time went into it.
   LATE_OPTIMIZATION,
   // The workers keep all processors busy: further threads for the garbage collector only cost.
   "--single-threaded-gc",
-  // Fewer collections, which keep compiled functions for the next test file.
+  // Fewer collections.
+  "--min-semi-space-size=16",
+];
+
+const WORKER_OPTIONS = [
+  ...SHORT_RUN_OPTIONS,
+  // Still fewer, which keep compiled functions for the next test file.
   "--min-semi-space-size=32",
   "--max-semi-space-size=32",
   "--initial-old-space-size=1024",
@@ -39,11 +47,15 @@ export default defineConfig({
     exclude: ["**/dist/**", "**/node_modules/**", "data/**", ...(isSlowRun ? [] : ["**/*.slow.test.ts"])],
     // Tests start many nodes and services, whose memory is taken at start. The system gives it empty; the C library would sooner or
     // later give it from its own heap, and clear it first, which takes five times as long.
-    env: { ...temporaryDirectory(), MALLOC_MMAP_THRESHOLD_: `${2 ** 17}` },
+    env: {
+      TMPDIR: temporaryDirectory(),
+      MALLOC_MMAP_THRESHOLD_: `${2 ** 17}`,
+      TEST_NODE_FLAGS: SHORT_RUN_OPTIONS.join(" "),
+    },
     ...(process.env["FAIL_ON_SKIP"] === "1" && { reporters: ["default", new SkipReporter()] }),
     setupFiles: ["apps/testing/test/property-seed.ts"],
     pool: "forks",
-    execArgv: V8_OPTIONS,
+    execArgv: WORKER_OPTIONS,
     // Compiled sources are kept in node_modules from one run to the next, by their content.
     experimental: { fsModuleCache: true },
     // Files share a worker's modules: none keeps state in them, and loading them anew cost a fifth of the time.
@@ -57,15 +69,19 @@ export default defineConfig({
   },
 });
 
-/** For all that tests write; gone at the end of the run. */
-function temporaryDirectory(): Record<string, string> {
+/** For all that tests write, and what they share; gone at the end of the run. */
+function temporaryDirectory(): string {
+  const directory = mkdtempSync(join(hasMemoryDisk() ? MEMORY_DISK : tmpdir(), "lockstep-tests-"));
+  process.once("exit", () => rmSync(directory, { recursive: true, force: true }));
+  return directory;
+}
+
+function hasMemoryDisk(): boolean {
   try {
+    accessSync(MEMORY_DISK, constants.W_OK);
     const { bavail, bsize } = statfsSync(MEMORY_DISK);
-    if (bavail * bsize < MEMORY_DISK_BYTES_MIN) return {};
-    const directory = mkdtempSync(join(MEMORY_DISK, "lockstep-tests-"));
-    process.once("exit", () => rmSync(directory, { recursive: true, force: true }));
-    return { TMPDIR: directory };
+    return bavail * bsize >= MEMORY_DISK_BYTES_MIN;
   } catch {
-    return {}; // There is none, or it may not be used.
+    return false; // There is none, or it may not be used.
   }
 }

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { threadOptions } from "@lockstep/cluster/thread-options";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { until } from "../until.ts";
 import type { CommandLine } from "./node-network.ts";
@@ -10,6 +11,11 @@ import type { CommandLine } from "./node-network.ts";
 const NO_SETTINGS = Object.fromEntries(
   Object.keys(process.env).flatMap((name) => (/^(DEBUG$|LOCKSTEP_)/.test(name) ? [[name, undefined]] : [])),
 );
+/** Source maps if this process has them, and the options that the test runner sets for short-lived programs. */
+export const NODE_FLAGS: readonly string[] = [
+  ...threadOptions(),
+  ...(process.env["TEST_NODE_FLAGS"]?.split(" ") ?? []),
+];
 const TAIL_CHARACTERS = 2_000;
 /** Time that a program gets for ending before it is killed. */
 const STOP_SECONDS_MAX = 10;
@@ -80,7 +86,7 @@ export class Program {
     this.name = program;
     let line: CommandLine = { command: program, args };
     if (/\.m?js$/.test(program)) {
-      const flags = ["--enable-source-maps", ...(options.nodeFlags ?? [])];
+      const flags = [...NODE_FLAGS, ...(options.nodeFlags ?? [])];
       line = { command: process.execPath, args: [...flags, resolve(repositoryRoot, program), ...args] };
     }
     if (openFilesMax !== undefined) {
