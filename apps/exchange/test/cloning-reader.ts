@@ -15,7 +15,6 @@ export async function cloningReader(
   heading: string,
 ): Promise<{ folder: WorkFolder; reader: PageRunner; parts: string[] }> {
   const folder = new WorkFolder();
-  Object.assign(folder.env, { npm_config_prefer_offline: "true", npm_config_update_notifier: "false" });
   for (const role of ["AUTHOR", "COMMITTER"]) {
     Object.assign(folder.env, { [`GIT_${role}_NAME`]: "Fork", [`GIT_${role}_EMAIL`]: "fork@example.org" });
   }

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
@@ -9,7 +9,7 @@ import { releasedSurface } from "@lockstep/host/tools/packaging/releases";
 import { readSurface } from "@lockstep/host/tools/packaging/surface";
 import { WorkFolder } from "../../host/test/work-folder.ts";
 
-// What a newcomer does in the first minutes, with the packed packages. CI runs it for every commit, so nothing skips.
+// What a newcomer does in the first minutes, with the packed packages.
 
 const TSC = join(repositoryRoot, "node_modules/.bin/tsc");
 const TSC_OPTIONS = "--noEmit --strict --ignoreConfig --target es2023 --module nodenext --types node".split(
@@ -19,18 +19,19 @@ const TSC_OPTIONS = "--noEmit --strict --ignoreConfig --target es2023 --module n
 const LIBRARY = /^(domain|gateway|host|test-kit|web)\/(?!.*(main|worker|thread|process)$)/;
 
 const folder = new WorkFolder();
-Object.assign(folder.env, { npm_config_prefer_offline: "true", npm_config_update_notifier: "false" });
 afterAll(() => folder.remove());
 
 const write = (path: string, text: string): void => writeFileSync(join(folder.directory, path), text);
 
+let packed: string;
 beforeAll(async () => {
-  const packages = [await folder.pack("@lockstep/client"), await folder.pack()];
+  const client = await folder.pack("@lockstep/client");
+  packed = await folder.pack();
   write("package.json", '{ "type": "module" }');
-  await folder.run("npm", "install", "@types/node@20.19.43", ...packages);
+  await folder.run("npm", "install", "@types/node@20.19.43", client, packed);
   mkdirSync(join(folder.directory, "alone"));
   write("alone/package.json", '{ "type": "module" }');
-  await folder.runIn("alone", "npm", "install", `.${packages[0]}`);
+  await folder.runIn("alone", "npm", "install", `.${client}`);
 });
 
 test("every export of every release that is not listed as gone can be imported, and has a type", async () => {
@@ -100,12 +101,38 @@ test("the quickstart works on three nodes, and so does the first program of the 
   for (const text of ['"status":"filled"', "filled, 0.10 executed", "state hash"]) {
     expect(reader.transcript).toContain(text);
   }
+  expect(reader.transcript).toContain("  npx lockstep book BTC-USD\n");
+  const script = /src="(\/assets\/[^"]+\.js)"/.exec(await (await fetch(folder.url)).text())![1]!;
+  expect((await fetch(folder.url + script)).status).toBe(200);
 
   const program = readFileSync(join(repositoryRoot, "apps/client/examples/first-steps.ts"), "utf8");
   write("alone/first-steps.js", program);
   expect(await folder.runIn("alone", process.execPath, "first-steps.js")).toContain("best offer");
   write("alone/first-steps.ts", program);
   await folder.runIn("alone", TSC, ...TSC_OPTIONS, "first-steps.ts");
+});
+
+test("npx lockstep replay of the quickstart ends in the same state with each choice of --core", async () => {
+  const stateHashWith = async (core: string): Promise<string> =>
+    /^state hash .*/m.exec(await folder.run("npx", "lockstep", "replay", "--core", core))![0];
+  const plain = await stateHashWith("none");
+  expect([await stateHashWith("javascript"), await stateHashWith("webassembly")]).toEqual([plain, plain]);
+});
+
+test("npx lockstep start --partitions 2 runs two logs, with markets in each and one gateway in front", async () => {
+  const printed = await folder.startNodes(
+    "",
+    "node_modules/lockstep/dist/cli/main.js",
+    "start",
+    "--partitions",
+    "2",
+  );
+  expect(printed).toContain("2 partitions are ready");
+  const answer = await fetch(`${folder.url}/v1/exchange/markets`, { headers: { "x-lockstep-key": "dev" } });
+  const { markets } = (await answer.json()) as { markets: readonly { marketId: number }[] };
+  const partitions = new Set(markets.map(({ marketId }) => Math.ceil(marketId / 100)));
+  expect([...partitions].toSorted((a, b) => a - b)).toEqual([1, 2]);
+  await folder.stopNodes();
 });
 
 test("a module that no release had, and that the manual does not list, cannot be imported", async () => {
@@ -115,32 +142,26 @@ test("a module that no release had, and that the manual does not list, cannot be
   });
 });
 
-test("a new project has no payment, PDF or wallet library, and is built, starts, and answers", async () => {
-  await folder.run("npx", "lockstep", "create", "tally");
-  const isIn = (project: string) => (name: string) =>
-    existsSync(join(folder.directory, project, "node_modules", name));
-  const libraries = ["stripe", "pdfkit", "passkit-generator"];
-  expect([libraries.filter(isIn("")), libraries.filter(isIn("tally"))]).toEqual([libraries, []]);
-  await folder.runIn("tally", "npm", "run", "build");
-  await folder.startNodes("tally", "dist/main.js");
-  expect(await folder.runIn("tally", "npx", "lockstep", "send", "add", '{"amount":5}')).toContain(
-    '{"total":5}',
-  );
-  await folder.stopNodes();
+test("the package's modules and their types are found in every way that ESM has", async () => {
+  const modules = [
+    ".",
+    "client",
+    "testing",
+    "domain/contract/context",
+    "host/run-application",
+    "test-kit/test-kit",
+  ];
+  expect(await folder.run("npx", "--yes", "publint@0.3.25", packed)).toContain("All good!");
+  const judge = ["@arethetypeswrong/cli@0.18.5", packed, "--profile", "esm-only"];
+  expect(await folder.run("npx", "--yes", ...judge, "--entrypoints", ...modules)).toContain("🟢 (ESM)");
 });
 
-test("that project simulates its own service", async () => {
-  const printed = await folder.runIn(
-    "tally",
-    "npm",
-    "run",
-    "simulate",
-    "--",
-    "--seeds",
-    "2",
-    "--threads",
-    "1",
+test("a stack names lines of the sources", async () => {
+  const program = `
+    import { defineContract } from "lockstep/domain/contract/define-contract";
+    try { defineContract({ name: "A B" }); } catch (error) { console.log(error.stack); }`;
+  write("program.mjs", program);
+  expect(await folder.run(process.execPath, "--enable-source-maps", "program.mjs")).toMatch(
+    /lockstep\/dist\/domain\/contract\/\S+\.ts:\d+/,
   );
-  expect(printed).toMatch(/^services: 1 seeds.* requests with a reply/m);
-  expect(printed).toMatch(/^clients: 1 seeds.* calls applied/m);
 });

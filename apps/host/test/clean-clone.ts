@@ -3,21 +3,27 @@ import { dirname, join } from "node:path";
 import { repositoryRoot } from "../node/application-folder.ts";
 import { WorkFolder } from "./work-folder.ts";
 
-/** A clone of the committed files in a directory of its own, with this clone's installed packages. */
+/** A clone of the committed files in a directory of its own, with this clone's installed packages and compiled code. */
 export class CleanClone extends WorkFolder {
   static async make(): Promise<CleanClone> {
     const clone = new CleanClone();
     await clone.run("git", "clone", "--quiet", repositoryRoot, ".");
     const tracked = await clone.run("git", "ls-files", "package.json", "*/package.json");
     for (const manifest of tracked.trim().split("\n")) {
-      const packages = join(dirname(manifest), "node_modules"); // Some workspaces have versions of their own.
-      if (!existsSync(join(repositoryRoot, packages))) continue;
-      cpSync(join(repositoryRoot, packages), join(clone.directory, packages), {
-        recursive: true,
-        verbatimSymlinks: true, // Links of workspaces lead to the new clone.
-      });
+      clone.copy(join(dirname(manifest), "node_modules")); // Some workspaces have versions of their own.
+      if (manifest === "package.json") continue; // Its `dist` is the package, which another test may be writing.
+      clone.copy(join(dirname(manifest), "dist"));
     }
     return clone;
+  }
+
+  private copy(path: string): void {
+    if (!existsSync(join(repositoryRoot, path))) return;
+    cpSync(join(repositoryRoot, path), join(this.directory, path), {
+      recursive: true,
+      verbatimSymlinks: true, // Links of workspaces lead to the new clone.
+      preserveTimestamps: true, // The sources are newer, so the compiler compares their contents.
+    });
   }
 
   /** Starts three nodes of an application of the clone. */

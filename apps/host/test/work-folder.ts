@@ -1,10 +1,11 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
+import { NODE_FLAGS } from "@lockstep/test-kit/processes/program";
 import { setTimeout } from "node:timers/promises";
 import { until } from "@lockstep/test-kit/until";
 import { repositoryRoot } from "../node/application-folder.ts";
@@ -15,9 +16,12 @@ const OWN_SETTINGS = /^(VITEST|SLOW_TESTS|NODE_ENV|TEST|DEV|PROD|MODE|LOCKSTEP_|
 /** An empty folder in which a newcomer's commands are run. */
 export class WorkFolder {
   readonly directory: string = mkdtempSync(join(tmpdir(), "lockstep-folder-"));
-  readonly env: Record<string, string | undefined> = Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !OWN_SETTINGS.test(name)),
-  );
+  readonly env: Record<string, string | undefined> = {
+    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !OWN_SETTINGS.test(name))),
+    npm_config_prefer_offline: "true",
+    npm_config_audit: "false",
+    npm_config_update_notifier: "false",
+  };
   /** URL of node 1's gateway. */
   url = "";
   private launcher: ChildProcess | undefined;
@@ -38,22 +42,23 @@ export class WorkFolder {
   }
 
   /**
-   * Packs the clone, or one of its workspaces, into the folder. Tests take turns, because packing writes into the clone.
+   * Packs the clone, or one of its workspaces, into the folder. A run packs each once, and its tests take turns,
+   * because packing writes into the clone.
    * @returns the path of the package, relative to the folder
    */
   async pack(...workspace: readonly string[]): Promise<string> {
-    const turn = join(tmpdir(), `lockstep-packing-${process.ppid}`);
+    const shared = join(tmpdir(), "packages");
+    const [turn, packed] = [join(shared, "turn"), join(shared, workspace[0] ?? "lockstep")];
+    mkdirSync(packed, { recursive: true });
     while (mkdirSync(turn, { recursive: true }) === undefined) await setTimeout(100);
     try {
-      const args = [
-        "pack",
-        ...workspace.flatMap((name) => ["-w", name]),
-        "--pack-destination",
-        this.directory,
-      ];
-      const options = { cwd: repositoryRoot, env: this.env, maxBuffer: 2 ** 26 };
-      const { stdout } = await promisify(execFile)("npm", args, options);
-      return `./${stdout.trim().split("\n").at(-1)}`;
+      if (readdirSync(packed).length === 0) {
+        const args = ["pack", ...workspace.flatMap((name) => ["-w", name]), "--pack-destination", packed];
+        await promisify(execFile)("npm", args, { cwd: repositoryRoot, env: this.env, maxBuffer: 2 ** 26 });
+      }
+      const [name] = readdirSync(packed);
+      copyFileSync(join(packed, name!), join(this.directory, name!));
+      return `./${name}`;
     } finally {
       rmSync(turn, { recursive: true });
     }
@@ -73,7 +78,7 @@ export class WorkFolder {
     this.url = `http://127.0.0.1:${port}`;
     this.env["LOCKSTEP_URL"] = each(port!, "http://");
     this.env["LOCKSTEP_CLIENT"] = each(clientPort!, "");
-    this.launcher = spawn(process.execPath, [...program, ...ports], {
+    this.launcher = spawn(process.execPath, [...NODE_FLAGS, ...program, ...ports], {
       cwd: join(this.directory, folder),
       env: this.env,
       stdio: ["ignore", "pipe", "inherit"],

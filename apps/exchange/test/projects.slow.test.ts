@@ -1,71 +1,33 @@
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { WorkFolder } from "../../host/test/work-folder.ts";
 
-const KEY = { "x-lockstep-key": "dev" };
-const LOCKSTEP = "node_modules/lockstep/dist/cli/main.js";
+// Projects that `create` makes from the packed package.
 
-// npm uses its cache only, so the test needs no network.
-const NPM_SETTINGS = {
-  npm_config_prefer_offline: "true",
-  npm_config_fetch_retries: "0",
-  npm_config_update_notifier: "false",
-};
+const KEY = { "x-lockstep-key": "dev" };
 
 const folder = new WorkFolder();
-Object.assign(folder.env, NPM_SETTINGS);
 afterAll(() => folder.remove());
 
 let packed: string;
-let missing: string | undefined;
 beforeAll(async () => {
   packed = await folder.pack();
-  try {
-    await folder.run("npm", "install", "--save-dev", packed);
-  } catch (error) {
-    if (!isOffline(error)) throw error;
-    missing = "npm cannot fetch what the package depends on";
-  }
-});
-beforeEach(({ skip }) => skip(missing !== undefined, missing));
-
-const isOffline = (error: unknown): boolean =>
-  /ENOTFOUND|EAI_AGAIN|ENOTCACHED|ECONNREFUSED|ETIMEDOUT/.test(String(error));
-
-test("npx lockstep start in an empty folder runs the exchange, with its page", async () => {
-  const printed = await folder.startNodes("", LOCKSTEP, "start");
-  expect(printed).toContain("  npx lockstep book BTC-USD\n");
-  const page = await (await fetch(folder.url)).text();
-  const script = /src="(\/assets\/[^"]+\.js)"/.exec(page)![1]!;
-  expect((await fetch(folder.url + script)).status).toBe(200);
-  expect(await folder.run("npx", "lockstep", "order", "buy", "BTC-USD", "0.1")).toMatch(/filled/);
-  await folder.stopNodes();
+  await folder.run("npm", "install", "--save-dev", packed);
 });
 
-test("npx lockstep replay ends in the same state with each choice of --core", async () => {
-  const stateHashWith = async (core: string): Promise<string> =>
-    /^state hash .*/m.exec(await folder.run("npx", "lockstep", "replay", "--core", core))![0];
-  const plain = await stateHashWith("none");
-  expect([await stateHashWith("javascript"), await stateHashWith("webassembly")]).toEqual([plain, plain]);
-});
-
-test("npx lockstep start --partitions 2 runs two logs, with markets in each and one gateway in front", async () => {
-  const printed = await folder.startNodes("", LOCKSTEP, "start", "--partitions", "2");
-  expect(printed).toContain("2 partitions are ready");
-  const answer = await fetch(`${folder.url}/v1/exchange/markets`, { headers: KEY });
-  const { markets } = (await answer.json()) as { markets: readonly { marketId: number }[] };
-  const partitions = new Set(markets.map(({ marketId }) => Math.ceil(marketId / 100)));
-  expect([...partitions].toSorted((a, b) => a - b)).toEqual([1, 2]);
-  await folder.stopNodes();
-});
-
-test("npx lockstep create makes a project of its own, which is tested, started and changed", async () => {
+test("npx lockstep create makes a project of its own, without the theatre's libraries, which is tested, simulated, started and changed", async () => {
   const created = await folder.run("npx", "lockstep", "create", "coffee-shop");
   expect(created).toContain("cd coffee-shop");
   const project = "coffee-shop";
   expect(await folder.runIn(project, "npm", "test")).toMatch(/Tests .*5 passed/);
+  const isIn = (at: string) => (name: string) => existsSync(join(folder.directory, at, "node_modules", name));
+  const theatres = ["stripe", "pdfkit", "passkit-generator"];
+  expect([theatres.filter(isIn("")), theatres.filter(isIn(project))]).toEqual([theatres, []]);
+  const simulated = await folder.runIn(project, "sh", "-c", "npm run simulate -- --seeds 2 --threads 1");
+  expect(simulated).toMatch(/^services: 1 seeds.* requests with a reply/m);
+  expect(simulated).toMatch(/^clients: 1 seeds.* calls applied/m);
 
   const printed = await folder.startNodes(project, "--enable-source-maps", "dist/main.js");
   expect(printed).toContain(`  npx lockstep send add '{"amount":1}'\n  npx lockstep ask total\n`);
@@ -155,32 +117,9 @@ test.each([
 
 test("the page on the first service works as printed, in an empty folder", async () => {
   const empty = new WorkFolder();
-  Object.assign(empty.env, NPM_SETTINGS);
   const reader = await PageRunner.in(empty);
   onTestFinished(() => reader.stop().then(() => empty.remove()));
   cpSync(join(folder.directory, packed), join(empty.directory, packed));
   await reader.follow(readFileSync("docs/getting-started/first-service.md", "utf8"));
   expect(reader.transcript).toMatch(/Tests .*2 passed/);
-});
-
-test("the package's modules and their types are found in every way that ESM has", async ({ skip }) => {
-  const modules = ["client", "domain/contract/context", "host/run-application", "test-kit/test-kit"];
-  try {
-    expect(await folder.run("npx", "--yes", "publint@0.3.25", packed)).toContain("All good!");
-    const judge = ["@arethetypeswrong/cli@0.18.5", packed, "--profile", "esm-only"];
-    expect(await folder.run("npx", "--yes", ...judge, "--entrypoints", ...modules)).toContain("🟢 (ESM)");
-  } catch (error) {
-    if (!isOffline(error)) throw error;
-    skip("npm cannot fetch the tools for it");
-  }
-});
-
-test("a stack names lines of the sources", async () => {
-  const program = `
-    import { defineContract } from "lockstep/domain/contract/define-contract";
-    try { defineContract({ name: "A B" }); } catch (error) { console.log(error.stack); }`;
-  writeFileSync(join(folder.directory, "program.mjs"), program);
-  expect(await folder.run(process.execPath, "--enable-source-maps", "program.mjs")).toMatch(
-    /lockstep\/dist\/domain\/contract\/\S+\.ts:\d+/,
-  );
 });
