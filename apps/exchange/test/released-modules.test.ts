@@ -20,7 +20,9 @@ describe("this build", () => {
     const sources = sourcesOf(repositoryRoot);
     const missing = unexportedPlaces(aliases).filter(
       ({ module, name }) =>
-        !new RegExp(`^function ${name}\\(`, "m").test(readFileSync(sources.get(module)!, "utf8")),
+        !new RegExp(`^(async function|function|class|const) ${name}\\b`, "m").test(
+          readFileSync(sources.get(module)!, "utf8"),
+        ),
     );
     expect(missing).toEqual([]);
   });

@@ -7,6 +7,11 @@ export function value(expression: string, type: string): Derivation {
   return () => ({ value: [expression, type] });
 }
 
+/** Defines a former type. */
+export function type(meaning: string): Derivation {
+  return () => ({ type: meaning });
+}
+
 /** Offers a function that a module still declares under its former name, and no longer exports. */
 export function unexported(module: string, signature: string): Derivation {
   return ({ name }) => ({ value: [`<<${module}#!${name}>>`, signature] });
@@ -81,3 +86,112 @@ function serviceExports(module: string): Readonly<Record<string, Definition | un
     },
   };
 }
+
+/** Defines the ticket office's former snapshot functions by the parts of its state. Those without a `version` had version 2. */
+export const ofStateParts: Derivation = ({ name, kind }) => {
+  const own = (place: string): string => `<<domain/ticketing/${place}>>`;
+  const types: Readonly<Record<string, string>> = {
+    accounts: "<<domain/accounts/accounts#Accounts>>",
+    catalogue: own("halls/catalogue#Catalogue"),
+    charts: `readonly ${own("halls/chart#Chart")}[]`,
+    copied: "readonly unknown[]",
+    copy: "<<domain/contract/context#ArrayCopier>>",
+    kind: "string",
+    load: "(key: number) => unknown",
+    office: own("office/office#Office"),
+    reader: "<<domain/contract/context#StateReader>>",
+    series: `Map<number, ${own("series/series-handlers#Series")}>`,
+    show: own("halls/show#Show"),
+    shows: `ReadonlyMap<number, ${own("halls/show#Show")}>`,
+    showList: `readonly ${own("halls/show#Show")}[]`,
+    tickets: own("tickets/ticket-table#TicketTable"),
+    writer: "<<domain/contract/context#StateWriter>>",
+  };
+  const define = (parameters: string, body: string, result = "void"): Definition => {
+    const typed = parameters.split(", ").map((each) => `${each}: ${types[each] ?? "number"}`);
+    return { value: [`(${parameters}) => ${body}`, `(${typed.join(", ")}) => ${result}`] };
+  };
+  if (kind === "type") return name.endsWith("Copy") ? { type: types.copied } : undefined;
+  if (name === "eachEntity") {
+    return define(
+      "reader, kind, load",
+      "{ for (let key; (key = reader.entity(kind)) !== undefined; ) load(key); }",
+    );
+  }
+  const stateOf = (parts: string): string =>
+    `new <<domain/contract/services/state/stored-state#StoredState>>(${parts})`;
+  const [whole, shows, afterSale] = [
+    own("ticketing-snapshot#ticketingState"),
+    own("shows/show-state#showParts"),
+    own("after-sale/after-sale-state#afterSaleParts"),
+  ];
+  const byId = "new Map(showList.map((show) => [show.terms.id, show]))";
+  const ofShows = {
+    write: ["showList", `{ catalogue: { shows: ${byId} }, office: { shows: ${byId} } }`],
+    load: ["shows", "{ office: { shows } }"],
+  };
+  const both = ["catalogue, office", "{ catalogue, office }"];
+  const oneShow = ["show", "{ office: { shows: new Map([[show.terms.id, show]]) } }"];
+  // For each subject: its state, and for each verb the first parameters and the owner that they make.
+  const subjects: Readonly<Record<string, readonly [string, Readonly<Record<string, string[]>>]>> = {
+    State: [whole, { write: both, load: both }],
+    Ticketing: [whole, { copy: both, adopt: both }],
+    Charts: [
+      own("halls/catalogue-state#chartsPart"),
+      { write: ["charts", "{ catalogue: { charts } }"], load: ["catalogue", "{ catalogue }"] },
+    ],
+    Shows: [
+      stateOf(`${shows}.slice(0, 4)`),
+      {
+        ...ofShows,
+        load: ["catalogue, accounts", "{ catalogue, office: { accounts, shows: catalogue.shows } }"],
+      },
+    ],
+    Changes: [stateOf(`${shows}.slice(5, 8)`), ofShows],
+    Fairness: [
+      stateOf(own("fairness/fairness-state#fairnessParts")),
+      { ...ofShows, copy: oneShow, adopt: oneShow },
+    ],
+    Series: [
+      `${afterSale}[0]`,
+      { write: ["series", "{ office: { series } }"], load: ["series", "{ office: { series } }"] },
+    ],
+    AfterSale: [stateOf(afterSale), { write: ["office", "{ office }"], load: ["office", "{ office }"] }],
+    Hold: [
+      own("holds/claims-state#holdsPart"),
+      {
+        write: [
+          "office, slot",
+          "{ office: { holds: { __proto__: office.holds, slotsById: () => [slot] } } }",
+        ],
+        load: ["office, id", "{ office }"],
+      },
+    ],
+    Ticket: [
+      own("holds/claims-state#ticketsPart"),
+      {
+        write: [
+          "tickets, id",
+          "{ office: { tickets: { __proto__: tickets, next: (after) => (after === 0 ? id : 0) } } }",
+        ],
+        load: ["office, id", "{ office }"],
+      },
+    ],
+  };
+  const [, verb, subject] = /^(write|load|copy|adopt)(\w+)$/.exec(name) ?? [];
+  const [state, verbs] = subjects[subject] ?? [];
+  const [first, owner] = verbs?.[verb] ?? [];
+  if (first === undefined) return undefined;
+  if (verb === "copy") return define(`${first}, copy`, `${state}.copy(${owner}, copy)`, types.copied);
+  if (verb === "adopt") return define(`${first}, copied`, `${state}.adopt(${owner}, copied)`);
+  const [last, version] = /^(State|Shows|Hold|Ticket)$/.test(subject) ? [", version", "version"] : ["", "2"];
+  if (verb === "write") {
+    return define(`${first}, writer${last}`, `${state}.write(${owner}, writer, ${version})`);
+  }
+  // The caller of a function for one entity has read its key already.
+  const one = "{ keys: [id], entity() { return this.keys.pop(); }, number: (name) => reader.number(name) }";
+  return define(
+    `${first}, reader${last}`,
+    `${state}.read(${owner}, ${first.endsWith("id") ? one : "reader"}, ${version})`,
+  );
+};

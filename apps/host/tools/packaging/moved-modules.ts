@@ -1,8 +1,7 @@
-import { codedError, ofMessages, unexported, value } from "./derived-exports.ts";
+import { codedError, ofMessages, ofStateParts, type, unexported, value } from "./derived-exports.ts";
 import type { Gone, Moves } from "./move-table.ts";
 
 const gone = (reason: string): Gone => ({ reason });
-const SNAPSHOT_CODE = gone("snapshots follow from lists of fields: see StoredState");
 const RAFT_SIMULATOR = gone("the simulator of whole nodes has replaced that of Raft alone");
 const BOOK_MODEL = gone("orderBookModel keeps its book in another form");
 const TRANSLATOR = gone(
@@ -13,6 +12,11 @@ const INTERNAL = gone("rewritten or no longer exported; the manual never offered
 const INSTANTIATE_CORE = "<<domain/exchange/core/core#instantiateCore>>";
 const CATALOG = "<<gateway/catalog#Catalog>>";
 const DOCUMENTATION = "gateway/documentation/documentation-server";
+const FRAMES = "<<cluster/client-protocol/frame-codec#frames>>";
+const FIELD_FORM = "<<domain/contract/wire/json/json#FieldForm>> & { toText(value: unknown): string }";
+const CONTRACT = "<<domain/contract/contract#Contract>>";
+const NAMED_CLUSTER = "<<cli/connection/named-cluster#NamedCluster>>";
+const STAGES = "readonly <<cluster/node/watches/stage-latencies#StageLatency>>[]";
 const PARTITIONS = "<<domain/partitions/partitions#Partitions>>";
 const BOTH_BUSINESSES =
   "exchange: <<domain/exchange/exchange-service#Exchange>>, ticketing: <<domain/ticketing/ticketing-service#Ticketing>>";
@@ -25,6 +29,13 @@ const ofDemoApplication = (member: string): Moves[string] =>
   );
 const keysOf = (fields: string): Moves[string] =>
   value(`Object.keys(<<${fields}>>)`, `readonly (keyof typeof <<${fields}>>)[]`);
+const systemMessage: Moves[string] = ({ name }) => ({
+  type: `Parameters<typeof <<cluster/state-machine/system-messages#encode${name}>>>[0]`,
+});
+const frameEncoder = (frame: string, parameters: string): Moves[string] => {
+  const names = parameters.replaceAll(/: \w+/g, "");
+  return value(`(${names}) => ${FRAMES}.${frame}.encode({ ${names} })`, `(${parameters}) => Uint8Array`);
+};
 
 /**
  * Present places of the modules and exports of releases. `npm pack` generates aliases from it, and `npm run generate`
@@ -67,9 +78,9 @@ export const movedModules: Moves = {
   "cli/commands/ticketing/*": "theatre/cli/*",
   "cli/lobster/*": "trading/cli/lobster/*",
   "cli/input/import-account": "trading/cli/import-account",
-  "cli/commands/ticket-commands#Show": () => ({
-    type: "Readonly<{ showId: number; name: string; phase: string; onSaleAt: number; startsAt?: number; freeCount: number }>",
-  }),
+  "cli/commands/ticket-commands#Show": type(
+    "Readonly<{ showId: number; name: string; phase: string; onSaleAt: number; startsAt?: number; freeCount: number }>",
+  ),
   "cli/input/seat-names": "theatre/cli/seat-names",
   "binance/orders/order-numbers": "trading/adapters/order-numbers",
   "binance/requests/recent-values": "trading/adapters/recent-values",
@@ -169,9 +180,7 @@ export const movedModules: Moves = {
 
   "fix/orders/order-requests#{checkAge, isStale}": INTERNAL,
   "fix/orders/reported-order#orderFields": INTERNAL,
-  "fix/codec/message#Layout": () => ({
-    type: "{ readonly tags: readonly number[]; readonly places: Int8Array }",
-  }),
+  "fix/codec/message#Layout": type("{ readonly tags: readonly number[]; readonly places: Int8Array }"),
 
   // The ticket office's servers.
   "exchange/site/*": "theatre/site/*",
@@ -589,9 +598,9 @@ export const movedModules: Moves = {
     "<<domain/ticketing/ticketing-contract#ticketingContract>>.replies",
     "Readonly<Record<string, <<domain/contract/contract#MessageDefinition>>>>",
   ),
-  "domain/partitions/partitions-messages#PartitionsAccounts": () => ({
-    type: 'Pick<<<domain/accounts/accounts-messages#BoundAccounts>>, "deposit" | "withdraw">',
-  }),
+  "domain/partitions/partitions-messages#PartitionsAccounts": type(
+    'Pick<<<domain/accounts/accounts-messages#BoundAccounts>>, "deposit" | "withdraw">',
+  ),
   "gateway/websocket/text-frame#textFrame": value(
     "(text) => <<gateway/websocket/text-frames#textFrames>>([text])",
     "(text: string) => Buffer",
@@ -645,70 +654,144 @@ export const movedModules: Moves = {
     "host/history/rows/member-proof",
     "(secret: Uint8Array, proof: unknown, nowMs: number) => boolean",
   ),
-
-  // What is gone.
-  "domain/contract/codec/range-checks#RangeChecks": gone("rangeCheck makes a function with other parameters"),
-  "domain/contract/generator/json-types#generateJsonTypes": gone(
-    "types follow from the contracts: see JsonOf",
+  "binance/caller-counts#CallerCounts": unexported(
+    "binance/requests/usage",
+    "new (lengthMs: number) => { add(caller: string, nowMs: number): number }",
   ),
-  "domain/ticketing/{claims-state, each-entity, ticketing-copy}": SNAPSHOT_CODE,
-  "domain/ticketing/after-sale/after-sale-state#{loadAfterSale, writeAfterSale}": SNAPSHOT_CODE,
-  "domain/ticketing/catalogue-state#{loadCharts, loadShows, writeCharts, writeShows}": SNAPSHOT_CODE,
-  "domain/ticketing/fairness/fairness-state#{FairnessCopy, adoptFairness, copyFairness, loadFairness, writeFairness}":
-    SNAPSHOT_CODE,
-  "domain/ticketing/series/series-desk#{loadSeries, writeSeries}": SNAPSHOT_CODE,
-  "domain/ticketing/shows/show-state#{loadChanges, writeChanges}": SNAPSHOT_CODE,
-  "domain/ticketing/ticketing-snapshot#{loadState, writeState}": SNAPSHOT_CODE,
+  "binance/commission#rateOf": unexported("binance/account/account", "(ppm: number) => string"),
+  "binance/commission#ratesOf": unexported(
+    "binance/account/account",
+    "(makerPpm: number, takerPpm: number) => object",
+  ),
+  "cli/commands/log-copy-commands#addLogCopyCommands": unexported(
+    "cli/commands/log/log-commands",
+    `(log: import("commander").Command, cluster: ${NAMED_CLUSTER}) => void`,
+  ),
+  "cli/commands/upgrade-commands#upgradeText": value(
+    '(report) => <<cli/commands/cluster/upgrade-commands#!upgradeText>>(report, "npx lockstep")',
+    "(report: <<cluster/client/admin-messages#VersionReport>>) => string",
+  ),
+  "cli/gateway-probe#reasonOf": unexported("cli/connection/gateway-probe", "(error: unknown) => string"),
+  "cli/stages#stagesOfLeader": unexported(
+    "cli/commands/cluster/status-commands",
+    `(cluster: ${NAMED_CLUSTER}, seconds: number | undefined) => Promise<${STAGES}>`,
+  ),
+  "cli/stages#stagesText": unexported(
+    "cli/commands/cluster/status-commands",
+    `(stages: ${STAGES}) => string`,
+  ),
+  "cluster/log/file-lock#lockFile": unexported(
+    "cluster/log/disk/directory-lock",
+    "(descriptor: number) => Promise<boolean>",
+  ),
+  "partitions/partition-routes#partitionRoutes": unexported(
+    "partitions/partition-gateway",
+    "(partitions: readonly <<gateway/cluster-port#ClusterPort>>[], secrets: <<gateway/access/secret-box#SecretBox>>, plugins: readonly <<gateway/gateway-plugin#GatewayPlugin>>[]) => <<gateway/gateway-plugin#GatewayPlugin>>",
+  ),
+
+  // Functions, classes and types that present ones have replaced.
+  "domain/contract/json/json#FieldForm": type(FIELD_FORM),
+  "domain/contract/json/json#fieldForm": value(
+    "(...terms) => { const form = <<domain/contract/wire/json/json#fieldForm>>(...terms); return { ...form, toText: (value) => JSON.stringify(form.toJson(value)) }; }",
+    `(contract: ${CONTRACT}, path: string, field: <<domain/contract/contract#FieldDefinition>>) => ${FIELD_FORM}`,
+  ),
+  "domain/contract/codec/range-checks#RangeChecks": () => {
+    const checks = "{ hold: <<domain/contract/wire/codec/range-checks#RangeCheck>> }";
+    const made =
+      "class { constructor(all) { this.hold = <<domain/contract/wire/codec/range-checks#rangeCheck>>(all); } }";
+    return {
+      type: checks,
+      value: [made, `new (all: readonly <<domain/contract/wire/codec/validator#FieldCheck>>[]) => ${checks}`],
+    };
+  },
+  "domain/contract/generator/json-types#generateJsonTypes": value(
+    '(contract) => `${<<domain/contract/generator/json-types#!typeLines>>(contract).join("\\n")}\\n`',
+    `(contract: ${CONTRACT}) => string`,
+  ),
+  "domain/ticketing/{catalogue-state, claims-state, each-entity, ticketing-copy, ticketing-snapshot}#*":
+    ofStateParts,
+  "domain/ticketing/{after-sale/after-sale-state, fairness/fairness-state, series/series-desk, shows/show-state}#*":
+    ofStateParts,
+  "cluster/client-protocol/frame#{Challenge, Hello}": ({ name }) => ({
+    type: `Parameters<typeof ${FRAMES}.${name}.encode>[0]`,
+  }),
+  "cluster/client-protocol/frame-codec#encodeAnswer": frameEncoder(
+    "Answer",
+    "requestId: number, text: string",
+  ),
+  "cluster/client-protocol/frame-codec#encodeError": frameEncoder("Error", "code: number, text: string"),
+  "cluster/client-protocol/frame-codec#encodeHalted": frameEncoder(
+    "Halted",
+    "position: number, text: string",
+  ),
+  "cluster/client-protocol/frame-codec#encodeKeepAlive": frameEncoder("KeepAlive", "sessionId: number"),
+  "cluster/client-protocol/frame-codec#encodeRequest": frameEncoder(
+    "Request",
+    "requestId: number, text: string",
+  ),
+  "cluster/client-protocol/frame-codec#encodeUnsubscribe": frameEncoder(
+    "Unsubscribe",
+    "subscriptionId: number",
+  ),
+  "cluster/client-protocol/frame-codec#encodePlace": value(
+    `(type, subscriptionId, place) => ${FRAMES}[type === <<cluster/client-protocol/frame#FrameType>>.Resync ? "Resync" : "CaughtUp"].encode({ ...place, subscriptionId })`,
+    "(type: number, subscriptionId: number, place: Readonly<{ position: number; step: number }>) => Uint8Array",
+  ),
+  "cluster/client-protocol/frame-codec#decodeNumberAndText": value(
+    `(...at) => { const read = ${FRAMES}.Answer.decode(...at); return read && { number: read.requestId, text: read.text }; }`,
+    "(view: DataView, offset: number, length: number) => { number: number; text: string } | undefined",
+  ),
+  "cluster/client-protocol/frame-codec#*": ({ name }) => {
+    const [, verb, frame] =
+      /^(encode|decode)(Challenge|Error|Hello|NotLeader|Refused|Subscribe|Welcome)$/.exec(name) ?? [];
+    return frame === undefined
+      ? undefined
+      : { value: [`${FRAMES}.${frame}.${verb}`, `typeof ${FRAMES}.${frame}.${verb}`] };
+  },
+  "cluster/client-protocol/pending-queries#QueryOutcome": "domain/contract/cluster-port#Outcome",
+  "cluster/history/projection#HistoryProjection": "#Projection",
+  "cluster/history/projection#ProjectionRows": "#History",
+  "cluster/history/projection#RowTable": "#Table",
+  "cluster/history/projection#WrittenMessage": type("Readonly<{ view: DataView; length: number }>"),
+  "cluster/members/membership-plans#MembershipWish": "#MembershipRequest",
+  "cluster/remote-services/link-messages#{LinkOpened, OpenLink}": systemMessage,
+  "cluster/state-machine/system-messages#{SessionClosed, SessionOpened}": systemMessage,
+  "cluster/snapshots/snapshot-offer#encodeOffer": value(
+    "(offer) => <<domain/contract/wire/codec/layout#encode>>(<<cluster/snapshots/transfer/snapshot-offer#snapshotOffer>>, offer)",
+    "(offer: <<cluster/snapshots/transfer/snapshot-offer#SnapshotOffer>>) => Uint8Array",
+  ),
+  "cluster/state-machine/replay#versionActivatedFrom": value(
+    "(log, fromIndex) => Math.max(0, ...<<cluster/state-machine/replay#versionsActivatedFrom>>(log, fromIndex).values())",
+    "(log: <<cluster/state-machine/replay#ReplayLog>>, fromIndex: number) => number",
+  ),
+  "cli/credentials#Credentials": "gateway/client/requests/credentials",
+  "exchange/traders/unless-refused": "host/features/demo/bots",
+
+  // What is gone. docs/building/packages.md says what replaces it.
   "test-kit/models/{book-matching, book-orders}": BOOK_MODEL,
   "test-kit/models/order-book-model#BookState": BOOK_MODEL,
   "test-kit/simulator/raft/{raft-faults, raft-history, raft-mutants, raft-process, raft-simulation}":
     RAFT_SIMULATOR,
   "test-kit/simulator/world/simulated-snapshots#SnapshotCounts": gone("the simulator counts in one place"),
-
-  // What is gone from the parts that docs/building/packages.md does not list.
-  "binance/{caller-counts, rest-routes, usage-headers}": INTERNAL,
-  "binance/streams/depth-stream": INTERNAL,
-  "cli/commands/log-copy-commands": INTERNAL,
-  "cli/{gateway-client, gateway-error, markets, refusal, stages}": INTERNAL,
-  "cluster/log/file-log": INTERNAL,
-  "cluster/node/{member-node, served-node}": INTERNAL,
-  "exchange/{decimal-forms, moments}": INTERNAL,
-  "exchange/traders/{opening, unless-refused}": INTERNAL,
-  "partitions/partition-routes": INTERNAL,
+  "binance/{rest-routes, usage-headers, streams/depth-stream}": INTERNAL,
   "binance/account-events#readEvent": INTERNAL,
-  "binance/commission#{rateOf, ratesOf}": INTERNAL,
   "binance/streams/ticker-streams#{allTickersStream, averagePriceStream, miniTickerBody, partialDepthStream}":
     INTERNAL,
   "binance/streams/ticker-streams#{tickerBody, windowTickerStream}": INTERNAL,
+  "cli/{gateway-client, gateway-error, markets, refusal}": INTERNAL,
   "cli/application-machine#machineOf": INTERNAL,
-  "cli/commands/upgrade-commands#upgradeText": INTERNAL,
-  "cli/credentials#{Credentials, authenticationHeaders}": INTERNAL,
-  "cli/gateway-probe#{isAlive, reasonOf}": INTERNAL,
+  "cli/credentials#authenticationHeaders": INTERNAL,
+  "cli/gateway-probe#isAlive": INTERNAL,
   "cli/request-fields#checked": INTERNAL,
-  "cluster/client-protocol/frame#{Challenge, Hello}": INTERNAL,
-  "cluster/client-protocol/frame-codec#{decodeChallenge, decodeError, decodeHello, decodeNotLeader}":
-    INTERNAL,
-  "cluster/client-protocol/frame-codec#{decodeNumberAndText, decodeRefused, decodeSubscribe, decodeWelcome}":
-    INTERNAL,
-  "cluster/client-protocol/frame-codec#{encodeAnswer, encodeChallenge, encodeError, encodeHalted}": INTERNAL,
-  "cluster/client-protocol/frame-codec#{encodeHello, encodeKeepAlive, encodeNotLeader, encodePlace}":
-    INTERNAL,
-  "cluster/client-protocol/frame-codec#{encodeRefused, encodeRequest, encodeSubscribe, encodeUnsubscribe}":
-    INTERNAL,
-  "cluster/client-protocol/frame-codec#encodeWelcome": INTERNAL,
+  "cluster/{log/file-log, node/member-node, node/served-node}": INTERNAL,
   "cluster/client-protocol/ingress#IngressNode": INTERNAL,
-  "cluster/client-protocol/pending-queries#QueryOutcome": INTERNAL,
-  "cluster/history/projection#{HistoryProjection, ProjectionRows, RowTable, WrittenMessage}": INTERNAL,
-  "cluster/log/file-lock#lockFile": INTERNAL,
-  "cluster/members/membership-plans#MembershipWish": INTERNAL,
   "cluster/node/node-parts#NodeParts": INTERNAL,
   "cluster/raft/options#{ReadMode, RemovalMode}": INTERNAL,
   "cluster/raft/raft-log#{AppendKind, StableResult}": INTERNAL,
-  "cluster/remote-services/link-messages#{LinkOpened, OpenLink}": INTERNAL,
-  "cluster/snapshots/snapshot-offer#encodeOffer": INTERNAL,
-  "cluster/state-machine/replay#versionActivatedFrom": INTERNAL,
-  "cluster/state-machine/system-messages#{SessionClosed, SessionOpened}": INTERNAL,
+  "exchange/{decimal-forms, moments, traders/opening}": INTERNAL,
   "exchange/reference-data#known": INTERNAL,
+
+  // Declarations and the determinism guard.
   "test-kit/machine/determinism-guard": "host/dev/determinism-guard",
   "domain/contract/declaration/numbers#{messageFieldsOf, replyNameOf}":
     "domain/contract/declaration/declared-messages",
