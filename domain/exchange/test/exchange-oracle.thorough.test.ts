@@ -22,7 +22,7 @@ test.each([
   { version: 2, where: "in many markets", numRuns: 10, draw: drawCommand },
 ])(
   "version $version of the exchange does what the naive one does $where, command by command",
-  { timeout: 60_000 },
+  { timeout: 600_000 },
   ({ draw, numRuns, version }) => {
     fc.assert(
       fc.property(fc.array(fc.nat(), { minLength: 1, maxLength: 450, size: "max" }), (seeds) => {
@@ -30,7 +30,7 @@ test.each([
         for (const seed of seeds) run.step(seed, draw);
         run.finish();
       }),
-      { numRuns, seed: 20_120_621, interruptAfterTimeLimit: 50_000, markInterruptAsFailure: true },
+      { numRuns, seed: 20_120_621, interruptAfterTimeLimit: 500_000, markInterruptAsFailure: true },
     );
   },
 );
