@@ -13,8 +13,12 @@ export const showWording: WordingUnit = {
         return showOf(rejected)?.name || undefined;
       case "showName":
         return datedName(rejected, lookUp("ticketing.show", { showId: value }));
+      case "ticketShow":
+        // Exchanges and series reject with the show that was asked for, which is not the ticket's.
+        if (entry.name !== "check-in") return undefined;
+        return datedName(rejected, lookUp("ticketing.show", { showId: value })) ?? `show ${value}`;
       case "amount":
-        return moneyText(assetOf(rejected, showOf(rejected)?.assetId), value);
+        return moneyText(assetOf(rejected, (showOf(rejected) ?? paymentOf(rejected))?.assetId), value);
       case "seatName":
         return seatName(rejected);
       case "time":
@@ -37,6 +41,10 @@ function showOf({ fields, lookUp, lookUpOwn }: RejectedRequest): ticketing.ShowD
     showId = lookUpOwn<{ showId: number }>(path, asked)?.showId ?? 0;
   }
   return showId === 0 ? undefined : lookUp("ticketing.show", { showId });
+}
+
+function paymentOf({ fields: { paymentId }, lookUpOwn }: RejectedRequest): { assetId: number } | undefined {
+  return paymentId === undefined ? undefined : lookUpOwn("ticketing.payment", { paymentId });
 }
 
 function chartOf(

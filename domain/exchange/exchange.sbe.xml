@@ -150,17 +150,17 @@
       <validValue name="UnknownOrder" description="Account {account} has no such order, or it was closed too long ago. Value: the id.">101</validValue>
       <validValue name="OrderClosed" description="Order {value} is already closed.">102</validValue>
       <validValue name="BadOrderReference" description="Give exactly one of orderId and clientOrderId, and not 0.">103</validValue>
-      <validValue name="BadPrice" description="The price is not valid for this order. A limit order needs one from 1 to 2,147,483,646 ticks, and a market order takes none. Value: the price.">104</validValue>
+      <validValue name="BadPrice" description="The price is not valid for this order. A limit order needs one from 1 to 2,147,483,646 ticks, a market order takes none, and a quote's bid must be below its offer. Value: the price.">104</validValue>
       <validValue name="BadQuantity" description="The quantity is outside the range allowed on {market}; the limit is {value:quantity}.">105</validValue>
       <validValue name="BadNotional" description="The order's notional (price times quantity) is outside the range allowed on {market}; the limit is {value:notional}.">106</validValue>
       <validValue name="OutsidePriceBand" description="The price is outside the price band of {market}; the nearest price allowed is {value:price}.">107</validValue>
       <validValue name="TooManyOpenOrders" description="Account {account} has reached the limit of {value} open orders on {market}.">108</validValue>
       <validValue name="PostOnlyWouldTrade" description="The post-only order would trade immediately at {value:price}. Change its price, or send it without post-only.">109</validValue>
-      <validValue name="BadTimeInForce" description="The time in force is not valid for this order. Value: the time in force.">110</validValue>
+      <validValue name="BadTimeInForce" description="The time in force does not suit this order. A market order must be IOC or FOK, and a post-only order must not be. Value: the time in force.">110</validValue>
       <validValue name="BadExpiry" description="A good-till-date order needs an expiry after {value:time}, and other orders take none.">111</validValue>
       <validValue name="ClientOrderIdTaken" description="This client order id is already used by order {value}.">112</validValue>
       <validValue name="BookFull" description="The order book has no room for another order or price range.">113</validValue>
-      <validValue name="BadMarket" description="A setting of the market is invalid: check field {value} of the command, counting from 0.">114</validValue>
+      <validValue name="BadMarket" description="The market's {value:ruleName} is out of range, or contradicts another setting. Value: the index of the setting among the fields of CreateMarket.">114</validValue>
       <validValue name="SymbolTaken" description="Market {value} already has this symbol.">115</validValue>
       <validValue name="MarketClosed" description="{market} is closed until {value:time}.">117</validValue>
       <validValue name="BadTradingHours" description="Trading hours must end after they begin and after {value:time}, and be long enough for their auctions.">118</validValue>
@@ -174,8 +174,8 @@
       <validValue name="UnitsAreFixed" description="The tick size and lot size of {market} cannot change. Delist it (delist-market), and create it again with the same symbol (create-market). Value: its id.">160</validValue>
       <validValue name="UndeclaredCustomField" description="The custom fields must be an object with only the fields that active extensions declare; check field {value}.">161</validValue>
       <validValue name="BadTrigger" description="A stop or take-profit order needs a trigger, with a trigger price or trailing distance that the market has not reached yet. Value: the last price.">125</validValue>
-      <validValue name="CannotBeAmended" description="Order {value} is untriggered or an iceberg, and cannot be amended. Cancel it and place a new one.">126</validValue>
-      <validValue name="BadTerms" description="The order's terms contradict each other. A quote amount is for market orders without a quantity, and a visible quantity for limit orders that may rest.">127</validValue>
+      <validValue name="CannotBeAmended" description="Order {value} cannot be amended, because it is an iceberg, has no limit price or has not entered the book. Cancel it and place a new one.">126</validValue>
+      <validValue name="BadTerms" description="The order's terms contradict each other. A quote amount is for market orders without a quantity, a visible quantity for limit orders that may rest, and a new trigger for untriggered orders.">127</validValue>
       <validValue name="BadTimeout" description="The timeout is out of range; the limit is {value:duration}.">128</validValue>
       <validValue name="PositionTooLarge" description="With its open bids, account {account} would exceed the position limit of {value:quantity} on {market}.">133</validValue>
       <validValue name="UnknownTrade" description="Trade {value} does not exist on {market}, is too old, or is already busted.">134</validValue>
@@ -183,7 +183,7 @@
       <validValue name="TooManyUnfilledOrders" description="Account {account} has placed too many unfilled orders on {market} in ten seconds. Try again at {value:time}.">138</validValue>
       <validValue name="BadFee" description="A fee is at most {value:percent}.">137</validValue>
       <validValue name="FeesWouldRise" description="The account's fees cannot rise while order {value} is open.">136</validValue>
-      <validValue name="NotInThisPhase" description="{market} does not accept this order in its current phase. An auction accepts only orders that may rest, and auction-only orders. Value: the phase.">130</validValue>
+      <validValue name="NotInThisPhase" description="{market} does not accept this order in its {value:phaseName} phase. Send a limit order that is good till cancelled, or wait for continuous trading. Value: the phase.">130</validValue>
       <validValue name="BadPhase" description="An operator can set only the phases pre-open, auction, halted, post-only and limit-only. Value: the requested phase.">131</validValue>
       <validValue name="NoSuchPart" description="The trading hours of {market} have no close or auction for which this order could be valid.">132</validValue>
       <validValue name="BadLink" description="The order cannot be linked to order {value}. That must be an open, unlinked order of the same account and market, and one leg of an OCO pair needs a trigger.">129</validValue>

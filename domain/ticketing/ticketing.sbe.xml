@@ -288,20 +288,20 @@
       <validValue name="AmountOutOfRange" description="The amount must be above zero, and no resulting amount may reach 2^53 minor units.">14</validValue>
       <validValue name="NotOwner" description="Account {value} belongs to another user.">15</validValue>
       <validValue name="AccountSuspended" description="Account {value} is suspended. Ask an operator to reinstate it.">16</validValue>
-      <validValue name="UnknownChart" description="The seating chart does not exist.">100</validValue>
+      <validValue name="UnknownChart" description="Seating chart {value} does not exist.">100</validValue>
       <validValue name="ChartExists" description="A seating chart with this id already exists.">101</validValue>
-      <validValue name="IdOutOfRange" description="The id of a chart or show must be from 1 to 1,000,000, not {value}.">102</validValue>
+      <validValue name="IdOutOfRange" description="The id of a chart, show or series must be from 1 to 1,000,000, not {value}.">102</validValue>
       <validValue name="ChartIsSealed" description="The seating chart is sealed, and can no longer change.">103</validValue>
       <validValue name="ChartNotSealed" description="The seating chart is still being built. Seal it first.">104</validValue>
       <validValue name="ChartEmpty" description="The seating chart has no seats or places to sell.">105</validValue>
       <validValue name="OutOfTurn" description="Sections, rows and seats must be added in order; the next number is {value}.">106</validValue>
       <validValue name="UnknownSection" description="Section {value} does not exist in this chart, or is of the wrong kind.">107</validValue>
-      <validValue name="CategoryOutOfRange" description="A category must be from 1 to 32, not {value}.">108</validValue>
+      <validValue name="CategoryOutOfRange" description="Category {value} cannot be used here. Categories go from 1 to 32, a section with seats sets them per seat, and a waiting list needs one that the show sells.">108</validValue>
       <validValue name="CoordinateOutOfRange" description="A coordinate must be from -1,000,000 to 1,000,000, not {value}.">109</validValue>
       <validValue name="CapacityOutOfRange" description="The capacity {value} is invalid. A general-admission area has 1 to 1,000,000 places, and a section with seats has none.">110</validValue>
       <validValue name="NoSeats" description="Choose at least one seat.">111</validValue>
       <validValue name="LimitReached" description="The request would exceed the box office's limit of {value} for such items.">112</validValue>
-      <validValue name="UnknownShow" description="The show does not exist.">113</validValue>
+      <validValue name="UnknownShow" description="Show {value} does not exist.">113</validValue>
       <validValue name="ShowExists" description="A show with this id already exists.">114</validValue>
       <validValue name="PriceMissing" description="Category {value} of the seating chart has no price.">115</validValue>
       <validValue name="PriceRepeated" description="Category {value} has two prices.">116</validValue>
@@ -310,7 +310,7 @@
       <validValue name="NotOnSale" description="{show} is not on sale until {value:time}.">119</validValue>
       <validValue name="SalePaused" description="Sales for {show} are paused. Try again later.">120</validValue>
       <validValue name="SaleClosed" description="Sales for {show} are closed.">121</validValue>
-      <validValue name="CountOutOfRange" description="The number of seats ({value}) is out of range. A hold is for 1 to 200 seats or places (32 before version 2).">122</validValue>
+      <validValue name="CountOutOfRange" description="The number of seats, tickets or shows ({value}) is out of range, or does not match the rest of the request. A hold is for 1 to 200 seats or places.">122</validValue>
       <validValue name="UnknownSeat" description="The seating chart has no seat with index {value}.">123</validValue>
       <validValue name="SeatRepeated" description="{value:seatName} is listed twice.">124</validValue>
       <validValue name="SeatTaken" description="{value:seatName} has just been taken, or is already sold. Choose another seat.">125</validValue>
@@ -319,7 +319,7 @@
       <validValue name="SoldOut" description="Not enough seats or places are free for {show}: {value} left.">128</validValue>
       <validValue name="NotTogether" description="Enough seats are free ({value}), but not together. Try fewer, or another section.">129</validValue>
       <validValue name="AccountLimit" description="This exceeds the seat limit per customer for {show}; {value} more can be booked.">130</validValue>
-      <validValue name="UnknownHold" description="The hold does not exist, or ended long ago.">131</validValue>
+      <validValue name="UnknownHold" description="Hold {value} does not exist, ended long ago, or is listed twice.">131</validValue>
       <validValue name="HoldPosted" description="The hold has already been bought; its first ticket is {value}.">132</validValue>
       <validValue name="HoldVoided" description="The hold has been released. Choose seats again.">133</validValue>
       <validValue name="HoldTimedOut" description="The hold expired at {value:time}. Choose seats again.">134</validValue>
@@ -332,16 +332,16 @@
       <validValue name="RefundNotCovered" description="The account that pays the refund has only {value:amount} free.">141</validValue>
       <validValue name="UnknownPriceType" description="One of the seats has no price of price type {value}.">142</validValue>
       <validValue name="KeptForWheelchairs" description="{value:seatName} is reserved for wheelchair users and their companions while other seats are available.">143</validValue>
-      <validValue name="NameEmpty" description="A show needs a name.">144</validValue>
+      <validValue name="NameEmpty" description="A required text is empty: the name, the invoice's recipient, or the email's subject or text.">144</validValue>
       <validValue name="TimeOutOfRange" description="The time {value:time} is out of range. Give one from a day ago to ten years ahead, as a date or in microseconds since 1970.">145</validValue>
       <validValue name="SeatsInUse" description="Some of the seats or places to change are held or sold. Value: the seat, or the number of places.">147</validValue>
       <validValue name="ShowCancelled" description="{show} is cancelled.">148</validValue>
       <validValue name="TicketInside" description="The ticket was already checked in at {value:time}.">149</validValue>
       <validValue name="TicketNotInside" description="Ticket {value} is not checked in.">150</validValue>
-      <validValue name="OtherShow" description="This ticket is for {value:showName}.">151</validValue>
+      <validValue name="OtherShow" description="This ticket is for {ticketShow}.">151</validValue>
       <validValue name="CodeReplaced" description="This ticket was exchanged or transferred, and has a new code.">152</validValue>
       <validValue name="TicketUsed" description="Ticket {value} is checked in. It cannot be exchanged or transferred. To refund it, check it out first.">153</validValue>
-      <validValue name="NotOneAccount" description="The tickets must belong to one account and one show, and ticket {value} does not.">154</validValue>
+      <validValue name="NotOneAccount" description="Ticket {value} is listed twice, or belongs to another account or show than the other tickets.">154</validValue>
       <validValue name="PriceAboveCap" description="The resale price may not exceed the {value:amount} paid for the ticket.">155</validValue>
       <validValue name="NotOffered" description="The ticket is not offered for resale at this price. Value: its price, or 0 without an offer.">156</validValue>
       <validValue name="UnknownTransfer" description="The bank transfer is unknown, or already settled. Value: its id.">200</validValue>
@@ -350,7 +350,7 @@
       <validValue name="UnknownPayment" description="Payment or refund {value} does not exist.">157</validValue>
       <validValue name="PaymentUnderWay" description="Payment {value} for this hold is already in progress.">158</validValue>
       <validValue name="NotInQueue" description="Account {value} has not joined the queue.">159</validValue>
-      <validValue name="NoQueue" description="{value:showName} has no queue.">160</validValue>
+      <validValue name="NoQueue" description="{show} has no queue.">160</validValue>
       <validValue name="UnknownVoucher" description="The voucher is not valid for {show}, or was withdrawn.">161</validValue>
       <validValue name="VoucherExists" description="{show} already has a voucher with this code.">162</validValue>
       <validValue name="VoucherUsedUp" description="The voucher has reached its limit of customers ({value}).">163</validValue>
@@ -371,9 +371,9 @@
       <validValue name="SiteTopicMismatch" description="The topic does not suit the command. Only a description or poster names a production, and only a welcome, terms or description has a language.">190</validValue>
       <validValue name="BadSiteText" description="A colour has the form #8a1c3b. A name or address is one line of at most 200 characters, and a name must not be empty.">191</validValue>
       <validValue name="NotAPicture" description="The file is not a PNG, JPEG or WebP image.">192</validValue>
-      <validValue name="PartOutOfOrder" description="This part does not continue the upload at byte {value}. Start the upload again.">193</validValue>
+      <validValue name="PartOutOfOrder" description="This part does not fit the upload, which expects offset {value}. Start the upload again.">193</validValue>
       <validValue name="UnknownSiteItem" description="The text or picture of revision {value} was replaced or removed.">194</validValue>
-      <validValue name="PriceChanged" description="The price difference has changed. Check the new price, and confirm again.">178</validValue>
+      <validValue name="PriceChanged" description="The amount to pay has changed. Check it, and confirm again.">178</validValue>
       <validValue name="UndeclaredCustomField" description="The custom fields must be an object with only the fields that active extensions declare; check field {value}.">179</validValue>
       <validValue name="UnknownOrder" description="Order {value} does not exist, or its shows are archived.">180</validValue>
       <validValue name="OrderWithoutAddress" description="Order {value} has no email address.">181</validValue>

@@ -70,3 +70,34 @@ test("a taken seat is named as on the ticket", async () => {
     /^\w.*, Row \w+, Seat \w+ /,
   );
 });
+
+test("a market's phase and settings are named, not numbered", async () => {
+  const market = "ETH-USD";
+  expect((await post("exchange/change-market", { market, takerFeePpm: 900_000 }))["detail"]).toMatch(
+    /^The market's takerFeePpm is out of range/,
+  );
+  await post("exchange/set-market-phase", { market, phase: "limitOnly" });
+  const order = { accountId: 1, market, side: "buy", type: "market", quantity: "1" };
+  expect((await post("exchange/place-order", order))["detail"]).toContain("in its limit-only phase.");
+});
+
+test("only the door says which show a ticket is for", async () => {
+  const { holdId } = await post("ticketing/hold-best-available", { showId: 1, accountId: 1, seatCount: 2 });
+  const { firstTicketId: ticketId } = await post("ticketing/buy-hold", { holdId });
+  expect((await post("ticketing/check-in", { ticketId, showId: 2 }))["detail"]).toMatch(
+    /^This ticket is for [A-Z]/,
+  );
+  await post("ticketing/build-chart", { chartId: 20, name: "Studio", plan: "Stalls\nA: 1-4" });
+  const sale = {
+    onSaleAt: new Date().toISOString(),
+    holdDurationUs: 1e6,
+    extensionUs: 0,
+    accountSeatsMax: 4,
+  };
+  const money = { asset: "USD", payeeAccountId: 1, prices: [{ category: 1, price: 100 }] };
+  await post("ticketing/create-show", { showId: 20, chartId: 20, name: "Medea", ...sale, ...money });
+  const series = { seriesId: 1, name: "Season", shows: [{ showId: 1 }, { showId: 20 }] };
+  expect((await post("ticketing/store-series", series))["detail"]).toBe(
+    "Medea does not match the other show of this request.",
+  );
+});

@@ -1,3 +1,6 @@
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
+import { MarketPhase } from "@lockstep/domain/exchange/exchange-messages";
+import { ruleFields } from "@lockstep/domain/exchange/markets/market-rules";
 import { amountForm } from "@lockstep/host/node/forms/amounts";
 import type { Conversion, Unit } from "@lockstep/host/node/forms/units";
 import { assetOf, moneyText } from "@lockstep/host/node/forms/asset-unit";
@@ -70,7 +73,10 @@ export const marketUnit: Unit<Market> = {
 /** Writes a term of a rejection in the units of the market that the request, or its order, is about. */
 function wording(term: string, rejected: RejectedRequest): string | undefined {
   const { entry, fields, value, lookUp, lookUpOwn } = rejected;
-  if (entry.service !== "exchange" || !TERMS.includes(term)) return undefined;
+  if (entry.service !== "exchange") return undefined;
+  if (term === "ruleName") return Object.keys(ruleFields)[value];
+  if (term === "phaseName") return phaseName(value);
+  if (!TERMS.includes(term)) return undefined;
   const { accountId, orderId, clientOrderId } = fields;
   const order = (
     entry.name === "amend-order" ? lookUpOwn("exchange.order", { accountId, orderId, clientOrderId }) : fields
@@ -97,6 +103,11 @@ function wording(term: string, rejected: RejectedRequest): string | undefined {
 }
 
 const TERMS: readonly string[] = ["market", "price", "quantity", "notional", "amount", "cost"];
+
+function phaseName(phase: number): string | undefined {
+  const [name] = Object.entries(MarketPhase).find(([, each]) => each === phase) ?? [];
+  return name && kebab(name);
+}
 
 /** Writes what an order needs. A linked order shares a hold, and only the exchange knows an account's fees. */
 function costOf(order: Partial<exchange.PlaceOrder>, { terms, base, quote }: Market): string | undefined {

@@ -10,8 +10,8 @@ import { ContractError } from "./contract-error.ts";
 /** Looks up a format of the value, such as `price`, or a subject of the request, such as `market`; undefined if unknown. */
 export type Terms = (term: string) => string | undefined;
 
-/** Formats of `{value:format}`, each as it reads without reference data. */
-const FORMATS: Readonly<Record<string, (value: number) => string>> = {
+/** Formats of `{value:format}`, each as it reads without reference data; undefined if the number would say nothing. */
+const FORMATS: Readonly<Record<string, (value: number) => string | undefined>> = {
   amount: (value) => counted(value, "minor unit"),
   notional: (value) => `${counted(value, "minor unit")} of the quote asset`,
   price: (value) => counted(value, "tick"),
@@ -27,10 +27,12 @@ const FORMATS: Readonly<Record<string, (value: number) => string>> = {
   assetName: (value) => `asset ${value}`,
   showName: (value) => `show ${value}`,
   seatName: (value) => `the seat with index ${value}`,
+  phaseName: () => undefined,
+  ruleName: () => undefined,
 };
 
 /** What a request names. They are not always known, so they stand in brackets. */
-const SUBJECTS: readonly string[] = ["account", "market", "show", "cost"];
+const SUBJECTS: readonly string[] = ["account", "market", "show", "ticketShow", "cost"];
 
 const DURATIONS = [["day", 864e8], ["hour", 36e8], ["minute", 6e7]] as const; // prettier-ignore
 const PLACEHOLDER = /\{(\w+)(?::(\w+))?\}/g;

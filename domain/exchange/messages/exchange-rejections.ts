@@ -13,7 +13,7 @@ export const exchangeRejections = {
   BadOrderReference: { code: 103, doc: "Give exactly one of orderId and clientOrderId, and not 0." },
   BadPrice: {
     code: 104,
-    doc: "The price is not valid for this order. A limit order needs one from 1 to 2,147,483,646 ticks, and a market order takes none.",
+    doc: "The price is not valid for this order. A limit order needs one from 1 to 2,147,483,646 ticks, a market order takes none, and a quote's bid must be below its offer.",
     valueDoc: "the price",
   },
   BadQuantity: {
@@ -38,7 +38,7 @@ export const exchangeRejections = {
   },
   BadTimeInForce: {
     code: 110,
-    doc: "The time in force is not valid for this order.",
+    doc: "The time in force does not suit this order. A market order must be IOC or FOK, and a post-only order must not be.",
     valueDoc: "the time in force",
   },
   BadExpiry: {
@@ -52,7 +52,8 @@ export const exchangeRejections = {
   BookFull: { code: 113, doc: "The order book has no room for another order or price range." },
   BadMarket: {
     code: 114,
-    doc: "A setting of the market is invalid[: check field {value} of the command, counting from 0].",
+    doc: "[The market's {value:ruleName}|A setting of the market] is out of range, or contradicts another setting.",
+    valueDoc: "the index of the setting among the fields of CreateMarket",
   },
   SymbolTaken: { code: 115, doc: "[Market {value}|Another market] already has this symbol." },
   MarketClosed: { code: 117, doc: "[{market}|The market] is closed[ until {value:time}]." },
@@ -96,11 +97,11 @@ export const exchangeRejections = {
   },
   CannotBeAmended: {
     code: 126,
-    doc: "[Order {value}|The order] is untriggered or an iceberg, and cannot be amended. Cancel it and place a new one.",
+    doc: "[Order {value}|The order] cannot be amended, because it is an iceberg, has no limit price or has not entered the book. Cancel it and place a new one.",
   },
   BadTerms: {
     code: 127,
-    doc: "The order's terms contradict each other. A quote amount is for market orders without a quantity, and a visible quantity for limit orders that may rest.",
+    doc: "The order's terms contradict each other. A quote amount is for market orders without a quantity, a visible quantity for limit orders that may rest, and a new trigger for untriggered orders.",
   },
   BadTimeout: { code: 128, doc: "The timeout is out of range[; the limit is {value:duration}]." },
   PositionTooLarge: {
@@ -126,7 +127,7 @@ export const exchangeRejections = {
   },
   NotInThisPhase: {
     code: 130,
-    doc: "[{market}|The market] does not accept this order in its current phase. An auction accepts only orders that may rest, and auction-only orders.",
+    doc: "[{market}|The market] does not accept this order in its [{value:phaseName}|current] phase. Send a limit order that is good till cancelled, or wait for continuous trading.",
     valueDoc: "the phase",
   },
   BadPhase: {

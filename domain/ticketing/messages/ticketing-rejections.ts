@@ -3,9 +3,12 @@ import { undeclaredCustomField } from "../../contract/services/extensions/custom
 
 /** Rejections of the box office, besides those of the accounts. */
 export const ticketingRejections = {
-  UnknownChart: { code: 100, doc: "The seating chart does not exist." },
+  UnknownChart: { code: 100, doc: "[Seating chart {value}|The seating chart] does not exist." },
   ChartExists: { code: 101, doc: "A seating chart with this id already exists." },
-  IdOutOfRange: { code: 102, doc: "The id of a chart or show must be from 1 to 1,000,000[, not {value}]." },
+  IdOutOfRange: {
+    code: 102,
+    doc: "The id of a chart, show or series must be from 1 to 1,000,000[, not {value}].",
+  },
   ChartIsSealed: { code: 103, doc: "The seating chart is sealed, and can no longer change." },
   ChartNotSealed: { code: 104, doc: "The seating chart is still being built. Seal it first." },
   ChartEmpty: { code: 105, doc: "The seating chart has no seats or places to sell." },
@@ -17,7 +20,10 @@ export const ticketingRejections = {
     code: 107,
     doc: "[Section {value}|The section] does not exist in this chart, or is of the wrong kind.",
   },
-  CategoryOutOfRange: { code: 108, doc: "A category must be from 1 to 32[, not {value}]." },
+  CategoryOutOfRange: {
+    code: 108,
+    doc: "[Category {value}|The category] cannot be used here. Categories go from 1 to 32, a section with seats sets them per seat, and a waiting list needs one that the show sells.",
+  },
   CoordinateOutOfRange: {
     code: 109,
     doc: "A coordinate must be from -1,000,000 to 1,000,000[, not {value}].",
@@ -31,7 +37,7 @@ export const ticketingRejections = {
     code: 112,
     doc: "The request would exceed the box office's limit[ of {value}] for such items.",
   },
-  UnknownShow: { code: 113, doc: "The show does not exist." },
+  UnknownShow: { code: 113, doc: "[Show {value}|The show] does not exist." },
   ShowExists: { code: 114, doc: "A show with this id already exists." },
   PriceMissing: { code: 115, doc: "[Category {value}|A category] of the seating chart has no price." },
   PriceRepeated: { code: 116, doc: "[Category {value}|A category] has two prices." },
@@ -49,7 +55,7 @@ export const ticketingRejections = {
   SaleClosed: { code: 121, doc: "Sales[ for {show}] are closed." },
   CountOutOfRange: {
     code: 122,
-    doc: "The number of seats[ ({value})] is out of range. A hold is for 1 to 200 seats or places (32 before version 2).",
+    doc: "The number of seats, tickets or shows[ ({value})] is out of range, or does not match the rest of the request. A hold is for 1 to 200 seats or places.",
   },
   UnknownSeat: { code: 123, doc: "The seating chart has no [seat with index {value}|such seat]." },
   SeatRepeated: { code: 124, doc: "[{value:seatName}|A seat] is listed twice." },
@@ -71,7 +77,10 @@ export const ticketingRejections = {
     code: 130,
     doc: "This exceeds the seat limit per customer[ for {show}][; {value} more can be booked].",
   },
-  UnknownHold: { code: 131, doc: "The hold does not exist, or ended long ago." },
+  UnknownHold: {
+    code: 131,
+    doc: "[Hold {value}|The hold] does not exist, ended long ago, or is listed twice.",
+  },
   HoldPosted: { code: 132, doc: "The hold has already been bought[; its first ticket is {value}]." },
   HoldVoided: { code: 133, doc: "The hold has been released. Choose seats again." },
   HoldTimedOut: { code: 134, doc: "The hold expired[ at {value:time}]. Choose seats again." },
@@ -96,7 +105,10 @@ export const ticketingRejections = {
     code: 143,
     doc: "[{value:seatName}|A seat] is reserved for wheelchair users and their companions while other seats are available.",
   },
-  NameEmpty: { code: 144, doc: "A show needs a name." },
+  NameEmpty: {
+    code: 144,
+    doc: "A required text is empty: the name, the invoice's recipient, or the email's subject or text.",
+  },
   TimeOutOfRange: {
     code: 145,
     doc: "The time[ {value:time}] is out of range. Give one from a day ago to ten years ahead, as a date or in microseconds since 1970.",
@@ -109,7 +121,10 @@ export const ticketingRejections = {
   ShowCancelled: { code: 148, doc: "[{show}|The show] is cancelled." },
   TicketInside: { code: 149, doc: "The ticket was already checked in[ at {value:time}]." },
   TicketNotInside: { code: 150, doc: "[Ticket {value}|The ticket] is not checked in." },
-  OtherShow: { code: 151, doc: "This ticket is for [{value:showName}|another show]." },
+  OtherShow: {
+    code: 151,
+    doc: "[This ticket is for {ticketShow}|{value:showName} does not match the other show of this request|The shows do not match].",
+  },
   CodeReplaced: { code: 152, doc: "This ticket was exchanged or transferred, and has a new code." },
   TicketUsed: {
     code: 153,
@@ -117,7 +132,7 @@ export const ticketingRejections = {
   },
   NotOneAccount: {
     code: 154,
-    doc: "The tickets must belong to one account and one show[, and ticket {value} does not].",
+    doc: "[Ticket {value}|A ticket] is listed twice, or belongs to another account or show than the other tickets.",
   },
   PriceAboveCap: {
     code: 155,
@@ -141,7 +156,7 @@ export const ticketingRejections = {
   UnknownPayment: { code: 157, doc: "[Payment or refund {value}|The payment or refund] does not exist." },
   PaymentUnderWay: { code: 158, doc: "[Payment {value}|A payment] for this hold is already in progress." },
   NotInQueue: { code: 159, doc: "[Account {value}|The account] has not joined the queue." },
-  NoQueue: { code: 160, doc: "[{value:showName}|The show] has no queue." },
+  NoQueue: { code: 160, doc: "[{show}|The show] has no queue." },
   UnknownVoucher: { code: 161, doc: "The voucher is not valid for [{show}|this show], or was withdrawn." },
   VoucherExists: { code: 162, doc: "[{show}|The show] already has a voucher with this code." },
   VoucherUsedUp: { code: 163, doc: "The voucher has reached its limit of customers[ ({value})]." },
@@ -198,12 +213,12 @@ export const ticketingRejections = {
   NotAPicture: { code: 192, doc: "The file is not a PNG, JPEG or WebP image." },
   PartOutOfOrder: {
     code: 193,
-    doc: "This part does not continue the upload[ at byte {value}]. Start the upload again.",
+    doc: "This part does not fit the upload[, which expects offset {value}]. Start the upload again.",
   },
   UnknownSiteItem: { code: 194, doc: "The text or picture[ of revision {value}] was replaced or removed." },
   PriceChanged: {
     code: 178,
-    doc: "The price difference has changed. Check the new price, and confirm again.",
+    doc: "The amount to pay has changed. Check it, and confirm again.",
   },
   UndeclaredCustomField: { code: 179, ...undeclaredCustomField },
   UnknownOrder: { code: 180, doc: "[Order {value}|The order] does not exist, or its shows are archived." },

@@ -201,7 +201,11 @@ function reasonText(code: string, value: number | undefined): string {
   if (rejection === undefined) return "Refused: this is not a ticket code.";
   const show = shows.peek().find(({ showId }) => showId === value);
   const showName = show?.startsAt === undefined ? show?.name : `${show.name}, ${beginningOf(show)}`;
-  return `Refused: ${rejectionSentence(rejection.doc, value, (term) => (term === "time" ? momentText(value!) : showName))}`;
+  const word = (term: string): string | undefined => {
+    if (term === "time") return momentText(value!);
+    return term === "ticketShow" ? (showName ?? "another show") : showName;
+  };
+  return `Refused: ${rejectionSentence(rejection.doc, value, word)}`;
 }
 
 /** Shows a result to the usher. */
