@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { AnswersDifferError } from "@lockstep/cluster/consistency/answer-comparison";
 import { StateDiffersError } from "@lockstep/cluster/consistency/node-answers";
+import type { SharedSetting } from "@lockstep/cluster/consistency/shared-settings";
 import { checkAddressSpace, HISTORY_MAP_BYTES } from "@lockstep/cluster/log/disk/address-space";
 import { parseDiskReserve } from "@lockstep/cluster/log/disk/disk-space";
 import { readClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
@@ -14,10 +15,11 @@ import {
   type StartNodeOptions,
 } from "@lockstep/cluster/node/start-node";
 import type { PeerTlsFiles } from "@lockstep/cluster/transport/peers/peer-certificates";
+import type { ClusterPort } from "@lockstep/domain/contract/cluster-port";
 import { Role } from "@lockstep/domain/contract/context";
 import { accessKeySource } from "@lockstep/gateway/access/access-keys";
-import type { Gateway } from "@lockstep/gateway/gateway";
-import { createLogger, openLogFile } from "@lockstep/gateway/logger";
+import type { Gateway, GatewayOptions } from "@lockstep/gateway/gateway";
+import { createLogger, type LogFile, openLogFile } from "@lockstep/gateway/logger";
 import { type KeySource } from "@lockstep/gateway/access/key-cache";
 import {
   allProtocolsOf,
@@ -27,24 +29,22 @@ import {
   servicesModuleOf,
   versionOf,
 } from "./application.ts";
+import type { NodeHooks, NodeSetup } from "./feature.ts";
+import { featuresOf, withImpliedFeatures } from "./node-features.ts";
 import { ChangedAnswersError } from "./node/versions/changed-answer.ts";
 import { readableFormsOf } from "./node/forms/readable-forms.ts";
 import { claimDirectory } from "./node/files/data-owner.ts";
-import { DEVELOPER, developerOf } from "./node/developer.ts";
+import { developerOf } from "./node/developer.ts";
 import { buildOf } from "./node/build.ts";
 import { codeFingerprintOf } from "./node/versions/code-fingerprint.ts";
-import { DemoFiller } from "./features/demo/demo-filler.ts";
 import { drain } from "./node/gateways/drain.ts";
 import { GatewayProcesses } from "./node/gateways/gateway-processes.ts";
+import type { GatewaySettings } from "./node/gateways/messages.ts";
 import { drainSecondsOf } from "./node/options/drain.ts";
 import { checkFounders, checkNoOtherNode } from "./node/options/founders.ts";
 import { historyPlugin } from "./history/history-plugin.ts";
 import { withHistory } from "./history/history-port.ts";
 import { NodeHistory } from "./history/node-history.ts";
-import { withImpliedFeatures } from "./features/implied-features.ts";
-import { logNameOf } from "./features/jetstream/log-address.ts";
-import { checkNoOtherLog } from "./features/jetstream/node-directory.ts";
-import { openPublisher } from "./features/publish/node-publisher.ts";
 import { openSecretBox } from "./node/files/key-file.ts";
 import { checkKeyFile } from "./node/files/key-file-check.ts";
 import { sharedOptionsOf } from "./node/options/shared-options.ts";
@@ -60,8 +60,7 @@ import { serviceVersionsOf } from "./node/versions/service-versions.ts";
 import { answerWhileStarting, LONG_BALANCED_START_MS } from "./node/start-page.ts";
 
 const HISTORY_START_MS_MAX = 30_000;
-const HISTORY_STOP_MS_MAX = 2_000;
-const PAUSE_CHECK_MS = 200;
+const THREADS_STOP_MS_MAX = 2_000;
 const EFFECTS_STOP_MS_MAX = 3_000;
 const GATEWAY_OWNER = { principalId: 0, roles: Role.Gateway };
 
@@ -76,7 +75,7 @@ export interface ApplicationNode {
   readonly developmentKey: string | undefined;
   /** Opens the log file again after it was renamed. */
   reopenLog(): void;
-  /** Settled when the demo data is complete, or when none is wanted. */
+  /** Settled when every feature is ready: a new log then has its initial data. */
   readonly filled: Promise<void>;
   /** Drains, hands over leadership, answers the requests in progress and closes. Every wait in it has a time limit. */
   stop(): Promise<void>;
@@ -99,16 +98,81 @@ export interface NodeParts extends Pick<
 export async function startApplicationNode(
   defined: Application,
   given: NodeOptions,
-  { logOutput, build, ...storage }: NodeParts = {},
+  parts: NodeParts = {},
 ): Promise<ApplicationNode> {
-  const application = await withImpliedFeatures(defined);
+  const setup = await prepare(await withImpliedFeatures(defined), given, parts);
+  const features = await startFeatures(setup);
+  const { node, createGateway } = await startClusterNode(setup, features, parts);
+  const started = attach(setup, features, node);
+  const gateway = await createGateway(gatewayOptionsOf(started));
+  await waitUntilUseful(started);
+  const url = await openPort(started, gateway);
+  announce(started, url);
+
+  const { nativeAddress, developmentKey, filled, logFile, gateways } = started;
+  const reopenLog = (): void => {
+    logFile?.reopen();
+    gateways?.reopenLog();
+  };
+  return {
+    node,
+    gateway,
+    url,
+    nativeAddress,
+    developmentKey,
+    filled,
+    reopenLog,
+    stop: () => stop(started, gateway),
+  };
+}
+
+async function stop(started: Started, gateway: Gateway): Promise<void> {
+  const { options, directory, logger, features, node, gateways, history } = started;
+  for (const feature of features) feature.onStopping?.();
+  const drainSeconds = drainSecondsOf(options);
+  if (drainSeconds > 0) {
+    logger.info({ drainSeconds }, "draining connections before shutdown");
+    await drain(gateway, gateways, drainSeconds);
+  }
+  await finishEffects(node);
+  await node.node.leadershipTransfer.handOver(); // First: another node takes writes while connections end here.
+  await Promise.all([gateways?.stop(), gateway.close()]);
+  started.ownPort.stop();
+  // The threads continue from their saved progress. They have low priority, so on a busy machine they may end late.
+  const threads = Promise.all([history, ...features].map(async (each) => each?.stop?.()));
+  await Promise.race([threads, delay(THREADS_STOP_MS_MAX, undefined, { ref: false })]);
+  started.endFilledWatch();
+  await node.stop();
+  for (const feature of features) await feature.close?.();
+  rmSync(join(directory, "pid"), { force: true });
+}
+
+interface Setup extends NodeSetup {
+  readonly logger: ReturnType<typeof createLogger>;
+  readonly logFile: LogFile | undefined;
+  /** Settings in which the members must not differ. */
+  readonly settings: readonly SharedSetting[];
+}
+
+/** A running node with everything that its gateway needs. */
+interface Started
+  extends Setup, Pick<ApplicationNode, "node" | "nativeAddress" | "developmentKey" | "filled"> {
+  readonly features: readonly NodeHooks[];
+  readonly gateways: GatewayProcesses | undefined;
+  readonly history: NodeHistory | undefined;
+  readonly ownPort: ReturnType<RunningNode["connect"]>;
+  /** The own port, with the history's queries. */
+  readonly port: ClusterPort;
+  readonly endFilledWatch: () => void;
+}
+
+/** Refuses a start that cannot work or would damage the data, and opens the node's directory and its logger. */
+async function prepare(application: Application, given: NodeOptions, parts: NodeParts): Promise<Setup> {
   const options = { ...given, production: given.production || given.publicUrl !== undefined };
-  const { protocols } = application;
-  const { members } = options;
   if (options.production && !hasKeys(application)) throw new NoKeysError(application);
   checkLostData(application, options.data, options.node);
   await claimDirectory(options.data, application);
-  if (members === undefined) {
+  if (options.members === undefined) {
     checkFounders(options.data, [options.node]);
     checkNoOtherNode(options.data, options.node, options.cluster);
   }
@@ -120,26 +184,52 @@ export async function startApplicationNode(
   const directory = join(options.data, `node-${options.node}`);
   mkdirSync(directory, { recursive: true });
   const logFile = options.logFile === undefined ? undefined : openLogFile(options.logFile);
-  const logger = createLogger(options.logLevel, logOutput ?? logFile);
-  const { log: address } = options;
-  if (address === undefined) checkNoOtherLog(directory);
-  const log =
-    address === undefined
-      ? undefined
-      : await (
-          await import("./features/jetstream/node-log.ts")
-        ).openNodeLog({
-          address,
-          name: logNameOf(application, options.cluster),
-          directory,
-          clusterId: options.cluster,
-          nodeId: options.node,
-          logger,
-        });
+  const logger = createLogger(options.logLevel, parts.logOutput ?? logFile);
+  return { application, options, directory, logger, logFile, settings };
+}
+
+async function startFeatures(setup: NodeSetup): Promise<NodeHooks[]> {
+  const features: NodeHooks[] = [];
+  for (const feature of featuresOf(setup.application)) features.push((await feature.start?.(setup)) ?? {});
+  return features;
+}
+
+/**
+ * Recovers the log and the state, and joins the cluster. While another process verifies the log, this one loads the
+ * gateway, which is half of the code, and shows a page that says so.
+ */
+async function startClusterNode(
+  setup: Setup,
+  features: readonly NodeHooks[],
+  parts: NodeParts,
+): Promise<{ node: RunningNode; createGateway: (options: GatewayOptions) => Promise<Gateway> }> {
+  const { application, options, directory } = setup;
+  const starting = startNode(nodeOptionsOf(setup, features, parts)).catch((error: unknown) => {
+    const isRefused = error instanceof AnswersDifferError || error instanceof StateDiffersError;
+    throw isRefused
+      ? new ChangedAnswersError(error, application, { nodeId: options.node, directory })
+      : error;
+  });
+  const longStartMs = drainSecondsOf(options) > 0 ? LONG_BALANCED_START_MS : undefined;
+  const closeStartPage =
+    options.port === 0 ? undefined : answerWhileStarting(options.host, options.port, longStartMs);
+  const loading = Promise.all([starting, import("@lockstep/gateway/gateway")]);
+  await Promise.allSettled([loading]);
+  await closeStartPage?.();
+  const [node, { createGateway }] = await loading;
+  return { node, createGateway };
+}
+
+function nodeOptionsOf(
+  { application, options, directory, logger, settings }: Setup,
+  features: readonly NodeHooks[],
+  { logOutput: _logOutput, build, ...storage }: NodeParts,
+): StartNodeOptions {
+  const { members } = options;
   const services = application.services();
   /** The services that have named those that they call are the first that the node runs: making them takes a while. */
   const made = [services];
-  const starting = startNode({
+  return {
     ...storage,
     nodeId: options.node,
     clusterId: options.cluster,
@@ -172,144 +262,116 @@ export async function startApplicationNode(
     diskReserve: options.diskReserve === undefined ? undefined : parseDiskReserve(options.diskReserve),
     segmentBytesMax: options.segmentMib && options.segmentMib * 2 ** 20,
     archive: options.archive,
-    sharedLog: log?.shared,
+    sharedLog: features.find(({ sharedLog }) => sharedLog !== undefined)?.sharedLog,
     initToken: options.init,
     ...(options.peerTls === undefined ? {} : { peerTls: peerTlsFiles(options.peerTls) }),
     members,
     listenForPeers: members && listenForPeers(options, members),
-  }).catch((error: unknown) => {
-    const isRefused = error instanceof AnswersDifferError || error instanceof StateDiffersError;
-    throw isRefused
-      ? new ChangedAnswersError(error, application, { nodeId: options.node, directory })
-      : error;
-  });
-  // The gateway is half of the code to load. Another process verifies the log meanwhile.
-  const drainSeconds = drainSecondsOf(options);
-  const longStartMs = drainSeconds > 0 ? LONG_BALANCED_START_MS : undefined;
-  const closeStartPage =
-    options.port === 0 ? undefined : answerWhileStarting(options.host, options.port, longStartMs);
-  const loading = Promise.all([starting, import("@lockstep/gateway/gateway")]);
-  await Promise.allSettled([loading]);
-  await closeStartPage?.();
-  const [node, { createGateway }] = await loading;
-  log?.keepSnapshots(() => node.node.nodeState.isLeader);
-  const endFilledWatch = watchFilledFields(application, directory, () => node.node.applier.machine, logger);
-  const pidPath = join(directory, "pid");
-  writeFileSync(pidPath, `${process.pid}\n`);
+  };
+}
 
+/** Attaches the gateway processes, the history and the features to a running node. */
+function attach(setup: Setup, features: readonly NodeHooks[], node: RunningNode): Started {
+  const { application, options, directory, logger } = setup;
+  const endFilledWatch = watchFilledFields(application, directory, () => node.node.applier.machine, logger);
+  writeFileSync(join(directory, "pid"), `${process.pid}\n`);
   const gateways =
     (options.gateways ?? 0) === 0
       ? undefined
       : new GatewayProcesses(application, options.gateways!, () => node.node.report.clusterStatus(), logger);
-  const history = openHistory(application, options, node, directory, logger);
-  const { publish } = options;
-  const publisher =
-    publish === undefined
-      ? undefined
-      : openPublisher({ application, address: publish, directory, node, logger });
+  const history = openHistory(setup, node);
   const ownPort = node.connect({ owner: GATEWAY_OWNER });
   const port = history === undefined ? ownPort : withHistory(ownPort, application, history);
-  const caller = DEVELOPER;
+  const nativeAddress = reachableAddress(node.address);
   const developmentKey = options.production ? undefined : developmentKeyOf(options, node.secretPath);
-  const secretBox = openSecretBox(options.data);
-  // The demo is filled while the gateway is created.
-  const demo =
-    options.demo && !options.production && application.demo !== undefined
-      ? new DemoFiller(application.demo, node, port, caller, protocols)
-      : undefined;
-  const forClients = {
-    developmentKeys:
-      developmentKey === undefined ? [] : [{ key: developmentKey, ...developerOf(application) }],
-    production: options.production,
-    publicUrl: options.publicUrl,
-    forward: options.forward ?? false,
-    corsOrigins: [
-      ...(members ?? []).flatMap(({ gatewayUrl }) => originsOf(gatewayUrl!)),
-      ...(options.allowOrigin ?? []),
-    ],
-    trustProxy: options.trustProxy ?? [],
-  };
-  const gateway = await createGateway({
+  const filled = Promise.all(features.map((each) => Promise.resolve(each.onStarted?.(node, port)))).then(
+    () => {},
+  );
+  filled.catch(() => {}); // The error reaches those who await it.
+  const own = { gateways, history, ownPort, port, endFilledWatch };
+  return { ...setup, ...own, features, node, nativeAddress, developmentKey, filled };
+}
+
+function gatewayOptionsOf(started: Started): GatewayOptions {
+  const { application, options, logger, features, node, gateways, history, port } = started;
+  const forClients = clientOptionsOf(started);
+  return {
     ...forClients,
-    protocols: history === undefined ? protocols : allProtocolsOf(application),
+    protocols: history === undefined ? application.protocols : allProtocolsOf(application),
     port,
     keySource: hasKeys(application) ? accessKeySource : () => NO_KEYS,
-    secretBox,
+    secretBox: openSecretBox(options.data),
     logger,
     plugins: [
-      nodePlugin(application, node, options, log?.servers),
+      nodePlugin(started, node, features),
       ...(history === undefined ? [] : [historyPlugin(history, node.secretPath)]),
     ],
     forms: readableFormsOf(application.units),
     // Gateway processes name the client whose request they pass on.
     ...(gateways && { guard: gateways.guard, trustProxy: [...forClients.trustProxy, "127.0.0.1"] }),
     ...(options.rateLimit === undefined ? {} : { limits: { requestsPerSecondMax: options.rateLimit } }),
-  });
-  // A single node opens when the demo is complete. A member opens at once: it may have to wait for the others.
-  if (members === undefined) await demo?.filled;
+  };
+}
+
+/** Options that the node's own gateway shares with its gateway processes. */
+type ClientOptions = Pick<GatewaySettings, "developmentKeys" | "production" | "publicUrl" | "corsOrigins"> & {
+  readonly forward: boolean;
+  readonly trustProxy: readonly string[];
+};
+
+function clientOptionsOf({ application, options, developmentKey }: Started): ClientOptions {
+  return {
+    developmentKeys:
+      developmentKey === undefined ? [] : [{ key: developmentKey, ...developerOf(application) }],
+    production: options.production,
+    publicUrl: options.publicUrl,
+    forward: options.forward ?? false,
+    corsOrigins: [
+      ...(options.members ?? []).flatMap(({ gatewayUrl }) => originsOf(gatewayUrl!)),
+      ...(options.allowOrigin ?? []),
+    ],
+    trustProxy: options.trustProxy ?? [],
+  };
+}
+
+async function waitUntilUseful({ options, logger, history, filled }: Started): Promise<void> {
+  // A single node opens when its features are ready. A member opens at once: it may have to wait for the others.
+  if (options.members === undefined) await filled;
   // A load balancer has other nodes for queries that this one's history could not answer yet.
-  if (drainSeconds > 0 && (await history?.catchUp(HISTORY_START_MS_MAX)) === false) {
+  if (drainSecondsOf(options) > 0 && (await history?.catchUp(HISTORY_START_MS_MAX)) === false) {
     logger.warn({}, "opening the port although the history is still behind");
   }
-  const nativeAddress = reachableAddress(node.address);
-  const url = await (gateways === undefined
-    ? gateway.listen({ host: options.host, port: options.port })
-    : gateways.open(gateway, {
-        ...forClients,
-        host: options.host,
-        port: options.port,
-        data: options.data,
-        rateLimit: options.rateLimit,
-        logLevel: options.logLevel,
-        logFile: options.logFile,
-        endpoints: [nativeAddress, ...otherAddresses(node)],
-        secretPath: node.secretPath,
-        hasHistory: history !== undefined,
-      }));
-  const filled = demo?.filled ?? Promise.resolve();
-  let pauseWatch: NodeJS.Timeout | undefined;
-  const startPublisher = (): void => {
-    if (!node.node.report.isPaused) publisher?.start();
-    else if (publisher !== undefined) pauseWatch = setTimeout(startPublisher, PAUSE_CHECK_MS).unref();
-  };
-  const startThreads = (): void => {
+}
+
+/** Opens the HTTP port, in this process or in the gateway processes. @returns its URL */
+function openPort(started: Started, gateway: Gateway): Promise<string> {
+  const { options, node, gateways, history, nativeAddress } = started;
+  const { host, port, data, rateLimit, logLevel, logFile } = options;
+  if (gateways === undefined) return gateway.listen({ host, port });
+  return gateways.open(gateway, {
+    ...clientOptionsOf(started),
+    host,
+    port,
+    data,
+    rateLimit,
+    logLevel,
+    logFile,
+    endpoints: [nativeAddress, ...otherAddresses(node)],
+    secretPath: node.secretPath,
+    hasHistory: history !== undefined,
+  });
+}
+
+/** Writes the addresses for the CLI, and lets the history and the features begin their background work. */
+function announce(started: Started, url: string): void {
+  const { directory, features, node, history, nativeAddress, developmentKey, filled } = started;
+  const begin = (): void => {
     history?.start();
-    startPublisher();
+    for (const feature of features) feature.onReady?.(node);
   };
-  void filled.then(startThreads, startThreads);
-  const { clusterId, members: known } = node.status();
-  writeAddresses(directory, { clusterId, url, nativeAddress, developmentKey, members: known });
-  return {
-    node,
-    gateway,
-    url,
-    nativeAddress,
-    developmentKey,
-    filled,
-    reopenLog() {
-      logFile?.reopen();
-      gateways?.reopenLog();
-    },
-    async stop() {
-      demo?.stop();
-      clearTimeout(pauseWatch);
-      if (drainSeconds > 0) {
-        logger.info({ drainSeconds }, "draining connections before shutdown");
-        await drain(gateway, gateways, drainSeconds);
-      }
-      await finishEffects(node);
-      await node.node.leadershipTransfer.handOver(); // First: another node takes writes while connections end here.
-      await Promise.all([gateways?.stop(), gateway.close()]);
-      ownPort.stop();
-      // The threads continue from their saved progress. They have low priority, so on a busy machine they may end late.
-      const threads = Promise.all([history?.stop(), publisher?.stop()]);
-      await Promise.race([threads, delay(HISTORY_STOP_MS_MAX, undefined, { ref: false })]);
-      endFilledWatch();
-      await node.stop();
-      await log?.close();
-      rmSync(pidPath, { force: true });
-    },
-  };
+  void filled.then(begin, begin);
+  const { clusterId, members } = node.status();
+  writeAddresses(directory, { clusterId, url, nativeAddress, developmentKey, members });
 }
 
 /** Lets running attempts end, so that the next leader need not repeat them. */
@@ -331,19 +393,16 @@ function checkAddressSpaceFor({ projections }: Application, { history }: NodeOpt
 }
 
 function openHistory(
-  application: Application,
-  { history: isWanted, historySize, diskReserve }: NodeOptions,
+  { application, options, directory, logger }: Setup,
   node: RunningNode,
-  directory: string,
-  logger: ReturnType<typeof createLogger>,
 ): NodeHistory | undefined {
-  if (application.projections === undefined || isWanted === false) return undefined;
+  if (application.projections === undefined || options.history === false) return undefined;
   const history = new NodeHistory({
     application,
     directory,
     secretPath: node.secretPath,
-    size: historySize,
-    diskReserve,
+    size: options.historySize,
+    diskReserve: options.diskReserve,
     feed: node.openFeed(),
     personal: node.node.personal,
     logger,

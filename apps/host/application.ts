@@ -16,8 +16,6 @@ import type { CommandGroup, Feature } from "./feature.ts";
 import type { EffectsLoader } from "./features/effects/effect-functions.ts";
 import type { Unit, WordingUnit } from "./node/forms/units.ts";
 import type { NodeOption } from "./node/options/node-option.ts";
-import type { NodeOptions } from "./node/options/options.ts";
-import type { Mailer } from "./features/sign-in/email-routes.ts";
 import type { DeclaredService } from "./node/versions/lost-data.ts";
 import { isOfPackage } from "./node/versions/package-contracts.ts";
 import { TimeZone } from "./node/time-zone.ts";
@@ -67,9 +65,9 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   readonly effects?: readonly EffectsLoader[];
   /** Additional routes of every node's gateway: a page, another API. */
   readonly plugins?: readonly GatewayPlugin[];
-  /** Makes the routes that take the place of `plugins` when `--site` names the directory of a public site. */
+  /** @deprecated list a feature that has a `site`. Makes the routes that replace `plugins` under `--site`. */
   readonly site?: (directory: string) => readonly GatewayPlugin[];
-  /** @deprecated list the feature `fix`; see features/implied-features.ts */
+  /** @deprecated list the feature `fix`; see node-features.ts */
   readonly servesFix?: boolean;
   /** The features that `defineApplication` made it from; undefined for a hand-written application. */
   readonly features?: readonly Feature[];
@@ -79,8 +77,8 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
   readonly commands?: readonly CommandGroup[];
   /** Kinds of things whose names and decimals requests may have, beside assets. */
   readonly units?: readonly (Unit | WordingUnit)[];
-  /** Makes the mailer that sends people their codes to sign in; without it, they sign in by other ways. */
-  readonly mailer?: (options: NodeOptions, siteName?: string) => Promise<Mailer>;
+  /** @deprecated list the feature `email`, or another one that has a `mailer` */
+  readonly mailer?: NonNullable<Feature["mailer"]>;
   /** Demo data that fills a new cluster, except in production or with `--no-demo`. */
   readonly demo?: Demo;
   /**

@@ -1,8 +1,12 @@
+import type { Logger } from "@lockstep/cluster/node/ports";
+import type { RunningNode } from "@lockstep/cluster/node/start-node";
+import type { SharedLog } from "@lockstep/cluster/shared-log/shared-log";
 import type { Entity } from "@lockstep/cluster/time-travel/entity";
 import type { Subject } from "@lockstep/cluster/time-travel/subject";
 import { Ledger } from "@lockstep/domain/accounts/ledger";
 import { PrincipalRoles } from "@lockstep/domain/contract/principal-roles";
 import { type StatementLines, statementOf } from "@lockstep/domain/accounts/statement/statement";
+import type { ClusterPort } from "@lockstep/domain/contract/cluster-port";
 import type { Service } from "@lockstep/domain/contract/context";
 import type { Additions } from "@lockstep/domain/contract/services/extensions/extended-contract";
 import type { Extensible } from "@lockstep/domain/contract/services/extensions/extension-declaration";
@@ -20,8 +24,10 @@ import { demoOf, type FeatureDemo } from "./features/demo/demo-data.ts";
 import { joinedRoles, withRoleNames } from "./node/application-roles.ts";
 import { checkSchemaIds, extendedProtocol } from "./node/extended-protocols.ts";
 import type { EffectsLoader } from "./features/effects/effect-functions.ts";
+import type { Mailer } from "./features/sign-in/email-routes.ts";
 import type { Unit, WordingUnit } from "./node/forms/units.ts";
 import type { NodeOption } from "./node/options/node-option.ts";
+import type { LocalClusterOptions, NodeOptions } from "./node/options/options.ts";
 
 /**
  * Everything that a business or an adapter adds to an application, as one value. Routes and commands are loaded when
@@ -48,6 +54,10 @@ export interface Feature<Hooks = unknown> {
   readonly statementLines?: StatementLines;
   /** Options of the nodes. Plugins find their values in `app.nodeOptions`. */
   readonly options?: readonly NodeOption[];
+  /** Called in each node before it opens its log. Returns the hooks by which the feature starts and stops with it. */
+  readonly start?: (setup: NodeSetup) => Promise<NodeHooks>;
+  /** Called once when all nodes are up, if this command has started the whole cluster. */
+  readonly onLocalCluster?: (options: NodeOptions | LocalClusterOptions) => void;
   /** Loads the functions of its effects, from `defineEffects`. */
   readonly effects?: EffectsLoader;
   /** Loads its routes and hooks for every node's gateway. */
@@ -64,7 +74,8 @@ export interface Feature<Hooks = unknown> {
   readonly commands?: CommandGroup;
   /** Kinds of things whose names and decimals its requests may have. */
   readonly units?: readonly (Unit | WordingUnit)[];
-  readonly mailer?: Application["mailer"];
+  /** Makes the mailer that sends people their codes to sign in; without it, they sign in by other ways. */
+  readonly mailer?: (options: NodeOptions, siteName?: string) => Promise<Mailer>;
   /** Adds to the demo data. */
   readonly demo?: FeatureDemo;
   /** First steps to try. The terminal shows those of the first feature that has some, or of the one with the site. */
@@ -75,6 +86,35 @@ export interface Feature<Hooks = unknown> {
   readonly subjects?: readonly Subject[];
   /** Explains an entity with a cryptic key. */
   readonly labelOf?: (entity: Entity) => string | undefined;
+}
+
+/** What is known of a node before it runs. */
+export interface NodeSetup {
+  readonly application: Application;
+  readonly options: NodeOptions;
+  /** The node's own folder in the data directory. */
+  readonly directory: string;
+  readonly logger: Logger;
+}
+
+/** A feature's part in one node, in the order of the node's life. */
+export interface NodeHooks {
+  /** Takes the place of the log on the nodes' disks. */
+  readonly sharedLog?: SharedLog | undefined;
+  /** The node runs. A single node opens its HTTP port only when the returned promise has resolved. */
+  onStarted?(node: RunningNode, port: ClusterPort): Promise<void> | void;
+  /** Adds routes, and decorations for the application's plugins. */
+  addRoutes?(app: FastifyInstance, node: RunningNode): PromiseLike<unknown>;
+  /** Take the place of the application's plugins. */
+  readonly plugins?: readonly GatewayPlugin[];
+  /** The HTTP port is open, and every `onStarted` has settled. */
+  onReady?(node: RunningNode): void;
+  /** The node begins to stop, and still serves clients. */
+  onStopping?(): void;
+  /** The gateway is closed. The node waits two seconds at most. */
+  stop?(): Promise<unknown> | undefined;
+  /** The node has stopped. */
+  close?(): Promise<void> | undefined;
 }
 
 /** State that the services of all features share. */

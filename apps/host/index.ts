@@ -13,7 +13,7 @@ export type {
 
 // Applications and their features.
 export type { Application, Demo, FirstStepsAt } from "./application.ts";
-export { defineApplication, defineFeature, type Feature } from "./feature.ts";
+export { defineApplication, defineFeature, type Feature, type NodeHooks, type NodeSetup } from "./feature.ts";
 export { access } from "./features/access.ts";
 export { accounts } from "./features/accounts.ts";
 export { email } from "./features/email/feature.ts";

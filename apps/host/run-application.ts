@@ -1,9 +1,8 @@
 import inspector from "node:inspector";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { type Application, type CoreChoice, coreChoices, withCore } from "./application.ts";
-import { startDemoProgram } from "./features/demo/demo-program.ts";
 import { keepTicksFast } from "./node/fast-ticks.ts";
-import { withImpliedFeatures } from "./features/implied-features.ts";
+import { featuresOf, withImpliedFeatures } from "./node-features.ts";
 import { takeSecrets } from "./node/files/key-file.ts";
 import { startLocalCluster } from "./node/local-cluster/local-cluster.ts";
 import type { NetworkCommand } from "./node/local-cluster/node-control.ts";
@@ -33,7 +32,8 @@ export async function runApplication(defined: Application): Promise<void> {
       : startLocalCluster(application, parsed.options));
     if (parsed.kind === "local cluster") stopOnSignals(running);
     const isWholeCluster = parsed.kind === "local cluster" || parsed.options.nodes === 1;
-    if (isWholeCluster) startDemoProgram(application, parsed.options);
+    if (!isWholeCluster) return;
+    for (const feature of featuresOf(application)) feature.onLocalCluster?.(parsed.options);
   } catch (error) {
     const text = startError(error);
     if (process.send === undefined) console.error(text);
@@ -77,7 +77,7 @@ async function runNode(application: Application, options: NodeOptions): Promise<
     console.log(readyText(application, [ready], options));
   } else {
     void running.filled.then(() => {
-      if (!process.connected) return; // A process that is told to stop meanwhile may never finish the demo.
+      if (!process.connected) return; // A process that is told to stop meanwhile may never get that far.
       process.send!({ ready: { ...ready, position: node.status().appliedPosition } });
     });
   }

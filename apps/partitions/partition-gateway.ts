@@ -13,7 +13,9 @@ import { exchangeRules } from "./exchange-rules.ts";
 import { PartitionClient } from "./partition-client.ts";
 import { Register } from "./register.ts";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
-import { decorateWithoutNode } from "@lockstep/host/node/node-plugin";
+import { NO_EFFECTS } from "@lockstep/host/features/effects/node-effects";
+import { addWorkers } from "@lockstep/host/node/node-plugin";
+import type { NodeOptions } from "@lockstep/host/node/options/options";
 import { manualPlugin } from "@lockstep/web/manual-plugin";
 import { UNLISTED_ROUTE } from "@lockstep/web/unlisted-route";
 import type { ClusterPort } from "@lockstep/domain/contract/cluster-port";
@@ -99,4 +101,13 @@ function partitionRoutes(
     });
     for (const plugin of [...plugins, manualPlugin]) await app.register(plugin);
   };
+}
+
+/** Gives this gateway, which has no node, the decorations that plugins of features rely on. */
+function decorateWithoutNode(app: Parameters<GatewayPlugin>[0], secrets: SecretBox): void {
+  app.decorate("nodeOptions", {} as NodeOptions); // Without options, no plugin takes payments or opens a port.
+  app.decorate("secretFor", (purpose) => secrets.derive(purpose));
+  app.decorate("nodeUrls", () => []); // A page stays at this address.
+  app.decorate("effects", NO_EFFECTS);
+  addWorkers(app);
 }

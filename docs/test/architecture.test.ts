@@ -32,6 +32,11 @@ describe("layers", () => {
 
   test.each([
     ["a node loads no development tool", /^apps\/host\/(?!tools\/|test\/)/, "apps/host/tools/"],
+    [
+      "the host's core knows no feature",
+      /^apps\/host\/(node\/|application-node|run-application)/,
+      "apps/host/features/",
+    ],
     ["the history knows no feature", /^apps\/host\/history\//, "apps/host/features/"],
     ["wire formats know no service", /^domain\/contract\/wire\//, "domain/contract/services/"],
   ])("%s", (_, importers, folder) => {

@@ -4,7 +4,7 @@ import { limits } from "@lockstep/cluster/limits";
 import { exchangeLimits } from "@lockstep/domain/exchange/exchange-limits";
 import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
 import type { Application } from "@lockstep/host/application";
-import { withImpliedFeatures } from "@lockstep/host/features/implied-features";
+import { withImpliedFeatures } from "@lockstep/host/node-features";
 import { readyText } from "@lockstep/host/node/local-cluster/ready";
 import { parseOptions } from "@lockstep/host/node/options/options";
 import { checkContracts } from "@lockstep/host/node/versions/contract-editions";

@@ -9,6 +9,7 @@ import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { addCounters, addGauges } from "@lockstep/gateway/metrics/gauges";
 import type {} from "@lockstep/gateway/metrics/metrics"; // app.metrics
 import { Gauge } from "prom-client";
+import { lastBackupSeconds } from "./files/backup-note.ts";
 import { DirectorySize } from "./files/directory-size.ts";
 
 /** Adds early warnings to `/metrics`: lost members, full disks, old snapshots, full tables. */
@@ -45,6 +46,10 @@ export function clusterMetrics(node: RunningNode, directory: string): GatewayPlu
       snapshot_timestamp_seconds: [
         "When the newest snapshot was written, in seconds since 1970.",
         () => modifiedAt(node.status().snapshot?.file),
+      ],
+      backup_timestamp_seconds: [
+        "Time of the node's last backup, in seconds since 1970; 0 before the first one.",
+        () => lastBackupSeconds(directory),
       ],
     });
     addCounters(registry, "lockstep_core_", {

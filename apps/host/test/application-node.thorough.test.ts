@@ -6,6 +6,7 @@ import { StateFile } from "@lockstep/cluster/log/disk/state-file";
 import { afterEach, expect, test } from "vitest";
 import type { Application } from "../application.ts";
 import { type ApplicationNode, startApplicationNode } from "../application-node.ts";
+import type { Feature } from "../feature.ts";
 import { checkFounders } from "../node/options/founders.ts";
 import { parseOptions } from "../node/options/options.ts";
 
@@ -84,4 +85,24 @@ test("a cluster of one is not started as three, nor by another member; and three
   await state.close();
   expect(as(3)).not.toThrow(); // A quorum is there even if two members lost their directories.
   await expect(start(auction)).rejects.toThrow(/holds a cluster of 3, not of 1: start it with --nodes 3/);
+});
+
+test("a feature's hooks are called in the order of the node's life", async () => {
+  const calls: string[] = [];
+  const note = (call: string) => async (): Promise<void> => void calls.push(call);
+  const watcher: Feature = {
+    name: "watcher",
+    start: async () => ({
+      onStarted: () => gatewayBuilt.then(note("started")),
+      addRoutes: () => note("routes")().then(onGatewayBuilt),
+      onReady: () => void calls.push("ready"),
+      onStopping: () => void calls.push("stopping"),
+      stop: note("stop"),
+      close: note("close"),
+    }),
+  };
+  let onGatewayBuilt = (): void => {};
+  const gatewayBuilt = new Promise<void>((resolve) => (onGatewayBuilt = resolve));
+  await (await start({ ...auction, features: [watcher] })).stop();
+  expect(calls).toEqual(["routes", "started", "ready", "stopping", "stop", "close"]);
 });

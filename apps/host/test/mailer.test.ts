@@ -1,5 +1,5 @@
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
-import { parseMailServer } from "../node/options/mail-server.ts";
+import { parseMailServer } from "../features/email/mail-server.ts";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { addressProblem } from "../features/email/mailer.ts";
 import { openMailer } from "../features/email/open-mailer.ts";

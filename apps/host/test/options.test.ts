@@ -207,3 +207,12 @@ test("sites whose pages may call are named as browsers name them, and reach ever
     "write https://shop.example instead of",
   );
 });
+
+test.each(["--nodes=1", "--node=1"])(
+  "a log on NATS servers is refused for the single node of %s",
+  (single) => {
+    expect(refusalOf(single, "--log", "nats://127.0.0.1:4222")).toMatch(
+      /^error: --log needs two nodes or more/,
+    );
+  },
+);

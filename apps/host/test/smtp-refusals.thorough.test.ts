@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from "vitest";
 import { SmtpMailer } from "../features/email/smtp-mailer.ts";
-import { parseMailServer } from "../node/options/mail-server.ts";
+import { parseMailServer } from "../features/email/mail-server.ts";
 import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
 
 const server = await TestMailServer.start();

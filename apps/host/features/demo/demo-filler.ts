@@ -3,9 +3,21 @@ import type { Protocol } from "@lockstep/domain/contract/protocol";
 import type { Caller, ClusterPort } from "@lockstep/domain/contract/cluster-port";
 import type { Demo } from "../../application.ts";
 import { ClusterChannel, type ClusterChannelOptions, ClusterRequestError } from "../../cluster-channel.ts";
+import type { NodeHooks, NodeSetup } from "../../feature.ts";
+import { DEVELOPER } from "../../node/developer.ts";
 
 const TIMEOUT_MS = 10_000;
 const LOOK_AGAIN_MS = 25;
+
+/** Fills the demo while the gateway is created. */
+export function demoHooks({ application: { demo, protocols }, options }: NodeSetup): NodeHooks {
+  if (!options.demo || options.production || demo === undefined) return {};
+  let filler: DemoFiller | undefined;
+  return {
+    onStarted: (node, port) => (filler = new DemoFiller(demo, node, port, DEVELOPER, protocols)).filled,
+    onStopping: () => filler?.stop(),
+  };
+}
 
 /**
  * Fills a new log with the demo. Every node has a filler; the leader's sends the commands, and the others wait. If the

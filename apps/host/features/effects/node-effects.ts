@@ -4,6 +4,7 @@ import { Role } from "@lockstep/domain/contract/context";
 import { patiently } from "@lockstep/gateway/requests/patiently";
 import type { FastifyInstance } from "fastify";
 import { type Application, servicesModuleOf } from "../../application.ts";
+import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import {
   attempt,
   type EffectCall,
@@ -11,6 +12,8 @@ import {
   type EffectFunctions,
   endOf,
 } from "./effect-functions.ts";
+import { effectMetrics } from "./effect-metrics.ts";
+import { effectRoutes } from "./effect-routes.ts";
 import { StrayErrors } from "./stray-errors.ts";
 import type { ThreadAttempt } from "./thread-attempt.ts";
 
@@ -26,6 +29,20 @@ export const NO_EFFECTS: Effects = {
   provide: () => undefined,
   provideDefault: () => undefined,
 };
+
+/** Gives plugins `app.effects`, and operators the routes and metrics of effects. */
+export function effectHooks({ application }: NodeSetup): NodeHooks {
+  return {
+    async addRoutes(app, node) {
+      const effects = new NodeEffects(app, node, application);
+      app.decorate("effects", effects);
+      await effects.load();
+      app.addHook("onReady", async () => effects.complete());
+      await app.register(effectRoutes(node));
+      await app.register(effectMetrics(node));
+    },
+  };
+}
 
 /** Connects the functions of effects with the node that runs them. */
 export class NodeEffects {

@@ -1,12 +1,29 @@
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { parseMailServer } from "../../node/options/mail-server.ts";
+import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import type { NodeOptions } from "../../node/options/options.ts";
 import { secretOf } from "../../node/options/secret.ts";
+import { parseMailServer } from "./mail-server.ts";
 import { addressProblem, type Mailer } from "./mailer.ts";
 import { EmailOutbox } from "./outbox.ts";
 
 type MailOptions = Pick<NodeOptions, "data" | "mail" | "mailFrom" | "mailPasswordFile">;
+
+/** Gives plugins `app.mailer`, which sends in the name of the public site. */
+export function mailHooks({ application, options }: NodeSetup): NodeHooks {
+  return {
+    async addRoutes(app) {
+      const business = application.features?.find(({ site }) => site !== undefined);
+      const siteName = options.site === undefined ? undefined : await business?.siteName?.(options.site);
+      const mailer = await application.mailer?.(options, siteName);
+      app.decorate("mailer", mailer);
+      if (mailer instanceof EmailOutbox && app.personalData !== undefined) {
+        mailer.followErasures(app.personalData);
+      }
+      app.addHook("onClose", async () => mailer?.close());
+    },
+  };
+}
 
 /**
  * Opens the mail server that the options name, or else the outbox.

@@ -1,4 +1,4 @@
-import { type MailServer } from "../../node/options/mail-server.ts";
+import { type MailServer } from "./mail-server.ts";
 import { createTransport } from "nodemailer";
 import {
   addressProblem,

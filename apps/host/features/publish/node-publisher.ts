@@ -2,8 +2,29 @@ import { compiledBeside } from "@lockstep/cluster/compiled-beside";
 import type { Logger } from "@lockstep/cluster/node/ports";
 import type { RunningNode } from "@lockstep/cluster/node/start-node";
 import { type Application, servicesModuleOf } from "../../application.ts";
+import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import { EventThread } from "../../history/event-thread.ts";
 import type { PublishThreadData } from "./publish-worker.ts";
+
+const PAUSE_CHECK_MS = 200;
+
+/** Publishes events under `--publish`. A restored cluster publishes nothing until an operator resumes its effects. */
+export function publishHooks(setup: NodeSetup): NodeHooks {
+  const { publish: address } = setup.options;
+  if (address === undefined) return {};
+  let publisher: EventThread<never, never>;
+  let pauseWatch: NodeJS.Timeout | undefined;
+  const onReady = (node: RunningNode): void => {
+    if (node.node.report.isPaused) pauseWatch = setTimeout(onReady, PAUSE_CHECK_MS, node).unref();
+    else publisher.start();
+  };
+  return {
+    onStarted: (node) => void (publisher = openPublisher({ ...setup, address, node })),
+    onReady,
+    onStopping: () => clearTimeout(pauseWatch),
+    stop: () => publisher.stop(),
+  };
+}
 
 export interface PublisherOptions {
   readonly application: Application;

@@ -1,12 +1,31 @@
 import type {} from "@lockstep/gateway/access/authentication-plugin"; // app.browserSessions
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import type {} from "../../node/node-plugin.ts"; // app.secretFor
 import { type Mailer, emailRoutes } from "./email-routes.ts";
 import { PageAddress } from "./page-address.ts";
 import { passkeyRoutes } from "./passkey-routes.ts";
-import type { ProviderOptions } from "./provider-options.ts";
+import { providerOf, type ProviderOptions } from "./provider-options.ts";
 import { providerRoutes } from "./provider-routes.ts";
 import { sessionRoutes } from "./session-routes.ts";
+
+/** People sign in to the business of the public site, if there is one, whatever else the application runs. */
+export function signInHooks({ application, options }: NodeSetup): NodeHooks {
+  const { publicUrl, site } = options;
+  const business =
+    site === undefined ? undefined : application.features?.find((each) => each.site !== undefined);
+  const page = site === undefined ? undefined : "/staff/"; // A public site takes the place of the staff's page.
+  return {
+    async addRoutes(app) {
+      const { mailer, nodeUrls = () => [] } = app;
+      const provider = providerOf(options);
+      const title = (await business?.siteName?.(site!)) ?? (business ?? application).name;
+      const currentTitle = async (): Promise<string> =>
+        (await business?.currentSiteName?.(app, site!)) ?? title;
+      await app.register(signInPlugin({ title, currentTitle, mailer, provider, publicUrl, page, nodeUrls }));
+    },
+  };
+}
 
 export interface SignInOptions {
   /** Name of the application, for emails and passkeys. */

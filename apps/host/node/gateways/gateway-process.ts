@@ -7,7 +7,7 @@ import { createLogger, type LogFile, openLogFile } from "@lockstep/gateway/logge
 import { allProtocolsOf, type Application, hasKeys } from "../../application.ts";
 import { keepTicksFast } from "../fast-ticks.ts";
 import { openSecretBox } from "../files/key-file.ts";
-import { withImpliedFeatures } from "../../features/implied-features.ts";
+import { withImpliedFeatures } from "../../node-features.ts";
 import { readableFormsOf } from "../forms/readable-forms.ts";
 import type { FromGateway, GatewaySettings, GuardAnswers, ToGateways } from "./messages.ts";
 import { NodePort } from "./node-port.ts";

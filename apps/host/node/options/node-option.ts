@@ -1,3 +1,4 @@
+import { parseDiskReserve } from "@lockstep/cluster/log/disk/disk-space";
 import { InvalidArgumentError, Option } from "commander";
 import type { NodeOptions } from "./options.ts";
 
@@ -65,4 +66,9 @@ export function integer(least: number, most: number): (text: string) => number {
     }
     return value;
   };
+}
+
+export function diskSize(text: string): string {
+  if (parseDiskReserve(text) !== undefined) return text;
+  throw new RangeError("it takes a share such as 10%, or a size such as 500M or 2G");
 }

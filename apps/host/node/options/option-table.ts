@@ -1,17 +1,12 @@
-import { parseDiskReserve } from "@lockstep/cluster/log/disk/disk-space";
 import { DEFAULT_SNAPSHOT_POLICY } from "@lockstep/cluster/snapshots/snapshot-policy";
-import { type Application, dataDirectoryOf, hasKeys } from "../../application.ts";
-import { parseLogAddress } from "../../features/jetstream/log-address.ts";
-import { parseStreamAddress } from "../../features/publish/stream-address.ts";
-import { parseIssuer } from "../../features/sign-in/provider-options.ts";
+import { type Application, dataDirectoryOf } from "../../application.ts";
+import { builtInFeaturesOf } from "../../node-features.ts";
 import { DRAIN_SECONDS_MAX } from "./drain.ts";
 import { GATEWAYS_MAX } from "./gateways.ts";
 import { fromHome } from "./home-path.ts";
 import { type LinkOption, parseLink } from "./links.ts";
-import { parseMailServer } from "./mail-server.ts";
 import { DEFAULT_PORTS, parseMembers } from "./members.ts";
-import { checkedBy, integer, type NodeOption } from "./node-option.ts";
-import type { NodeOptions } from "./options.ts";
+import { diskSize, integer, type NodeOption } from "./node-option.ts";
 import { parseOrigins } from "./origins.ts";
 import { parseProxies } from "./proxies.ts";
 
@@ -20,11 +15,6 @@ const RATE_LIMIT_MAX = 1_000_000_000;
 
 /** Lists the options of an application's nodes in the order of `--help`: the host's, and those of its features. */
 export function optionTableOf(application: Application): NodeOption[] {
-  const { name } = application;
-  const hasHistory = application.projections !== undefined;
-  const hasSite = application.site !== undefined;
-  const hasMailer = application.mailer !== undefined;
-  const hasSignIn = hasKeys(application);
   return [
     {
       flags: "--nodes <count>",
@@ -111,90 +101,7 @@ export function optionTableOf(application: Application): NodeOption[] {
       help: "when to activate a higher service version: on an operator's request (default), or automatically once all voters support it",
       choices: ["asked", "auto"],
     },
-    {
-      flags: "--no-demo",
-      help: "start a new log without demo data",
-      isHidden: application.demo === undefined,
-    },
-    {
-      flags: "--no-history",
-      help: "keep no history: this node answers no queries about the past, such as statements",
-      isHidden: !hasHistory,
-    },
-    {
-      flags: "--history-size <size>",
-      help: "size limit of the history, such as 20G, or 10% of the disk; its oldest rows are removed first",
-      parse: diskSize,
-      isHidden: !hasHistory,
-    },
-    {
-      flags: "--log <url>",
-      help: "keep the log on NATS servers with JetStream, instead of on a majority of the nodes: nats://host:4222",
-      parse: checkedBy((text) => parseLogAddress(text, name)),
-    },
-    {
-      flags: "--site <directory>",
-      help: "serve the public site with the settings, texts and images in this directory",
-      parse: fromHome,
-      isHidden: !hasSite,
-      shared: "presence",
-      check: () => (hasSite ? undefined : `${name} has no public site: omit --site`),
-    },
-    {
-      flags: "--mail <url>",
-      help: "SMTP server for outgoing email: smtp://user@mail.example:587, or smtps://; without one, emails stay in the outbox at /staff/mails",
-      parse: checkedBy(parseMailServer),
-      isHidden: !hasMailer,
-      shared: "presence",
-      check: () => (hasMailer ? undefined : `${name} sends no emails: omit --mail`),
-    },
-    {
-      flags: "--mail-password-file <path>",
-      help: "file with the password for the mail server; or set LOCKSTEP_MAIL_PASSWORD",
-      parse: fromHome,
-      isHidden: !hasMailer,
-    },
-    {
-      flags: "--mail-from <address>",
-      help: "email address of the sender; default: the user of the mail server",
-      isHidden: !hasMailer,
-      shared: "value",
-    },
-    {
-      flags: "--public-url <url>",
-      help: "public URL of the site, such as https://tickets.example, for links in emails, cookies and sign-in; implies --production",
-      parse: (text) => parseOrigins(text)[0],
-      implies: { production: true },
-      isHidden: !hasSignIn,
-      shared: "value",
-    },
-    {
-      flags: "--openid <issuer>",
-      help: "OpenID Connect provider for sign-in: https://login.example",
-      parse: parseIssuer,
-      isHidden: !hasSignIn,
-      shared: "value",
-      check: checkOpenId,
-    },
-    {
-      flags: "--openid-client <id>",
-      help: "client id registered with the provider",
-      isHidden: !hasSignIn,
-      shared: "value",
-      check: checkOpenId,
-    },
-    {
-      flags: "--openid-secret-file <path>",
-      help: "file with the client secret; or set LOCKSTEP_OPENID_SECRET",
-      parse: fromHome,
-      isHidden: !hasSignIn,
-    },
-    {
-      flags: "--publish <url>",
-      help: "publish every event exactly once to a JetStream stream: nats://host:4222/lockstep",
-      parse: checkedBy(parseStreamAddress),
-      shared: "presence",
-    },
+    ...builtInFeaturesOf(application).flatMap(({ options = [] }) => options),
     ...(application.options ?? []),
     {
       flags: "--production",
@@ -275,16 +182,6 @@ export function optionTableOf(application: Application): NodeOption[] {
       parse: parseOrigins,
     },
   ];
-}
-
-function checkOpenId({ openid, openidClient }: Partial<NodeOptions>): string | undefined {
-  if (openid !== undefined && openidClient !== undefined) return undefined;
-  return "--openid and --openid-client must be used together: the provider, and the client id registered with it";
-}
-
-function diskSize(text: string): string {
-  if (parseDiskReserve(text) !== undefined) return text;
-  throw new RangeError("it takes a share such as 10%, or a size such as 500M or 2G");
 }
 
 function clusterSize(text: string): number {

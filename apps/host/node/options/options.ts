@@ -5,6 +5,7 @@ import type { SnapshotPolicy } from "@lockstep/cluster/snapshots/snapshot-policy
 import type { ClusterMember } from "@lockstep/cluster/node/start-node";
 import { Command } from "commander";
 import type { Application } from "../../application.ts";
+import type { BuiltInOptions } from "../../node-features.ts";
 import type { DrainOption } from "./drain.ts";
 import { defaultGateways, type GatewaysOption } from "./gateways.ts";
 import type { LinkOption } from "./links.ts";
@@ -14,7 +15,7 @@ import { commanderOption, memberOf, type NodeOption } from "./node-option.ts";
 import { LOCAL_HOST, optionTableOf } from "./option-table.ts";
 
 /** Options of a node's start. A feature adds the members of its own options by declaration merging. */
-export interface NodeOptions extends GatewaysOption, DrainOption {
+export interface NodeOptions extends BuiltInOptions, GatewaysOption, DrainOption {
   readonly node: number;
   /** 1 for a cluster of one node, `--nodes 1`. */
   readonly nodes?: number | undefined;
@@ -44,27 +45,8 @@ export interface NodeOptions extends GatewaysOption, DrainOption {
   readonly history?: boolean | undefined;
   /** Size limit of the history: `500M`, `20G`, `10%`; undefined for all space above the reserve. */
   readonly historySize?: string | undefined;
-  /** NATS servers that keep the log (jetstream/log-address.ts); undefined if the nodes keep it. */
-  readonly log?: string | undefined;
-  /** Directory of the public site, for an application that has one. */
-  readonly site?: string | undefined;
-  /** Server for emails (options/mail-server.ts); undefined to keep them in the outbox. */
-  readonly mail?: string | undefined;
-  /** File with the password for that server. */
-  readonly mailPasswordFile?: string | undefined;
-  /** Sender of emails; undefined for the user of the server. */
-  readonly mailFrom?: string | undefined;
   /** Address of the nodes' pages that people type, such as `https://tickets.example`. */
   readonly publicUrl?: string | undefined;
-  /** Issuer of the OpenID Connect provider, where people sign in. */
-  readonly openid?: string | undefined;
-  /** Name of this client at the provider. */
-  readonly openidClient?: string | undefined;
-  /** File with the client's secret. */
-  readonly openidSecretFile?: string | undefined;
-  /** Stream of a NATS server that receives all events. */
-  readonly publish?: string | undefined;
-  readonly demo: boolean;
   readonly production: boolean;
   readonly logLevel: string;
   /** File for the node's log lines; undefined for the standard output. */
@@ -163,7 +145,6 @@ export function parseOptions(application: Application, argv: readonly string[]):
   };
   const count = raw.nodes ?? (raw.node === undefined ? 3 : 1);
   if (raw.members === undefined && count === 1) {
-    if (raw.log !== undefined) refuse("--log needs two nodes or more: one writes, and another can take over");
     const { node = 1 } = raw;
     const own = { node, host, port: ports.gateway, clientPort: ports.client, archive: archivePolicyOf(raw) };
     const { gateways = defaultGateways(undefined, node) } = raw;

@@ -798,6 +798,21 @@ export const movedModules: Moves = {
   "domain/contract/declaration/rows#{Row, RowType}": "domain/contract/declaration/row-type",
 
   // The host and the contract language, in folders by design.
+  "host/options/mail-server": "host/features/email/mail-server",
+  "host/jetstream/log-metrics": "host/features/jetstream/log-hooks",
+  "host/node-plugin#decorateWithoutNode": unexported(
+    "partitions/partition-gateway",
+    '(app: import("fastify").FastifyInstance, secrets: <<gateway/access/secret-box#SecretBox>>) => void',
+  ),
+  "host/node-plugin#nodePlugin": value(
+    `(application, node, options, servers) => async (app) => {
+      const setup = { application, options, directory: options.data + "/node-" + options.node, logger: app.log };
+      const log = { addRoutes: () => app.register(<<host/jetstream/log-metrics#logMetrics>>(servers)) };
+      const features = <<host/node-features#builtInFeaturesOf>>(application).map(({ name, start }) => (name === "jetstream" ? log : start(setup)));
+      await <<host/node/node-plugin#nodePlugin>>(setup, node, await Promise.all(features))(app);
+    }`,
+    "(application: <<host/application#Application>>, node: <<cluster/node/start-node#RunningNode>>, options: <<host/options/options#NodeOptions>>, servers?: <<host/jetstream/log-servers#LogServers>>) => <<gateway/gateway-plugin#GatewayPlugin>>",
+  ),
   "host/{application-folder, build, decoded-message, time-zone}": "host/node/*",
   "host/{cluster-metrics, cluster-routes, fast-ticks, node-addresses, node-plugin, start-error}":
     "host/node/*",

@@ -1,0 +1,244 @@
+import { type Application, hasKeys } from "./application.ts";
+import type { Feature } from "./feature.ts";
+import { startDemoProgram } from "./features/demo/demo-program.ts";
+import type { Effects } from "./features/effects/node-effects.ts";
+import { parseMailServer } from "./features/email/mail-server.ts";
+import { parseLogAddress } from "./features/jetstream/log-address.ts";
+import { parseStreamAddress } from "./features/publish/stream-address.ts";
+import type { Mailer } from "./features/sign-in/email-routes.ts";
+import { parseIssuer } from "./features/sign-in/provider-options.ts";
+import { withEmail } from "./features/sign-in/with-sign-in.ts";
+import { moduleOfPart } from "./node/application-folder.ts";
+import { fromHome } from "./node/options/home-path.ts";
+import { checkedBy, diskSize } from "./node/options/node-option.ts";
+import type { NodeOptions } from "./node/options/options.ts";
+import { parseOrigins } from "./node/options/origins.ts";
+import { isOfPackage } from "./node/versions/package-contracts.ts";
+
+/** Values of the built-in features' options. */
+export interface BuiltInOptions {
+  /** NATS servers that keep the log (features/jetstream/log-address.ts); undefined if the nodes keep it. */
+  readonly log?: string | undefined;
+  /** Directory of the public site, for an application that has one. */
+  readonly site?: string | undefined;
+  /** Server for emails (features/email/mail-server.ts); undefined to keep them in the outbox. */
+  readonly mail?: string | undefined;
+  /** File with the password for that server. */
+  readonly mailPasswordFile?: string | undefined;
+  /** Sender of emails; undefined for the user of the server. */
+  readonly mailFrom?: string | undefined;
+  /** Issuer of the OpenID Connect provider, where people sign in. */
+  readonly openid?: string | undefined;
+  /** Name of this client at the provider. */
+  readonly openidClient?: string | undefined;
+  /** File with the client's secret. */
+  readonly openidSecretFile?: string | undefined;
+  /** Stream of a NATS server that receives all events. */
+  readonly publish?: string | undefined;
+  readonly demo: boolean;
+}
+
+declare module "fastify" {
+  interface FastifyInstance {
+    /** Sends emails; undefined for an application without a mailer. */
+    mailer: Mailer | undefined;
+    effects: Effects;
+  }
+}
+
+/** Lists the features of an application's nodes. The host's core reaches features only through this file. */
+export function featuresOf(application: Application): Feature[] {
+  return [...builtInFeaturesOf(application), ...(application.features ?? [])];
+}
+
+/** Lists the features that every application has, in the order of their options in `--help`, and of their routes. */
+export function builtInFeaturesOf(application: Application): Feature[] {
+  return [demo, effects, past, jetstream, site, mail, signIn, publish].map((make) => make(application));
+}
+
+const demo = (application: Application): Feature => ({
+  name: "demo",
+  options: [
+    {
+      flags: "--no-demo",
+      help: "start a new log without demo data",
+      isHidden: application.demo === undefined,
+    },
+  ],
+  start: async (setup) => (await import("./features/demo/demo-filler.ts")).demoHooks(setup),
+  onLocalCluster: (options) => startDemoProgram(application, options),
+});
+
+const effects = (): Feature => ({
+  name: "effects",
+  start: async (setup) => (await import("./features/effects/node-effects.ts")).effectHooks(setup),
+});
+
+const past = ({ projections }: Application): Feature => ({
+  name: "past",
+  options: [
+    {
+      flags: "--no-history",
+      help: "keep no history: this node answers no queries about the past, such as statements",
+      isHidden: projections === undefined,
+    },
+    {
+      flags: "--history-size <size>",
+      help: "size limit of the history, such as 20G, or 10% of the disk; its oldest rows are removed first",
+      parse: diskSize,
+      isHidden: projections === undefined,
+    },
+  ],
+  async start({ application, options }) {
+    const { pastRoutes } = await import("./history/time-machine/past-routes.ts");
+    return { addRoutes: (app) => app.register(pastRoutes(application, options)) };
+  },
+});
+
+const jetstream = ({ name }: Application): Feature => ({
+  name: "jetstream",
+  options: [
+    {
+      flags: "--log <url>",
+      help: "keep the log on NATS servers with JetStream, instead of on a majority of the nodes: nats://host:4222",
+      parse: checkedBy((text) => parseLogAddress(text, name)),
+      check: checkNodeCount,
+    },
+  ],
+  start: async (setup) => (await import("./features/jetstream/log-hooks.ts")).logHooks(setup),
+});
+
+const site = (application: Application): Feature => ({
+  name: "site",
+  options: [
+    {
+      flags: "--site <directory>",
+      help: "serve the public site with the settings, texts and images in this directory",
+      parse: fromHome,
+      isHidden: application.site === undefined,
+      shared: "presence",
+      check: () => (application.site ? undefined : `${application.name} has no public site: omit --site`),
+    },
+  ],
+  start: async ({ options }) =>
+    options.site === undefined ? {} : { plugins: application.site?.(options.site) ?? [] },
+});
+
+const mail = ({ name, mailer }: Application): Feature => ({
+  name: "mail",
+  options: [
+    {
+      flags: "--mail <url>",
+      help: "SMTP server for outgoing email: smtp://user@mail.example:587, or smtps://; without one, emails stay in the outbox at /staff/mails",
+      parse: checkedBy(parseMailServer),
+      isHidden: mailer === undefined,
+      shared: "presence",
+      check: () => (mailer ? undefined : `${name} sends no emails: omit --mail`),
+    },
+    {
+      flags: "--mail-password-file <path>",
+      help: "file with the password for the mail server; or set LOCKSTEP_MAIL_PASSWORD",
+      parse: fromHome,
+      isHidden: mailer === undefined,
+    },
+    {
+      flags: "--mail-from <address>",
+      help: "email address of the sender; default: the user of the mail server",
+      isHidden: mailer === undefined,
+      shared: "value",
+    },
+  ],
+  start: async (setup) => (await import("./features/email/open-mailer.ts")).mailHooks(setup),
+});
+
+const signIn = (application: Application): Feature => ({
+  name: "sign-in",
+  options: [
+    {
+      flags: "--public-url <url>",
+      help: "public URL of the site, such as https://tickets.example, for links in emails, cookies and sign-in; implies --production",
+      parse: (text) => parseOrigins(text)[0],
+      implies: { production: true },
+      isHidden: !hasKeys(application),
+      shared: "value",
+    },
+    {
+      flags: "--openid <issuer>",
+      help: "OpenID Connect provider for sign-in: https://login.example",
+      parse: parseIssuer,
+      isHidden: !hasKeys(application),
+      shared: "value",
+      check: checkOpenId,
+    },
+    {
+      flags: "--openid-client <id>",
+      help: "client id registered with the provider",
+      isHidden: !hasKeys(application),
+      shared: "value",
+      check: checkOpenId,
+    },
+    {
+      flags: "--openid-secret-file <path>",
+      help: "file with the client secret; or set LOCKSTEP_OPENID_SECRET",
+      parse: fromHome,
+      isHidden: !hasKeys(application),
+    },
+  ],
+  start: async (setup) => (await import("./features/sign-in/sign-in-plugin.ts")).signInHooks(setup),
+});
+
+const publish = (): Feature => ({
+  name: "publish",
+  options: [
+    {
+      flags: "--publish <url>",
+      help: "publish every event exactly once to a JetStream stream: nats://host:4222/lockstep",
+      parse: checkedBy(parseStreamAddress),
+      shared: "presence",
+    },
+  ],
+  start: async (setup) => (await import("./features/publish/node-publisher.ts")).publishHooks(setup),
+});
+
+function checkNodeCount({ members, nodes, node }: Partial<NodeOptions>): string | undefined {
+  const isAlone = members === undefined && (nodes === undefined ? node !== undefined : nodes === 1);
+  return isAlone ? "--log needs two nodes or more: one writes, and another can take over" : undefined;
+}
+
+function checkOpenId({ openid, openidClient }: Partial<NodeOptions>): string | undefined {
+  if (openid !== undefined && openidClient !== undefined) return undefined;
+  return "--openid and --openid-client must be used together: the provider, and the client id registered with it";
+}
+
+/**
+ * Up to format version 3, the host had the options and units of Lockstep's own products, and an application got them by
+ * its members. This table tells which features a hand-written application of that time relies on.
+ */
+const IMPLIED: Readonly<Record<string, (application: Application) => boolean>> = {
+  trading: ({ protocols }) =>
+    protocols.some(({ contract }) => contract.name === "exchange" && isOfPackage(contract)),
+  theatre: ({ site, protocols }) =>
+    site !== undefined &&
+    protocols.some(({ contract }) => contract.name === "ticketing" && isOfPackage(contract)),
+  fix: ({ servesFix }) => servesFix === true,
+};
+
+/** Adds the options and units that a hand-written application does not name itself, and a mailer for its sign-in. */
+export async function withImpliedFeatures(given: Application): Promise<Application> {
+  if (given.features !== undefined) return given;
+  const application = hasKeys(given) && given.mailer === undefined ? withEmail(given) : given;
+  const features: Feature[] = [];
+  for (const [name, isImplied] of Object.entries(IMPLIED)) {
+    if (!isImplied(application)) continue;
+    const module = (await import(moduleOfPart(name, "feature"))) as Record<string, Feature>;
+    features.push(module[name]);
+  }
+  if (features.length === 0) return application;
+  const all = [application, ...features];
+  return {
+    ...application,
+    features,
+    options: all.flatMap(({ options = [] }) => options),
+    units: all.flatMap(({ units = [] }) => units),
+  };
+}
