@@ -102,8 +102,9 @@ test("the quickstart works on three nodes, and so does the first program of the 
     expect(reader.transcript).toContain(text);
   }
   expect(reader.transcript).toContain("  npx lockstep book BTC-USD\n");
-  const script = /src="(\/assets\/[^"]+\.js)"/.exec(await (await fetch(folder.url)).text())![1]!;
-  expect((await fetch(folder.url + script)).status).toBe(200);
+  const url = folder.env["LOCKSTEP_URL"]!.split(",")[1]!; // The page has killed node 1.
+  const script = /src="(\/assets\/[^"]+\.js)"/.exec(await (await fetch(url)).text())![1]!;
+  expect((await fetch(url + script)).status).toBe(200);
 
   const program = readFileSync(join(repositoryRoot, "apps/client/examples/first-steps.ts"), "utf8");
   write("alone/first-steps.js", program);
