@@ -2,11 +2,11 @@
 import { invariant } from "../contract/values/invariant.ts";
 import type { StateReader, StateWriter } from "../contract/context.ts";
 import { OrderStatus } from "./exchange-messages.ts";
-import { EXACT_BRACKET_LEGS, WIDER_STATE } from "./exchange-versions.ts";
+import { EXACT_BRACKET_LEGS } from "./exchange-versions.ts";
 import { triggersOf } from "./markets/triggers.ts";
 import type { ClosedRecords } from "./orders/closed-records.ts";
 import type { OrderFields } from "./orders/order-fields.ts";
-import { flagsFromStored, storedFlags } from "./legacy/old-state.ts";
+import { orderReaderOf, orderWriterOf } from "./legacy/old-state.ts";
 import { hasTerms, statusOf } from "./orders/order-flags.ts";
 import type { OrderPool } from "./orders/order-pool.ts";
 import { type TermName, termNames, termNames3 } from "./orders/order-terms.ts";
@@ -17,9 +17,10 @@ import type { Trading } from "./trading/trading.ts";
 export function writeOrderById(
   { orders: { pool, closed } }: Trading,
   orderId: number,
-  writer: StateWriter,
+  to: StateWriter,
   version: number,
 ): void {
+  const writer = orderWriterOf(version, to);
   const slot = pool.find(orderId);
   if (slot !== 0) return writeOrder(pool, slot, writer, version);
   const { records } = closed;
@@ -28,12 +29,9 @@ export function writeOrderById(
 }
 
 /** Writes open and remembered orders, merged by sequence, and the free ids. */
-export function writeOrders(
-  { orders: { closed, pool } }: Trading,
-  writer: StateWriter,
-  version: number,
-): void {
-  if (writer.only !== undefined && writer.only.kind !== "freeOrder") return; // The reader looks for another kind.
+export function writeOrders({ orders: { closed, pool } }: Trading, to: StateWriter, version: number): void {
+  if (to.only !== undefined && to.only.kind !== "freeOrder") return; // The reader looks for another kind.
+  const writer = orderWriterOf(version, to);
   const { records } = closed;
   const slots = bySequence(pool, pool.all());
   let at = 0;
@@ -66,7 +64,7 @@ function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, versio
   writer.number("executed", pool.executed(slot));
   writer.number("account", pool.account(slot));
   writer.number("market", pool.market(slot));
-  writer.number("flags", version < WIDER_STATE ? storedFlags(pool.flags(slot)) : pool.flags(slot));
+  writer.number("flags", pool.flags(slot));
   writer.number("price", pool.price(slot));
   writer.number("feeResidual", pool.feeResidual(slot));
   writer.number("firstPrice", pool.firstPrice(slot));
@@ -79,7 +77,6 @@ function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, versio
   writer.number("notional", pool.notional(slot));
   writer.number("firstNotional", pool.firstNotional(slot));
   writer.number("expiresAt", pool.expiresAt(slot));
-  if (version < WIDER_STATE) return;
   writer.number("placedAt", pool.placedAt(slot));
   if (pool.remaining(slot) > 0) {
     if (!hasTerms(pool.flags(slot))) return;
@@ -92,7 +89,8 @@ function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, versio
   if (hasTerms(pool.flags(slot))) writer.number("askedHash", (pool as ClosedRecords).askedHash(slot));
 }
 
-export function readOrders(trading: Trading, reader: StateReader, version: number): void {
+export function readOrders(trading: Trading, from: StateReader, version: number): void {
+  const reader = orderReaderOf(version, from);
   for (let key = reader.entity("order"); key !== undefined; key = reader.entity("order")) {
     readOrder(trading, key, reader, version);
   }
@@ -124,8 +122,7 @@ function readOrder(trading: Trading, sequence: number, reader: StateReader, vers
     firstNotional: reader.number("firstNotional"),
     expiresAt: reader.number("expiresAt"),
   };
-  const { account, market: marketId, clientOrderId, remaining } = order;
-  const flags = version < WIDER_STATE ? flagsFromStored(order.flags) : order.flags;
+  const { account, market: marketId, clientOrderId, remaining, flags } = order;
   const isOpen = remaining > 0;
   const fields = isOpen ? pool : closed.records;
   const slot = isOpen ? pool.restore(orderId) : trading.orders.restoreClosed(account, clientOrderId);
@@ -133,11 +130,11 @@ function readOrder(trading: Trading, sequence: number, reader: StateReader, vers
   fields.setRemaining(slot, remaining);
   fields.setSequence(slot, sequence);
   fields.restoreDetails(slot, order);
-  fields.setPlacedAt(slot, version < WIDER_STATE ? 0 : reader.number("placedAt"));
+  fields.setPlacedAt(slot, reader.number("placedAt"));
   if (!isOpen) {
     closed.records.setId(slot, orderId);
-    fields.setCloseReason(slot, version < WIDER_STATE ? 0 : reader.number("closeReason"));
-    closed.records.setClosedAt(slot, version < WIDER_STATE ? 0 : reader.number("closedAt"));
+    fields.setCloseReason(slot, reader.number("closeReason"));
+    closed.records.setClosedAt(slot, reader.number("closedAt"));
     if (hasTerms(flags)) closed.records.setAskedHash(slot, reader.number("askedHash"));
     return;
   }

@@ -15,13 +15,7 @@ import { violations } from "./ticketing-invariants.ts";
 import { type TicketingLimits, ticketingLimits } from "./ticketing-limits.ts";
 import type { Decoder } from "./ticketing-messages.ts";
 import { ticketingState } from "./ticketing-snapshot.ts";
-import {
-  EMAIL_EFFECTS,
-  ORDERS,
-  CHECKS_PER_PAYMENT,
-  PAYMENT_CHECKS,
-  REFUND_EFFECTS,
-} from "./ticketing-versions.ts";
+import { takeOverOpenWork } from "./legacy/activations.ts";
 import { type Handlers, handlersOf, Office } from "./office/office.ts";
 import { Extensions } from "../contract/services/extensions/extensions.ts";
 import { extensionParts } from "./extensions/extension-records.ts";
@@ -110,11 +104,7 @@ export class Ticketing implements Lifecycle {
   }
 
   onVersionActivated(context: Context): void {
-    if (context.version === ORDERS) this.office.orderMigration.migrate(context);
-    if (context.version === EMAIL_EFFECTS) this.office.emailHandlers.startEffects(context);
-    if (context.version === REFUND_EFFECTS) this.office.refundHandlers.startEffects(context);
-    if (context.version === PAYMENT_CHECKS) this.office.paymentPolling.pollOpen(context);
-    if (context.version === CHECKS_PER_PAYMENT) this.office.paymentChecks.startAll(context);
+    takeOverOpenWork(this.office, context);
   }
 
   onRestored(context: Context): void {

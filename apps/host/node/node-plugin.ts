@@ -1,5 +1,6 @@
 import type { RunningNode } from "@lockstep/cluster/node/start-node";
-import type { FastifyInstance } from "fastify";
+import { Problem } from "@lockstep/gateway/problem";
+import type { FastifyInstance, onRequestAsyncHookHandler } from "fastify";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { contractPage } from "@lockstep/web/contract-page";
 import { manualPlugin } from "@lockstep/web/manual-plugin";
@@ -9,7 +10,6 @@ import { clusterRoutes } from "./cluster-routes.ts";
 import { type EventSource, eventSourceOf } from "../history/event-source.ts";
 import { WorkerPool } from "./workers/worker-pool.ts";
 import { openSecretBox } from "./files/key-file.ts";
-import { refuseWhileMisconfigured } from "./misconfigured-node.ts";
 import type { NodeOptions } from "./options/options.ts";
 import { ownFirst } from "./versions/package-contracts.ts";
 import type { PersonalData } from "@lockstep/cluster/personal/personal-data";
@@ -63,4 +63,13 @@ export function addWorkers(app: FastifyInstance): void {
   const workers = new WorkerPool();
   app.decorate("workers", workers);
   app.addHook("onClose", () => workers.close());
+}
+
+/** Refuses requests while the node has the wrong secret: pages and ticket routes use it without asking the cluster. */
+function refuseWhileMisconfigured({ node }: RunningNode): onRequestAsyncHookHandler {
+  return async ({ url }) => {
+    const { quarantine } = node.nodeState;
+    if (quarantine?.setting === undefined || url.startsWith("/v1/cluster")) return;
+    throw new Problem("QUARANTINED", quarantine.text);
+  };
 }

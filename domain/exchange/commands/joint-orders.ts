@@ -20,7 +20,7 @@ import { InnerOrders } from "./inner-orders.ts";
 import type { OrderChanges } from "./order-changes.ts";
 import { BracketOrders } from "./bracket-orders.ts";
 import { EXACT_BRACKET_LEGS, WHOLE_QUOTES } from "../exchange-versions.ts";
-import { placeBracket2 } from "../legacy/bracket.ts";
+import { placeBracket2 } from "../legacy/old-orders.ts";
 import type { OrderEntry } from "./order-entry.ts";
 import { asQuote, isQuote } from "../orders/order-flags.ts";
 import { PRICE_TICKS_MAX } from "../markets/price-ladder.ts";

@@ -409,12 +409,9 @@ export class OrderChanges {
     if (status === OrderStatus.Waiting && pool.terms.trigger(slot) > 0) {
       reply.triggerPriceTicks = pool.terms.triggerPrice(slot);
     }
-    if (status === OrderStatus.Cancelled && context.version >= FILLS_IN_ANSWERS) {
-      reply.reason = (pool.closeReason(slot) - 1) as CancelReason;
-    }
-    if (market !== undefined && context.version >= FILLS_IN_ANSWERS) {
-      tellFills(reply, this.trading.trades, market);
-    }
+    if (context.version < FILLS_IN_ANSWERS) return;
+    if (status === OrderStatus.Cancelled) reply.reason = (pool.closeReason(slot) - 1) as CancelReason;
+    if (market !== undefined) tellFills(reply, this.trading.trades, market);
   }
 }
 

@@ -1,4 +1,6 @@
 // The state of versions 1 and 2: how their snapshots store it, and what an activation adds to it.
+import type { StateReader, StateWriter } from "../../contract/context.ts";
+import { WIDER_STATE } from "../exchange-versions.ts";
 import {
   firstStatusOf,
   isPostOnly,
@@ -23,6 +25,36 @@ export function noteOlderPrices({ markets, trades }: Trading): void {
   for (const { id, lastPrice } of markets.all()) {
     trades.setOlderPrice(id, trades.standingOf(id)[0]?.priceTicks ?? lastPrice);
   }
+}
+
+/** Adapts a writer, so that today's orders reach it in the form of a version. */
+export function orderWriterOf(version: number, writer: StateWriter): StateWriter {
+  if (version >= WIDER_STATE) return writer;
+  let isOver = false;
+  return {
+    entity(kind, key) {
+      isOver = false;
+      writer.entity(kind, key);
+    },
+    text: (name, value) => writer.text(name, value),
+    number(name, value) {
+      isOver ||= name === "placedAt"; // Version 1 has none of the fields from here on.
+      if (!isOver) writer.number(name, name === "flags" ? storedFlags(value) : value);
+    },
+  };
+}
+
+/** Adapts a reader, so that it gives the orders of a version in today's form. */
+export function orderReaderOf(version: number, reader: StateReader): StateReader {
+  if (version >= WIDER_STATE) return reader;
+  return {
+    entity: (kind) => reader.entity(kind),
+    text: (name) => reader.text(name),
+    number(name) {
+      if (name === "placedAt" || name === "closeReason" || name === "closedAt") return 0;
+      return name === "flags" ? flagsFromStored(reader.number(name)) : reader.number(name);
+    },
+  };
 }
 
 /** Packs flags for snapshots of version 1: one bit for the type, two for the time in force. */

@@ -11,20 +11,19 @@ import {
   SelfTradePrevention,
   TimeInForce,
 } from "../exchange-messages.ts";
+import { allowMarketOrder1 } from "../legacy/old-orders.ts";
 import type { Market } from "../markets/market.ts";
 import { QUANTITY_LOTS_MAX } from "../markets/market-rules.ts";
 import { MarketSweep } from "./market-sweep.ts";
 import { BUY } from "../markets/order-book.ts";
 import type { Orders } from "../orders/orders.ts";
-import { NO_BID, NO_OFFER, PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
+import { PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
 import { PAGES_OF_ACCOUNTS, SHARES, SWEEPING_MARKET_ORDERS } from "../exchange-versions.ts";
 
 // V8 folds a module's own constants into its code, but loads exported and imported ones each time.
 const priceMax: number = PRICE_TICKS_MAX;
 const quantityMax: number = QUANTITY_LOTS_MAX;
 const buy: number = BUY;
-const noBid: number = NO_BID;
-const noOffer: number = NO_OFFER;
 const marketType: number = OrderType.Market;
 const { GoodTillCancelled, GoodTillDate } = TimeInForce;
 const { CancelOldest } = SelfTradePrevention;
@@ -111,7 +110,7 @@ export class OrderRules {
       if (rests) return refuse(context, RejectionCode.BadTimeInForce, timeInForce);
       if (message.hasPriceTicks) return refuse(context, RejectionCode.BadPrice, message.priceTicks);
       if (context.version < SWEEPING_MARKET_ORDERS) {
-        return this.allowMarketOrder1(side, quantity, market, context);
+        return allowMarketOrder1(this, side, quantity, market, context);
       }
       if (market.book.isCalled) return this.allowInAuction(accountId, side, quantity, market, context);
       const skipped = this.skippedBy(accountId, message.selfTradePrevention);
@@ -265,34 +264,6 @@ export class OrderRules {
     if (context.version < PAGES_OF_ACCOUNTS) return true;
     if (this.orders.pagesOf(accountId) < this.limits.pagesOfAccountMax) return true;
     return refuse(context, RejectionCode.BookFull, this.limits.pagesOfAccountMax);
-  }
-
-  /**
-   * Checks a market order of version 1, which holds all of its lots at the worst price, and has no smallest
-   * notional.
-   */
-  private allowMarketOrder1(side: number, quantity: number, market: Market, context: Context): boolean {
-    const { book } = market;
-    const bound = side === buy ? market.highestPrice : market.lowestPrice;
-    let price = side === buy ? book.bestOffer : book.bestBid;
-    let left = quantity;
-    this.limit = side === buy ? noBid : noOffer; // Trades with nothing.
-    while (
-      left > 0 &&
-      (side === buy ? price <= bound && price !== noOffer : price >= bound && price !== noBid)
-    ) {
-      const available = book.quantityAt(1 - side, price);
-      left -= available < left ? available : left;
-      this.limit = price;
-      price = book.behind(1 - side, price);
-    }
-    this.lots = quantity - left;
-    const notional = this.lots === 0 ? 0 : market.notionalOf(this.limit, this.lots);
-    if (notional > market.rules.maximumNotional) {
-      return refuse(context, RejectionCode.BadNotional, market.rules.maximumNotional);
-    }
-    this.amounts[0] = notional;
-    return true;
   }
 }
 

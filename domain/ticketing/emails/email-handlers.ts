@@ -146,13 +146,6 @@ export class EmailHandlers {
     new encoders.LanguageChosen().reply(context).accountId = accountId;
   }
 
-  /** Starts the effects of the emails that wait at the activation. Each waits for a sender that has taken its email. */
-  startEffects(context: Context): void {
-    const { emails } = this.office;
-    for (const email of emails.due.values()) emails.start(email, context);
-    this.goOn(context);
-  }
-
   onMailsGoOn(_timer: Decoder<"MailsGoOn">, context: Context): void {
     this.goOn(context);
   }
@@ -202,7 +195,8 @@ export class EmailHandlers {
     new encoders.LetterDetails().reply(context).set({ showId, subject, text });
   }
 
-  private goOn(context: Context): void {
+  /** Makes the next emails of the rounds, and sets the timer for those after them. */
+  goOn(context: Context): void {
     const { emails } = this.office;
     const hasRoom = emails.due.size < bulkWaitingMax;
     if (hasRoom) emails.makeEmails(portionMax, context);

@@ -1,6 +1,7 @@
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
-import { BestAvailable, type SeatRequest } from "./best-available.ts";
+import type { SeatRequest } from "./best-available.ts";
+import { OneRowFinder } from "../legacy/old-seating.ts";
 import { changedDiscount } from "../fairness/voucher-seats.ts";
 import type { WaitingParty } from "../fairness/waiting-list.ts";
 import { noSlot } from "./hold-table.ts";
@@ -42,7 +43,7 @@ import type { Office } from "../office/office.ts";
 export class HoldLifecycle {
   /** Other holds of the account that gave up seats to the latest one. */
   readonly ownSeats: OwnSeats;
-  private readonly bestAvailable = new BestAvailable();
+  private readonly oneRowFinder = new OneRowFinder();
   private readonly finder = new SeatFinder();
   private readonly holdEnds = new encoders.HoldEnds();
 
@@ -147,50 +148,18 @@ export class HoldLifecycle {
     }
     const free = section < 0 ? show.freeCount : show.sectionFree[section];
     if (free < count) return change.refuse(RejectionCode.SoldOut, free);
-    if (context.version >= FOUND_SEATS) {
-      return this.holdFound(show, accountId, request, wheelchairs, customFields, context);
-    }
-    if (!this.bestAvailable.find(show, request)) return change.refuse(RejectionCode.NotTogether, free);
-    return this.placeReviewed(
-      "hold",
-      show,
-      accountId,
-      noSection,
-      this.bestAvailable.seats,
-      count,
-      customFields,
-      context,
-    );
-  }
-
-  private holdFound(
-    show: Show,
-    accountId: number,
-    request: SeatRequest,
-    wheelchairs: number,
-    customFields: string,
-    context: Context,
-  ): number {
-    const { change, checks } = this.office;
-    const { finder } = this;
+    const finder = context.version < FOUND_SEATS ? this.oneRowFinder : this.finder;
     if (finder.find(show, request, wheelchairs)) {
-      const code = checks.patience(show, accountId, finder.seats, request.count, context);
-      if (code !== 0) return code;
-      return this.placeReviewed(
-        "hold",
-        show,
-        accountId,
-        noSection,
-        finder.seats,
-        request.count,
-        customFields,
-        context,
+      const { seats } = finder;
+      return (
+        checks.patience(show, accountId, seats, count, context) ||
+        this.placeReviewed("hold", show, accountId, noSection, seats, count, customFields, context)
       );
     }
     const accessible = wheelchairs > 0 ? finder.countAccessible(show, request) : 0;
     if (accessible < wheelchairs) return change.refuse(RejectionCode.SoldOut, accessible);
     const suited = finder.countFree(show, request);
-    return change.refuse(suited < request.count ? RejectionCode.SoldOut : RejectionCode.NotTogether, suited);
+    return change.refuse(suited < count ? RejectionCode.SoldOut : RejectionCode.NotTogether, suited);
   }
 
   /** @param area index of a general-admission area */
@@ -545,12 +514,12 @@ export class HoldLifecycle {
    * them for some time.
    * @returns true if the hold has none of the seats any more
    */
-  noteUnpaid(show: Show, slot: number, seats: Int32Array, count: number, { now, version }: Context): boolean {
+  noteUnpaid(show: Show, slot: number, seats: Int32Array, count: number, { now }: Context): boolean {
     const { id, accountId, placedAt, byOffice } = this.office.holds;
     let isGone = true;
     for (let i = 0; i < count; i++) {
       if (show.owner[seats[i]] === id[slot]) isGone = false;
-      else if (version >= PATIENCE && byOffice[slot] === 0 && placedAt[slot] !== 0) {
+      else if (byOffice[slot] === 0 && placedAt[slot] !== 0) {
         const customerId = show.customerOf(accountId[slot]);
         show.unpaid.note(seats[i], customerId, placedAt[slot], now, show.terms.holdDurationUs);
       }

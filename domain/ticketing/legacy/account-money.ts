@@ -6,6 +6,8 @@ import { exchangedDifferences, type WantedPlaces } from "../after-sale/exchanged
 import type { SelectedTickets } from "../after-sale/ticket-selection.ts";
 import type { Show } from "../halls/show.ts";
 import type { Office } from "../office/office.ts";
+import type { OfficeChange } from "../office/office-change.ts";
+import type { OfficeEvents } from "../office/office-events.ts";
 import { encoders, RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { RefundTerms } from "../tickets/ticket-refunds.ts";
 
@@ -20,6 +22,7 @@ export function refundThroughHolder(
   const { payeeAccountId, feeAccountId, assetId } = shows.get(tickets.showOf(first))!.terms;
   const accountId = tickets.accountOf(first);
   const isPaidOutside = change.refundMethod !== RefundWay.Account;
+  change.refundShares.length = 0;
   change.paidFee = 0;
   change.paidAmount = 0;
   for (const ticketId of ticketIds) {
@@ -50,6 +53,20 @@ export function refundThroughHolder(
   }
   addCardRefunds(office);
   return 0;
+}
+
+/** Publishes the money of such a refund. */
+export function publishRefundThroughHolder(
+  events: OfficeEvents,
+  change: OfficeChange,
+  holderId: number,
+  context: Context,
+): void {
+  events.payment(holderId, true, context);
+  for (const { accountId, amount } of change.refundShares) {
+    events.paid(accountId, holderId, amount, true, context);
+  }
+  for (const due of change.refundsDue) new encoders.RefundDue().publish(context).set(due);
 }
 
 /** Adds the refunds that payment services have to pay. */

@@ -46,7 +46,7 @@ export class OfficeChange {
   /** Tickets of the last refund, with their prices. */
   readonly refunded: RefundedTicket[] = [];
   refundMethod: RefundWay = RefundWay.Account;
-  /** Parts of the refund for earlier holders. */
+  /** Parts of the refund for earlier holders, before version 3. */
   readonly refundShares: RefundShare[] = [];
   /** Amounts that customers got back, since version 3. */
   paidBack: readonly Charge[] = [];

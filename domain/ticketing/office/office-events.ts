@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import { publishRefundThroughHolder } from "../legacy/account-money.ts";
 import { noSection } from "./office-change.ts";
 import { categoryOf } from "../prices/seat-price.ts";
 import { nameSeat } from "../seating/seat-names.ts";
@@ -148,15 +149,9 @@ export class OfficeEvents {
       refunded.amount = amount;
       refunded.ticketCount = at - first;
     }
-    if (context.version >= REFUND_METHODS) {
-      this.paidBack(show, context);
-      return receipts.returned(show, context);
-    }
-    this.payment(accountId, true, context);
-    for (const { accountId: earlierId, amount } of change.refundShares) {
-      this.paid(earlierId, accountId, amount, true, context);
-    }
-    for (const due of change.refundsDue) this.refundDue.publish(context).set(due);
+    if (context.version < REFUND_METHODS) return publishRefundThroughHolder(this, change, accountId, context);
+    this.paidBack(show, context);
+    receipts.returned(show, context);
   }
 
   /** Publishes the amounts that customers got back, each with its payment method. */
@@ -200,13 +195,7 @@ export class OfficeEvents {
     this.paid(accountId, sellerId, amount, false, context);
   }
 
-  private paid(
-    accountId: number,
-    payeeAccountId: number,
-    amount: number,
-    isRefund: boolean,
-    context: Context,
-  ): void {
+  paid(accountId: number, payeeAccountId: number, amount: number, isRefund: boolean, context: Context): void {
     if (amount === 0) return;
     const { isPaidOutside, show } = this.office.change;
     const { id, assetId } = show.terms;

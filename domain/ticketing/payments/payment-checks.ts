@@ -3,7 +3,6 @@ import { DAY_US } from "../../contract/values/wall-clock.ts";
 import type { Office } from "../office/office.ts";
 import { type Decoder, effects, encoders, type Outcome } from "../ticketing-messages.ts";
 import { CHECKS_PER_PAYMENT } from "../ticketing-versions.ts";
-import { isCardPayment } from "./payment-book.ts";
 
 const checkUs = 5_000_000;
 
@@ -20,13 +19,6 @@ export class PaymentChecks {
   start(paymentId: number, context: Context): void {
     if (context.version >= CHECKS_PER_PAYMENT) schedule(paymentId, checkUs, context);
     else this.office.paymentPolling.pollSoon(context);
-  }
-
-  /** Starts the checks of the payments that are open at the activation. */
-  startAll(context: Context): void {
-    for (const payment of this.office.payments.open.values()) {
-      if (isCardPayment(payment)) this.start(payment.paymentId, context);
-    }
   }
 
   onPaymentCheckDue({ paymentId, pauseUs }: Decoder<"PaymentCheckDue">, context: Context): void {

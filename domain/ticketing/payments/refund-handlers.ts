@@ -36,11 +36,6 @@ export class RefundHandlers {
     refunds.set(refundId, { ...due, effectId, isRefused: false, isUnknown: false });
   }
 
-  /** Starts the effects of the refunds that are due at the activation. Until then, "refused" could mean "unknown". */
-  startEffects(context: Context): void {
-    for (const refundId of this.office.payments.refunds.keys()) this.start(refundId, context);
-  }
-
   onRefundCardOutcome({ fields, status }: Outcome<"RefundCard">, context: Context): void {
     const due = this.office.payments.refunds.get(fields.refundId);
     if (due === undefined) return;

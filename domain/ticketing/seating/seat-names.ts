@@ -1,5 +1,5 @@
 import type { Chart } from "../halls/chart.ts";
-import { readSingleNames } from "../legacy/seat-names.ts";
+import { readSingleNames } from "../legacy/old-seating.ts";
 import type { OfficeChange } from "../office/office-change.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { RejectionCode } from "../ticketing-messages.ts";

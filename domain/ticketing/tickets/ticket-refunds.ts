@@ -106,7 +106,6 @@ export class TicketRefunds {
     const accountId = tickets.accountOf(ticketIds[0]);
     const way = tickets.refundMethodOf(ticketIds[0]);
     change.refunded.length = 0;
-    change.refundShares.length = 0;
     change.refundMethod = way;
     if (context.version < REFUND_METHODS) {
       const code = refundThroughHolder(this.office, ticketIds, terms);

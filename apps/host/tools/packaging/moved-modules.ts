@@ -630,7 +630,7 @@ export const movedModules: Moves = {
   // Functions that their modules no longer export.
   "cluster/transport/open-files#openFilesMax": unexported("cluster/transport/tcp", "() => number"),
   "domain/ticketing/seating/seat-names#plainSeatName": unexported(
-    "domain/ticketing/legacy/seat-names",
+    "domain/ticketing/legacy/old-seating",
     "(name: string) => string",
   ),
   "gateway/csv#csvLines": unexported(

@@ -1,6 +1,19 @@
 import type { Chart } from "../halls/chart.ts";
+import type { Show } from "../halls/show.ts";
+import { BestAvailable, type SeatRequest } from "../holds/best-available.ts";
 import type { OfficeChange } from "../office/office-change.ts";
 import { RejectionCode } from "../ticketing-messages.ts";
+
+/** The `SeatFinder` of version 1: it finds a block in one row, and to it every free seat suits every party. */
+export class OneRowFinder extends BestAvailable {
+  countFree(show: Show, { section }: SeatRequest): number {
+    return section < 0 ? show.freeCount : show.sectionFree[section];
+  }
+
+  countAccessible(): number {
+    return Infinity;
+  }
+}
 
 /** Marks a name that several seats have. */
 const unclear = -1;

@@ -7,11 +7,44 @@ import {
   type Message,
   OrderStatus,
   OrderType,
+  RejectionCode,
   Side,
   TimeInForce,
   Trigger,
 } from "../exchange-messages.ts";
-import { PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
+import type { Market } from "../markets/market.ts";
+import { BUY } from "../markets/order-book.ts";
+import { NO_BID, NO_OFFER, PRICE_TICKS_MAX } from "../markets/price-ladder.ts";
+import type { OrderRules } from "../trading/order-rules.ts";
+
+/** Checks a market order of version 1, which holds all of its lots at the worst price, and has no smallest notional. */
+export function allowMarketOrder1(
+  rules: OrderRules,
+  side: number,
+  quantity: number,
+  market: Market,
+  context: Context,
+): boolean {
+  const { book } = market;
+  const isBuy = side === BUY;
+  let price = isBuy ? book.bestOffer : book.bestBid;
+  let limit = isBuy ? NO_BID : NO_OFFER; // Trades with nothing.
+  let lots = 0;
+  while (
+    lots < quantity &&
+    (isBuy
+      ? price <= market.highestPrice && price !== NO_OFFER
+      : price >= market.lowestPrice && price !== NO_BID)
+  ) {
+    lots = Math.min(quantity, lots + book.quantityAt(1 - side, price));
+    limit = price;
+    price = book.behind(1 - side, price);
+  }
+  rules.take(limit, lots, lots === 0 ? 0 : market.notionalOf(limit, lots));
+  if (rules.notional <= market.rules.maximumNotional) return true;
+  context.reject(RejectionCode.BadNotional, market.rules.maximumNotional);
+  return false;
+}
 
 /**
  * Places a bracket as version 2 does: its legs follow the entry's execution, and each may be rejected alone.

@@ -1,0 +1,31 @@
+import type { Context } from "../../contract/context.ts";
+import type { Office } from "../office/office.ts";
+import { isCardPayment } from "../payments/payment-book.ts";
+import {
+  CHECKS_PER_PAYMENT,
+  EMAIL_EFFECTS,
+  ORDERS,
+  PAYMENT_CHECKS,
+  REFUND_EFFECTS,
+} from "../ticketing-versions.ts";
+
+/** Hands what the version before has left open to the mechanisms of the version that has just become active. */
+export function takeOverOpenWork(office: Office, context: Context): void {
+  const { emails, payments } = office;
+  const { version } = context;
+  if (version === ORDERS) office.orderMigration.migrate(context);
+  if (version === EMAIL_EFFECTS) {
+    // Each effect waits for a sender that has taken its email.
+    for (const email of emails.due.values()) emails.start(email, context);
+    office.emailHandlers.goOn(context);
+  }
+  if (version === REFUND_EFFECTS) {
+    // Refused refunds start again too: until now, "refused" could mean "unknown".
+    for (const refundId of payments.refunds.keys()) office.refundHandlers.start(refundId, context);
+  }
+  if (version === PAYMENT_CHECKS) office.paymentPolling.pollOpen(context);
+  if (version === CHECKS_PER_PAYMENT) {
+    const open = [...payments.open.values()].filter(isCardPayment);
+    for (const { paymentId } of open) office.paymentChecks.start(paymentId, context);
+  }
+}
