@@ -92,7 +92,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/exchange/extensions/order-hooks.ts": "1a6580782ee3 a69fd71995a9",
   "domain/exchange/extensions/rehearsals.ts": "6fc41ce42bec bc8937ee9a40",
   "domain/exchange/legacy/old-orders.ts": "12cb1b8440d4 2bf1f382c6c9",
-  "domain/exchange/legacy/old-state.ts": "29e0bef9bbae f77ba8639464",
+  "domain/exchange/legacy/old-state.ts": "73e59083317f 03582aea709d",
   "domain/exchange/markets/auction-price.ts": "104e8785dcda 7acbcc49de8a",
   "domain/exchange/markets/book-checksum.ts": "e7ac6708e7b8 2ae141413466",
   "domain/exchange/markets/due-orders.ts": "8a647fc8c7cf 2674354cb10d",
