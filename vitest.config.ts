@@ -53,7 +53,10 @@ export default defineConfig({
       TEST_NODE_FLAGS: SHORT_RUN_OPTIONS.join(" "),
     },
     ...(process.env["FAIL_ON_SKIP"] === "1" && { reporters: ["default", new SkipReporter()] }),
-    setupFiles: ["apps/testing/test/property-seed.ts"],
+    setupFiles: [
+      "apps/testing/test/property-seed.ts",
+      ...(isSlowRun ? ["apps/testing/test/failure-output.ts"] : []),
+    ],
     pool: "forks",
     execArgv: WORKER_OPTIONS,
     // Compiled sources are kept in node_modules from one run to the next, by their content.

@@ -167,6 +167,14 @@ function* hostileRequests(route: Route, fields: Record<string, unknown>): Genera
   yield ["body", { method: plain.method, path: plain.path }];
 }
 
+/** A route's first use may start a worker thread. That is not the text's cost, so the warm run counts. */
+async function costOf(request: Sent, isWarm = false): Promise<{ statusCode: number; cpuMs: number }> {
+  const before = process.cpuUsage();
+  const { statusCode } = await node.send(credential, request);
+  const cpuMs = process.cpuUsage(before).user / 1_000;
+  return isWarm || statusCode === 500 || cpuMs < CPU_MS_MAX ? { statusCode, cpuMs } : costOf(request, true);
+}
+
 test("no route fails on a hostile text, or takes long for it", async () => {
   const faults = new Map<string, string>();
   /** Fields of contracts and of Binance's API that have one name have one reader. */
@@ -181,9 +189,7 @@ test("no route fails on a hostile text, or takes long for it", async () => {
     for (const [field, request] of hostileRequests(route, fields)) {
       if (earlier.has(`${family} ${field}`)) continue;
       tried.add(`${family} ${field}`);
-      const before = process.cpuUsage();
-      const { statusCode } = await node.send(credential, request);
-      const cpuMs = process.cpuUsage(before).user / 1_000;
+      const { statusCode, cpuMs } = await costOf(request);
       requestCount++;
       if (statusCode !== 500 && cpuMs < CPU_MS_MAX) continue;
       const start = JSON.stringify(request).slice(0, 200);

@@ -45,6 +45,7 @@ export interface ProgramOptions {
 }
 
 const running = new Set<Program>();
+let stoppedLast: readonly Program[] = [];
 const directories: string[] = [];
 process.once("exit", () => {
   for (const program of running) program.signal("SIGKILL");
@@ -57,8 +58,14 @@ export async function endProcesses(): Promise<void> {
 
 /** Kills all programs of a test and removes their files, also after a failure; for `afterEach`. */
 export async function stopProcesses(): Promise<void> {
-  await Promise.all([...running].map((program) => program.kill()));
+  stoppedLast = [...running];
+  await Promise.all(stoppedLast.map((program) => program.kill()));
   for (const directory of directories.splice(0)) rmSync(directory, { recursive: true, force: true });
+}
+
+/** Returns the programs that run, or else those that `stopProcesses` has ended last. */
+export function latestPrograms(): readonly Program[] {
+  return running.size > 0 ? [...running] : stoppedLast;
 }
 
 /** Creates a directory that `stopProcesses` removes. */
