@@ -43,6 +43,13 @@ async function goesOn({ ledger }: Trial): Promise<void> {
   await until(() => ledger.acknowledged > before + 50, "deposits are acknowledged again");
 }
 
+/** Waits until any server may fail. A log that was made before the servers had all met begins on one of them. */
+async function isOnAllServers({ cluster }: Trial): Promise<void> {
+  const isReported = (nodeId: number): boolean =>
+    cluster.outputOf(nodeId).includes("all 3 NATS servers have the whole log");
+  await until(() => cluster.nodeIds.every(isReported), "three servers have the log");
+}
+
 /** Lists the differences between the deposits and each node's books. All nodes must be equal. */
 async function problemsOf({ cluster, ledger }: Trial): Promise<string[]> {
   await ledger.stopSending();
@@ -104,6 +111,7 @@ test.skipIf(natsMissing !== undefined)(
   { timeout },
   async () => {
     const trial = await begin(await NatsServers.start(3));
+    await isOnAllServers(trial);
     const { servers } = trial;
     for (let kills = 0; kills < KILLS; kills++) {
       const number = kills % servers.numbers.length;
@@ -121,6 +129,7 @@ test.skipIf(natsMissing !== undefined)(
   { timeout },
   async () => {
     const trial = await begin(await NatsServers.start(3));
+    await isOnAllServers(trial);
     const { servers } = trial;
     for (const number of servers.numbers) {
       servers.signal(number, "SIGSTOP");
@@ -141,10 +150,7 @@ test.skipIf(natsMissing !== undefined)(
     const writer = await cluster.leader();
     expect(cluster.outputOf(writer)).toContain("the log is on 1 of 3 NATS servers");
     await servers.startServer(2);
-    await until(
-      () => cluster.outputOf(writer).includes("all 3 NATS servers have the whole log"),
-      "three servers have the log",
-    );
+    await isOnAllServers(trial);
     await goesOn(trial);
     await servers.kill(0);
     await until(() => /n0 is down or behind/.test(cluster.outputOf(writer)), "the name of the lost server");

@@ -1,5 +1,5 @@
 import type { Logger } from "@lockstep/cluster/node/ports";
-import type { JetStreamManager, StreamInfo } from "@nats-io/jetstream";
+import type { StreamInfo } from "@nats-io/jetstream";
 import type { LogConnection } from "./log-connection.ts";
 import { raiseReplicas, REPLICAS } from "./log-stream.ts";
 
@@ -13,6 +13,8 @@ interface LogServersOptions {
 /**
  * Watches which NATS servers hold the log. Missing servers are named in this node's log. If there were too few servers
  * when the log was created, the writer adds replicas later.
+ *
+ * The log is as safe as the weakest of its stream and its two buckets: without the lease, nobody writes.
  */
 export class LogServers {
   /** Servers that have the whole log now; 0 while none reports. */
@@ -39,16 +41,20 @@ export class LogServers {
   private async look(): Promise<void> {
     if (this.isBusy) return;
     this.isBusy = true;
-    const { log } = this.options;
+    const { name, stream, manager } = this.options.log;
     try {
-      const info = await log.manager.streams.info(log.stream);
+      const streams = [stream, `KV_${name}-lease`, `OBJ_${name}-snapshots`];
+      const infos = await Promise.all(streams.map((each) => manager.streams.info(each)));
+      const info = infos.reduce((weakest, each) => (copiesOf(each) < copiesOf(weakest) ? each : weakest));
       const away = serversAway(info);
       const { num_replicas: made } = info.config;
       this.replicasWanted = info.cluster?.name === undefined ? 1 : Math.max(REPLICAS, made);
-      this.replicas = made - away.length;
+      this.replicas = copiesOf(info);
       this.serversAway = away.length;
       this.report(away, made);
-      if (made < this.replicasWanted && this.isWriter()) await this.raise(log.manager);
+      if (made < this.replicasWanted && this.isWriter()) {
+        for (const each of streams) await raiseReplicas(manager, each);
+      }
     } catch (error) {
       this.serversAway += this.replicas;
       this.replicas = 0;
@@ -78,15 +84,9 @@ export class LogServers {
     if (text !== this.lastText) this.options.logger[level](facts, text);
     this.lastText = text;
   }
-
-  /** Adds replicas to the log's stream, and to the buckets of the lease and the snapshots, which are as important. */
-  private async raise(manager: JetStreamManager): Promise<void> {
-    const { name, stream } = this.options.log;
-    for (const each of [stream, `KV_${name}-lease`, `OBJ_${name}-snapshots`]) {
-      await raiseReplicas(manager, each);
-    }
-  }
 }
+
+const copiesOf = (info: StreamInfo): number => info.config.num_replicas - serversAway(info).length;
 
 function serversAway({ cluster }: StreamInfo): string[] {
   const others = cluster?.replicas ?? [];
