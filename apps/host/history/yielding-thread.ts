@@ -2,5 +2,8 @@ import { workerData } from "node:worker_threads";
 import { giveWay } from "@lockstep/cluster/thread-priority";
 import type { StartData, TakerThreadData } from "./thread-messages.ts";
 
-giveWay(); // Events can wait: commands have priority, also while the application's modules are loaded and compiled.
-await import((workerData as StartData<TakerThreadData>).mainModule);
+const { application, mainModule } = workerData as StartData<TakerThreadData>;
+// The node is ready already, so users wait for the first answer: the application loads with the priority of commands.
+await import(application);
+giveWay(); // Events can wait.
+await import(mainModule);

@@ -5,42 +5,51 @@ import type { HistoryFeed } from "@lockstep/cluster/history/history-feed";
 import { expect, test } from "vitest";
 import { EventThread } from "../history/event-thread.ts";
 
-/** Main module of a thread that posts the priority with which it was loaded, and ends when it is told to. */
-const MAIN_MODULE = `
+const APPLICATION_MODULE = `
   import { readlinkSync } from "node:fs";
   import { getPriority } from "node:os";
+  export const priorityNow = () => getPriority(Number(readlinkSync("/proc/thread-self").split("/").at(-1)));
+  export const atLoad = priorityNow();
+`;
+
+/** Posts the priorities with which the application and itself were loaded, and ends when it is told to. */
+const MAIN_MODULE = `
   import { parentPort } from "node:worker_threads";
-  const thread = Number(readlinkSync("/proc/thread-self").split("/").at(-1));
-  parentPort.postMessage({ kind: "loaded", priority: getPriority(thread) });
+  import { atLoad, priorityNow } from "./application.mjs";
+  parentPort.postMessage({ kind: "loaded", atLoad, atWork: priorityNow() });
   parentPort.once("message", () => process.exit());
 `;
 
 interface Loaded {
   readonly kind: "loaded";
-  readonly priority: number;
+  readonly atLoad: number;
+  readonly atWork: number;
 }
 
 // Only Linux has a priority for each thread.
 test.runIf(platform() === "linux")(
-  "a thread that takes events gives way before it loads its modules",
+  "a thread that takes events gives way once it has loaded the application",
   async () => {
     const directory = mkdtempSync(join(tmpdir(), "event-thread-"));
     const path = join(directory, "main.mjs");
+    const application = join(directory, "application.mjs");
     writeFileSync(path, MAIN_MODULE);
+    writeFileSync(application, APPLICATION_MODULE);
     const options = {
       name: "the test",
       path,
-      data: () => ({ directory, application: "" }),
+      data: () => ({ directory, application }),
       feed: { position: 0 } as HistoryFeed,
       gatherMs: 0,
       logger: { info() {}, warn() {}, error() {} },
     };
     let thread: EventThread<never, Loaded> | undefined;
-    const priority = await new Promise<number>((resolve) => {
-      thread = new EventThread<never, Loaded>(options, (loaded) => resolve(loaded.priority));
+    const { atLoad, atWork } = await new Promise<Loaded>((resolve) => {
+      thread = new EventThread<never, Loaded>(options, resolve);
       thread.start();
     });
-    expect(priority).toBeGreaterThan(Math.min(getPriority(), constants.priority.PRIORITY_LOW - 1));
+    expect(atLoad).toBe(getPriority());
+    expect(atWork).toBeGreaterThan(Math.min(getPriority(), constants.priority.PRIORITY_LOW - 1));
     await thread?.stop();
     rmSync(directory, { recursive: true });
   },
