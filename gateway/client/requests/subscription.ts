@@ -14,6 +14,8 @@ export interface SubscriptionOptions<Path, Key> {
   readonly imageOnReconnect?: boolean | undefined;
   /** Place of the last event that an earlier subscription delivered: only later events follow, without an image. */
   readonly from?: string | undefined;
+  /** The subscription's `logId` when it delivered that event. After a restore it differs, and `onResync` is called. */
+  readonly logId?: string | undefined;
 }
 
 /** An event of a channel; `event` is its name and determines the type of its body. */
@@ -45,6 +47,8 @@ export interface ChannelListener<Channel extends ChannelTypes = ChannelTypes> {
 }
 
 export interface ChannelSubscription {
+  /** Identifies the log of the events' places: save it with a place. Undefined for a node of an earlier build. */
+  readonly logId?: string | undefined;
   /** Requests a new image. */
   refresh(): void;
   close(): void;
@@ -61,17 +65,26 @@ export class Subscription {
   /** Place of the last event, position of the image, or the place at which a channel without one began. */
   #place: string | undefined;
   /** Identifies the log of the place; undefined for a node of an earlier build. */
-  #logId: unknown;
+  #logId: string | undefined;
   #hasImage = false;
   /** True from a listener's request for an image until it arrives, whatever events come in between. */
   #needsImage = false;
   #isInterrupted = false;
 
-  constructor(channel: string, key: string, { intervalMs = 0, from }: SubscriptionOptions<string, unknown>) {
+  constructor(
+    channel: string,
+    key: string,
+    { intervalMs = 0, from, logId }: SubscriptionOptions<string, unknown>,
+  ) {
     this.#channel = channel;
     this.#key = key;
     this.#intervalMs = intervalMs;
     this.#place = from;
+    this.#logId = logId;
+  }
+
+  get logId(): string | undefined {
+    return this.#logId;
   }
 
   get address(): { readonly channel: string; readonly key: string } {
@@ -123,7 +136,7 @@ export class Subscription {
         break;
       case "resync":
         this.#place = message["place"] as string | undefined;
-        this.#logId = message["logId"];
+        this.#logId = message["logId"] as string | undefined;
         for (const listener of this.#listeners) listener.onResync?.(String(message["detail"]));
     }
   }
@@ -139,7 +152,7 @@ export class Subscription {
   }
 
   onSubscribed(message: ServerMessage): void {
-    this.#logId = message["logId"];
+    this.#logId = message["logId"] as string | undefined;
     this.#place ??= message["place"] as string | undefined;
     if (!this.#isInterrupted) return;
     this.#isInterrupted = false;

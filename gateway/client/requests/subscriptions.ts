@@ -31,6 +31,9 @@ export class Subscriptions {
     subscription.imageOnReconnect ||= imageOnReconnect;
     if (subscription.add(listener)) this.#ask(subscription);
     return {
+      get logId() {
+        return subscription.logId;
+      },
       refresh: () => {
         subscription.forget();
         this.#ask(subscription);

@@ -161,6 +161,23 @@ test("at a restored cluster, clients begin again, and wait for no position of th
   expect(positions.slice(-2)).toEqual([0, 0]);
 });
 
+test("a place that was saved with its log resumes there, and resyncs in a restored cluster", async () => {
+  const shelf = { channel: "kiosk.shelf", key: 1 } as const;
+  cluster.statusChanges = { clusterId: 7 };
+  const client = open({ urls: url });
+  await client.command("kiosk.stock", stock);
+  const subscription = client.subscribe(shelf, {});
+  await expect.poll(() => subscription.logId).toBe("7");
+  await client.command("kiosk.sell", { shelfId: 1, quantity: 1, reserve: false });
+  const firstHeard = (logId: string | undefined): Promise<string> =>
+    new Promise((resolve) => {
+      const listener = { onEvent: () => resolve("event"), onResync: () => resolve("resync") };
+      open({ urls: url }).subscribe({ ...shelf, from: "1.0", logId }, listener);
+    });
+  expect(await firstHeard(subscription.logId)).toBe("event");
+  expect(await firstHeard("6")).toBe("resync");
+});
+
 test("a client goes on at a node of an earlier build, which knows no names of logs", async () => {
   const server = new WebSocketServer({ port: 0, host: "127.0.0.1" });
   onTestFinished(() => server.close());
