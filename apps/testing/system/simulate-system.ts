@@ -80,6 +80,9 @@ async function runSeeds(options: SystemOptions, names: readonly string[], say: S
         verdict = Verdict.NotDeterministic;
       } else if (isTwice) {
         say(`${totals.seeds} seeds; seed ${seed} twice: trace ${outcome.traceHash.toString(16)}`);
+      } else if (applicationUrl !== undefined) {
+        // A project runs few seeds, and would otherwise print nothing until the last.
+        say(`seed ${seed} of ${request.scenario} passes`);
       }
     }
     runner.close();
