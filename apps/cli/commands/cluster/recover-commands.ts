@@ -253,7 +253,7 @@ function backupText(
   const keys =
     report.personalKeys === undefined
       ? "none yet: back up again after the first personal data"
-      : `${report.personalKeys} keys`;
+      : `${report.personalKeys} ${report.personalKeys === 1 ? "key" : "keys"}`;
   const since = rows === undefined || rows.completeSince === 0 ? "" : `, after ${rows.completeSince}`;
   return [
     `backup         ${directory}, of node ${report.nodeId} of cluster ${report.clusterId}`,
