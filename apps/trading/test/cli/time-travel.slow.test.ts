@@ -163,7 +163,7 @@ test("a debugger attaches, is stopped just before the command, and two steps lea
   await client.send("Runtime.enable");
   await client.send("Debugger.enable");
   await client.send("Debugger.setBlackboxPatterns", {
-    patterns: ["-messages\\.js$", "/contract/wire/codec/"],
+    patterns: ["-messages\\.js$", "/contract/"],
   });
   await client.send("Runtime.runIfWaitingForDebugger");
 
