@@ -13,7 +13,8 @@ export const hasChromium: boolean = executablePath !== undefined;
 
 /** @param flags flags in addition to the usual ones @throws Error when Chromium is not installed */
 export function launchChromium(...flags: readonly string[]): Promise<Browser> {
-  if (executablePath === undefined)
+  if (executablePath === undefined) {
     throw new Error("Chromium is not installed: apt-get install chromium-headless-shell");
+  }
   return chromium.launch({ executablePath, args: [...FLAGS.split(" "), ...flags] });
 }

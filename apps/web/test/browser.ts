@@ -7,8 +7,9 @@ import { makeDirectory, Program } from "@lockstep/test-kit/processes/program";
 import { buildPage } from "../page-build.ts";
 
 export const hasBrowser: boolean = hasChromium;
-if (!hasBrowser)
+if (!hasBrowser) {
   console.log("SKIPPED: tests of the page need Chromium, apt-get install chromium-headless-shell");
+}
 
 /** Name that browsers do not treat as this machine. */
 const OTHER_HOST = "elsewhere.test";
