@@ -37,8 +37,7 @@ const complaint: Signal<string | undefined> = signal();
 
 /** Form that requests a withdrawal, and the account's withdrawals with their states. */
 export function Withdrawals(): JSX.Element {
-  // The balances are loaded again after each event of a withdrawal.
-  useEffect(() => void load(), [accountId.value, balances.value]);
+  useEffect(follow, [accountId.value, client.value]);
   const own = balances.value.map(({ assetId }) => [assetId, assets.value.get(assetId)?.code ?? ""] as const);
   const assetId = (own.find(([id]) => id === chosenAssetId.value) ?? own.at(0))?.[0] ?? 0;
   const rows = withdrawals.value.filter((each) => each.accountId === accountId.value);
@@ -92,6 +91,15 @@ function WithdrawalRow({ withdrawal }: { readonly withdrawal: Withdrawal }): JSX
       </td>
     </tr>
   );
+}
+
+/** Loads the list again after each event: a withdrawal can change its state without changing a balance. */
+function follow(): () => void {
+  const reload = (): void => void load();
+  const channel = { channel: "accounts.withdrawals", key: accountId.peek() } as const;
+  const subscription = client.peek()?.subscribe(channel, { onEvent: reload, onResync: reload });
+  reload();
+  return () => subscription?.close();
 }
 
 async function load(): Promise<void> {
