@@ -37,7 +37,12 @@ export class WorkFolder {
 
   async runIn(folder: string, command: string, ...args: readonly string[]): Promise<string> {
     const options = { cwd: join(this.directory, folder), env: this.env, maxBuffer: 2 ** 26 };
-    const { stdout, stderr } = await promisify(execFile)(command, args, options);
+    const { stdout, stderr } = await promisify(execFile)(command, args, options).catch(
+      (error: Error & { stdout?: string }) => {
+        error.message += error.stdout?.slice(-4_000) ?? ""; // Compilers report their faults there.
+        throw error;
+      },
+    );
     return stdout + stderr;
   }
 

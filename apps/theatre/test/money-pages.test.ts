@@ -169,7 +169,7 @@ test("a form that the office refuses leads to a page with the cause", async () =
   const fields = { hold: "999999", until: "2099-01-01", recipient: "School" };
   const { statusCode, headers, body } = await submit("/staff/money/invoices", fields);
   expect([statusCode >= 400, headers["content-type"]]).toEqual([true, "text/html; charset=utf-8"]);
-  expect(body).toMatch(/role="alert">[^<]*hold does not exist/i);
+  expect(body).toMatch(/role="alert">Hold 999999 does not exist/);
 });
 
 test("a file that is no statement is refused with its cause", async () => {
