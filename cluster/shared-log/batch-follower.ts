@@ -37,6 +37,9 @@ interface FollowerParts {
 /**
  * Brings the shared log's batches into this node's own log, as the appends of a leader. They count as committed up to
  * the index that the writer knows: no node is ahead of the writer, so reads of different nodes are in one order.
+ *
+ * A server may send a batch and then lose it, and a later writer puts another in its place. So, as in Raft, a writer's
+ * commit index counts only once this node's last batch is of that writer's term or a later one.
  */
 export class BatchFollower {
   private end: (() => void) | undefined;
@@ -47,6 +50,10 @@ export class BatchFollower {
    * clients.
    */
   commitIndex = 0;
+  /** Term of the writer that has reported `commitIndex`. */
+  private commitTerm = 0;
+  /** Highest index that the delivered batches themselves name as committed. */
+  private highWaterIndex = 0;
   private deliveredCommit = 0;
   private lastTrouble = "";
   private shortTries = 0;
@@ -71,7 +78,7 @@ export class BatchFollower {
         return;
       }
       this.last = last;
-      this.deliveredCommit = 0;
+      this.deliveredCommit = this.highWaterIndex = 0;
       const stop = this.parts.shared.follow(last.index + 1, async (bytes) => {
         if (this.parts.raft().isLeader) this.stop();
         if (isEnded) return;
@@ -98,11 +105,20 @@ export class BatchFollower {
     this.start();
   }
 
-  /** Notes that the shared log is durable up to here, as the writer reports. */
-  onCommit(index: number): void {
-    if (index > this.commitIndex) this.commitIndex = index;
+  /** Notes that the shared log is durable up to here, as the writer of a term reports. */
+  onCommit(index: number, term: number = 0): void {
+    if (index > this.commitIndex) {
+      this.commitIndex = index;
+      this.commitTerm = term;
+    }
     if (this.end === undefined || this.last.index === 0) return;
-    if (Math.min(this.commitIndex, this.last.index) > this.deliveredCommit) this.deliver(this.last, []);
+    if (this.ownCommitIndex > this.deliveredCommit) this.deliver(this.last, []);
+  }
+
+  /** Index up to which the delivered batches are known to be the committed ones. */
+  private get ownCommitIndex(): number {
+    const { last, commitIndex, commitTerm, highWaterIndex } = this;
+    return Math.min(last.term >= commitTerm ? commitIndex : highWaterIndex, last.index);
   }
 
   /** Returns true if this node's own log holds all of the shared one. */
@@ -174,7 +190,8 @@ export class BatchFollower {
       this.restart(); // The servers have lost batches that they had sent before, and others are in their place.
       return;
     }
-    this.onCommit(batch.highWaterIndex);
+    this.highWaterIndex = Math.max(this.highWaterIndex, batch.highWaterIndex);
+    this.onCommit(batch.highWaterIndex, term);
     const before = this.last;
     this.last = { index, term, hash: batch.hash };
     this.deliver(before, [{ index, term, kind, data: bytes }]);
@@ -184,7 +201,7 @@ export class BatchFollower {
     const { raft, keeper, deliver } = this.parts;
     const { id, term } = raft();
     const writer = keeper.otherWriter;
-    this.deliveredCommit = Math.min(this.commitIndex, this.last.index);
+    this.deliveredCommit = this.ownCommitIndex;
     deliver({
       ...createMessage(MessageType.Append, id),
       from: writer?.holder ?? NO_WRITER,

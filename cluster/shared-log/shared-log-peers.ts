@@ -157,7 +157,7 @@ export class SharedLogPeers implements PeerTransport {
       onMessage({ ...message, commit: 0, context: 0 }, wallUs);
       if (message.term < raft().term) return;
       this.follower.start();
-      this.follower.onCommit(message.commit);
+      this.follower.onCommit(message.commit, message.term);
     } else if (message.type === MessageType.TimeoutNow) {
       void this.follower.catchUp().then(
         () => onMessage(message, wallUs),
@@ -268,7 +268,7 @@ export class SharedLogPeers implements PeerTransport {
       term: writer.term,
     });
     this.follower.start();
-    this.follower.onCommit(writer.commitIndex);
+    this.follower.onCommit(writer.commitIndex, writer.term);
   }
 
   private report(text: string, error: unknown): void {

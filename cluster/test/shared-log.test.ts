@@ -215,11 +215,12 @@ function publisherOn(log: MemorySharedLog): { publisher: BatchPublisher; said: s
 
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-test("a follower takes the batches that have come in the place of some that the log's servers have lost", async () => {
+test("a follower takes the batches that replace some that the log's servers have lost, and never commits the lost ones", async () => {
   const log = new MemorySharedLog();
   const entries = entriesOf(3, 1);
   for (const { index, data } of entries) await log.append(index, data);
   const own: Entry[] = [];
+  const committed = new Set<string>();
   const ownLog = {
     firstIndex: 1,
     get lastIndex() {
@@ -234,16 +235,21 @@ test("a follower takes the batches that have come in the place of some that the 
     raft: () => ({ isLeader: false, commitIndex: 0, id: 1, term: 1 }) as Raft,
     keeper: new LeaseKeeper(log, 1, world),
     world,
-    deliver: (message) => own.splice(message.index, message.entries.length && Infinity, ...message.entries),
+    deliver(message) {
+      own.splice(message.index, message.entries.length && Infinity, ...message.entries);
+      for (const { index, term } of own.slice(0, message.commit)) committed.add(`${index}@${term}`);
+    },
     logger: { info: () => {}, warn: () => {}, error: () => {} },
   });
   follower.start();
   await settled();
   expect(own).toHaveLength(3);
   log.batches.length = 2;
+  follower.onCommit(3, 2); // The new writer's heartbeat is faster than its batches.
   for (const { index, data } of entriesOf(2, 2, entries.slice(0, 2))) await log.append(index, data);
   await settled();
   expect(own.map(({ index, term }) => `${index}@${term}`)).toEqual(["1@1", "2@1", "3@2", "4@2"]);
+  expect([...committed]).toEqual(["1@1", "2@1", "3@2"]);
   follower.stop();
 });
 
