@@ -17,7 +17,7 @@ beforeAll(async () => {
   const first = await NodeProcess.start({ args: ["--snapshot-commands", "4"] });
   const snapshots = join(first.directory, "snapshots");
   await until(() => readdirSync(snapshots).some((name) => name.endsWith(".snapshot")), "a snapshot");
-  await first.kill();
+  await first.terminate(); // After a kill, batches that only the write-ahead tail has would get a segment of their own.
   const second = await first.startAgain();
   for (let at = 0; at < 5; at++) await second.command("accounts/deposit", deposit(3));
   await second.terminate();
