@@ -1,11 +1,9 @@
-import { jsonEncoder } from "./wire/codec/json-encoder.ts";
 import { messageJson } from "./wire/codec/message-json.ts";
 import type { ValuesEncoder } from "./wire/codec/values-encoder.ts";
 import type { Output } from "./context.ts";
 import type { Contract, MessageDefinition, RejectionDefinition } from "./contract.ts";
 import { rejectedMessage } from "./contract.ts";
 import { messagesOf } from "./define-contract.ts";
-import { MessageBuffer } from "./message-buffer.ts";
 import { upperSnake } from "./wire/schema/names.ts";
 import type { JsonForm, JsonObject } from "./wire/json/json.ts";
 import { jsonForm } from "./wire/json/json.ts";
@@ -158,10 +156,9 @@ function messageProtocol(
   let schema: JsonSchema | undefined;
   let compiled: ReturnType<typeof messageJson> | undefined;
   let encodeJson: MessageProtocol["fromJson"] | undefined;
-  let encodeCompiled: ReturnType<typeof jsonEncoder> | undefined;
   let encodeUsual: MessageProtocol["fromUsualJson"] | undefined;
-  // With `toJson` in its place, a FIX request took 15 % more CPU time in one noisy paired run. Repeat it
-  // with `npm run loadtest -- against HEAD --loads fix`.
+  // With `toJson` in its place, an order of a JSON WebSocket takes 6 % more CPU time (three rounds of
+  // `npm run loadtest -- against HEAD --loads ws`: 3 to 19 %).
   const toJsonCompiled = (view: DataView, offset: number): JsonObject =>
     (compiled ??= messageJson(contract, codec.name, definition.fields))(view, offset);
   return {
@@ -177,12 +174,6 @@ function messageProtocol(
     toJsonCompiled,
     toJsonText: (view, offset) => JSON.stringify(toJsonCompiled(view, offset)),
     fromJson(json, output) {
-      // Without the compiled encoder, a FIX request took 7 % more CPU time, in the run of `toJsonCompiled`.
-      // Generated code may be older than the contract.
-      if (output instanceof MessageBuffer && codec.madeFrom === contract) {
-        encodeCompiled ??= jsonEncoder(contract, codec.name, definition.fields);
-        if (encodeCompiled(json, output)) return;
-      }
       encodeJson ??= checkingEncoder(codec, form());
       encodeJson(json, output);
     },

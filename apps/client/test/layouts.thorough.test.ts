@@ -1,4 +1,3 @@
-import { jsonEncoder } from "@lockstep/domain/contract/wire/codec/json-encoder";
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
 import { jsonForm } from "@lockstep/domain/contract/wire/json/json";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
@@ -89,12 +88,13 @@ test("every reply that the client decodes is the one that a node sends as JSON",
   expect([...decoded]).toEqual(expect.arrayContaining(["OrderPlaced", "CancelConfirmed"]));
 });
 
-test("compiled code encodes every request as the codec does, and leaves faults to that", () => {
+test("every request gets the same bytes from its JSON values as from an object, or is refused by both", () => {
   const random = new Random(1);
   const buffer = new MessageBuffer();
-  const outcomeOf = (encode: () => unknown): unknown => {
+  const outcomeOf = (encode: () => void): unknown => {
     try {
-      return encode() === false ? undefined : [...buffer.message()];
+      encode();
+      return [...buffer.message()];
     } catch (error) {
       if (error instanceof ContractError) return undefined;
       throw error;
@@ -112,7 +112,7 @@ test("compiled code encodes every request as the codec does, and leaves faults t
     });
     return Object.fromEntries(members.filter(([, value]) => value !== undefined));
   };
-  let compiledCount = 0;
+  let encodedCount = 0;
   for (const { contract, messages } of allProtocolsOf(application)) {
     const requests = new AnyRequest<undefined>({
       ...contract,
@@ -120,7 +120,6 @@ test("compiled code encodes every request as the codec does, and leaves faults t
     });
     for (const message of messages.filter(({ kind }) => kind === "command" || kind === "query")) {
       const form = jsonForm(contract, message.name, message.definition.fields);
-      const compiled = jsonEncoder(contract, message.name, message.definition.fields);
       for (let nth = 0; nth < 60; nth++) {
         if (
           outcomeOf(() => message.encode(requests.of(undefined, message.name, random), buffer)) === undefined
@@ -130,14 +129,13 @@ test("compiled code encodes every request as the codec does, and leaves faults t
         const whole = message.toJson(buffer.view, 0);
         const json = nth % 4 === 0 ? whole : changed(whole);
         const text = `${message.name} ${JSON.stringify(json)}`;
-        const bytes = outcomeOf(() => compiled(json, buffer));
-        if (bytes === undefined && text.includes("null")) continue;
-        if (bytes !== undefined) compiledCount++;
+        const bytes = outcomeOf(() => message.fromJson(json, buffer));
+        if (bytes !== undefined) encodedCount++;
         expect(bytes, text).toEqual(outcomeOf(() => message.encode(form.fromJson(json), buffer)));
       }
     }
   }
-  expect(compiledCount).toBeGreaterThan(3_000);
+  expect(encodedCount).toBeGreaterThan(3_000);
 });
 
 test("compiled code gives every reply and event the same JSON form as the codec does", () => {

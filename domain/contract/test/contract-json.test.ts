@@ -1,8 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { jsonEncoder } from "../wire/codec/json-encoder.ts";
 import { ContractError } from "../errors/contract-error.ts";
-import { jsonForm } from "../wire/json/json.ts";
 import { MessageBuffer } from "../message-buffer.ts";
 import { type Protocol, protocol } from "../protocol.ts";
 import { arbitraryPallet } from "./fixtures/arbitrary-pallet.ts";
@@ -81,21 +79,6 @@ describe("JSON", () => {
         check(newer.view);
       }),
       { numRuns: 100 },
-    );
-  });
-
-  test("gets the same bytes from compiled code, with nested lists and in the oldest version that has them", () => {
-    const message = warehouse.named("ReceivePallet")!;
-    const compiled = jsonEncoder(warehouseContract, message.name, message.definition.fields);
-    const form = jsonForm(warehouseContract, message.name, message.definition.fields);
-    const [expected, buffer] = [new MessageBuffer(), new MessageBuffer(8)];
-    fc.assert(
-      fc.property(fc.oneof(arbitraryPallet, fc.constant(sparsePallet)), (pallet) => {
-        const json = palletAsJson(pallet);
-        message.encode(form.fromJson(json), expected);
-        expect([compiled(json, buffer), buffer.copy()]).toEqual([true, expected.copy()]);
-      }),
-      { seed: 1, numRuns: 100 },
     );
   });
 
