@@ -27,8 +27,10 @@ const BILLION = 1_000_000_000;
 const TEXT_LENGTH_MAX = 200;
 
 /**
- * Writes messages one after the other into a buffer that it reuses. Joining a report's fifty strings would take several times
- * as long, most of it in the garbage collector. Hot path.
+ * Writes messages one after the other into a buffer that it reuses. Hot path.
+ *
+ * With plain code in place of its fragments and of the shortcuts in `byteSum`, `readTime` and reported-order.ts, a FIX request
+ * takes 18 to 24 % more CPU time (two rounds of `npm run loadtest -- against HEAD --loads fix`).
  */
 export class MessageWriter {
   #bytes = Buffer.allocUnsafeSlow(4_096);
