@@ -36,14 +36,8 @@ export async function simulateSystem(options: SystemOptions, say: Say): Promise<
     return Verdict.BadFile;
   }
   if (options.mutants !== true) return runSeeds(options, names, say);
-  const waiting = mutants.filter(({ scenario }) => names.includes(scenario));
-  let verdict: Verdict = Verdict.Clean;
-  await inParallel(options.threads, async () => {
-    for (let mutant = waiting.shift(); mutant !== undefined; mutant = waiting.shift()) {
-      if (!(await isFound(mutant, say))) verdict = Verdict.Correctness;
-    }
-  });
-  return verdict;
+  const chosen = mutants.filter(({ scenario }) => names.includes(scenario));
+  return runMutants(chosen, options.threads, say);
 }
 
 async function runSeeds(options: SystemOptions, names: readonly string[], say: Say): Promise<Verdict> {
@@ -91,25 +85,50 @@ async function runSeeds(options: SystemOptions, names: readonly string[], say: S
   return verdict;
 }
 
-/** True if a seed breaks the mutant's invariant, and is clean without the mutant. */
-async function isFound(mutant: SystemMutant, say: Say): Promise<boolean> {
-  const { name, scenario, invariant, edits, foundBy = 1 } = mutant;
-  const [broken, right] = [new SeedRunner({ edits }), new SeedRunner()];
+/** Each mutant needs a seed that breaks its invariant, and that is clean without the mutant. */
+async function runMutants(waiting: SystemMutant[], threads: number, say: Say): Promise<Verdict> {
+  let verdict: Verdict = Verdict.Clean;
+  // Many mutants share their seed, and a warm process runs one in a fraction of a new one's time.
+  const unbrokenRuns = new Map<string, Promise<SystemOutcome>>();
+  await inParallel(threads, async () => {
+    const right = new SeedRunner();
+    try {
+      for (let mutant = waiting.shift(); mutant !== undefined; mutant = waiting.shift()) {
+        const { name, scenario, invariant } = mutant;
+        const seed = await seedThatFinds(mutant);
+        if (seed === undefined) {
+          say(`NOT FOUND in ${MUTANT_SEEDS_MAX} seeds: ${name}`);
+          verdict = Verdict.Correctness;
+          continue;
+        }
+        const run = `seed ${seed} of ${scenario}`;
+        if (!unbrokenRuns.has(run)) unbrokenRuns.set(run, right.run({ seed, scenario }));
+        const { violation } = await unbrokenRuns.get(run)!;
+        if (violation === undefined) say(`found by ${run}, ${invariant}: ${name}`);
+        else {
+          say(`not told from what is right, which breaks ${violation.invariant} in seed ${seed}: ${name}`);
+          verdict = Verdict.Correctness;
+        }
+      }
+    } finally {
+      right.close();
+    }
+  });
+  return verdict;
+}
+
+async function seedThatFinds(mutant: SystemMutant): Promise<number | undefined> {
+  const { scenario, invariant, edits, foundBy = 1 } = mutant;
+  const broken = new SeedRunner({ edits });
   try {
     for (const seed of new Set([foundBy, ...Array.from({ length: MUTANT_SEEDS_MAX }, (_, at) => at + 1)])) {
       const { violation } = await broken.run({ seed, scenario });
       if (violation?.message.includes("a mutant is out of date") === true) throw new Error(violation.message);
-      if (violation?.invariant !== invariant) continue;
-      const unbroken = (await right.run({ seed, scenario })).violation;
-      if (unbroken === undefined) say(`found by seed ${seed} of ${scenario}, ${invariant}: ${name}`);
-      else say(`not told from what is right, which breaks ${unbroken.invariant} in seed ${seed}: ${name}`);
-      return unbroken === undefined;
+      if (violation?.invariant === invariant) return seed;
     }
-    say(`NOT FOUND in ${MUTANT_SEEDS_MAX} seeds: ${name}`);
-    return false;
+    return undefined;
   } finally {
     broken.close();
-    right.close();
   }
 }
 
