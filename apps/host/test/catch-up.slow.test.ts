@@ -6,6 +6,7 @@ import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes
 import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
+import { fillSegment, SHORT_LOG } from "./short-log.ts";
 
 let cluster: ClusterProcesses | undefined;
 afterEach(async () => {
@@ -25,10 +26,11 @@ async function equalHashes(three: ClusterProcesses): Promise<void> {
 }
 
 test("nodes that were away, or lost their disk, while the log was trimmed get a snapshot from the others", async () => {
-  cluster = await ClusterProcesses.start(3, { args: ["--segment-mib", "1", "--snapshot-commands", "280"] });
+  cluster = await ClusterProcesses.start(3, { args: SHORT_LOG });
   const deposits = await DepositLedger.open(cluster.client());
   const [leader, away, other] = await cluster.leaderAndFollowers();
   await cluster.kill(away!);
+  await fillSegment(deposits);
   deposits.startSending();
   await until(() => [leader, other!].every((nodeId) => hasTrimmed(cluster!, nodeId)), "the log is trimmed");
   await deposits.stopSending();
@@ -72,17 +74,19 @@ function rotSnapshots(three: ClusterProcesses, nodeId: number): void {
 }
 
 test("a node behind whose trimmed log no snapshot loads gets one from the others, whether anybody leads or not", async () => {
-  cluster = await ClusterProcesses.start(3, { args: ["--segment-mib", "1", "--snapshot-commands", "280"] });
+  cluster = await ClusterProcesses.start(3, { args: SHORT_LOG });
   const deposits = await DepositLedger.open(cluster.client());
+  await fillSegment(deposits);
   deposits.startSending();
   await until(() => cluster!.nodeIds.every((nodeId) => hasTrimmed(cluster!, nodeId)), "all have trimmed");
   const [leader, away, other] = await cluster.leaderAndFollowers();
 
   // The other nodes trim the batches that this node needs, so its log has to begin again.
   await cluster.kill(away!);
-  const before = deposits.acknowledged;
   const archived = (): number => readdirSync(join(cluster!.directoryOf(leader), "archive")).length;
   const [segments, position] = [archived(), await cluster.commitPosition()];
+  await fillSegment(deposits);
+  const before = deposits.acknowledged;
   await until(() => archived() > segments && deposits.acknowledged > before + 600, "more is trimmed");
   rotSnapshots(cluster, away!);
   await cluster.startNodes(away!);

@@ -7,6 +7,7 @@ import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
+import { fillSegment, SHORT_LOG_WITHOUT_ARCHIVE } from "./short-log.ts";
 
 let cluster: ClusterProcesses | undefined;
 afterEach(async () => {
@@ -22,8 +23,7 @@ async function verify(directory: string): Promise<string> {
 }
 
 test("nodes that were away, or lost their disk, while the log was trimmed have the rows of the others", async () => {
-  const args = ["--segment-mib", "1", "--snapshot-commands", "280", "--archive", "none"];
-  cluster = await ClusterProcesses.start(3, { args });
+  cluster = await ClusterProcesses.start(3, { args: SHORT_LOG_WITHOUT_ARCHIVE });
   const deposits = await DepositLedger.open(cluster.client());
   const [away, other] = (await cluster.followers()) as [number, number];
   const leader = await cluster.leader();
@@ -31,6 +31,7 @@ test("nodes that were away, or lost their disk, while the log was trimmed have t
     readdirSync(join(cluster!.directoryOf(nodeId), "log")).sort()[0]!;
   const begun = firstSegment(leader);
   await cluster.kill(away);
+  await fillSegment(deposits);
   deposits.startSending();
   await until(() => [leader, other].every((nodeId) => firstSegment(nodeId) !== begun), "the log is trimmed");
   await deposits.stopSending();
@@ -56,11 +57,11 @@ test("nodes that were away, or lost their disk, while the log was trimmed have t
 });
 
 test("a single node that is killed under a steady load has all rows again, although it has trimmed its log", async () => {
-  const args = ["--segment-mib", "1", "--snapshot-commands", "280", "--archive", "none"];
-  cluster = await ClusterProcesses.start(1, { args });
+  cluster = await ClusterProcesses.start(1, { args: SHORT_LOG_WITHOUT_ARCHIVE });
   const deposits = await DepositLedger.open(cluster.client());
   const firstSegment = (): string => readdirSync(join(cluster!.directoryOf(1), "log")).sort()[0]!;
   const begun = firstSegment();
+  await fillSegment(deposits);
   deposits.startSending();
   await until(() => firstSegment() !== begun, "the log is trimmed");
   await cluster.kill(1);

@@ -7,6 +7,7 @@ import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
+import { fillSegment, SHORT_LOG_WITHOUT_ARCHIVE } from "./short-log.ts";
 
 let cluster: ClusterProcesses;
 afterEach(async () => {
@@ -15,15 +16,15 @@ afterEach(async () => {
 });
 
 const WARNINGS = ["--log-level", "warn"];
-const SHORT_LOG = ["--segment-mib", "1", "--snapshot-commands", "280", "--archive", "none"];
 
-/** Starts a cluster and deposits, with `SHORT_LOG` until no log has its beginning. */
+/** Starts a cluster and deposits, with `SHORT_LOG_WITHOUT_ARCHIVE` until no log has its beginning. */
 async function start(nodes: number, args: readonly string[] = []): Promise<DepositLedger> {
   cluster = await ClusterProcesses.start(nodes, { args: [...WARNINGS, ...args] });
   const deposits = await DepositLedger.open(cluster.client());
+  if (args === SHORT_LOG_WITHOUT_ARCHIVE) await fillSegment(deposits);
   deposits.startSending();
   await until(() => deposits.acknowledged > 200, "enough deposits");
-  for (const nodeId of args === SHORT_LOG ? cluster.nodeIds : []) {
+  for (const nodeId of args === SHORT_LOG_WITHOUT_ARCHIVE ? cluster.nodeIds : []) {
     await until(() => isTrimmed(cluster.directoryOf(nodeId)), `the log of node ${nodeId} is trimmed`);
   }
   await deposits.stopSending();
@@ -93,7 +94,7 @@ test("a node whose history lacks events that the others have rebuilds it from it
 });
 
 test("a node whose log is too short to repair its history copies a member's", async () => {
-  const deposits = await start(3, SHORT_LOG);
+  const deposits = await start(3, SHORT_LOG_WITHOUT_ARCHIVE);
   await makeHole(3, true);
   await cluster.programOf(3).prints(/repaired the history/);
   await listsAll(3, deposits);
@@ -101,7 +102,7 @@ test("a node whose log is too short to repair its history copies a member's", as
 });
 
 test("a hole that nothing can repair shows in the node's health and metrics", async () => {
-  const deposits = await start(1, SHORT_LOG);
+  const deposits = await start(1, SHORT_LOG_WITHOUT_ARCHIVE);
   await cluster.terminate(1);
   const store = new LmdbHistoryStore(join(cluster.directoryOf(1), "history"));
   const keys = Array.from(store.events.range({ from: ["\u0001"], to: ["\uffff"] }), ({ key }) => key);
