@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
 import { compiledModules } from "./apps/testing/test/compiled-modules.ts";
+import { LongestFirst } from "./apps/testing/test/longest-first.ts";
 import { SkipReporter } from "./apps/testing/test/skip-reporter.ts";
 
 /** Tests that start many processes have files of their own, so that the others are done in a few minutes. */
@@ -57,14 +58,18 @@ export default defineConfig({
       "apps/testing/test/property-seed.ts",
       ...(isSlowRun ? ["apps/testing/test/failure-output.ts"] : []),
     ],
+    ...(isSlowRun && {
+      globalSetup: "apps/testing/test/bundled-programs.ts",
+      sequence: { sequencer: LongestFirst },
+    }),
     pool: "forks",
     execArgv: WORKER_OPTIONS,
     // Compiled sources are kept in node_modules from one run to the next, by their content.
     experimental: { fsModuleCache: true },
     // Files share a worker's modules: none keeps state in them, and loading them anew cost a fifth of the time.
     isolate: false,
-    // One more than two cores: tests of processes wait a good deal. The slow ones start clusters, which wait less.
-    maxWorkers: isSlowRun ? 2 : 3,
+    // One more than two cores: tests of processes wait a good deal.
+    maxWorkers: 3,
     // Speed is not tested: on a busy machine nothing but a hang fails.
     testTimeout: isSlowRun ? 600_000 : 60_000,
     hookTimeout: isSlowRun ? 600_000 : 60_000,

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
+import { appendFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join, relative, resolve } from "node:path";
 import { threadOptions } from "@lockstep/cluster/thread-options";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { until } from "../until.ts";
@@ -93,8 +93,11 @@ export class Program {
     this.name = program;
     let line: CommandLine = { command: program, args };
     if (/\.m?js$/.test(program)) {
-      const flags = [...NODE_FLAGS, ...(options.nodeFlags ?? [])];
-      line = { command: process.execPath, args: [...flags, resolve(repositoryRoot, program), ...args] };
+      const { nodeFlags = [] } = options;
+      const path = resolve(repositoryRoot, program);
+      // Flags such as --import and --inspect refer to the compiled modules.
+      const script = nodeFlags.length === 0 ? bundled(path) : path;
+      line = { command: process.execPath, args: [...NODE_FLAGS, ...nodeFlags, script, ...args] };
     }
     if (openFilesMax !== undefined) {
       const limit = ["-c", 'ulimit -n "$0"; exec "$@"', `${openFilesMax}`];
@@ -175,6 +178,12 @@ export class Program {
     await this.terminate();
     clearTimeout(timer);
   }
+}
+
+/** Finds a program in the slow tests' bundle (test/bundled-programs.ts). @returns the path itself if it is not there */
+function bundled(path: string): string {
+  const copy = join(process.env["TEST_BUNDLE"] ?? repositoryRoot, relative(repositoryRoot, path));
+  return existsSync(copy) ? copy : path;
 }
 
 /** Runs `npm run lockstep -- …`, without npm. */
