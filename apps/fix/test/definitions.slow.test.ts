@@ -34,9 +34,13 @@ test.for(files.length === 0 ? [folder] : [])("QuickFIX's definitions", (_folder,
   skip(`no test data in ${folder}; QUICKFIX_TESTDATA names another folder`);
 });
 
-test.each(files.filter((name) => !(name in OTHER_RULES)))("QuickFIX's definition %s", async (name) => {
+const played = files.filter((name) => !(name in OTHER_RULES));
+/** The client's SenderCompID is TW up to QuickFIX 1.15, and TW44 after it. */
+const developmentKeys = ["TW", "TW44"].map((key) => ({ key, ...OPERATOR }));
+
+test.each(played)("QuickFIX's definition %s", async (name) => {
   const { gateway, options } = await startExchangeInMemory(3);
-  const own = await createGateway({ ...options, developmentKeys: [{ key: "TW44", ...OPERATOR }] });
+  const own = await createGateway({ ...options, developmentKeys });
   const url = await own.listen({ host: "127.0.0.1", port: 0 });
   const logger = { info: () => {}, warn: () => {} };
   const address = { host: "127.0.0.1", port: 0 };
