@@ -154,7 +154,7 @@
       <validValue name="BadQuantity" description="The quantity is outside the range allowed on {market}; the limit is {value:quantity}.">105</validValue>
       <validValue name="BadNotional" description="The order's notional (price times quantity) is outside the range allowed on {market}; the limit is {value:notional}.">106</validValue>
       <validValue name="OutsidePriceBand" description="The price is outside the price band of {market}; the nearest price allowed is {value:price}.">107</validValue>
-      <validValue name="TooManyOpenOrders" description="Account {account} has reached the limit of {value} open orders on {market}.">108</validValue>
+      <validValue name="TooManyOpenOrders" description="Account {account} would exceed the limit of open orders ({value}) for trading on {market}. Its orders on all markets count.">108</validValue>
       <validValue name="PostOnlyWouldTrade" description="The post-only order would trade immediately at {value:price}. Change its price, or send it without post-only.">109</validValue>
       <validValue name="BadTimeInForce" description="The time in force does not suit this order. A market order must be IOC or FOK, and a post-only order must not be. Value: the time in force.">110</validValue>
       <validValue name="BadExpiry" description="A good-till-date order needs an expiry after {value:time}, and other orders take none.">111</validValue>
@@ -184,7 +184,7 @@
       <validValue name="BadFee" description="A fee is at most {value:percent}.">137</validValue>
       <validValue name="FeesWouldRise" description="The account's fees cannot rise while order {value} is open.">136</validValue>
       <validValue name="NotInThisPhase" description="{market} does not accept this order in its {value:phaseName} phase. Send a limit order that is good till cancelled, or wait for continuous trading. Value: the phase.">130</validValue>
-      <validValue name="BadPhase" description="An operator can set only the phases pre-open, auction, halted, post-only and limit-only. Value: the requested phase.">131</validValue>
+      <validValue name="BadPhase" description="An operator can set only the phases pre-open, auction, halted, post-only and limit-only. To open a market, resume it. Value: the requested phase.">131</validValue>
       <validValue name="NoSuchPart" description="The trading hours of {market} have no close or auction for which this order could be valid.">132</validValue>
       <validValue name="BadLink" description="The order cannot be linked to order {value}. That must be an open, unlinked order of the same account and market, and one leg of an OCO pair needs a trigger.">129</validValue>
       <validValue name="BadParts" description="An algo order needs at least 2 child orders, here at most {value}, each of at least one lot.">140</validValue>

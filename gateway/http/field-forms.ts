@@ -72,8 +72,11 @@ export const fieldFormsPlugin: FastifyPluginAsync<{ readonly forms: FieldForms }
       if (entry === undefined) return;
       route.preHandler = [...[route.preHandler ?? []].flat(), takeForms(forms, entry)];
       route.onSend = [...[route.onSend ?? []].flat(), giveForms];
-      route.errorHandler = (error, _request, reply) => {
-        const isOfField = error instanceof ContractError;
+      route.errorHandler = (error, request, reply) => {
+        // A translated value that is out of range may have come in the other form already.
+        const isOfField =
+          error instanceof ContractError &&
+          !(request.translation && Number.isInteger(error.value) && error.code === "OUT_OF_RANGE");
         const told = isOfField ? withNames(error, formsBeside(forms, entry.fields, error.field)) : error;
         sendError(told, reply, app.log);
       };

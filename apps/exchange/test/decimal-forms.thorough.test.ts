@@ -315,6 +315,11 @@ describe("what means nothing is refused, and nothing is applied:", () => {
     expect(refused).toMatchObject({ status: 400, body: { code: "OUT_OF_RANGE", field, expected } });
   });
 
+  test("a decimal that is too large, without the advice to give a decimal", async () => {
+    const { body } = await ask("exchange/place-order", { ...byNames, quantity: "99999999999" });
+    expect(body).toMatchObject({ code: "OUT_OF_RANGE", expected: "an integer from 0 to 4294967295" });
+  });
+
   test("a misspelt field, by its own name", async () => {
     const { status, body } = await ask("exchange/place-order", {
       ...byNames,

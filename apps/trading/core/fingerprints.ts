@@ -111,7 +111,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/exchange/messages/exchange-events.ts": "709e71729c54 9698738ddd30",
   "domain/exchange/messages/exchange-fields.ts": "c528cc1485b3 f531f457a688",
   "domain/exchange/messages/exchange-questions.ts": "61cf77c6323e d8661e5c9f67",
-  "domain/exchange/messages/exchange-rejections.ts": "dd2976764707 bcabf4139299",
+  "domain/exchange/messages/exchange-rejections.ts": "54ffcd086363 d7242c84e742",
   "domain/exchange/messages/exchange-replies.ts": "2ff5c917c0c0 314cb41a72f8",
   "domain/exchange/orders/account-terms.ts": "1fa8425ed031 332df4241183",
   "domain/exchange/orders/brackets.ts": "f9d287826d5c ce4bba6ab26c",

@@ -82,6 +82,11 @@ describe("JSON", () => {
     );
   });
 
+  test("names the entry of a list that is no object", () => {
+    const json = { ...palletAsJson(sparsePallet), boxes: [{}, 21] };
+    expect(() => throughBytes("ReceivePallet", json)).toThrow("is 21; it takes an object as entry 2");
+  });
+
   test("leaves out absent fields, and accepts null for them", () => {
     const json = palletAsJson(sparsePallet);
     expect(json).not.toHaveProperty("weightMaxGrams");

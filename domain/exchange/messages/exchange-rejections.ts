@@ -30,7 +30,7 @@ export const exchangeRejections = {
   },
   TooManyOpenOrders: {
     code: 108,
-    doc: "[Account {account}|The account] has reached the limit of[ {value}] open orders on [{market}|this market].",
+    doc: "[Account {account}|The account] would exceed the limit of open orders[ ({value})] for trading on [{market}|this market]. Its orders on all markets count.",
   },
   PostOnlyWouldTrade: {
     code: 109,
@@ -132,7 +132,7 @@ export const exchangeRejections = {
   },
   BadPhase: {
     code: 131,
-    doc: "An operator can set only the phases pre-open, auction, halted, post-only and limit-only.",
+    doc: "An operator can set only the phases pre-open, auction, halted, post-only and limit-only. To open a market, resume it.",
     valueDoc: "the requested phase",
   },
   NoSuchPart: {

@@ -150,7 +150,7 @@ export function jsonForm(
 function refuseDecimal(json: object, name: string, path: string): void {
   const written = writtenDecimal(json, name);
   if (written === undefined) return;
-  outOfRange(path, written, "a number of minor units without a point: 4500 for 45.00");
+  outOfRange(path, written, "a number of minor units without a point; with two decimals, 4500 for 45.00");
 }
 
 /**
@@ -372,6 +372,8 @@ function groupForm(path: string, entriesMax: number, entry: JsonForm): FieldForm
     fromJson(json) {
       if (!Array.isArray(json)) return wrongType(path, json, expected);
       if (json.length > entriesMax) return outOfRange(path, json.length, expected);
+      const odd = json.findIndex((part) => typeof part !== "object");
+      if (odd >= 0) return wrongType(path, json[odd], `an object as entry ${odd + 1} of its array`);
       return json.map((part) => entry.fromJson(part));
     },
   };
