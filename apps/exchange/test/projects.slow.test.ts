@@ -1,6 +1,6 @@
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { WorkFolder } from "../../host/test/work-folder.ts";
 
@@ -11,10 +11,30 @@ const KEY = { "x-lockstep-key": "dev" };
 const folder = new WorkFolder();
 afterAll(() => folder.remove());
 
-let packed: string;
+/** Resolving and unpacking a project's packages takes half a minute, so each further `npm install` begins with these. */
+async function shareInstallationOf(project: string): Promise<void> {
+  const npm = (await folder.run("sh", "-c", "command -v npm")).trim();
+  const [from, bin] = [join(folder.directory, project), join(folder.directory, "bin")];
+  const copy = `cp -al '${from}/node_modules' . && cp '${from}/package-lock.json' .`;
+  const script = `#!/bin/sh\ntest -d node_modules || { ${copy}; }\nexec '${npm}' "$@"\n`;
+  mkdirSync(bin);
+  writeFileSync(join(bin, "npm"), script, { mode: 0o755 });
+  folder.env["PATH"] = `${bin}:${folder.env["PATH"]}`;
+}
+
+let transcript: string;
 beforeAll(async () => {
-  packed = await folder.pack();
-  await folder.run("npm", "install", "--save-dev", packed);
+  const packed = await folder.pack();
+  const reader = await PageRunner.in(folder);
+  const page = readFileSync("docs/getting-started/first-service.md", "utf8");
+  await reader.follow(page).finally(() => reader.stop());
+  transcript = reader.transcript;
+  await folder.run("npm", "install", "--save-dev", packed); // The page has made it a dependency.
+  await shareInstallationOf("counter");
+});
+
+test("the page on the first service works as printed, in an empty folder", () => {
+  expect(transcript).toMatch(/Tests .*2 passed/);
 });
 
 test("npx lockstep create makes a project of its own, without the theatre's libraries, which is tested, simulated, started and changed", async () => {
@@ -114,12 +134,3 @@ test.each([
     await folder.stopNodes();
   },
 );
-
-test("the page on the first service works as printed, in an empty folder", async () => {
-  const empty = new WorkFolder();
-  const reader = await PageRunner.in(empty);
-  onTestFinished(() => reader.stop().then(() => empty.remove()));
-  cpSync(join(folder.directory, packed), join(empty.directory, packed));
-  await reader.follow(readFileSync("docs/getting-started/first-service.md", "utf8"));
-  expect(reader.transcript).toMatch(/Tests .*2 passed/);
-});

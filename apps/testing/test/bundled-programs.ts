@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import { build, type Plugin } from "rolldown";
 
 /*
- * The slow tests start thousands of nodes, threads and CLIs, and each would spend most of its start on finding and reading
+ * The slow tests start hundreds of nodes, threads and CLIs, and each would spend most of its start on finding and reading
  * modules. So a run bundles the compiled programs once, and `Program` starts those.
  *
  * A thread must take all of Lockstep from the bundle or none of it, or it would have two copies of each class. Therefore

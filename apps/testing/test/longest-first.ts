@@ -1,8 +1,7 @@
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Short files that take minutes. In a fresh clone, Vitest knows no durations and would start them last. */
-const LONG =
-  /\/(keep|projects|installation|readme|fork-page|tutorial|load-balancers|moved-show|plays|released-data)\.slow\./;
+const LONG = /\/(forks|projects|installation|tutorial|load-balancers|plays|released-data)\.slow\./;
 
 /** Starts the longest files first, so that all workers have work until the end. */
 export class LongestFirst extends BaseSequencer {

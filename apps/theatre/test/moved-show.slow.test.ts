@@ -6,7 +6,8 @@ import { afterAll, expect, test } from "vitest";
 import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
 import { LockstepClient } from "../client/index.ts";
 
-const GUEST_COUNT = 2_000;
+/** The service makes 250 emails at a time, so this takes two portions. `GUESTS=2000` fills the hall. */
+const GUEST_COUNT = Number(process.env["GUESTS"] ?? 300);
 const BUYERS_AT_A_TIME = 8;
 const showId = 90;
 const DAY_US = 86_400_000_000;
@@ -53,7 +54,7 @@ async function longestTurnMs(url: string): Promise<number> {
 }
 
 test(
-  "2,000 guests of a moved show get their tickets once, without an election",
+  "the guests of a moved show get their tickets once, without an election",
   { timeout: 1_800_000 },
   async () => {
     const server = await TestMailServer.start();

@@ -23,22 +23,21 @@ async function expectTrueAddresses(cluster: ClusterProcesses, balancer: LoadBala
   for (const path of ["/v1/accounts/assets", "/v1/past"]) {
     const from = async (localAddress: string, headers = {}): Promise<number> =>
       (await balancer.send(path, { localAddress, headers: signedHeaders(key, path, { headers }) })).status;
-    expect(await from(OFFICE)).toBe(200);
-    expect(await from(ELSEWHERE, claims)).toBeOneOf([401, 403]);
+    // The balancer takes the nodes in turn.
+    for (const _ of cluster.nodeIds) expect(await from(OFFICE)).toBe(200);
+    for (const _ of cluster.nodeIds) expect(await from(ELSEWHERE, claims)).toBeOneOf([401, 403]);
   }
 }
 
-test.each([
-  ["haproxy", 0],
-  ["haproxy", 1],
-  ["nginx", 0],
-  ["nginx", 1],
-] as const)(
-  "behind %s, with %i gateway processes, no request fails in a rolling restart and no client forges its address",
-  async (kind, gateways) => {
+test.each(["haproxy", "nginx"] as const)(
+  "behind %s, with and without gateway processes, no request fails in a rolling restart and no client forges its address",
+  async (kind) => {
     const cluster = await ClusterProcesses.start(3, {
       application,
-      args: [...BALANCED, "--gateways", `${gateways}`],
+      args: BALANCED,
+      processOptions: (nodeId) => ({
+        at: ({ command, args }) => ({ command, args: [...args, "--gateways", `${nodeId % 2}`] }),
+      }),
     });
     const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));
     const balancer = await LoadBalancer.start(kind, urls);
