@@ -28,3 +28,13 @@ export async function until(
     await pause(Math.max(LOOK_AGAIN_SECONDS, waited * LOOK_AGAIN_SHARE));
   }
 }
+
+/** Waits until this process, with all its threads, uses under a tenth of a core for one period. */
+export async function untilIdle(periodSeconds: number, periodsMax: number): Promise<void> {
+  for (let period = 0; period < periodsMax; period++) {
+    const before = process.cpuUsage();
+    await pause(periodSeconds);
+    const { user, system } = process.cpuUsage(before);
+    if ((user + system) / 1e6 < periodSeconds / 10) return;
+  }
+}

@@ -1,15 +1,6 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { randomBytes } from "node:crypto";
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  linkSync,
-  openSync,
-  readFileSync,
-  unlinkSync,
-  writeSync,
-} from "node:fs";
+import { existsSync, linkSync, readFileSync, unlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { SECRET_BYTES } from "../client/proof.ts";
 
@@ -35,10 +26,7 @@ export function openClientSecret(directory: string): Uint8Array {
   const path = clientSecretPath(directory);
   const unfinished = `${path}.${process.pid}`;
   if (!existsSync(path)) {
-    const file = openSync(unfinished, "w", 0o600);
-    writeSync(file, `${randomBytes(SECRET_BYTES).toString("hex")}\n`);
-    fsyncSync(file);
-    closeSync(file);
+    writeFileSync(unfinished, `${randomBytes(SECRET_BYTES).toString("hex")}\n`, { mode: 0o600, flush: true });
     try {
       linkSync(unfinished, path);
     } catch (error) {

@@ -1,4 +1,5 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { hexOfBytes } from "@lockstep/domain/contract/values/hex";
 import { assert } from "../assert.ts";
 import type { Batch } from "../log/batches/batch.ts";
 import { CommandCursor } from "../log/batches/command-cursor.ts";
@@ -69,7 +70,7 @@ export function describeHalt(
     templateId,
     sessionId: command.sessionId,
     principalId: command.principalId,
-    messageHex: toHex(
+    messageHex: hexOfBytes(
       batch.bytes.subarray(command.messageOffset, command.messageOffset + command.messageLength),
     ),
     error,
@@ -81,10 +82,6 @@ export function describeHalt(
           : `position ${position} (index ${batch.index}): ${what} failed with ${error.name}: ${error.message}. ` +
             `Start a build that handles it, or skip it with: lockstep skip ${position}`,
   };
-}
-
-function toHex(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
 /** Thrown for a handler that gave no reply, or several. */

@@ -1,5 +1,5 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { closeSync, fsyncSync, openSync, readFileSync, writeSync } from "node:fs";
+import { closeSync, fsyncSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { Batch, verifyBatch } from "../log/batches/batch.ts";
 import type { BatchVisitor } from "../log/log-store.ts";
 import type { Build, BuildNote } from "../maintenance/build-notes.ts";
@@ -90,9 +90,7 @@ export function writeCapture(path: string, parts: CaptureParts): void {
   );
   const file = openSync(path, "wx", 0o600);
   try {
-    for (const bytes of [head, ...rest]) {
-      for (let at = 0; at < bytes.byteLength;) at += writeSync(file, bytes, at);
-    }
+    for (const bytes of [head, ...rest]) writeFileSync(file, bytes);
     fsyncSync(file);
   } finally {
     closeSync(file);

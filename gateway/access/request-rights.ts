@@ -3,6 +3,7 @@ import type { CommandDefinition } from "@lockstep/domain/contract/contract";
 import { replyNames } from "@lockstep/domain/contract/define-contract";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { MessageProtocol, Protocol } from "@lockstep/domain/contract/protocol";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { fieldReader } from "../http/field-reader.ts";
 import type { KeyLimits, KeyRight } from "./key-limits.ts";
 
@@ -115,10 +116,6 @@ function rightOf({ kind, definition }: MessageProtocol): KeyRight {
   const { movesMoney, roles } = definition as CommandDefinition;
   if (movesMoney === true) return "moveMoney";
   return (roles & ~Role.Gateway) === Role.Operator ? "operate" : "trade"; // No key has the gateway's role.
-}
-
-function viewOf(message: Uint8Array): DataView {
-  return new DataView(message.buffer, message.byteOffset, message.byteLength);
 }
 
 const NO_GRANTS = "A key with limits may not grant access: the new credential could do more than the key.";

@@ -4,12 +4,11 @@ import {
   closeSync,
   existsSync,
   fstatSync,
-  fsyncSync,
   linkSync,
   openSync,
   readFileSync,
   unlinkSync,
-  writeSync,
+  writeFileSync,
 } from "node:fs";
 
 /**
@@ -100,10 +99,7 @@ const TAG_BYTES = 16;
 
 function makeKey(path: string): void {
   const unfinished = `${path}.${process.pid}`;
-  const file = openSync(unfinished, "w", 0o600);
-  writeSync(file, `${randomBytes(KEY_BYTES).toString("hex")}\n`);
-  fsyncSync(file);
-  closeSync(file);
+  writeFileSync(unfinished, `${randomBytes(KEY_BYTES).toString("hex")}\n`, { mode: 0o600, flush: true });
   chmodSync(unfinished, 0o600); // A umask may only have removed further permissions.
   try {
     linkSync(unfinished, path);

@@ -1,7 +1,7 @@
 import { join } from "node:path";
+import { pause } from "@lockstep/test-kit/until";
 import { noAnswers } from "../bench/closed-loops.ts";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
-import { pause } from "../bench/pause.ts";
 import { usageDuring } from "../bench/process-usage.ts";
 import { LibraryGenerator } from "../gateway/library-generator.ts";
 import { drawLap } from "../orders/market-orders.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
+import { pause } from "@lockstep/test-kit/until";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
-import { pause } from "../bench/pause.ts";
 import { usageDuring } from "../bench/process-usage.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
+import { pause } from "@lockstep/test-kit/until";
 import { noAnswers } from "../bench/closed-loops.ts";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
-import { pause } from "../bench/pause.ts";
 import { usageDuring } from "../bench/process-usage.ts";
 import { openSession, type SocketProtocol } from "../fix/fix.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";

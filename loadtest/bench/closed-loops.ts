@@ -1,6 +1,6 @@
+import { pause } from "@lockstep/test-kit/until";
 import { mainThreadSeconds } from "../watches/main-thread.ts";
 import { LatencyRecorder, type LatencySummary } from "./latency.ts";
-import { pause } from "./pause.ts";
 import { type ProcessUsage, usageDuring } from "./process-usage.ts";
 
 /** Connection whose window is full while it runs. */

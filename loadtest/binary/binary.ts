@@ -2,6 +2,7 @@ import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import { latenciesBetween, type StageLatency } from "@lockstep/cluster/node/watches/stage-latencies";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import type { NodeProgram } from "@lockstep/test-kit/processes/node-program";
+import { pause } from "@lockstep/test-kit/until";
 import {
   extendedNode,
   echoNode,
@@ -21,7 +22,6 @@ import { countOf, drawLap, type MarketOrders, type Mix, OrderKind } from "../ord
 import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
 import { measureDiskSync } from "../baselines/disk-sync.ts";
 import { DiskWatch } from "../watches/disk-watch.ts";
-import { pause } from "../bench/pause.ts";
 import type { Pauses } from "../watches/pauses.ts";
 import { type ProcessUsage, usageDuring } from "../bench/process-usage.ts";
 import { RunGenerator } from "../bench/run-generator.ts";

@@ -1,5 +1,5 @@
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
-import { pause } from "../bench/pause.ts";
+import { pause } from "@lockstep/test-kit/until";
 
 /** Lag of the nodes' histories when a load stopped. */
 export interface HistoryLag {

@@ -1,9 +1,9 @@
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { pause } from "@lockstep/test-kit/until";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { startCluster } from "../bench/cluster-processes.ts";
 import { machineLine } from "../bench/machine.ts";
-import { pause } from "../bench/pause.ts";
 import { milliseconds, thousands } from "../bench/report.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
 import { table } from "../bench/table.ts";

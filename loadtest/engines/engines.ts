@@ -10,7 +10,7 @@ import { writeOrderFile } from "./order-file.ts";
 /** Result that an engine prints, as a line of JSON. */
 export interface EngineResult {
   readonly engine: string;
-  /** Digest of all fills and cancels (engine-digest.ts). */
+  /** Digest of all fills and cancels (run-engine.ts). */
   readonly digest: string;
   readonly fills: number;
   /** Processor time of the timed commands. */

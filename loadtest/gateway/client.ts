@@ -1,4 +1,5 @@
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
+import { pause } from "@lockstep/test-kit/until";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import {
   type Answers,
@@ -9,7 +10,6 @@ import {
 } from "../bench/closed-loops.ts";
 import { startCluster } from "../bench/cluster-processes.ts";
 import { machineLine } from "../bench/machine.ts";
-import { pause } from "../bench/pause.ts";
 import { latencyHeads, loopsCells, refusedLines, thousands, usageHeads } from "../bench/report.ts";
 import { table } from "../bench/table.ts";
 import { drawLap } from "../orders/market-orders.ts";

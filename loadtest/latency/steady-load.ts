@@ -1,6 +1,6 @@
+import { pause } from "@lockstep/test-kit/until";
 import { deviceWritesDuring } from "../bench/device-writes.ts";
 import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
-import { pause } from "../bench/pause.ts";
 import { usageDuring } from "../bench/process-usage.ts";
 
 export interface SteadyOptions {

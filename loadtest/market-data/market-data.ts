@@ -1,12 +1,12 @@
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { pause } from "@lockstep/test-kit/until";
 import { startCluster } from "../bench/cluster-processes.ts";
 import { type OpenedVenue, setUpVenue } from "../orders/venue-setup.ts";
 import type { LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
-import { pause } from "../bench/pause.ts";
 import { type ProcessUsage, usageDuring } from "../bench/process-usage.ts";
 import { RunGenerator, type CommandFlow } from "../bench/run-generator.ts";
 import type { Book } from "./book-copy.ts";

@@ -1,5 +1,6 @@
 import { PerformanceObserver, performance } from "node:perf_hooks";
-import { setImmediate as turn, setTimeout as delay } from "node:timers/promises";
+import { setImmediate as turn } from "node:timers/promises";
+import { untilIdle } from "@lockstep/test-kit/until";
 import { type EngineResult, runEngines } from "../engines/engines.ts";
 import { describeMachine, type Machine, machineLine } from "../bench/machine.ts";
 import { BareBook } from "./matching-book.ts";
@@ -234,7 +235,7 @@ async function median(
   const rounds: number[] = [];
   for (let round = 0; round < options.rounds; round++) {
     const run = prepare();
-    await untilIdle();
+    await untilIdle(0.02, 100); // V8's threads compile and collect what the preparation has left.
     const from = performance.now();
     const before = process.cpuUsage();
     run();
@@ -245,19 +246,6 @@ async function median(
   }
   return rounds.toSorted((a, b) => a - b)[Math.floor(rounds.length / 2)];
 }
-
-/** Waits until V8's threads have compiled and collected what a preparation has left: a core's memory starts a collection. */
-async function untilIdle(): Promise<void> {
-  for (let looks = 0; looks < IDLE_LOOKS_MAX; looks++) {
-    const before = process.cpuUsage();
-    await delay(IDLE_MS);
-    const { user, system } = process.cpuUsage(before);
-    if (user + system < IDLE_MS * 100) return; // A tenth of the time, in microseconds.
-  }
-}
-
-const IDLE_MS = 20;
-const IDLE_LOOKS_MAX = 100;
 
 /** Counts collections of garbage that began while something was timed, as `--trace-gc` would print them. */
 class Collections {

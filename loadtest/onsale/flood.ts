@@ -1,7 +1,7 @@
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { type AnswerListener, type Caller, Outcome } from "@lockstep/domain/contract/cluster-port";
-import { pause } from "../bench/pause.ts";
+import { pause } from "@lockstep/test-kit/until";
 
 const UNDER_WAY_MAX = 20_000;
 const TIMEOUT_MS = 60_000;

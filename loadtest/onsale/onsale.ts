@@ -5,12 +5,12 @@ import { Outcome } from "@lockstep/domain/contract/cluster-port";
 import { drawnPlace } from "@lockstep/domain/ticketing/fairness/draw";
 import { type Message, TicketingClient } from "@lockstep/domain/ticketing/ticketing-messages";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { pause } from "@lockstep/test-kit/until";
 import { startCluster } from "../bench/cluster-processes.ts";
 import { done, PortChannel } from "../orders/venue-setup.ts";
 import type { LatencySummary } from "../bench/latency.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { xorshift } from "../orders/market-orders.ts";
-import { pause } from "../bench/pause.ts";
 import { readProcessUsage } from "../bench/process-usage.ts";
 import {
   accountOf,

@@ -1,6 +1,6 @@
 import { crc32 } from "node:zlib";
 import type { Browser, CDPSession, Page } from "playwright-core";
-import { pause } from "../bench/pause.ts";
+import { pause } from "@lockstep/test-kit/until";
 
 /** Resources that a page used, and its frame rate. */
 export interface PageUsage {

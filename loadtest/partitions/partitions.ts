@@ -1,10 +1,10 @@
 import { join } from "node:path";
 import { clientSecretPath } from "@lockstep/cluster/client-protocol/client-secret";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { pause } from "@lockstep/test-kit/until";
 import { readPosition } from "../binary/binary.ts";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { pause } from "../bench/pause.ts";
 import { type ProcessUsage, usageDuring } from "../bench/process-usage.ts";
 import type { Workplace } from "../workplace.ts";
 

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import type { NodeStatus, StateDigest } from "@lockstep/cluster/client/admin-messages";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { pause } from "@lockstep/test-kit/until";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
@@ -8,7 +9,6 @@ import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { NodeWatch } from "../watches/node-watch.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
-import { pause } from "../bench/pause.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
 
 export interface SoakOptions {

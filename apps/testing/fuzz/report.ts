@@ -1,3 +1,4 @@
+import { drawCells } from "../drawing/table-drawing.ts";
 import type { Finding, TargetResult } from "./fuzz.ts";
 
 const CODES_MAX = 6;
@@ -19,17 +20,8 @@ export function tableOf(results: readonly TargetResult[]): string {
       codesOf(refused),
     ];
   });
-  const widths = head.map((title, at) => Math.max(title.length, ...rows.map((row) => row[at]!.length)));
-  return [head, ...rows]
-    .map((row) =>
-      row
-        .map((cell, at) =>
-          at === 0 || at === row.length - 1 ? cell.padEnd(widths[at]!) : cell.padStart(widths[at]!),
-        )
-        .join("  ")
-        .trimEnd(),
-    )
-    .join("\n");
+  const isNumber = head.map((_, at) => at > 0 && at < head.length - 1);
+  return drawCells([head, ...rows], isNumber);
 }
 
 /** Describes a finding, with the command that repeats it. */

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { Role } from "@lockstep/domain/contract/context";
 import { type ApplicationNode, startApplicationNode } from "@lockstep/host/application-node";
+import { untilIdle } from "@lockstep/test-kit/until";
 import { application } from "../application.ts";
 import { type Office, officeFor } from "../site/office.ts";
 import { announceSeason, openVenue, sellOrders } from "./season.ts";
@@ -78,18 +79,8 @@ function startIn(folder: string): Promise<ApplicationNode> {
   return startApplicationNode(application, { ...options, ...network, logLevel: "silent" });
 }
 
-/** Waits until snapshots and the collector have finished, and for a second: the site admits 100 pages in one. */
-async function untilIdle(): Promise<void> {
-  for (let tries = 0; tries < 10; tries++) {
-    const before = process.cpuUsage();
-    await setTimeout(1_000);
-    const { user, system } = process.cpuUsage(before);
-    if (user + system < 100_000) return;
-  }
-}
-
 async function cpuMsOf({ gateway: { app } }: ApplicationNode, url: string, visits = VISITS): Promise<number> {
-  await untilIdle();
+  await untilIdle(1, 10); // At least a second: the site admits 100 pages in one.
   const visit = async (): Promise<void> => {
     const headers = { "accept-encoding": "gzip", "x-lockstep-key": "dev" };
     const { statusCode } = await app.inject({ url: url.replace("#", String(++visitCount)), headers });

@@ -1,11 +1,6 @@
-import {
-  type JetStreamClient,
-  JetStreamApiError,
-  type JetStreamManager,
-  jetstream,
-  jetstreamManager,
-} from "@nats-io/jetstream";
+import { type JetStreamClient, type JetStreamManager, jetstream, jetstreamManager } from "@nats-io/jetstream";
 import { headers, type NatsConnection } from "@nats-io/transport-node";
+import { codeOf } from "../jetstream/log-stream.ts";
 import { closeNats, connectNats } from "../nats-connection.ts";
 import { type EventStream, OtherWriterError, type StreamEnd, type StreamMessage } from "./event-publisher.ts";
 import type { StreamAddress } from "./stream-address.ts";
@@ -83,8 +78,4 @@ export class JetStream implements EventStream {
   close(): Promise<void> {
     return closeNats(this.connection);
   }
-}
-
-function codeOf(error: unknown): number {
-  return error instanceof JetStreamApiError ? error.code : 0;
 }

@@ -1,9 +1,12 @@
 import { join } from "node:path";
 import { Capture } from "@lockstep/cluster/time-travel/capture-file";
+import { HaltedError, machineBefore, type Past, positionsOf } from "@lockstep/cluster/time-travel/past";
 import type { Application } from "../../application.ts";
 import { runApplication } from "../../run-application.ts";
 import { FILLED_FILE, lostDataLines, readFilled } from "../../node/versions/lost-data.ts";
-import { backtestsOf } from "./backtests.ts";
+import { replayableOf } from "../../node/versions/service-versions.ts";
+import { backtest } from "../backtest/backtest.ts";
+import { backtestLines } from "../backtest/report-text.ts";
 import { type ChangedAnswers, changedAnswers } from "./changed-answers.ts";
 import { guardedApplication } from "../../node/guarded-application.ts";
 import { recordPast } from "./record-past.ts";
@@ -70,3 +73,17 @@ function report(message: DevReport): void {
 process.on("message", (request: DevRequest) => {
   answer(request).catch((error: Error) => report({ failed: error.message }));
 });
+
+/** Describes what each extension of an application would have changed in a recorded log. */
+function backtestsOf(application: Application, past: Past): string[] {
+  const extensions = (application.features ?? []).filter((feature) => feature.extends !== undefined);
+  return extensions.flatMap(({ name }) => {
+    const machine = machineBefore(past, replayableOf(application, past), positionsOf(past.log).first - 1);
+    try {
+      return backtestLines(backtest(name, { log: past.log, machine }));
+    } catch (error) {
+      if (error instanceof HaltedError) return []; // The comparison of the answers reports it.
+      throw error;
+    }
+  });
+}

@@ -69,7 +69,7 @@ export function drawClusterFaults(random: Random, nodes: number | undefined): Cl
 }
 
 /** Conditions under which leaders change often, in the middle of their work. */
-const CHURN: Partial<ClusterFaults> = {
+export const CHURN: Partial<ClusterFaults> = {
   delayMeanMs: 1,
   lossRate: 0,
   partitionEveryMeanMs: 700,

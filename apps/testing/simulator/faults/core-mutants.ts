@@ -1,22 +1,14 @@
 import type { RaftCore } from "@lockstep/cluster/raft/core";
 import { createMessage, MessageType } from "@lockstep/cluster/raft/message";
 import { majorityCommittedIndex, VoteResult } from "@lockstep/cluster/raft/quorum";
-import type { ClusterFaults } from "./cluster-faults.ts";
+import { CHURN, type ClusterFaults } from "./cluster-faults.ts";
 import type { NodeMutant } from "./node-mutants.ts";
 
 /** Leaders that are cut off go on appending, and return with logs that are of no use. */
 const RIVALS: Partial<ClusterFaults> = {
+  ...CHURN,
   nodes: 3,
   spares: 0,
-  delayMeanMs: 1,
-  lossRate: 0,
-  partitionEveryMeanMs: 700,
-  partitionMeanMs: 1_300,
-  crashEveryMeanMs: 1_500,
-  downMeanMs: 300,
-  writeDelayMeanUs: 8_000,
-  thinkMeanMs: 20,
-  burstMax: 3,
   wipeEveryMeanMs: 0,
   restoreEveryMeanMs: 0,
   rotEveryMeanMs: 0,

@@ -4,10 +4,9 @@ import { later } from "../controls/later.tsx";
 import { isOperator, roles } from "../session/reference-data.ts";
 import { ignoreRepeatedPresses } from "../controls/repeated-presses.ts";
 import { clientState } from "../session/session.ts";
-import { ConnectionNotice } from "./connection-notice.tsx";
 import { features, type Screen } from "./features.ts";
 import { SettingsMenu } from "./settings-menu.tsx";
-import { StatusLine } from "./status-line.tsx";
+import { ConnectionNotice, StatusLine } from "./status-line.tsx";
 import { firstScreen, visibleFeatures } from "./visible-features.ts";
 import "./shell.css";
 

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { Sparkline } from "../controls/sparkline.tsx";
-import { clusterPosition, isEqual, leaderId, nodes } from "../session/nodes.ts";
-import { clientState, roundTrips } from "../session/session.ts";
+import { clusterPosition, isEqual, isWithoutMajority, leaderId, nodes } from "../session/nodes.ts";
+import { client, clientState, roundTrips } from "../session/session.ts";
 
 /** State of the cluster, shown on every screen. */
 export function StatusLine(): JSX.Element {
@@ -32,3 +32,28 @@ function leaderlessText(isAsked: boolean, isReached: boolean): string {
   if (!isAsked) return "connecting";
   return isReached ? "no leader" : "not connected";
 }
+
+/** Notice that the screen may be outdated; it appears once, not at every retry. */
+export function ConnectionNotice(): JSX.Element {
+  const text = noticeText();
+  return (
+    <div role="status" class="connection-notice" data-shown={text !== undefined}>
+      {text}
+    </div>
+  );
+}
+
+function noticeText(): string | undefined {
+  if (clientState.value === "connecting" && client.value?.url === undefined && hasBeenOnline) {
+    return "Disconnected. Showing the last known state while reconnecting.";
+  }
+  return isWithoutMajority.value
+    ? "The cluster has no quorum. Nothing you send takes effect until another node is up."
+    : undefined;
+}
+
+let hasBeenOnline = false;
+
+clientState.subscribe((state) => {
+  if (state === "online") hasBeenOnline = true;
+});

@@ -1,3 +1,4 @@
+import { viewOf } from "../../wire/codec/layout.ts";
 import { MessageSet } from "../binding/message-set.ts";
 import type { Encoder } from "../../wire/codec/flyweights.ts";
 import type { Context } from "../../context.ts";
@@ -114,8 +115,4 @@ export class EffectKind implements EffectName, EffectStarter<Values> {
     const read = this.formerReaders.get(view.getUint16(2, true)) ?? this.readers.get(name)!;
     return read(view, 0);
   }
-}
-
-function viewOf({ buffer, byteOffset, byteLength }: Uint8Array): DataView {
-  return new DataView(buffer, byteOffset, byteLength);
 }

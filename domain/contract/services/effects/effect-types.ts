@@ -15,8 +15,6 @@ export type EffectOutcome<Fields, Result> = {
   | { readonly status: "failed" | "unknown" | "abandoned"; readonly reason: string }
 );
 
-export type EffectStatus = EffectOutcome<never, never>["status"];
-
 /** Outcome as the cluster passes it: fields and result are encoded messages. */
 export type EncodedOutcome = EffectOutcome<Uint8Array, Uint8Array> & { readonly name: string };
 

@@ -17,14 +17,12 @@ import { look, styleColour } from "@lockstep/web/page/look/look.ts";
 import { oncePerFrame } from "@lockstep/web/page/session/frame.ts";
 import { type Fill, fills } from "../../own-account.ts";
 import { minuteText, shortDayText, timeText } from "@lockstep/web/page/units/time.ts";
-import { showAlertLines } from "./alert-lines.ts";
 import { addToCandles, type Candle, correctCandles, type Interval } from "./candles.ts";
 import { handleChartClick } from "./chart-click.ts";
 import { DrawnLines } from "./drawn-lines.ts";
-import { showEntryLine } from "./entry-line.ts";
 import { fillMarks } from "./fill-marks.ts";
 import { IndicatorLines } from "./indicator-lines.ts";
-import { LastPrice } from "./last-price.ts";
+import { LastPrice, showAlertLines, showEntryLine } from "./price-lines.ts";
 import type { MarketFeed, Trade } from "../market/market-feed.ts";
 import { OrderLines } from "../ticket/order-lines.ts";
 
