@@ -49,6 +49,8 @@ export const importRules: readonly ImportRule[] = [
       "domain/*",
       "cluster/*",
       "test-kit/processes/*",
+      "test-kit/until",
+      "test-kit/drawing/table-drawing",
       "fix/codec/*", // Messages as FIX clients write them.
       "fix/dictionary/fields",
       "gateway/http/bare-route", // Shows what the gateway's plugins cost.

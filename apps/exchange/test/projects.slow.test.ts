@@ -27,7 +27,11 @@ beforeAll(async () => {
   const packed = await folder.pack();
   const reader = await PageRunner.in(folder);
   const page = readFileSync("docs/getting-started/first-service.md", "utf8");
-  await reader.follow(page).finally(() => reader.stop());
+  try {
+    await reader.follow(page);
+  } finally {
+    await reader.stop();
+  }
   transcript = reader.transcript;
   await folder.run("npm", "install", "--save-dev", packed); // The page has made it a dependency.
   await shareInstallationOf("counter");
