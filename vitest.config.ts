@@ -2,6 +2,7 @@ import { accessSync, constants, mkdtempSync, rmSync, statfsSync } from "node:fs"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
+import { SHORT_RUN_OPTIONS, WORKER_OPTIONS } from "./apps/testing/processes/v8-options.ts";
 import { compiledModules } from "./apps/testing/test/compiled-modules.ts";
 import { LongestFirst } from "./apps/testing/test/longest-first.ts";
 import { SkipReporter } from "./apps/testing/test/skip-reporter.ts";
@@ -12,32 +13,6 @@ const isSlowRun = process.env["SLOW_TESTS"] === "1";
 /** Logs are synced some ten thousand times: on a memory disk that takes no time. Machines without one use their own. */
 const MEMORY_DISK = "/dev/shm";
 const MEMORY_DISK_BYTES_MIN = 4 * 2 ** 30;
-
-/** Later versions of V8 have another option for this, and refuse that of Node 20. */
-const LATE_OPTIMIZATION = process.versions.node.startsWith("20.")
-  ? "--interrupt-budget=1000000"
-  : "--invocation-count-for-turbofan=20000";
-
-/** For workers and the programs that tests start, where they save a fifth of a start's CPU time. */
-const SHORT_RUN_OPTIONS = [
-  // V8 optimizes a function when it has run for longer: most tests are over by then, and a third of their time went into it.
-  LATE_OPTIMIZATION,
-  // The workers keep all processors busy: further threads for the garbage collector only cost.
-  "--single-threaded-gc",
-  // Fewer collections.
-  "--min-semi-space-size=16",
-];
-
-const WORKER_OPTIONS = [
-  ...SHORT_RUN_OPTIONS,
-  // Still fewer, which keep compiled functions for the next test file.
-  "--min-semi-space-size=32",
-  "--max-semi-space-size=32",
-  "--initial-old-space-size=1024",
-  "--no-flush-bytecode",
-  // Unoptimized code spends its time in V8's builtins, which huge pages make cheaper to reach.
-  "--use-largepages=silent",
-];
 
 export default defineConfig({
   plugins: [compiledModules(import.meta.dirname)],
@@ -63,7 +38,7 @@ export default defineConfig({
       sequence: { sequencer: LongestFirst },
     }),
     pool: "forks",
-    execArgv: WORKER_OPTIONS,
+    execArgv: [...WORKER_OPTIONS],
     // Compiled sources are kept in node_modules from one run to the next, by their content.
     experimental: { fsModuleCache: true },
     // Files share a worker's modules: none keeps state in them, and loading them anew cost a fifth of the time.

@@ -1,0 +1,26 @@
+/** Later versions of V8 have another option for this, and refuse that of Node 20. */
+const LATE_OPTIMIZATION = process.versions.node.startsWith("20.")
+  ? "--interrupt-budget=1000000"
+  : "--invocation-count-for-turbofan=20000";
+
+/** For workers and the programs that tests start, where they save a fifth of a start's CPU time. */
+export const SHORT_RUN_OPTIONS: readonly string[] = [
+  // V8 optimizes a function when it has run for longer: most tests are over by then, and a third of their time went into it.
+  LATE_OPTIMIZATION,
+  // The workers keep all processors busy: further threads for the garbage collector only cost.
+  "--single-threaded-gc",
+  // Fewer collections.
+  "--min-semi-space-size=16",
+];
+
+/** For Vitest's workers, and the simulator's, where they save a third of the first seeds' CPU time. */
+export const WORKER_OPTIONS: readonly string[] = [
+  ...SHORT_RUN_OPTIONS,
+  // Still fewer, which keep compiled functions for the next test file.
+  "--min-semi-space-size=32",
+  "--max-semi-space-size=32",
+  "--initial-old-space-size=1024",
+  "--no-flush-bytecode",
+  // Unoptimized code spends its time in V8's builtins, which huge pages make cheaper to reach.
+  "--use-largepages=silent",
+];
