@@ -1,6 +1,7 @@
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
 import { jsonForm } from "@lockstep/domain/contract/wire/json/json";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
+import { withContract } from "@lockstep/domain/contract/protocol";
 import { application } from "@lockstep/exchange/application";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { decodeReply, encodeCommand } from "@lockstep/gateway/client/binary/layout-codec";
@@ -113,7 +114,9 @@ test("every request gets the same bytes from its JSON values as from an object, 
     return Object.fromEntries(members.filter(([, value]) => value !== undefined));
   };
   let encodedCount = 0;
-  for (const { contract, messages } of allProtocolsOf(application)) {
+  for (const protocol of allProtocolsOf(application)) {
+    // Made anew, without a feature's own checks of JSON, such as that of time zones.
+    const { contract, messages } = withContract(protocol, protocol.contract);
     const requests = new AnyRequest<undefined>({
       ...contract,
       commands: { ...contract.commands, ...contract.queries } as never,
