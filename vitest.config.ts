@@ -2,7 +2,7 @@ import { accessSync, constants, mkdtempSync, rmSync, statfsSync } from "node:fs"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
-import { SHORT_RUN_OPTIONS, WORKER_OPTIONS } from "./apps/testing/processes/v8-options.ts";
+import { SHORT_RUN_OPTIONS, WORKER_OPTIONS } from "./apps/testing/v8-options.ts";
 import { compiledModules } from "./apps/testing/test/compiled-modules.ts";
 import { LongestFirst } from "./apps/testing/test/longest-first.ts";
 import { SkipReporter } from "./apps/testing/test/skip-reporter.ts";

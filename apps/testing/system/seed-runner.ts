@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { compiledBeside } from "@lockstep/cluster/compiled-beside";
-import { WORKER_OPTIONS } from "../processes/v8-options.ts";
+import { WORKER_OPTIONS } from "../v8-options.ts";
 import type { Invariant } from "../simulator/history/violation.ts";
 import type { SourceEdit } from "./scenario.ts";
 
