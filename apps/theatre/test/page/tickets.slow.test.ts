@@ -52,6 +52,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     const code = await ticket.locator("code").innerText();
 
     await page.getByRole("link", { name: "Door" }).click();
+    await page.locator(".tickets-screen form input").first().waitFor(); // Earlier keys would be lost.
     const scans = page.getByRole("list", { name: "Scans" }).getByRole("listitem");
     for (const [text, answer] of [
       [code, /^Welcome: /],

@@ -148,16 +148,9 @@ test("what is no capture, or not of this application, is refused with the reason
 });
 
 test("a debugger attaches, is stopped just before the command, and two steps lead into its handler", async () => {
-  const program = new Program("apps/cli/dist/main.js", [
-    "--app",
-    "trading",
-    "replay",
-    capture,
-    "--break-at",
-    `${filled}`,
-    "--inspect",
-    "127.0.0.1:0",
-  ]);
+  const args = ["--app", "trading", "replay", capture, "--break-at", `${filled}`, "--inspect", "127.0.0.1:0"];
+  // With a flag, the CLI runs from its own files, which the patterns below name.
+  const program = new Program("apps/cli/dist/main.js", args, { nodeFlags: ["--enable-source-maps"] });
   await until(() => /ws:\/\/\S+/.test(program.stderr), "the inspector listens");
   const client = await InspectorClient.attach(/ws:\/\/\S+/.exec(program.stderr)![0]);
   await client.send("Runtime.enable");
