@@ -44,10 +44,11 @@ async function goesOn({ ledger }: Trial): Promise<void> {
 }
 
 /** Waits until any server may fail. A log that was made before the servers had all met begins on one of them. */
-async function isOnAllServers({ cluster }: Trial): Promise<void> {
+async function isOnAllServers({ cluster, servers }: Trial): Promise<void> {
   const isReported = (nodeId: number): boolean =>
     cluster.outputOf(nodeId).includes("all 3 NATS servers have the whole log");
   await until(() => cluster.nodeIds.every(isReported), "three servers have the log");
+  await servers.replicated();
 }
 
 /** Lists the differences between the deposits and each node's books. All nodes must be equal. */

@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { freePorts } from "@lockstep/cluster/transport/free-ports";
+import { until } from "../until.ts";
 import { makeDirectory, Program } from "./program.ts";
 
 /**
@@ -20,8 +21,13 @@ interface NatsServersOptions {
   readonly settings?: string;
 }
 
+interface JetStreamReport {
+  readonly account_details?: { stream_detail?: { name: string; state: { last_seq: number } }[] }[];
+}
+
 /** NATS servers with JetStream on the loopback address; three of them form a cluster. `stopProcesses` ends them. */
 export class NatsServers {
+  /** The client ports of all servers, then their peer ports, then their monitoring ports. */
   private readonly ports: readonly number[];
   private readonly directory: string = makeDirectory();
   private readonly programs: Program[] = [];
@@ -35,7 +41,7 @@ export class NatsServers {
     count: 1 | 3,
     { away = [], settings = "" }: NatsServersOptions = {},
   ): Promise<NatsServers> {
-    const servers = new NatsServers(await freePorts(2 * count), settings);
+    const servers = new NatsServers(await freePorts(3 * count), settings);
     const first = servers.numbers.filter((number) => !away.includes(number));
     await Promise.all(first.map((number) => servers.startServer(number)));
     return servers;
@@ -43,7 +49,7 @@ export class NatsServers {
 
   /** Numbers of the servers, from 0. */
   get numbers(): readonly number[] {
-    return Array.from({ length: this.ports.length / 2 }, (_, at) => at);
+    return Array.from({ length: this.ports.length / 3 }, (_, at) => at);
   }
 
   /** Value for `--log`. */
@@ -63,11 +69,36 @@ export class NatsServers {
       `--name=n${number}`,
       `--addr=127.0.0.1`,
       `--port=${ports[number]}`,
+      `--http_port=${this.monitoringPortOf(number)}`,
       `--store_dir=${join(this.directory, `n${number}`)}`,
       ...(numbers.length > 1 ? [...clustered, "--routes", routes] : []),
     ]);
     this.programs[number] = program;
     await program.prints(/Server is ready/);
+  }
+
+  /**
+   * Waits until every server has stored what any of them has now. A stream's leader cannot tell: it calls a new replica
+   * current once that has the Raft log, which may be many seconds before it has the messages.
+   */
+  async replicated(): Promise<void> {
+    const ofAll = (): Promise<Map<string, number>[]> =>
+      Promise.all(this.numbers.map((number) => this.lastSequencesOf(number)));
+    const stored = (await ofAll()).flatMap((streams) => [...streams]);
+    const isComplete = (streams: Map<string, number>): boolean =>
+      stored.every(([name, sequence]) => (streams.get(name) ?? -1) >= sequence);
+    await until(async () => (await ofAll()).every(isComplete), "every NATS server has every stream");
+  }
+
+  private async lastSequencesOf(number: number): Promise<Map<string, number>> {
+    const response = await fetch(`http://127.0.0.1:${this.monitoringPortOf(number)}/jsz?streams=true`);
+    const { account_details = [] } = (await response.json()) as JetStreamReport;
+    const streams = account_details.flatMap(({ stream_detail = [] }) => stream_detail);
+    return new Map(streams.map(({ name, state }) => [name, state.last_seq]));
+  }
+
+  private monitoringPortOf(number: number): number {
+    return this.ports[2 * this.numbers.length + number]!;
   }
 
   signal(number: number, signal: NodeJS.Signals): void {
