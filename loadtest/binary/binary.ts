@@ -17,7 +17,7 @@ import { setUpVenue } from "../orders/venue-setup.ts";
 import { type HistoryLag, measureHistoryLag } from "./history-lag.ts";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { measureLmdbCommit } from "../baselines/lmdb-commit.ts";
-import { measureMatching } from "../matching/matching.ts";
+import { measureService } from "../matching/matching.ts";
 import { countOf, drawLap, type MarketOrders, type Mix, OrderKind } from "../orders/market-orders.ts";
 import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
 import { measureDiskSync } from "../baselines/disk-sync.ts";
@@ -132,7 +132,9 @@ export async function measureBinary(
   const diskSyncUs = measureDiskSync(workplace.directory);
   tell(`commits of LMDB in as many processes as nodes: ${options.nodes}`);
   const lmdbCommitUs = await measureLmdbCommit(workplace.directory, options.nodes);
-  const engineNs = await engineAlone(options, tell);
+  tell("the engine alone");
+  const liveOrders = Math.min(ENGINE_LIVE_ORDERS_MAX, options.liveOrders * options.markets);
+  const engineNs = await measureService(liveOrders, { commands: ENGINE_COMMANDS, rounds: 3 });
   const lap = drawLap(options.liveOrders, options.liveOrders * LAP_COMMANDS_PER_ORDER, options.mix);
   const swept = await measureExchange(workplace, exchangeNode, lap, options, tell);
   const { main: exchange, sweep } = swept;
@@ -180,14 +182,6 @@ export async function measureBinary(
     p50ToLmdbCommit: exchange.latencyUs.p50 / lmdbCommitUs.p50,
     engineNs,
   };
-}
-
-/** Measures the service alone, with client order ids, as the load has them; live orders as in all markets together. */
-async function engineAlone(options: BinaryOptions, tell: (what: string) => void): Promise<number> {
-  const liveOrders = [Math.min(ENGINE_LIVE_ORDERS_MAX, options.liveOrders * options.markets)];
-  const sizes = { liveOrders, commands: ENGINE_COMMANDS, rounds: 3 };
-  const { measurements } = await measureMatching(sizes, (what) => tell(`the engine alone: ${what}`));
-  return measurements[0]!.serviceWithClientOrderIdsNs;
 }
 
 async function measureExchange(

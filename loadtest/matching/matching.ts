@@ -24,6 +24,8 @@ export interface MatchingOptions {
   readonly engine?: readonly string[];
 }
 
+type Rounds = Pick<MatchingOptions, "commands" | "rounds">;
+
 export interface MatchingMeasurement {
   readonly liveOrders: number;
   readonly adds: number;
@@ -67,6 +69,18 @@ export async function measureMatching(
     tell(`service ${perSecond(measured.serviceNs)}; bare book ${perSecond(measured.bareBookNs)}`);
   }
   return { machine: describeMachine(process.cwd()), options, measurements };
+}
+
+/** Measures only the service with client order ids. @returns nanoseconds per command */
+export async function measureService(liveOrders: number, options: Rounds): Promise<number> {
+  const begin = liveOrders + warmupOf(options.commands);
+  const flow = drawOrders(liveOrders, options.commands + warmupOf(options.commands));
+  const encoded = encodeFlow(flow, true);
+  return median(options, undefined, () => {
+    const load = new ServiceUnderLoad();
+    load.run(encoded, 0, begin);
+    return () => load.run(encoded, begin, flow.count);
+  });
 }
 
 /** What people read of it. */
@@ -173,7 +187,7 @@ async function measure(
   if (wrong.length > 0) throw new Error(`after the flow the accounts are wrong: ${wrong.join("; ")}`);
   const recordsPerCommand = load.context.records / flow.count;
   const bytesPerCommand = load.context.bytes / flow.count;
-  const decodeNs = await median(options, new Collections(), () => () => {
+  const decodeNs = await median(options, undefined, () => () => {
     if (decodeFlow(encoded, begin, flow.count) < 0) throw new Error("a sum of positive numbers is negative");
   });
 
@@ -228,8 +242,8 @@ const engineCommands = ({ commands }: MatchingOptions): number => Math.min(comma
  * @returns nanoseconds per command
  */
 async function median(
-  options: MatchingOptions,
-  collections: Collections,
+  options: Rounds,
+  collections: Collections | undefined,
   prepare: () => () => void,
 ): Promise<number> {
   const rounds: number[] = [];
@@ -241,7 +255,7 @@ async function median(
     run();
     const { user, system } = process.cpuUsage(before);
     const to = performance.now();
-    await collections.countBetween(from, to);
+    await collections?.countBetween(from, to);
     rounds.push(((user + system) * 1e3) / options.commands);
   }
   return rounds.toSorted((a, b) => a - b)[Math.floor(rounds.length / 2)];
