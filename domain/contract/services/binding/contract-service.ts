@@ -259,7 +259,8 @@ const HANDLER = "one object that has it";
 function handlerOf<Message>(parts: readonly object[], message: string): Handler<Message> {
   const method = `on${message}`;
   const named = parts as readonly Readonly<Record<string, Handler<Message>["handle"] | undefined>>[];
-  const owners = named.filter((part) => part[method] !== undefined);
+  // Unlike `part[method]`, this skips V8's inline cache, which would miss for every part and message.
+  const owners = named.filter((part) => Reflect.get(part, method) !== undefined);
   const [owner] = owners;
   if (owner === undefined) throw new ContractError("MISSING_FIELD", method, undefined, HANDLER);
   if (owners.length > 1) {
