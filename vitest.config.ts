@@ -43,8 +43,8 @@ export default defineConfig({
     experimental: { fsModuleCache: true },
     // Files share a worker's modules: none keeps state in them, and loading them anew cost a fifth of the time.
     isolate: false,
-    // One more than two cores: tests of processes wait a good deal. The slow ones start clusters, which wait less.
-    maxWorkers: isSlowRun ? 2 : 3,
+    // One more than two cores: tests of processes wait a good deal.
+    maxWorkers: 3,
     // Speed is not tested: on a busy machine nothing but a hang fails.
     testTimeout: isSlowRun ? 600_000 : 60_000,
     hookTimeout: isSlowRun ? 600_000 : 60_000,

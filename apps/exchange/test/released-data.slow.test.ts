@@ -11,7 +11,12 @@ test.for(["cd98dec", "0731baa", "dccc272", "067cce7"])(
     // The data lie beside the checkout, with a script that tests a build on them.
     const script = resolve(repositoryRoot, `../shared/released/${release}/data/check.sh`);
     if (!existsSync(script)) context.skip(`no test data in ${relative(repositoryRoot, script)}`);
-    const { status, stdout, stderr } = spawnSync("bash", [script], { cwd: repositoryRoot, encoding: "utf8" });
+    const env = { ...process.env, LOCKSTEP: process.env["TEST_BUNDLE"] };
+    const { status, stdout, stderr } = spawnSync("bash", [script], {
+      cwd: repositoryRoot,
+      env,
+      encoding: "utf8",
+    });
     expect(stdout.split("\n").filter((line) => line.startsWith("BAD"))).toEqual([]);
     expect(stdout).toContain("ok    three nodes start");
     expect([status, stderr]).toEqual([0, expect.any(String)]);

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -21,6 +21,7 @@ const COMPUTED_IMPORT = /\bimport\((?!")/g;
 export default async function bundlePrograms(): Promise<() => void> {
   const directory = mkdtempSync(join(tmpdir(), "lockstep-bundle-"));
   writeFileSync(join(directory, "package.json"), '{ "type": "module" }');
+  symlinkSync(join(root, "node_modules"), join(directory, "node_modules")); // Scripts take the bundle for a checkout.
   const programs = ["apps", "apps/examples", "apps/examples/upgrade/dist"]
     .flatMap((place) => readdirSync(join(root, place)).map((name) => ({ name, folder: join(place, name) })))
     .map(({ name, folder }) => ({ name, folder: folder.includes("/dist/") ? folder : join(folder, "dist") }))

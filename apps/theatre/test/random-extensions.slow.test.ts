@@ -17,7 +17,9 @@ test("many random extensions meet every command that has hooks", () => {
   const missing = new Set([...hooked, "Noone", "Notwo", "OneFailed", "BadTwoSize"]);
   // Each new command of the contract changes the draws, so no fixed number of seeds meets them all.
   for (let nth = 0; nth < seedCount || (missing.size > 0 && nth < SEEDS_MAX); nth++) {
-    for (const name of playRandomExtensions(nth + 2, 300)) missing.delete(name);
+    // A snapshot after each step takes ten times as long, so seeds that only search are just replayed.
+    const options = nth < seedCount ? {} : { variants: ["replay" as const] };
+    for (const name of playRandomExtensions(nth + 2, 300, options)) missing.delete(name);
   }
   expect([...missing]).toEqual([]);
 }, 900_000);

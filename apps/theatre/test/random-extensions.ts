@@ -3,6 +3,7 @@ import { PaymentWay } from "@lockstep/domain/ticketing/ticketing-messages";
 import type { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import { ascii, defineExtension, i53, table, u53 } from "@lockstep/host/extension";
 import { Random } from "@lockstep/test-kit/drawing/random";
+import type { ScenarioOptions } from "@lockstep/test-kit/test-kit";
 import { expect } from "vitest";
 import { ticketingRequests } from "../../../domain/ticketing/test/any-ticketing-request.ts";
 import type { BoxOfficeHost } from "../../../domain/ticketing/test/ticketing-host.ts";
@@ -74,7 +75,11 @@ type Fields = Record<string, unknown> & { readonly template: string };
  * Sends random commands to an office with two random extensions. The test kit checks the invariants after each, and repeats all
  * with snapshots and replays. @returns the commands that were accepted, and the rejections
  */
-export function playRandomExtensions(seed: number, commandCount: number): Set<string> {
+export function playRandomExtensions(
+  seed: number,
+  commandCount: number,
+  options: ScenarioOptions = {},
+): Set<string> {
   const random = new Random(seed);
   const seen = new Set<string>();
   const names = Object.keys(ticketingContract.commands).filter((name) => !RARE.includes(name));
@@ -123,7 +128,7 @@ export function playRandomExtensions(seed: number, commandCount: number): Set<st
       scenario.ask(operator, "Audit").expect("AuditReply", { takings: books.paid });
       expect(books.receipts).toBe(books.paid);
     },
-    { survivesExceptions: true, seed },
+    { survivesExceptions: true, seed, ...options },
   );
   return seen;
 }
