@@ -112,10 +112,17 @@ export interface SnapshotSource {
 export function writeSnapshot(machine: StateMachine, place: SnapshotPlace, sink: SnapshotSink): SnapshotInfo {
   const sections: SectionHead[] = [];
   let offset = HEAD_BYTES;
-  const add = ({ name, schemaId, version, bytes }: StateSection): void => {
-    sections.push({ name, schemaId, version, offset, length: bytes.byteLength, checksum: checksum(bytes) });
+  let written = { offset, length: 0, checksum: 0 };
+  const addPiece = (bytes: Uint8Array): void => {
     sink.write(offset, bytes);
     offset += bytes.byteLength;
+    written.length += bytes.byteLength;
+    written.checksum = checksum(bytes, written.checksum);
+  };
+  const add = ({ name, schemaId, version, bytes }: StateSection): void => {
+    addPiece(bytes);
+    sections.push({ name, schemaId, version, ...written });
+    written = { offset, length: 0, checksum: 0 };
   };
   add({
     name: "membership",
@@ -123,7 +130,7 @@ export function writeSnapshot(machine: StateMachine, place: SnapshotPlace, sink:
     version: MEMBERSHIP_VERSION,
     bytes: encodeMembership(place.membership),
   });
-  const stateHash = machine.save(add);
+  const stateHash = machine.save(add, addPiece);
   const info = {
     ...place,
     clusterId: machine.clusterId,

@@ -24,6 +24,8 @@ const INITIAL_BYTES = 65_536;
 /** Most bytes of a label's number and a value with its varints, without texts and bytes. */
 const VALUE_BYTES_MAX = 32;
 const TWO_TO_28 = 268_435_456;
+/** Size from which a writer with `onPiece` passes its bytes on instead of growing. */
+const PIECE_BYTES = 8_388_608;
 
 /**
  * Pair of a tag and a name. The label that followed it last time is tried first: entities of a kind have the same
@@ -36,13 +38,28 @@ interface Label {
   next: Label | undefined;
 }
 
+/** Names of a call of `numbers`, with the one-byte number of each as a whole number's label; -1 if it has none yet. */
+interface ListedLabels {
+  readonly names: readonly string[];
+  readonly numbers: Int8Array;
+}
+
+const listed = (names: readonly string[]): ListedLabels => ({
+  names,
+  numbers: new Int8Array(names.length).fill(-1),
+});
+
 export class StateBytesWriter implements ClusterStateWriter {
   private data = new Uint8Array(INITIAL_BYTES);
   private view = new DataView(this.data.buffer);
   private end = 0;
   private readonly labels = new Map<string, Label>();
   private last: Label | undefined;
+  private listed: ListedLabels | undefined;
   private readonly encoder = new TextEncoder();
+
+  /** @param onPiece takes the bytes so far whenever they are many. `toBytes` then has only the rest */
+  constructor(private readonly onPiece?: (bytes: Uint8Array) => void) {}
 
   entity(kind: string, key: number): void {
     assert(Number.isSafeInteger(key) && key >= 0);
@@ -62,6 +79,23 @@ export class StateBytesWriter implements ClusterStateWriter {
     } else {
       this.label(Tag.Negative, name);
       this.varint(-value);
+    }
+  }
+
+  numbers(names: readonly string[], values: Float64Array): void {
+    if (this.listed?.names !== names) this.listed = listed(names);
+    const { numbers } = this.listed;
+    for (let nth = 0; nth < numbers.length; nth++) {
+      const value = values[nth];
+      if (numbers[nth] > 0 && value >= 0 && Number.isSafeInteger(value)) {
+        this.reserve(VALUE_BYTES_MAX);
+        this.data[this.end++] = numbers[nth];
+        this.varint(value);
+      } else {
+        this.number(names[nth], value);
+        const { tag, number } = this.last!;
+        if (tag === Tag.Number && number < 128) numbers[nth] = number;
+      }
     }
   }
 
@@ -118,7 +152,7 @@ export class StateBytesWriter implements ClusterStateWriter {
     let end = this.end;
     let high = value;
     while (high >= TWO_TO_28) {
-      data[end++] = (high % 128) | 128;
+      data[end++] = (high & 127) | 128; // `&` keeps the low bits of any integer.
       high = Math.floor(high / 128);
     }
     let low = high | 0;
@@ -131,8 +165,16 @@ export class StateBytesWriter implements ClusterStateWriter {
   }
 
   private reserve(length: number): void {
-    if (this.end + length <= this.data.length) return;
+    if (this.end + length > this.data.length) this.makeRoom(length);
+  }
+
+  private makeRoom(length: number): void {
     let size = this.data.length * 2;
+    if (this.onPiece !== undefined && this.data.length >= PIECE_BYTES) {
+      this.onPiece(this.toBytes());
+      this.end = 0;
+      size = PIECE_BYTES;
+    }
     while (size < this.end + length) size *= 2;
     const grown = new Uint8Array(size);
     grown.set(this.data.subarray(0, this.end));
@@ -147,6 +189,7 @@ export class StateBytesReader implements StateReader {
   private at = 0;
   private readonly tags: Tag[] = [];
   private readonly names: string[] = [];
+  private listed: ListedLabels | undefined;
   private readonly decoder = new TextDecoder("utf-8", { fatal: true });
 
   constructor(private readonly data: Uint8Array) {
@@ -162,7 +205,10 @@ export class StateBytesReader implements StateReader {
     if (this.isAtEnd) return undefined;
     const before = this.at;
     const number = this.label();
-    if (this.tags[number] === Tag.Entity && this.names[number] === kind) return this.varint();
+    if (this.tags[number] === Tag.Entity && this.names[number] === kind) {
+      this.names[number] = kind; // As in `number`.
+      return this.varint();
+    }
     this.at = before;
     return undefined;
   }
@@ -183,6 +229,22 @@ export class StateBytesReader implements StateReader {
       }
     }
     throw this.unexpected(Tag.Number, name, number, before);
+  }
+
+  numbers(names: readonly string[], into: Float64Array): void {
+    if (this.listed?.names !== names) this.listed = listed(names);
+    const { numbers } = this.listed;
+    const { data } = this;
+    for (let nth = 0; nth < numbers.length; nth++) {
+      const label = data[this.at];
+      if (label === numbers[nth]) {
+        this.at++;
+        into[nth] = this.varint();
+      } else {
+        into[nth] = this.number(names[nth]);
+        if (label > 0 && label < 128 && this.tags[label - 1] === Tag.Number) numbers[nth] = label;
+      }
+    }
   }
 
   text(name: string): string {
@@ -273,7 +335,11 @@ export class StateBytesReader implements StateReader {
       factor *= 128;
       if (factor > Number.MAX_SAFE_INTEGER) break;
     }
-    throw new StateFormatError(
+    throw this.badVarint();
+  }
+
+  private badVarint(): StateFormatError {
+    return new StateFormatError(
       this.data.length - this.at < 8
         ? `the state ends at byte ${this.data.length}, in the middle of a value`
         : `byte ${this.at} of the state begins a number beyond 2^53`,

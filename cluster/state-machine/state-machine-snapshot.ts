@@ -36,11 +36,16 @@ export function stateHashOf(machine: StateMachine): string {
 /**
  * Passes the state on in sections, with the log's place and the digests that continue from it.
  *
+ * @param onPiece takes the first bytes of a large section; the section then has only the rest
  * @returns the state hash, computed on the way
  */
-export function saveState(machine: StateMachine, onSection: (section: StateSection) => void): string {
+export function saveState(
+  machine: StateMachine,
+  onSection: (section: StateSection) => void,
+  onPiece?: (bytes: Uint8Array) => void,
+): string {
   const hasher = new StateHasher();
-  const cluster = new StateBytesWriter();
+  const cluster = new StateBytesWriter(onPiece);
   cluster.entity("machine", machine.clusterId);
   cluster.number("appliedIndex", machine.appliedIndex);
   cluster.number("logBytes", machine.logBytes);
@@ -48,7 +53,7 @@ export function saveState(machine: StateMachine, onSection: (section: StateSecti
   cluster.number("eventsDigest", machine.outputs.eventsDigest);
   writeClusterState(machine, new StateTee(hasher, cluster));
   onSection({ name: CLUSTER, schemaId: 0, version: CLUSTER_VERSION, bytes: cluster.toBytes() });
-  for (const served of machine.services.served) onSection(saveService(machine, served, hasher));
+  for (const served of machine.services.served) onSection(saveService(machine, served, hasher, onPiece));
   return hasher.digest();
 }
 
@@ -100,9 +105,10 @@ export function saveService(
   machine: StateMachine,
   { service, version }: ServedService,
   hasher?: StateHasher,
+  onPiece?: (bytes: Uint8Array) => void,
 ): StateSection {
   const { name, schemaId } = service;
-  const writer = new StateBytesWriter();
+  const writer = new StateBytesWriter(onPiece);
   hasher?.entity("service", schemaId);
   service.takeSnapshot(hasher === undefined ? writer : new StateTee(hasher, writer), version);
   // While one number counts all services, earlier builds write the same snapshots, and they have that number.
@@ -137,6 +143,11 @@ class StateTee implements ClusterStateWriter {
   number(name: string, value: number): void {
     this.hasher.number(name, value);
     this.writer.number(name, value);
+  }
+
+  numbers(names: readonly string[], values: Float64Array): void {
+    this.hasher.numbers(names, values);
+    this.writer.numbers(names, values);
   }
 
   text(name: string, value: string): void {

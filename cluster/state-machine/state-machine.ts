@@ -299,11 +299,12 @@ export class StateMachine {
   /**
    * Passes all replicated state on in sections, with its place in the log. Call it only at the end of a batch.
    *
+   * @param onPiece see `saveState`
    * @returns the state hash
    */
-  save(onSection: (section: StateSection) => void): string {
+  save(onSection: (section: StateSection) => void, onPiece?: (bytes: Uint8Array) => void): string {
     assert(this.halt === undefined && !this.stoppedWithinBatch);
-    return saveState(this, onSection);
+    return saveState(this, onSection, onPiece);
   }
 
   /**

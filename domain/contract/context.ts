@@ -321,6 +321,8 @@ export interface StateWriter {
   entity(kind: string, key: number): void;
   /** Writes a finite number; integers are below 2^53 by magnitude. */
   number(name: string, value: number): void;
+  /** Does what `number` does for each name and its value, faster. Pass the same list of names each time. */
+  numbers?(names: readonly string[], values: Float64Array): void;
   text(name: string, value: string): void;
   /**
    * Subject that the reader looks for, such as one order after each command of a log: a service with much state may leave
@@ -340,6 +342,8 @@ export interface StateReader {
   /** Reads the next entity if it is of this kind. @returns its key; `undefined`, with nothing read, for another kind */
   entity(kind: string): number | undefined;
   number(name: string): number;
+  /** Does what `number` does for each name, faster. Pass the same list of names each time. */
+  numbers?(names: readonly string[], into: Float64Array): void;
   text(name: string): string;
 }
 

@@ -53,31 +53,44 @@ const termNamesOf = (version: number): readonly TermName[] =>
   version >= EXACT_BRACKET_LEGS ? termNames3 : termNames;
 
 /**
- * Writes an order; the links of its lists follow from the sequences. Here and in `readOrder`, each field has its own line: a
- * loop over their names looks up each one, millions of times.
+ * Fields of every order. `writeOrder` and `readOrder` have a line for each, in this order: a loop over the names would look up
+ * each one, millions of times.
  */
+// prettier-ignore
+const FIELDS = [
+  "orderId", "quantity", "remaining", "executed", "account", "market", "flags", "price", "feeResidual", "firstPrice",
+  "firstQuantity", "firstExecuted", "firstRemaining", "clientOrderId", "held", "fee", "notional",
+  "firstNotional", "expiresAt", "placedAt",
+];
+const values = new Float64Array(FIELDS.length);
+
+/** Writes an order; the links of its lists follow from the sequences. */
 function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, version: number): void {
   writer.entity("order", pool.sequence(slot));
-  writer.number("orderId", pool.idOf(slot));
-  writer.number("quantity", pool.quantity(slot));
-  writer.number("remaining", pool.remaining(slot));
-  writer.number("executed", pool.executed(slot));
-  writer.number("account", pool.account(slot));
-  writer.number("market", pool.market(slot));
-  writer.number("flags", pool.flags(slot));
-  writer.number("price", pool.price(slot));
-  writer.number("feeResidual", pool.feeResidual(slot));
-  writer.number("firstPrice", pool.firstPrice(slot));
-  writer.number("firstQuantity", pool.firstQuantity(slot));
-  writer.number("firstExecuted", pool.firstExecuted(slot));
-  writer.number("firstRemaining", pool.firstRemaining(slot));
-  writer.number("clientOrderId", pool.clientOrderId(slot));
-  writer.number("held", pool.held(slot));
-  writer.number("fee", pool.fee(slot));
-  writer.number("notional", pool.notional(slot));
-  writer.number("firstNotional", pool.firstNotional(slot));
-  writer.number("expiresAt", pool.expiresAt(slot));
-  writer.number("placedAt", pool.placedAt(slot));
+  let at = 0;
+  values[at++] = pool.idOf(slot);
+  values[at++] = pool.quantity(slot);
+  values[at++] = pool.remaining(slot);
+  values[at++] = pool.executed(slot);
+  values[at++] = pool.account(slot);
+  values[at++] = pool.market(slot);
+  values[at++] = pool.flags(slot);
+  values[at++] = pool.price(slot);
+  values[at++] = pool.feeResidual(slot);
+  values[at++] = pool.firstPrice(slot);
+  values[at++] = pool.firstQuantity(slot);
+  values[at++] = pool.firstExecuted(slot);
+  values[at++] = pool.firstRemaining(slot);
+  values[at++] = pool.clientOrderId(slot);
+  values[at++] = pool.held(slot);
+  values[at++] = pool.fee(slot);
+  values[at++] = pool.notional(slot);
+  values[at++] = pool.firstNotional(slot);
+  values[at++] = pool.expiresAt(slot);
+  values[at++] = pool.placedAt(slot);
+  invariant(at === FIELDS.length);
+  if (writer.numbers !== undefined) writer.numbers(FIELDS, values);
+  else for (const [nth, name] of FIELDS.entries()) writer.number(name, values[nth]);
   if (pool.remaining(slot) > 0) {
     if (!hasTerms(pool.flags(slot))) return;
     const { terms } = pool as OrderPool;
@@ -101,28 +114,33 @@ export function readOrders(trading: Trading, from: StateReader, version: number)
 /** Reads an order. An order with remaining lots is open. */
 function readOrder(trading: Trading, sequence: number, reader: StateReader, version: number): void {
   const { closed, pool } = trading.orders;
-  const orderId = reader.number("orderId");
+  if (reader.numbers !== undefined) reader.numbers(FIELDS, values);
+  else for (const [nth, name] of FIELDS.entries()) values[nth] = reader.number(name);
+  let at = 0;
   const order = {
-    quantity: reader.number("quantity"),
-    remaining: reader.number("remaining"),
-    executed: reader.number("executed"),
-    account: reader.number("account"),
-    market: reader.number("market"),
-    flags: reader.number("flags"),
-    price: reader.number("price"),
-    feeResidual: reader.number("feeResidual"),
-    firstPrice: reader.number("firstPrice"),
-    firstQuantity: reader.number("firstQuantity"),
-    firstExecuted: reader.number("firstExecuted"),
-    firstRemaining: reader.number("firstRemaining"),
-    clientOrderId: reader.number("clientOrderId"),
-    held: reader.number("held"),
-    fee: reader.number("fee"),
-    notional: reader.number("notional"),
-    firstNotional: reader.number("firstNotional"),
-    expiresAt: reader.number("expiresAt"),
+    orderId: values[at++],
+    quantity: values[at++],
+    remaining: values[at++],
+    executed: values[at++],
+    account: values[at++],
+    market: values[at++],
+    flags: values[at++],
+    price: values[at++],
+    feeResidual: values[at++],
+    firstPrice: values[at++],
+    firstQuantity: values[at++],
+    firstExecuted: values[at++],
+    firstRemaining: values[at++],
+    clientOrderId: values[at++],
+    held: values[at++],
+    fee: values[at++],
+    notional: values[at++],
+    firstNotional: values[at++],
+    expiresAt: values[at++],
+    placedAt: values[at++],
   };
-  const { account, market: marketId, clientOrderId, remaining, flags } = order;
+  invariant(at === FIELDS.length);
+  const { orderId, account, market: marketId, clientOrderId, remaining, flags } = order;
   const isOpen = remaining > 0;
   const fields = isOpen ? pool : closed.records;
   const slot = isOpen ? pool.restore(orderId) : trading.orders.restoreClosed(account, clientOrderId);
@@ -130,7 +148,7 @@ function readOrder(trading: Trading, sequence: number, reader: StateReader, vers
   fields.setRemaining(slot, remaining);
   fields.setSequence(slot, sequence);
   fields.restoreDetails(slot, order);
-  fields.setPlacedAt(slot, reader.number("placedAt"));
+  fields.setPlacedAt(slot, order.placedAt);
   if (!isOpen) {
     closed.records.setId(slot, orderId);
     fields.setCloseReason(slot, reader.number("closeReason"));

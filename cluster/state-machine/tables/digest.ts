@@ -13,6 +13,8 @@ interface HashedName {
   next: HashedName | undefined;
 }
 
+const scratch = new DataView(new ArrayBuffer(8));
+
 /**
  * Hashes state to 64 bits as it is written: equal for equal content in equal order. Names, kinds and types count, so
  * that moving a value from one field to another changes the hash. Not safe against adversaries: it compares replicas.
@@ -22,9 +24,10 @@ export class StateHasher implements ClusterStateWriter {
   private a = 0x243f6a88;
   private b = 0x13198a2e | 0;
   private words = 0;
-  private readonly scratch = new DataView(new ArrayBuffer(8));
   private readonly names = new Map<string, HashedName>();
   private last: HashedName | undefined;
+  /** Names of the last call of `numbers`, with their hashes. */
+  private listed: { readonly names: readonly string[]; readonly hashes: Int32Array } | undefined;
 
   entity(kind: string, key: number): void {
     this.name(1, kind);
@@ -34,6 +37,27 @@ export class StateHasher implements ClusterStateWriter {
   number(name: string, value: number): void {
     this.name(2, name);
     this.double(value);
+  }
+
+  /** Keeps both lanes in registers for all the numbers. */
+  numbers(names: readonly string[], values: Float64Array): void {
+    if (this.listed?.names !== names) this.listed = { names, hashes: Int32Array.from(names, hashOfName) };
+    const { hashes } = this.listed;
+    let { a, b } = this;
+    for (let at = 0; at < hashes.length; at++) {
+      assert(Number.isFinite(values[at]));
+      scratch.setFloat64(0, values[at] + 0, true);
+      const hash = hashes[at];
+      const low = scratch.getInt32(0, true);
+      const high = scratch.getInt32(4, true);
+      b = laneB((a = laneA(a, b, 2)), b, 2);
+      b = laneB((a = laneA(a, b, hash)), b, hash);
+      b = laneB((a = laneA(a, b, low)), b, low);
+      b = laneB((a = laneA(a, b, high)), b, high);
+    }
+    this.a = a;
+    this.b = b;
+    this.words += 4 * hashes.length;
   }
 
   text(name: string, value: string): void {
@@ -68,9 +92,7 @@ export class StateHasher implements ClusterStateWriter {
   private find(name: string): HashedName {
     let found = this.names.get(name);
     if (found === undefined) {
-      let hash = name.length;
-      for (let at = 0; at < name.length; at++) hash = scramble(Math.imul(hash, 31) + name.charCodeAt(at));
-      found = { name, hash, next: undefined };
+      found = { name, hash: hashOfName(name), next: undefined };
       this.names.set(name, found);
     }
     if (this.last !== undefined) this.last.next = found;
@@ -84,22 +106,37 @@ export class StateHasher implements ClusterStateWriter {
 
   private double(value: number): void {
     assert(Number.isFinite(value));
-    this.scratch.setFloat64(0, value + 0, true); // Plus 0 makes -0 the 0 that it equals.
-    this.word(this.scratch.getInt32(0, true));
-    this.word(this.scratch.getInt32(4, true));
+    scratch.setFloat64(0, value + 0, true); // Plus 0 makes -0 the 0 that it equals.
+    this.word(scratch.getInt32(0, true));
+    this.word(scratch.getInt32(4, true));
   }
 
   private word(word: number): void {
-    const k = Math.imul(word, 0x9e3779b1);
-    let a = this.a ^ Math.imul((k << 15) | (k >>> 17), 0x85ebca77);
-    a = (Math.imul((a << 13) | (a >>> 19), 5) + this.b) | 0;
-    const l = Math.imul(word ^ 0x5bd1e995, 0xc2b2ae3d);
-    let b = this.b ^ Math.imul((l << 17) | (l >>> 15), 0x27d4eb2f);
-    b = (Math.imul((b << 11) | (b >>> 21), 9) + a) | 0;
-    this.a = a;
-    this.b = b;
+    this.a = laneA(this.a, this.b, word);
+    this.b = laneB(this.a, this.b, word);
     this.words++;
   }
+}
+
+const { imul } = Math;
+
+const laneA = (a: number, b: number, word: number): number => {
+  const spread = imul(word, 0x9e3779b1);
+  const mixed = a ^ imul((spread << 15) | (spread >>> 17), 0x85ebca77);
+  return (imul((mixed << 13) | (mixed >>> 19), 5) + b) | 0;
+};
+
+/** @param a with the word mixed in */
+const laneB = (a: number, b: number, word: number): number => {
+  const spread = imul(word ^ 0x5bd1e995, 0xc2b2ae3d);
+  const mixed = b ^ imul((spread << 17) | (spread >>> 15), 0x27d4eb2f);
+  return (imul((mixed << 11) | (mixed >>> 21), 9) + a) | 0;
+};
+
+function hashOfName(name: string): number {
+  let hash = name.length;
+  for (let at = 0; at < name.length; at++) hash = scramble(imul(hash, 31) + name.charCodeAt(at));
+  return hash;
 }
 
 /** Mixes 32 bits so that each bit in changes about half of the bits out; a permutation. */
