@@ -43,15 +43,19 @@ const records: Readonly<Record<string, number>> = {
   clientOrderIdCounters: 512,
   closedCounters: 520,
 };
+/** Closed orders of 100,000 active accounts. More of them move to a new array. */
+const CLOSED_RECORDS = 1 << 22;
 /**
- * Largest sizes of the arrays that have a record for each order. With a sixteenth of its size, such an array gets room for
- * all of it, and then grows in place: a copy of it would hold up the node, and the copies left behind would fill the memory.
+ * Room for the arrays that have a record for each order. With a sixteenth of that size, such an array gets all of it, and
+ * then grows in place: a copy would hold up the node, and the copies left behind would fill the memory and end the core.
  */
 const bytesMaxOf: Readonly<Record<string, number>> = {
   orders: 64 * SLOTS_MAX,
   details: 64 * SLOTS_MAX,
   times: 8 * SLOTS_MAX,
   free: 4 * SLOTS_MAX,
+  closedOrders: 64 * CLOSED_RECORDS,
+  closedDetails: 64 * CLOSED_RECORDS,
 };
 /** Word behind the addresses: not 0 once arrays might move to the heap. */
 const IS_FULL: number = names.length;
@@ -76,7 +80,7 @@ export class CoreMemory implements Memory {
   private end = 1_024;
   /** Addresses of arrays that longer ones have replaced, by size. */
   private readonly unused = new Map<number, number[]>();
-  /** Addresses of the arrays that have room for their largest size. */
+  /** Addresses of the arrays that have their room of `bytesMaxOf`. */
   private readonly settled = new Set<number>();
 
   constructor(bytes: number = BYTES_MAX) {
@@ -105,7 +109,8 @@ export class CoreMemory implements Memory {
   ints(length: number, name = "", before?: Int32Array): Int32Array {
     const { buffer } = this.memory;
     if (before?.buffer === buffer && this.settled.has(before.byteOffset)) {
-      return new Int32Array(buffer, before.byteOffset, length);
+      if (4 * length <= bytesMaxOf[name]) return new Int32Array(buffer, before.byteOffset, length);
+      this.settled.delete(before.byteOffset);
     }
     const address = records[name] ?? this.takeForGood(name, 4 * length) ?? this.take(4 * length);
     if (address === undefined) return heap.ints(length, name, before);
@@ -121,10 +126,10 @@ export class CoreMemory implements Memory {
     return ints;
   }
 
-  /** Takes room for the largest size of an array that has become large. @returns undefined if it gets none */
+  /** Takes the room of `bytesMaxOf` for an array that has become large. @returns undefined if it gets none */
   private takeForGood(name: string, bytes: number): number | undefined {
     const bytesMax = bytesMaxOf[name];
-    if (bytesMax === undefined || bytes < bytesMax / 16) return undefined;
+    if (bytesMax === undefined || bytes < bytesMax / 16 || bytes > bytesMax) return undefined;
     if (this.end + bytesMax > this.bytes * (1 - SPARE_PART)) return undefined;
     const address = this.take(bytesMax)!;
     this.settled.add(address);

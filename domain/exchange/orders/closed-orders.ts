@@ -22,6 +22,11 @@ const ACCOUNTS_END = 1;
 const HASHES_OF_WORD = 2;
 /** Smallest ring. Each ring has whole pairs of words of hashes, because `find` reads two at a time. */
 const RING_SIZE_MIN = 4;
+/**
+ * The next size, which is where most accounts stay (`closedOrdersMax`). With the sizes between, accounts that grow together
+ * would leave behind nearly as many records as they use.
+ */
+const RING_SIZE_USUAL = 32;
 
 export interface ClosedOrdersCopy {
   readonly records: ClosedRecordsCopy;
@@ -33,7 +38,7 @@ export interface ClosedOrdersCopy {
  * They are copies, written once and seldom read, so that the slot of a closed order is free for the next one
  * while it is in the cache.
  *
- * Each account has a ring of adjacent records, which doubles to remember more. Few orders are looked up here;
+ * Each account has a ring of adjacent records, which grows to remember more. Few orders are looked up here;
  * a hash of 16 bits for each record finds them. Hot path: it allocates only to grow.
  */
 export class ClosedOrders {
@@ -131,7 +136,7 @@ export class ClosedOrders {
       this.accounts = this.longer(this.accounts, at, "closedRings");
       this.counters[ACCOUNTS_END] = this.accounts.length >> 2;
     }
-    if (this.accounts[at + COUNT] === this.accounts[at + SIZE]) this.doubleRing(accountId);
+    if (this.accounts[at + COUNT] === this.accounts[at + SIZE]) this.growRing(accountId);
     const { accounts, hashes } = this;
     const record = this.recordAt(accountId, accounts[at + COUNT]);
     accounts[at + COUNT]++;
@@ -168,14 +173,14 @@ export class ClosedOrders {
     return accounts[at + RING] + ((accounts[at + OLDEST] + nth) & (accounts[at + SIZE] - 1));
   }
 
-  /** Moves the records of an account to a ring of twice the size. */
-  private doubleRing(accountId: number): void {
+  /** Moves the records of an account to a larger ring. */
+  private growRing(accountId: number): void {
     const { accounts, records } = this;
     const at = accountId << 2;
     const ring = accounts[at + RING];
     const size = accounts[at + SIZE];
     const ordered = this.of(accountId);
-    accounts[at + SIZE] = Math.max(RING_SIZE_MIN, 2 * size);
+    accounts[at + SIZE] = size === 0 ? RING_SIZE_MIN : Math.max(RING_SIZE_USUAL, 2 * size);
     accounts[at + RING] = this.takeRing(accounts[at + SIZE]);
     accounts[at + OLDEST] = accounts[at + COUNT] = 0;
     this.count -= ordered.length;
