@@ -1,4 +1,12 @@
-import { defineExtension, type Extension, optional, table, u8, u32 } from "@lockstep/host/extension";
+import {
+  defineExtension,
+  type Extension,
+  optional,
+  table,
+  u8,
+  u32,
+  whenAbsent,
+} from "@lockstep/host/extension";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { trading } from "@lockstep/trading/feature";
 
@@ -32,13 +40,21 @@ export function randomExtension(seed: number): Extension {
     events: { Noted: { fields: { hash: u32("hash of all calls") } } },
     timers: { Forget: { handle: ({ key }, { state }) => void state.rows.delete(key) } },
     rejections: { Drawn: "the dice say no" },
-    customFields: hasCustomField(seed) ? { tag: optional(u8("Tag")) } : {},
+    customFields: CUSTOM_FIELDS[seed % CUSTOM_FIELDS.length],
     ...Object.fromEntries(hooks.map((hook) => [hook, handlerOf(hook)])),
   }) as unknown as Extension;
 }
 
-/** True if the extension of a seed has a custom field, which turns the compiled core off. */
-export const hasCustomField = (seed: number): boolean => seed % 3 === 0;
+/** Custom fields, by seed. With the last, even orders that name none carry one. */
+const CUSTOM_FIELDS: readonly Record<string, ReturnType<typeof u8>>[] = [
+  { tag: optional(u8("Tag")) },
+  {},
+  { tag: optional(u8("Tag")) },
+  { tag: whenAbsent(7, u8("Tag")) },
+];
+
+/** True if the extension of a seed leaves new orders to the compiled core. */
+export const allowsPlainOrders = (seed: number): boolean => seed % CUSTOM_FIELDS.length !== 3;
 
 interface Context {
   readonly state: { hash: number; readonly rows: { set(key: number, row: object): void } };

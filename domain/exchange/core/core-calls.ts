@@ -63,7 +63,7 @@ const conditionTests = Object.entries<FieldDefinition>(exchangeCommands.PlaceOrd
   .filter(([name, { since = 1 }]) => since > 1 && !namingFields.includes(name))
   .map(([name]) => `has${pascal(name)}` as keyof Decoder<"PlaceOrder">);
 
-function termsCalls({ events, markets, orders: { pool } }: Trading, core: RunningCore): RareFunctions {
+function termsCalls({ events, hooks, markets, orders: { pool } }: Trading, core: RunningCore): RareFunctions {
   const decoder = new decoders.PlaceOrder();
   return {
     onlyNames(address) {
@@ -77,6 +77,7 @@ function termsCalls({ events, markets, orders: { pool } }: Trading, core: Runnin
       core.resume();
     },
     hasEmptyTerms: (slot) => pool.terms.isEmpty(slot),
+    hasCustomFields: (slot) => hooks.customFields.textOf(slot) !== "",
     hasDueOrders(marketId) {
       const { due, hasLinks } = markets.find(marketId)!.triggers!;
       return due.count > 0 || hasLinks;

@@ -36,7 +36,9 @@ const AMENDS = 24;
 const READ_UNTIL = 26;
 const HOOKS = 27;
 const TERMS_END = 28;
-const TURN_WORDS = 30;
+const HAS_CUSTOM_ORDERS = 29;
+const NEEDS_CUSTOM_FIELDS = 30;
+const TURN_WORDS = 32;
 
 /** Largest output of one command in bytes: 320 for each match, and a part that all commands have. */
 const OUTPUT_BYTES_PER_MATCH = 320;
@@ -153,7 +155,7 @@ export class Core implements CompiledPart, RunningCore {
   }
 
   private mayRun({ version }: Context): boolean {
-    return version >= ORDER_TIMES && this.memory.hasRoom && !this.trading.hooks.hasCustomFields;
+    return version >= ORDER_TIMES && this.memory.hasRoom;
   }
 
   private copyBatch(): void {
@@ -185,6 +187,8 @@ export class Core implements CompiledPart, RunningCore {
     turn[HAS_GROUPS] = terms.hasGroups ? 1 : 0;
     turn[TERMS_END] = terms.accountsEnd;
     turn[AMENDS] = context.version >= CHANGED_TRIGGERS ? 1 : 0;
+    turn[HAS_CUSTOM_ORDERS] = hooks.customFields.byOrderId.size;
+    turn[NEEDS_CUSTOM_FIELDS] = hooks.declared.isOptional ? 0 : 1;
     // The bits are those of assembly/hooks.ts.
     turn[HOOKS] =
       (hooks.beforeOrder.isUsed ? 1 : 0) |

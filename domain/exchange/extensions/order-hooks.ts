@@ -38,11 +38,6 @@ export class OrderHooks {
     this.customFields = new OrderCustomFields(pool);
   }
 
-  /** True if orders may have custom fields. The compiled core knows none, and must leave every command to the classes. */
-  get hasCustomFields(): boolean {
-    return this.declared.isUsed || this.customFields.byOrderId.size > 0;
-  }
-
   /** Checks the `customFields` of a request. @returns the text to store; undefined if the request is rejected */
   admitFields(text: string, context: Context): string | undefined {
     if (context.version < EXTENSIONS) return "";

@@ -9,7 +9,7 @@ import type { WorkloadCommand } from "@lockstep/test-kit/simulator/workloads/wor
 import { expect, test, vi } from "vitest";
 import { EPOCH_US } from "../../testing/workloads/exchange-clients.ts";
 import { ExtendedWorkload } from "../../testing/workloads/extended-workload.ts";
-import { hasCustomField } from "../../testing/random-extension.ts";
+import { allowsPlainOrders } from "../../testing/random-extension.ts";
 import { by, byOperator } from "../../testing/requests.ts";
 
 /** A larger number finds more: `EXTENSION_SEEDS=500`. */
@@ -54,7 +54,7 @@ test.each(seeds)(
     /** @returns true if the core has executed any of the commands */
     const run = (count: number, draw: () => WorkloadCommand): boolean => {
       core.mockClear();
-      for (let nth = 0; nth < count; nth += 5) send(...Array.from({ length: 5 }, draw));
+      for (let nth = 0; nth < count; nth += 5) send(...Array.from({ length: 5 }, () => draw()));
       const sections: StateSection[] = [];
       machines[1]!.save((section) => sections.push(section));
       machines[1] = [make(), make()][1]!;
@@ -63,8 +63,7 @@ test.each(seeds)(
       expect(machines[0]!.services.inOrder.flatMap((service) => service.violations?.() ?? [])).toEqual([]);
       return core.mock.results.some(({ value }, at) => value > core.mock.calls[at]![0]);
     };
-    const plain = (): WorkloadCommand => {
-      const accountId = random.between(2, 9);
+    const plain = (accountId = random.between(2, 9), further = {}): WorkloadCommand => {
       const order = {
         accountId,
         marketId: 1,
@@ -74,11 +73,20 @@ test.each(seeds)(
       };
       return by(accountId, "PlaceOrder", {
         ...order,
+        ...further,
         type: 0,
         timeInForce: 0,
         selfTradePrevention: 0,
         postOnly: false,
       } as never);
+    };
+    /** Orders with and without a custom field meet each other, and are amended and cancelled. */
+    let lastId = 0;
+    const tagged = (): WorkloadCommand => {
+      const earlier = { accountId: 2, clientOrderId: Math.max(1, lastId - random.below(4)) };
+      if (random.chance(0.2)) return by(2, "CancelOrder", earlier);
+      if (random.chance(0.2)) return by(2, "AmendOrder", { ...earlier, quantityLots: random.between(2, 5) });
+      return random.chance(0.5) ? plain() : plain(2, { clientOrderId: ++lastId, customFields: '{"tag":1}' });
     };
     const mixed = (): WorkloadCommand => (random.chance(0.3) ? plain() : workload.draw(random));
 
@@ -98,7 +106,9 @@ test.each(seeds)(
     for (const command of workload.setup) send(command);
     expect(run(30, plain)).toBe(true);
     activate(schemaId, 0, 1);
-    for (let round = 0; round < 3; round++) expect(run(150, mixed)).toBe(!hasCustomField(seed));
+    expect(run(20, plain)).toBe(allowsPlainOrders(seed));
+    run(100, tagged);
+    for (let round = 0; round < 3; round++) expect(run(150, mixed) || !allowsPlainOrders(seed)).toBe(true);
     activate(schemaId, 1, REMOVED);
     run(100, mixed);
     for (let accountId = 2; accountId <= 9; accountId++) send(byOperator("CancelAllOrders", { accountId }));

@@ -22,11 +22,14 @@ export interface ListedField extends Pick<CustomField, "name" | "type" | "isRequ
 export class CustomFields {
   /** True if there is any. */
   isUsed = false;
+  /** True if a request without fields stays without: none is required, and none has a default. */
+  isOptional = true;
   private fields: readonly ActiveField[] = [];
 
   set(fields: readonly ActiveField[]): void {
     this.fields = fields;
     this.isUsed = fields.length > 0;
+    this.isOptional = fields.every(({ isRequired, absent }) => !isRequired && absent === undefined);
   }
 
   /**
@@ -42,7 +45,7 @@ export class CustomFields {
     context: Pick<Context, "reject">,
     isFinal = true,
   ): string | undefined {
-    if (text === "" && !this.isUsed) return "";
+    if (text === "" && this.isOptional) return "";
     const given = text === "" ? {} : parsedObject(text);
     if (given === undefined) return rejected(context, undeclaredCode);
     const unknown = Object.keys(given).findIndex((name) => !this.fields.some((field) => field.name === name));

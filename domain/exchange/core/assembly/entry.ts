@@ -29,7 +29,7 @@ export function place(message: PlaceOrder, command: Command): bool {
   if (!isMarket(message.marketId) || !mayTrade(command, message.accountId)) return false;
   const market = marketAt(message.marketId);
   if (!isPlainMarket(market, message.marketId) || !isBandResting(market)) return false;
-  if (message.hasExpiresAtUs || !hasSlot()) return false;
+  if (message.hasExpiresAtUs || turn().needsCustomFields != 0 || !hasSlot()) return false;
   if (message.type == OrderType.Limit) return placeLimitOrder(message, market);
   return message.type == OrderType.Market && placeMarketOrder(message, market);
 }

@@ -24,6 +24,8 @@ export declare function onlyNames(message: usize): bool;
 export declare function nameOrder(slot: i32, message: usize): void;
 /** True if an order has terms, but no trigger, link, hidden lots or part of the day among them. */
 export declare function hasEmptyTerms(slot: i32): bool;
+/** True if an open order has custom fields. Its events carry them, and only the classes write those. */
+export declare function hasCustomFields(slot: i32): bool;
 /** True if triggered orders of a market are left from an earlier command, so that the next one admits them. */
 export declare function hasDueOrders(market: i32): bool;
 /** True if a trade at this price would trigger an order, or move a trailing one. */

@@ -82,7 +82,7 @@ export function meetsPlainOnly(
   limit: i32,
   quantity: i32,
 ): bool {
-  const mayMeetTerms = market.icebergs != 0 || market.hasTriggers != 0;
+  const mayMeetTerms = market.icebergs != 0 || market.hasTriggers != 0 || turn().hasCustomOrders != 0;
   if (prevented == 0 && !mayMeetTerms) return true;
   let left = quantity;
   let price = side == 0 ? market.bestOffer : market.bestBid;

@@ -266,6 +266,10 @@ export class Turn {
   hooks: i32;
   /** Upper bound of the accounts that have a record of terms, exclusive. */
   termsEnd: i32;
+  /** Not 0 if any open order has custom fields. */
+  hasCustomOrders: i32;
+  /** Not 0 if a custom field is required or has a default, so that no new order is plain. */
+  needsCustomFields: i32;
 }
 
 /** Addresses of the arrays in the memory, which change when an array grows. `CoreMemory` */

@@ -1,5 +1,5 @@
 // Rules under which the core executes a command. TypeScript executes or rejects a command that breaks one.
-import { hasDueOrders, hasEmptyTerms } from "./exchange";
+import { hasCustomFields, hasDueOrders, hasEmptyTerms } from "./exchange";
 import { notionalOf } from "./fees";
 import { FEE, isHooked } from "./hooks";
 import { hasHadOrders, isSuspended, ownerOf, slotOf, turn } from "./memory";
@@ -23,6 +23,7 @@ export function isPlainMarket(market: Market, marketId: i32): bool {
 }
 
 export function isPlainOrder(order: Order): bool {
+  if (turn().hasCustomOrders != 0 && hasCustomFields(slotOf(order))) return false;
   return !hasTerms(order) || hasEmptyTerms(slotOf(order));
 }
 
