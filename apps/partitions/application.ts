@@ -16,6 +16,7 @@ import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import { application as exchange } from "@lockstep/exchange/application";
 import type { Application } from "@lockstep/host/application";
 import { defaultProviderPlugin } from "@lockstep/host/features/funding/default-provider";
+import { checkedCoreMemory } from "@lockstep/trading/core/checked-core";
 import { partitionTargets } from "./partition-links.ts";
 
 const { projections = [], subjects = [], labelOf, report } = exchange;
@@ -33,8 +34,10 @@ export const application: Application = {
   name: "partitions",
   description: "A partition of the exchange and ticket office.",
   module: import.meta.url,
-  services() {
+  services(isCompiled = false) {
     const ledger = new Ledger();
+    const memory = isCompiled ? checkedCoreMemory() : undefined;
+    if (memory !== undefined) ledger.moveTo(memory);
     const trading = new Exchange(ledger);
     const office = new Ticketing(ledger);
     const partitions = new Partitions(ledger, [partitionedExchange(trading), partitionedTicketing(office)]);
