@@ -247,7 +247,7 @@ program
   .argument("[commit]", "the other build; default: the latest release")
   .option("--rounds <n>", "how often each load runs with both builds, in both orders", integer(1, 100), 3)
   .addOption(
-    new Option("--loads <names...>", "loads to compare; default: all but fix and ws").choices(againstLoads),
+    new Option("--loads <names...>", "loads to compare; default: those up to help").choices(againstLoads),
   )
   .option("--seconds <n>", "how long each build's nodes are measured in each order", seconds, 5)
   .option("--markets <n>", "number of markets", integer(1, 200), 100)

@@ -6,7 +6,7 @@ import { PROJECT } from "../workplace.ts";
 import { clientRound } from "./client-turns.ts";
 import { engineRound } from "./engine-turns.ts";
 import { nodeRound } from "./node-turns.ts";
-import { buildOf, LAST_RELEASE } from "./released-build.ts";
+import { buildOf, hasClient, LAST_RELEASE } from "./released-build.ts";
 import { socketRound } from "./socket-turns.ts";
 import { helpRound, startRound } from "./start-turns.ts";
 import { type Builds, inBothOrders, type Round } from "./turns.ts";
@@ -23,7 +23,7 @@ export interface AgainstOptions {
   /** Markets and accounts of `binary`. */
   readonly markets: number;
   readonly accounts: number;
-  /** Names of the loads; by default all but `fix` and `ws`. */
+  /** Names of the loads; by default `DEFAULT_LOADS`. */
   readonly loads?: readonly string[];
 }
 
@@ -39,9 +39,13 @@ const loads: Readonly<Record<string, (builds: Builds, options: AgainstOptions) =
   help: helpRound,
   fix: (builds, options) => socketRound(builds, { ...options, protocol: "fix" }),
   ws: (builds, options) => socketRound(builds, { ...options, protocol: "ws" }),
+  partitions: (builds, options) =>
+    nodeRound(builds, { ...options, nodes: 1, cost: "clock", variant: "partition" }),
+  "custom-field": (builds, options) =>
+    nodeRound(builds, { ...options, nodes: 1, cost: "clock", variant: "custom-field" }),
 };
 export const againstLoads: readonly string[] = Object.keys(loads);
-const DEFAULT_LOADS = againstLoads.filter((name) => name !== "fix" && name !== "ws");
+const DEFAULT_LOADS = ["matching", "binary", "peak", "latency", "steady", "client", "start", "help"];
 
 export interface Comparison {
   readonly load: string;
@@ -71,6 +75,10 @@ export async function measureAgainst(
   const machine = describeMachine(PROJECT);
   const comparisons: Comparison[] = [];
   for (const name of options.loads ?? DEFAULT_LOADS) {
+    if (name === "client" && options.loads === undefined && !hasClient(builds.released)) {
+      onProgress(`${commit} has no client library: that load is left out`);
+      continue;
+    }
     const rounds: Round[] = [];
     for (let round = 0; round < options.rounds; round++) {
       onProgress(`${name}, round ${round + 1} of ${options.rounds}`);
@@ -114,6 +122,7 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
     "           peak: wall time for a command, on three nodes. client: CPU time of a node and its build's library.",
     "           latency, steady: median latency and CPU time of a node, at 1,000 commands a second on three nodes.",
     "           start, help: time until a node is ready, and until the CLI ends. fix, ws: CPU time of a node.",
+    "           partitions, custom-field: wall time for a command, on one node.",
     "",
     table(
       ["", `${commit} ns`, "this build ns", "ratio", "lowest", "highest"],

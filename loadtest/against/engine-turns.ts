@@ -1,8 +1,8 @@
-import { readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type * as MatchingService from "../matching/matching-service.ts";
-import { drawOrders, type MarketOrders } from "../orders/market-orders.ts";
+import { drawOrders, type MarketOrders, OrderKind } from "../orders/market-orders.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
 
 const LIVE_ORDERS = 10_000;
@@ -18,7 +18,7 @@ export async function engineRound({ own, released }: Builds): Promise<Round> {
 
 async function engineOf(build: string, orders: MarketOrders): Promise<Contestant> {
   const { encodeFlow, ServiceUnderLoad } = await matchingServiceOf(build);
-  const flow = encodeFlow(orders, true);
+  const flow = encodeFlow(countsAdds(build) ? withAddsCounted(orders) : orders, true);
   const engine = new ServiceUnderLoad();
   let done = orders.liveOrders;
   engine.run(flow, 0, done);
@@ -30,6 +30,17 @@ async function engineOf(build: string, orders: MarketOrders): Promise<Contestant
       return { commands: TURN_COMMANDS, costNs: 1_000 * (user + system) };
     },
   };
+}
+
+/** True for early releases, in whose flows a cancel names its order by the number of adds before it. */
+function countsAdds(build: string): boolean {
+  return existsSync(join(build, "loadtest/matching-flow.ts"));
+}
+
+function withAddsCounted(orders: MarketOrders): MarketOrders {
+  let adds = 0;
+  const numbers = Array.from(orders.kinds, (kind) => (kind === OrderKind.Add ? adds++ : 0));
+  return { ...orders, targets: orders.targets.map((target) => numbers[target]!) };
 }
 
 /** Loads a build's module, whose folder differs between releases. */

@@ -1,9 +1,10 @@
 import { join } from "node:path";
 import { pause } from "@lockstep/test-kit/until";
-import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNode, extendedNode, keepExtension, startCluster } from "../bench/cluster-processes.ts";
 import { usageDuring } from "../bench/process-usage.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
+import { TaggedFlow } from "../orders/tagged-flow.ts";
 import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";
 import type { VenueSize } from "../orders/venue-setup.ts";
 import { Workplace } from "../workplace.ts";
@@ -22,6 +23,8 @@ export interface NodeLoad extends VenueSize {
   readonly cost: "processor" | "clock" | "latency";
   /** Commands offered a second; by default the full load. */
   readonly rate?: number;
+  /** Runs the nodes as a partition, or with an optional custom field. */
+  readonly variant?: "partition" | "custom-field";
 }
 
 /** Compares clusters under the load of `binary`. While one has its turn, the other one's processes are paused. */
@@ -41,10 +44,16 @@ export async function nodeRound({ own, released }: Builds, load: NodeLoad): Prom
 }
 
 async function clusterOf(build: string, load: NodeLoad, workplace: Workplace): Promise<Contestant> {
-  const program = { ...exchangeNode, script: join(build, "apps/exchange/dist/main.js") };
-  const cluster = await startCluster(workplace, load.nodes, [], program);
+  const isTagged = load.variant === "custom-field";
+  const { script, args } = isTagged ? extendedNode : exchangeNode;
+  const cluster = await startCluster(workplace, load.nodes, [], {
+    ...exchangeNode,
+    script: join(build, script as string),
+    args: load.variant === "partition" ? [...args, "--partition=1"] : args,
+  });
+  if (isTagged) await keepExtension(cluster, "strategy-id");
   const client = cluster.client();
-  const flow = await openUsualFlow(client, load);
+  const flow = await openUsualFlow(client, load, isTagged ? TaggedFlow : undefined);
   if (load.rate !== undefined) await measureHistoryLag(cluster); // The rows of the opening are no cost of a low rate.
   const generator = new RunGenerator({ client, flow, ...USUAL_LOOP, rate: load.rate });
   const pids = cluster.nodeIds.map((nodeId) => cluster.programOf(nodeId).pid);

@@ -29,9 +29,23 @@ export async function buildOf(commit: string, onProgress: (what: string) => void
   await run(directory, "tar", ["-xf", archive]);
   rmSync(archive);
   await run(directory, "npm", ["ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund"]);
-  await run(directory, "npm", ["exec", "--", "tsc", "-b", "loadtest", "apps/client"]);
+  const projects = [
+    "loadtest",
+    "apps/exchange",
+    "apps/cli",
+    "apps/client",
+    "apps/partitions",
+    "apps/trading/extensions",
+  ];
+  const present = projects.filter((project) => existsSync(join(directory, project, "tsconfig.json")));
+  await run(directory, "npm", ["exec", "--", "tsc", "-b", ...present]);
   writeFileSync(join(directory, BUILT), "");
   return directory;
+}
+
+/** False for the first release, which has no client library. */
+export function hasClient(build: string): boolean {
+  return existsSync(join(build, "apps/client"));
 }
 
 async function commitId(commit: string): Promise<string> {

@@ -24,6 +24,18 @@ export const extendedNode: NodeProgram = {
   script: "apps/trading/dist/extensions/main.js",
 };
 
+const EXTENSIONS = ["daily-limit", "maker-rebates", "strategy-id"] as const;
+
+/** Removes all other extensions from a cluster of `extendedNode`. */
+export async function keepExtension(
+  cluster: ClusterProcesses,
+  kept: (typeof EXTENSIONS)[number],
+): Promise<void> {
+  for (const service of EXTENSIONS.filter((name) => name !== kept)) {
+    await cluster.ask(await cluster.leader(), { ask: "removeService", service });
+  }
+}
+
 /** Makes the program of a node that takes a snapshot after every so many commands, and logs its work. */
 export function snapshotNode(commands: number): NodeProgram {
   const policy = ["--snapshot-commands", `${commands}`, "--snapshot-bytes", "0", "--snapshot-minutes", "0"];

@@ -8,7 +8,7 @@ import { LongestPause } from "../watches/pauses.ts";
 
 const REJECTED_TEMPLATE_ID = 65_535;
 /** Room for the longest command of a flow. */
-const COMMAND_BYTES_MAX = 64;
+const COMMAND_BYTES_MAX = 256;
 const TIMEOUT_MS = 30_000;
 /** Runs on their way whose times are kept; a window never has as many. */
 const RUNS_MAX = 65_536;
@@ -24,7 +24,7 @@ export interface CommandFlow {
   /** Moves to the next command of the opening, which comes first. @returns true if there was one more */
   nextOfOpening(): boolean;
   next(): void;
-  /** Encodes the command as its SBE message, of at most 64 bytes. */
+  /** Encodes the command as its SBE message, of at most 256 bytes. */
   encode(output: Output): void;
 }
 

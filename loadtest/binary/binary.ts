@@ -5,6 +5,7 @@ import type { NodeProgram } from "@lockstep/test-kit/processes/node-program";
 import { pause } from "@lockstep/test-kit/until";
 import {
   extendedNode,
+  keepExtension,
   echoNode,
   exchangeNode,
   historyOffNode,
@@ -346,7 +347,5 @@ async function keepDailyLimit(cluster: ClusterProcesses): Promise<void> {
   const limit = { limit: Number.MAX_SAFE_INTEGER };
   const { status, body } = await cluster.command(leaderId, "daily-limit/set-daily-limit", limit);
   if (status !== 200) throw new Error(`the daily limit is not raised: ${JSON.stringify(body)}`);
-  for (const service of ["maker-rebates", "strategy-id"]) {
-    await cluster.ask(leaderId, { ask: "removeService", service });
-  }
+  await keepExtension(cluster, "daily-limit");
 }

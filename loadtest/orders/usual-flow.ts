@@ -11,8 +11,12 @@ const LIVE_ORDERS = 100;
 const LAP_COMMANDS = 2_000;
 
 /** Sets up a venue and fills its books. @returns the flow that goes on from there */
-export async function openUsualFlow(client: ClusterClient, size: VenueSize): Promise<OrderFlow> {
-  const flow = new OrderFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS, MIX), await setUpVenue(client, size));
+export async function openUsualFlow(
+  client: ClusterClient,
+  size: VenueSize,
+  Flow: typeof OrderFlow = OrderFlow,
+): Promise<OrderFlow> {
+  const flow = new Flow(drawLap(LIVE_ORDERS, LAP_COMMANDS, MIX), await setUpVenue(client, size));
   await new RunGenerator({ client, flow, ...USUAL_LOOP }).open();
   return flow;
 }
