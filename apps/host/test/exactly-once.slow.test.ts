@@ -12,6 +12,8 @@ test("a client's deposits count once while leaders, its own node and the whole c
   const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));
   const client = new LockstepClient({ urls, key: DEVELOPMENT_KEY, timeoutMs: 120_000 });
   onTestFinished(() => client.close());
+  // Until a new cluster has activated sessions, the client falls back to idempotency keys.
+  await until(() => client.hasSessions);
   const { assetId } = await client.command("accounts.create-asset", { code: "USD", decimals: 2 });
   const { accountId } = await client.command("accounts.open-account", { ownerPrincipalId: 1 });
   let [answered, isRunning] = [0, true];
