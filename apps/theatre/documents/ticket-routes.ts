@@ -74,7 +74,7 @@ export const ticketRoutes: GatewayPlugin = async (app) => {
   app.post<{ Body: Scan }>(
     "/v1/ticketing/scan",
     { schema: scanSchema, config: { access: "caller" } },
-    async ({ principal, body }) => {
+    async ({ principal, body, headers }) => {
       const { code, showId, isLeaving = false, scannedAt } = body;
       const ticket = codes.read(code);
       if (ticket === undefined) {
@@ -82,9 +82,10 @@ export const ticketRoutes: GatewayPlugin = async (app) => {
       }
       const { ticketId, issue } = ticket;
       const scan = { ticketId, issue, ...(showId === undefined ? {} : { showId }), scannedAt };
+      const idempotencyKey = headers["idempotency-key"] as string | undefined;
       const reply = isLeaving
-        ? await cluster.send(principal, "ticketing.check-out", { ticketId })
-        : await cluster.send(principal, "ticketing.check-in", scan);
+        ? await cluster.send(principal, "ticketing.check-out", { ticketId }, idempotencyKey)
+        : await cluster.send(principal, "ticketing.check-in", scan, idempotencyKey);
       return reply.body;
     },
   );

@@ -9,6 +9,11 @@ export interface KeptScan {
   readonly showId?: number;
   /** Cluster time of the scan, in microseconds since 1970. */
   readonly scannedAt: number;
+  /**
+   * Key of the request that the door stopped waiting for. That request may still arrive, before or after the report, and
+   * must not count as a second scan. Scans that an earlier release kept have none.
+   */
+  readonly idempotencyKey?: string;
 }
 
 const STORED = "lockstep.scans";
@@ -35,7 +40,7 @@ export async function reportScans(): Promise<{ count: number; refusals: readonly
   try {
     for (let [scan] = keptScans(); scan !== undefined; [scan] = keptScans()) {
       try {
-        await http.peek()!.command("ticketing.scan", scan);
+        await report(scan);
       } catch (error) {
         if (isUnanswered(error)) break;
         refusals.push(error as LockstepError);
@@ -47,4 +52,15 @@ export async function reportScans(): Promise<{ count: number; refusals: readonly
     isReporting = false;
   }
   return { count, refusals };
+}
+
+async function report({ idempotencyKey, scannedAt, ...scan }: KeptScan): Promise<void> {
+  const client = http.peek()!;
+  try {
+    await client.command("ticketing.scan", { ...scan, scannedAt }, { idempotencyKey });
+  } catch (error) {
+    if ((error as LockstepError).code !== "IDEMPOTENCY_CONFLICT") throw error;
+    // The first request has arrived. Repeating it exactly fetches its answer.
+    await client.command("ticketing.scan", scan, { idempotencyKey });
+  }
 }

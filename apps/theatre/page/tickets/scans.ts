@@ -1,6 +1,7 @@
 import { rejectionSentence } from "@lockstep/domain/contract/errors/rejection-sentence";
 import { upperSnake } from "@lockstep/domain/contract/wire/schema/names";
 import { ticketingRejections } from "@lockstep/domain/ticketing/messages/ticketing-rejections";
+import { newIdempotencyKey } from "@lockstep/gateway/client/requests/credentials";
 import type { LockstepError, ticketing } from "../../client/index.ts";
 import { effect, type Signal, signal } from "@preact/signals";
 import { type Hall, hallOf } from "../box-office/hall/hall.ts";
@@ -74,11 +75,12 @@ export async function scan(text: string): Promise<void> {
   const isLeaving = direction.peek() === "out";
   const showId = showAtDoor();
   const wish = { code: text.trim(), isLeaving, ...(showId === ANY_SHOW ? {} : { showId }) };
+  const once = { idempotencyKey: newIdempotencyKey() };
   try {
     // A browser without any network can still reach a node on its own machine.
     const isReachable = navigator.onLine || isOnline.peek();
-    const answer = isReachable ? await inTime(http.peek()!.command("ticketing.scan", wish)) : undefined;
-    if (answer === undefined) await scanAlone(wish);
+    const answer = isReachable ? await inTime(http.peek()!.command("ticketing.scan", wish, once)) : undefined;
+    if (answer === undefined) await scanAlone({ ...wish, ...once });
     else await welcome(answer as unknown as Scanned, isLeaving);
   } catch (error) {
     note({ isGood: false, text: refusedText(error as LockstepError) });
@@ -109,7 +111,7 @@ async function inTime<Answer>(asked: Promise<Answer>): Promise<Answer | undefine
 }
 
 /** Checks a code without the ticket office, and keeps the scan for a later report. */
-async function scanAlone(wish: Pick<KeptScan, "code" | "isLeaving" | "showId">): Promise<void> {
+async function scanAlone(wish: Omit<KeptScan, "scannedAt">): Promise<void> {
   const coded = await list.read(wish.code);
   if (coded === undefined) {
     return note({

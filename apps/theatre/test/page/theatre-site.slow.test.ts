@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
-import type { Locator, Page } from "playwright-core";
+import type { Locator, Page, Request } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { violations } from "../../../web/test/accessibility.ts";
 import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
@@ -94,6 +94,8 @@ describe.skipIf(!hasBrowser)("a theatre's site on three nodes", () => {
       const door = await theatre.open("door", { ...PHONE, address: `${other}/staff/` });
       const reads = (text: RegExp): Promise<void> =>
         door.getByRole("list", { name: "Scans" }).getByRole("listitem").filter({ hasText: text }).waitFor();
+      const scans: Request[] = [];
+      door.on("request", (sent) => void (sent.postData()?.includes('"isLeaving":false') && scans.push(sent)));
       const film = await addCamera(door);
       await door.getByRole("combobox").selectOption({ label: SHOW });
       await door.getByText(/^Ready to scan offline: \d+ tickets/).waitFor();
@@ -111,6 +113,15 @@ describe.skipIf(!hasBrowser)("a theatre's site on three nodes", () => {
       await door.getByLabel("Code").fill(await codeOf(other, ticketIds[1]!));
       await door.keyboard.press("Enter");
       await reads(/^Goodbye: /);
+      // Requests that the door gave up on may arrive late. None lets the guest in again.
+      expect(scans.length).toBeGreaterThanOrEqual(2);
+      for (const late of scans.splice(0)) {
+        await fetch(`${other}/v1/ticketing/scan`, {
+          method: "POST",
+          headers: late.headers(),
+          body: late.postData(),
+        });
+      }
 
       const atHome = await theatre.open("", { ...phone, address: link! });
       await atHome.getByRole("link", { name: language.say("changeTickets") }).click();
