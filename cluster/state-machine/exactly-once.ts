@@ -153,7 +153,7 @@ export class ExactlyOnce {
       sessions.acknowledge(session, acknowledged);
     }
     const bytesBefore = session.usedBytes;
-    session.add(sequence, fingerprint, replies.bytes, from, replies.end);
+    session.add(sequence, fingerprint, replies.view, from, replies.end);
     sessions.noteApplied(session, bytesBefore, context.position, context.now);
   }
 }

@@ -156,7 +156,7 @@ export class AnswerFrame {
     view.setUint32(start + 16, position, true);
     view.setUint32(start + 20, position / TWO_TO_32, true);
     this.#bytes.set(payload, start + ANSWER_HEADER_BYTES);
-    this.#bytes.fill(0, start + length, this.#length);
+    if (start + length < this.#length) this.#bytes.fill(0, start + length, this.#length);
   }
 
   /** @returns the message, in bytes of its own; the frame is then empty */

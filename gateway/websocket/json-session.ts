@@ -12,6 +12,7 @@ import type { RequestSource } from "../requests/rejection-texts.ts";
 import { toProblem } from "../requests/to-problem.ts";
 import { ChannelSubscription } from "./channel-subscription.ts";
 import { RequestItem, RequestKind } from "./binary-frame.ts";
+import { BinaryCommand, type CommandFrame } from "./binary-command.ts";
 import { BinaryReplies } from "./binary-replies.ts";
 import { type SessionSocket, CloseCode, type TurnEnd } from "./client-socket.ts";
 import { channelOf, fetchSnapshot } from "./channel-snapshot.ts";
@@ -137,6 +138,12 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         `A frame has at most ${limits.frameItemsMax} items. Nothing was applied.`,
       );
     }
+    const frame = {
+      buffer: view.buffer,
+      byteOffset: view.byteOffset,
+      principal,
+      onAnswer: this.#onItemAnswer,
+    };
     for (let offset = 0; offset < view.byteLength && !this.socket.isClosed; offset = item.nextOffset) {
       const { id, kind } = item.wrap(view, offset);
       try {
@@ -153,21 +160,34 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         const entry = catalog.commandAt(view, item.payloadOffset)!;
         const identity = this.sequences.identityOf(item);
         if (this.#redirects(id, item.isForwarded, identity)) continue;
-        const handler = this.#handler(
+        const { payloadOffset, payloadLength } = item;
+        const command = new BinaryCommand(
+          frame,
           id,
           entry,
-          item.payload,
-          principal,
+          payloadOffset,
+          payloadLength,
           identity !== undefined,
-          undefined,
-          this.#binaryReplies,
         );
-        this.#submitInTurn(id, item.payload, identity, handler);
+        this.#submitInTurn(id, command.bytes, identity, command);
       } catch (error) {
         this.#sendProblem(id, error);
       }
     }
   }
+
+  /** Hot path. */
+  readonly #onItemAnswer: CommandFrame["onAnswer"] = (command, outcome, bytes, position) => {
+    const { id, entry, frame, hasIdentity } = command;
+    const isPlain = outcome === Outcome.Replied && entry.whenGone() === undefined;
+    if (isPlain && this.#binaryReplies?.add(id, position, bytes) === true) this.inFlight--;
+    else
+      this.#handler(id, entry, command.bytes, frame.principal, hasIdentity).onAnswer(
+        outcome,
+        bytes,
+        position,
+      );
+  };
 
   #submitInTurn(
     id: number,
@@ -175,10 +195,8 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     identity: CommandIdentity | undefined,
     handler: AnswerHandler,
   ): void {
-    if (this.#sending !== undefined) {
-      return this.#sendLater(id, identity, () => this.#submit(bytes, identity, handler));
-    }
-    this.#submit(bytes, identity, handler);
+    if (this.#sending === undefined) this.#submit(bytes, identity, handler);
+    else this.#sendLater(id, identity, this.#submit.bind(this, bytes, identity, handler));
   }
 
   #submit(bytes: Uint8Array, identity: CommandIdentity | undefined, handler: AnswerHandler): undefined {
@@ -355,7 +373,6 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     principal: Principal,
     hasIdempotencyKey: boolean,
     translation?: Translation,
-    binaryReplies?: BinaryReplies,
   ): AnswerHandler {
     return {
       onAnswer: (outcome, bytes, position) => {
@@ -367,7 +384,6 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         try {
           const { catalog } = this.services;
           if (translation === undefined && entry.whenGone() === undefined) {
-            if (binaryReplies?.add(id as number, position, bytes) === true) return;
             const answer = catalog.answerText(bytes);
             if (answer.kind === "reply") return this.#sendReply(id, position, answer);
           }

@@ -46,6 +46,20 @@ export class ByteRing {
     this.used += length;
   }
 
+  /** Appends a short record, 8 bytes at a time. */
+  appendShort(source: DataView, from: number, to: number): void {
+    const length = to - from;
+    assert((length & 7) === 0);
+    if (this.used + length > this.bytes.length) this.resize(this.used + length);
+    const { view } = this;
+    const mask = this.bytes.length - 1;
+    for (let at = from, tail = this.head + this.used; at < to; at += 8, tail += 8) {
+      view.setInt32(tail & mask, source.getInt32(at, true), true);
+      view.setInt32((tail & mask) + 4, source.getInt32(at + 4, true), true);
+    }
+    this.used += length;
+  }
+
   /** Returns the length of the record that begins `distance` bytes after the oldest byte. */
   lengthAt(distance: number): number {
     return this.wordAt(distance);

@@ -14,8 +14,7 @@ const HEADER_BYTES = 16;
 const SMALLEST_RING_BYTES = 256;
 const TWO_TO_32 = 4_294_967_296;
 
-const header = new Uint8Array(HEADER_BYTES);
-const headerView = new DataView(header.buffer);
+const headerView = new DataView(new ArrayBuffer(HEADER_BYTES));
 
 /** First answer to a command. */
 export interface KeptReply {
@@ -72,13 +71,13 @@ export class ClientSession {
   }
 
   /** Keeps the reply whose record lies between `from` and `to`. Hot path. */
-  add(sequence: number, fingerprint: number, replies: Uint8Array, from: number, to: number): void {
+  add(sequence: number, fingerprint: number, replies: DataView, from: number, to: number): void {
     headerView.setUint32(0, HEADER_BYTES + to - from, true);
     headerView.setUint32(4, fingerprint, true);
     writeU53(headerView, 8, sequence);
     this.starts?.set(sequence, this.freedBytes + this.entries.used);
-    this.entries.append(header, 0, HEADER_BYTES);
-    this.entries.append(replies, from, to);
+    this.entries.appendShort(headerView, 0, HEADER_BYTES);
+    this.entries.appendShort(replies, from, to);
     if (sequence > this.highest) this.highest = sequence;
   }
 

@@ -38,6 +38,7 @@ const HOOKS = 27;
 const TERMS_END = 28;
 const HAS_CUSTOM_ORDERS = 29;
 const NEEDS_CUSTOM_FIELDS = 30;
+const BATCH_END = 31;
 const TURN_WORDS = 32;
 
 /** Largest output of one command in bytes: 320 for each match, and a part that all commands have. */
@@ -163,6 +164,7 @@ export class Core implements CompiledPart, RunningCore {
     if (batch.length > this.copy.byteLength) this.copy = memory.ints(batch.length, "batch", this.copy);
     bytesOf(this.copy).set(batch);
     this.turn[READ_UNTIL] = this.trading.markets.nextId > CACHED_MARKETS_MAX ? 0 : -1;
+    this.turn[BATCH_END] = this.copy.byteOffset + batch.length;
     this.isCopied = true;
   }
 

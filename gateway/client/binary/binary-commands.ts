@@ -1,4 +1,4 @@
-import { decodeReply, encodeCommand } from "./layout-codec.ts";
+import { decodeReply, encodeCommand, uniform } from "./layout-codec.ts";
 import type { CommandLayout, Layouts, ReplyLayout } from "./layouts.ts";
 
 export type OnReply = (id: number, position: number, reply: object) => void;
@@ -24,7 +24,10 @@ export class BinaryCommands {
 
   learn(path: string, { command, replies }: Layouts): void {
     this.#commands.set(path, command);
-    for (const reply of replies) this.#replies.set(reply.type, reply);
+    for (const { type, version, fields, groups } of replies) {
+      const entries = groups.map((group) => ({ name: group.name, fields: uniform(group.fields) }));
+      this.#replies.set(type, { type, version, fields: uniform(fields), groups: entries });
+    }
   }
 
   /** @param id also the command's sequence number @returns undefined if the command needs JSON */

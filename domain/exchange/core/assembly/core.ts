@@ -17,7 +17,7 @@ export function run(count: i32): i32 {
   let executed = 0;
   while (executed < count && hasRoom()) {
     const command = changetype<Command>(turn().command);
-    if (<u32>turn().command >= <u32>turn().readUntil) readAhead(count - executed);
+    if (<u32>turn().command >= <u32>turn().readUntil) readAhead(messageOf(command), count - executed);
     turn().position++;
     turn().step = 0;
     if (command.flags != 0 || !execute(command, messageOf(command))) {
@@ -37,7 +37,9 @@ export function run(count: i32): i32 {
  * @returns false if it needs TypeScript
  */
 export function runOne(message: usize): bool {
-  if (!hasRoom() || !execute(changetype<Command>(turn().command), message)) return false;
+  if (!hasRoom()) return false;
+  if (<u32>turn().command >= <u32>turn().readUntil) readAhead(message);
+  if (!execute(changetype<Command>(turn().command), message)) return false;
   turn().records += turn().step;
   return true;
 }

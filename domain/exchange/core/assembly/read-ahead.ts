@@ -11,7 +11,6 @@ import {
   hasHadOrders,
   isMarket,
   marketAt,
-  messageOf,
   orderAt,
   placedAt,
   pool,
@@ -22,13 +21,22 @@ import { Command, Market } from "./records";
 
 const COMMANDS_MAX = 16;
 
-/** Reads ahead for the current command and those behind it. @param count commands that are left in the run */
-export function readAhead(count: i32): void {
+/**
+ * Reads ahead for the current command and those behind it with the same flags, whose headers are as long. Without a count it
+ * may take the header of the next run for a command, which only wastes reads.
+ *
+ * @param first address of the current command's message
+ * @param count commands that are left in the run
+ */
+export function readAhead(first: usize, count: i32 = COMMANDS_MAX): void {
   let at = turn().command;
+  const flags = changetype<Command>(at).flags;
+  const headerBytes = first - <usize>at;
   let words = 0;
-  for (let left = min(count, COMMANDS_MAX); left > 0; left--) {
+  for (let left = min(count, COMMANDS_MAX); left > 0 && <u32>at < <u32>turn().batchEnd; left--) {
     const command = changetype<Command>(at);
-    const message = messageOf(command);
+    if (command.flags != flags) break;
+    const message = <usize>at + headerBytes;
     if (PlaceOrder.isAt(message, command.roles)) words ^= readForPlacing(changetype<PlaceOrder>(message));
     if (CancelOrder.isAt(message, command.roles))
       words ^= readForCancelling(changetype<CancelOrder>(message));

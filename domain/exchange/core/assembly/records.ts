@@ -270,6 +270,8 @@ export class Turn {
   hasCustomOrders: i32;
   /** Not 0 if a custom field is required or has a default, so that no new order is plain. */
   needsCustomFields: i32;
+  /** Address behind the copy of the batch. */
+  batchEnd: i32;
 }
 
 /** Addresses of the arrays in the memory, which change when an array grows. `CoreMemory` */
