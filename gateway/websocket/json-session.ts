@@ -180,13 +180,11 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   readonly #onItemAnswer: CommandFrame["onAnswer"] = (command, outcome, bytes, position) => {
     const { id, entry, frame, hasIdentity } = command;
     const isPlain = outcome === Outcome.Replied && entry.whenGone() === undefined;
-    if (isPlain && this.#binaryReplies?.add(id, position, bytes) === true) this.inFlight--;
-    else
-      this.#handler(id, entry, command.bytes, frame.principal, hasIdentity).onAnswer(
-        outcome,
-        bytes,
-        position,
-      );
+    if (isPlain && this.#binaryReplies?.add(id, position, bytes) === true) {
+      this.inFlight--;
+      return;
+    }
+    this.#handler(id, entry, command.bytes, frame.principal, hasIdentity).onAnswer(outcome, bytes, position);
   };
 
   #submitInTurn(

@@ -18,8 +18,9 @@ export function encodeCommand(layout: CommandLayout, given: object, view: DataVi
   const fields = given as Fields;
   const block = offset + MESSAGE_HEADER_BYTES;
   for (let word = 0; word < empty.length; word++) view.setInt32(offset + 4 * word, empty[word]!, true);
-  for (let at = 4 * empty.length; at < layout.empty.length; at++)
+  for (let at = 4 * empty.length; at < layout.empty.length; at++) {
     view.setUint8(offset + at, layout.empty[at]!);
+  }
   let lacking = needed.length;
   // Within `for … in`, V8 reads a field without looking up its name.
   for (const name in fields) {
