@@ -78,6 +78,6 @@ test("the check finds exponential and quadratic patterns in all their spellings"
 
 test("no regular expression backtracks", async () => {
   const patterns = sources.flatMap((path) => patternsIn(path, readFileSync(path, "utf8")));
-  expect(patterns.length).toBeGreaterThan(100); // The framework alone has more.
+  expect(patterns.length).toBeGreaterThan(400);
   expect(await faultsOf(patterns)).toEqual([]);
 });
