@@ -6,6 +6,7 @@ import { threadOptions } from "@lockstep/cluster/thread-options";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { until } from "../until.ts";
 import type { CommandLine } from "./node-network.ts";
+import { descendantsOf, killDescendant } from "./process-tree.ts";
 
 /** Removes the settings of the developer's shell, which tests must not inherit. */
 const NO_SETTINGS = Object.fromEntries(
@@ -59,7 +60,11 @@ export async function endProcesses(): Promise<void> {
 /** Kills all programs of a test and removes their files, also after a failure; for `afterEach`. */
 export async function stopProcesses(): Promise<void> {
   stoppedLast = [...running];
-  await Promise.all(stoppedLast.map((program) => program.kill()));
+  // The nodes of a local cluster outlive their starter for a moment, and write to their directories as they stop.
+  const descendants = stoppedLast.flatMap(({ child, pid }) =>
+    child.exitCode === null && child.signalCode === null ? descendantsOf(pid) : [],
+  );
+  await Promise.all([...stoppedLast.map((program) => program.kill()), ...descendants.map(killDescendant)]);
   for (const directory of directories.splice(0)) rmSync(directory, { recursive: true, force: true });
 }
 
