@@ -62,6 +62,7 @@ interface Receiving {
 export class FileSnapshots implements SnapshotStore {
   list: readonly SnapshotInfo[];
   heldFrom: number = Infinity;
+  replayAfter?: () => number;
   private readonly directory: string;
   /** Thread of the current task. */
   private worker: Worker | undefined;
@@ -256,16 +257,18 @@ export class FileSnapshots implements SnapshotStore {
     const { cost } = this.task!;
     this.lastWorkMs = performance.now() - this.workBeganMs;
     this.end();
-    this.list = keptOf([snapshot, ...this.list], this.heldFrom);
+    this.list = keptOf([snapshot, ...this.list], this.heldFrom, this.replayAfter?.());
     this.removeOlder();
     this.options.listener.onSnapshot(snapshot, cost());
   }
 
-  /** Removes files older than the listed snapshots, rejected ones included. */
+  /** Removes the unlisted files before the last two snapshots, rejected ones included. */
   private removeOlder(): void {
-    if (this.list.length < 2) return;
-    const oldest = this.nameOf(this.list.at(-1)!);
-    for (const path of listSnapshotFiles(this.directory).paths) if (path < oldest) this.remove(path);
+    const listed = this.list.map((snapshot) => this.nameOf(snapshot));
+    const [, second = ""] = listed;
+    for (const path of listSnapshotFiles(this.directory).paths) {
+      if (path < second && !listed.includes(path)) this.remove(path);
+    }
   }
 
   /** Removes a file. If the disk refuses, the next snapshot or the next start removes it. */

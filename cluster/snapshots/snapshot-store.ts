@@ -22,6 +22,11 @@ export interface SnapshotStore {
    * than two.
    */
   heldFrom: number;
+  /**
+   * Returns the position after which a reader of this node, such as its history, would replay the log after a crash. The
+   * snapshot from which that replay begins is kept too.
+   */
+  replayAfter?: () => number;
 
   /** Returns the path, or another name, of a snapshot for messages. */
   nameOf(snapshot: SnapshotInfo): string;
@@ -138,12 +143,23 @@ export function isSameSnapshot(one: OfferedSnapshot, other: OfferedSnapshot): bo
 }
 
 /**
- * Returns the newest snapshot of each index, newest first, up to the number to keep, and those that other members are
- * receiving.
+ * Returns the newest snapshot of each index, newest first, up to the number to keep, those that other members are
+ * receiving, and the one for a replay: the oldest, if none is old enough.
  */
-export function keptOf(snapshots: readonly SnapshotInfo[], heldFrom: number): readonly SnapshotInfo[] {
+export function keptOf(
+  snapshots: readonly SnapshotInfo[],
+  heldFrom: number,
+  replayAfter: number = Infinity,
+): readonly SnapshotInfo[] {
   const byIndex = new Map(snapshots.toReversed().map((one) => [one.index, one]));
-  return [...byIndex.values()]
-    .sort((a, b) => b.index - a.index)
-    .filter((one, at) => at < KEPT || one.index >= heldFrom);
+  const sorted = [...byIndex.values()].sort((a, b) => b.index - a.index);
+  const forReplay = sorted.find(({ position }) => position <= replayAfter) ?? sorted.at(-1);
+  return sorted.filter((one, at) => at < KEPT || one.index >= heldFrom || one === forReplay);
+}
+
+/** Returns the last index of the log that no kept snapshot needs; 0 if all of it is needed. */
+export function lastUnneededIndex(store: Pick<SnapshotStore, "list" | "heldFrom" | "replayAfter">): number {
+  const replayAfter = store.replayAfter?.() ?? Infinity;
+  const forReplay = store.list.find(({ position }) => position <= replayAfter);
+  return Math.min(store.list[KEPT - 1]?.index ?? 0, store.heldFrom, forReplay?.index ?? 0);
 }

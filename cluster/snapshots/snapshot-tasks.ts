@@ -94,6 +94,11 @@ export class SnapshotTasks {
 
   constructor(private readonly parts: SnapshotDutiesParts) {}
 
+  /** Keeps the snapshot and the log that a replay needs. @param after returns the position after which it begins */
+  keepForReplay(after: () => number): void {
+    this.parts.store.replayAfter = after;
+  }
+
   /** Takes a snapshot if one is due behind this batch. Hot path: once per batch. */
   afterBatch(machine: StateMachine, bytes: Uint8Array): void {
     const batch = this.batch.wrap(bytes);

@@ -2,7 +2,12 @@ import { describe, expect, test } from "vitest";
 import type { KnownConfiguration } from "../members/membership.ts";
 import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
 import { MemorySnapshotDisk, MemorySnapshots } from "@lockstep/test-kit/memory/memory-snapshots";
-import type { SnapshotInfo, SnapshotListener, SnapshotStore } from "../snapshots/snapshot-store.ts";
+import {
+  lastUnneededIndex,
+  type SnapshotInfo,
+  type SnapshotListener,
+  type SnapshotStore,
+} from "../snapshots/snapshot-store.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { snapshotDirectory, snapshotPath } from "../snapshots/snapshot-file.ts";
 import { makeDirectory } from "./log-directories.ts";
@@ -150,6 +155,23 @@ describe.each(Object.entries(implementations))("snapshots in %s", (_, makePlace)
     const reopened = await place.open(new SnapshotReports());
     expect(reopened.list).toEqual(taken.slice(0, 2));
     expect(reopened.read(taken[2]!, 0, 100)).toBeUndefined();
+    await reopened.close();
+  });
+
+  test("include the one from which a reader would replay, and the log stays from there", async () => {
+    const { place, store, take } = await begin();
+    const { machine, write } = busyMachine();
+    const next = (): Promise<SnapshotInfo> => (write(), take(machine));
+    store.replayAfter = () => 0;
+    const [first, , third, fourth] = [await next(), await next(), await next(), await next()];
+    expect([store.list, lastUnneededIndex(store)]).toEqual([[fourth, third, first], 0]);
+
+    store.replayAfter = () => fourth.position - 1;
+    const [fifth, sixth] = [await next(), await next()];
+    expect([store.list, lastUnneededIndex(store)]).toEqual([[sixth, fifth, third], third.index]);
+    await store.close();
+    const reopened = await place.open(new SnapshotReports());
+    expect([reopened.list, lastUnneededIndex(reopened)]).toEqual([[sixth, fifth, third], fifth.index]);
     await reopened.close();
   });
 

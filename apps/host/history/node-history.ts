@@ -62,6 +62,8 @@ const COMPARE_MS = 5_000;
 const COMPARE_SHARE = 0.04;
 /** Lag above which the thread needs its time for events. */
 const COMPARE_LAG_MAX = 50_000;
+/** Lag above which the node no longer keeps its log for the history, so that a broken thread cannot fill the disk. */
+const REPLAY_LAG_MAX = 30_000_000;
 
 /** A node's history, on the node's side. A thread turns the node's events into rows and answers queries. */
 export class NodeHistory {
@@ -75,6 +77,7 @@ export class NodeHistory {
     bytes: 0,
     remadePosition: undefined,
   };
+  private readonly startPosition: number;
   private lastId = 0;
   private toldSnapshotPosition = 0;
   private readonly contents: Required<HistoryContents>;
@@ -86,6 +89,7 @@ export class NodeHistory {
 
   constructor(private readonly options: NodeHistoryOptions) {
     const { application, feed, logger, members, snapshotPosition: _, personal: _personal, ...rest } = options;
+    this.startPosition = feed.position;
     this.contents = contentsOf(application);
     removeCopies(options.directory);
     const data = (): HistoryThreadData => ({
@@ -146,6 +150,13 @@ export class NodeHistory {
   /** Position after which the rows are complete; 0 if nothing is missing. */
   get completeSince(): number {
     return this.state.completeSince;
+  }
+
+  /** Position after which a crash would make the history replay the log; `Infinity` if it is too far behind. */
+  get replayAfter(): number {
+    const { storedPosition } = this.state;
+    const lag = this.options.feed.position - Math.max(storedPosition, this.startPosition);
+    return lag > REPLAY_LAG_MAX ? Infinity : storedPosition;
   }
 
   get figures(): HistoryFigures {

@@ -40,6 +40,7 @@ export class MemorySnapshots implements SnapshotStore {
   private isStopped = false;
   list: readonly SnapshotInfo[];
   heldFrom: number = Infinity;
+  replayAfter?: () => number;
 
   constructor(private readonly options: MemorySnapshotsOptions) {
     const list: SnapshotInfo[] = [];
@@ -143,9 +144,10 @@ export class MemorySnapshots implements SnapshotStore {
       return;
     }
     options.disk.images.set(snapshot.index, image);
-    this.list = keptOf([snapshot, ...this.list], this.heldFrom);
+    this.list = keptOf([snapshot, ...this.list], this.heldFrom, this.replayAfter?.());
     for (const index of options.disk.images.keys()) {
-      if (index < this.list.at(-1)!.index) options.disk.images.delete(index);
+      const isListed = this.list.some((one) => one.index === index);
+      if (!isListed && index < (this.list[1] ?? this.list[0]!).index) options.disk.images.delete(index);
     }
     options.listener.onSnapshot(snapshot, NO_COST);
   }

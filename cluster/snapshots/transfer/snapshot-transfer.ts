@@ -4,7 +4,7 @@ import type { Message } from "../../raft/message.ts";
 import { ProgressState } from "../../raft/progress.ts";
 import { SnapshotReceiver } from "./snapshot-receiver.ts";
 import { SnapshotSender } from "./snapshot-sender.ts";
-import type { SnapshotInfo, SnapshotStore } from "../snapshot-store.ts";
+import { lastUnneededIndex, type SnapshotInfo, type SnapshotStore } from "../snapshot-store.ts";
 import type { TransferMessage } from "./transfer-messages.ts";
 
 /** Interval at which a snapshot is offered to a member that needs one, until it has arrived. */
@@ -89,11 +89,10 @@ export class SnapshotTransfer {
     this.receiver.onCounted(snapshot);
   }
 
-  /** Trims the log before the second-last snapshot, and before snapshots that others receive. */
+  /** Trims the log before the snapshots that are kept. */
   trimLog(): void {
-    const { store, log } = this.parts;
-    const second = store.list[1];
-    if (second !== undefined) log.trimBefore(Math.min(second.index, store.heldFrom) + 1);
+    const index = lastUnneededIndex(this.parts.store);
+    if (index > 0) this.parts.log.trimBefore(index + 1);
   }
 
   /**
