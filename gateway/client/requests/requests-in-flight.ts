@@ -7,7 +7,8 @@ import { IdWindow } from "./id-window.ts";
 import type { CommandListener, CommandOptions } from "./requester.ts";
 import { type Watch, Watches } from "./watches.ts";
 
-interface Request {
+/** A class, because V8 may decide to allocate the objects of a literal in its old generation, where they keep their promises alive. */
+class Request {
   readonly id: number;
   /** Members of the message as JSON, without those that depend on the connection; or a command in the form that its link takes. */
   readonly content: string | EncodedCommand | PlainCommand;
@@ -17,13 +18,29 @@ interface Request {
   /** Resolves the caller's promise, or is its listener. */
   readonly caller: ((reply: object) => void) | CommandListener;
   readonly deadlineMs: number;
-  sends: number;
+  sends = 0;
   /** Time of the first sending by the wall clock, which goes on while this machine sleeps. */
-  firstSentMs: number;
+  firstSentMs = 0;
   /** True while the present connection has it. */
-  isSent: boolean;
+  isSent = false;
   /** True if an earlier sending of a command may have been applied, or may be later. */
-  isInDoubt: boolean;
+  isInDoubt = false;
+
+  constructor(
+    id: number,
+    content: Request["content"],
+    identity: Request["identity"],
+    minPosition: number,
+    caller: Request["caller"],
+    deadlineMs: number,
+  ) {
+    this.id = id;
+    this.content = content;
+    this.identity = identity;
+    this.minPosition = minPosition;
+    this.caller = caller;
+    this.deadlineMs = deadlineMs;
+  }
 }
 
 /** A node takes 4,096 requests of a connection at a time, among them those for the images of subscriptions. */
@@ -220,18 +237,7 @@ export class RequestsInFlight {
     caller: Request["caller"],
   ): void {
     const deadlineMs = Math.ceil(performance.now() + this.#timeoutMs); // A fraction would be one more object.
-    const request = {
-      id,
-      content,
-      identity,
-      minPosition,
-      caller,
-      deadlineMs,
-      sends: 0,
-      firstSentMs: 0,
-      isSent: false,
-      isInDoubt: false,
-    };
+    const request = new Request(id, content, identity, minPosition, caller, deadlineMs);
     if (this.#end !== undefined) return this.#reject(request, this.#end);
     this.#requests.add(request);
     this.#deadline ??= setTimeout(() => this.#expire(), this.#timeoutMs);
