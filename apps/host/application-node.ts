@@ -73,6 +73,8 @@ export interface ApplicationNode {
   readonly nativeAddress: string;
   /** Undefined in production. */
   readonly developmentKey: string | undefined;
+  /** Asks the features what a person should do first, where no development key opens the node. */
+  firstSteps(): Promise<string[]>;
   /** Opens the log file again after it was renamed. */
   reopenLog(): void;
   /** Settled when every feature is ready: a new log then has its initial data. */
@@ -122,6 +124,8 @@ export async function startApplicationNode(
     developmentKey,
     filled,
     reopenLog,
+    firstSteps: async () =>
+      (await Promise.all(features.map(async (each) => (await each.firstStep?.(url)) ?? []))).flat(),
     stop: () => stop(started, gateway),
   };
 }

@@ -109,6 +109,8 @@ export interface NodeHooks {
   readonly plugins?: readonly GatewayPlugin[];
   /** The HTTP port is open, and every `onStarted` has settled. */
   onReady?(node: RunningNode): void;
+  /** Returns what a person should do first at a node without a development key, for the terminal. @param url of its gateway */
+  firstStep?(url: string): Promise<string | undefined>;
   /** The node begins to stop, and still serves clients. */
   onStopping?(): void;
   /** The gateway is closed. The node waits two seconds at most. */

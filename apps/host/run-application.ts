@@ -70,6 +70,7 @@ async function runNode(application: Application, options: NodeOptions): Promise<
     url,
     nativeAddress,
     developmentKey,
+    firstSteps: developmentKey === undefined ? await running.firstSteps() : [],
     position: appliedPosition,
     halted,
   };

@@ -1,9 +1,21 @@
 import { Role } from "../contract/context.ts";
 import { defineContract } from "../contract/define-contract.ts";
-import { ascii, bool, data, flags, group, optional, setOf, u32, utf8 } from "../contract/fields.ts";
+import {
+  ascii,
+  bool,
+  data,
+  flags,
+  group,
+  optional,
+  setOf,
+  u32,
+  utf8,
+  whenAbsent,
+} from "../contract/fields.ts";
 import { fixSessionPart } from "./fix-session-part.ts";
 import { keyLimitsPart, laterKeyFields } from "./key-limits-part.ts";
 import { signInPart } from "./sign-in-part.ts";
+import { ADDED_USERS } from "./access-versions.ts";
 
 const principalId = u32("the principal");
 const roles = setOf("Roles", "the actions that the principal may take");
@@ -43,6 +55,21 @@ export const accessContract = defineContract({
       roles: Role.Operator,
       reply: "PrincipalStored",
       fields: { principalId: u32("chosen by the operator, from 1"), roles, name, subject },
+    },
+    AddUser: {
+      id: 12,
+      since: ADDED_USERS,
+      doc: "Adds a principal who signs in with an email address, under the next free id. If the address is taken, nothing is added.",
+      example: { name: "Ann", mail: "ann@example.org", roles: ["viewer"] },
+      roles: Role.Operator,
+      grantsAccess: true,
+      reply: "PrincipalStored",
+      fields: {
+        roles,
+        isFirst: whenAbsent(false, bool("true to add principal 1, and only if there is no principal yet")),
+        name,
+        mail: utf8(254, "the email address"),
+      },
     },
     ChangePrincipal: {
       id: 2,

@@ -8,7 +8,13 @@ import {
   type StoredIn,
   text,
 } from "../contract/services/state/stored-entity.ts";
-import { type AccessHandlers, type Decoder, encoders, RejectionCode } from "./access-messages.ts";
+import {
+  type AccessHandlers,
+  type Decoder,
+  encoders,
+  IdentityKind,
+  RejectionCode,
+} from "./access-messages.ts";
 import { type ApiKeyLimits, ApiKeys } from "./api-keys.ts";
 import { type FixSessionLimits, FixSessions } from "./fix-sessions.ts";
 import { SHARES, TICKET_OFFICE_ROLES } from "./access-versions.ts";
@@ -40,6 +46,8 @@ const principals = new StoredEntity("principal", {
 type Principal = Readonly<StoredIn<typeof principals>>;
 
 const listMax = 100;
+/** Higher ids are left to gateways, for visitors without an entry, such as the guests of a site. */
+const addedIdEnd = 2 ** 30;
 
 /**
  * Principals of the cluster. Their API keys, sign-ins and FIX sessions have classes of their own.
@@ -84,6 +92,33 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
       return context.reject(RejectionCode.TooManyPrincipals, principalsMax);
     }
     this.storePrincipal(principal, context);
+  }
+
+  onAddUser(command: Decoder<"AddUser">, context: Context): void {
+    const { isFirst, mail, ...user } = command.toObject();
+    const [[, signIns], { principalsMax }] = [this.handledBy, this.limits];
+    const lastId = this.principalsInOrder().findLast(
+      (each) => isFirst || each.principalId < addedIdEnd,
+    )?.principalId;
+    // Principal 1 is the first operator's, and the development key's.
+    const principalId = isFirst ? 1 : (lastId ?? 1) + 1;
+    if (isFirst && lastId !== undefined) return context.reject(RejectionCode.PrincipalExists, lastId);
+    if (!areKnown(user.roles, context)) return context.reject(RejectionCode.Unsupported);
+    if (user.name.trim() === "") return context.reject(RejectionCode.NameEmpty);
+    if (principalId >= addedIdEnd) return context.reject(RejectionCode.PrincipalIdOutOfRange, principalId);
+    if (this.principals.size >= principalsMax) {
+      return context.reject(RejectionCode.TooManyPrincipals, principalsMax);
+    }
+    const identity = {
+      principalId,
+      kind: IdentityKind.Mail,
+      identity: mail,
+      label: "",
+      publicKey: new Uint8Array(0),
+    };
+    if (signIns.link(identity, context)) {
+      this.storePrincipal({ ...user, principalId, subject: "", isEnabled: true }, context);
+    }
   }
 
   onChangePrincipal(command: Decoder<"ChangePrincipal">, context: Context): void {

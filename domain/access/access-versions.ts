@@ -17,3 +17,5 @@ export const SHARES = 4;
 export const FIX_SERIES = 4;
 /** The oldest revoked API key makes room for a new key. */
 export const FORGOTTEN_KEYS = 5;
+/** One command adds a user with an email address, under an id that the service chooses. */
+export const ADDED_USERS = 5;

@@ -20,6 +20,10 @@
       <validValue name="False">0</validValue>
       <validValue name="True">1</validValue>
     </enum>
+    <composite name="utf8Max254">
+      <type name="length" primitiveType="uint32" maxValue="254"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <type name="ascii40" primitiveType="char" length="40" characterEncoding="US-ASCII"/>
     <composite name="dataMax512">
       <type name="length" primitiveType="uint32" maxValue="512"/>
@@ -128,6 +132,12 @@
     <field name="roles" id="2" description="the actions that the principal may take" type="Roles"/>
     <data name="name" id="3" description="display name" type="utf8Max100"/>
     <data name="subject" id="4" description="subject of the principal's JSON Web Tokens; empty if it has none" type="utf8Max200"/>
+  </sbe:message>
+  <sbe:message name="AddUser" id="12" description="Adds a principal who signs in with an email address, under the next free id. If the address is taken, nothing is added." sinceVersion="5" blockLength="2">
+    <field name="roles" id="1" description="the actions that the principal may take" type="Roles"/>
+    <field name="isFirst" id="2" description="true to add principal 1, and only if there is no principal yet" type="bool"/>
+    <data name="name" id="3" description="display name" type="utf8Max100"/>
+    <data name="mail" id="4" description="the email address" type="utf8Max254"/>
   </sbe:message>
   <sbe:message name="ChangePrincipal" id="2" description="Replaces the roles, state, name and subject of a principal." blockLength="6">
     <field name="principalId" id="1" description="the principal" type="u32"/>

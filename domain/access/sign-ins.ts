@@ -78,25 +78,28 @@ export class SignIns {
   }
 
   onLinkIdentity(command: Decoder<"LinkIdentity">, context: Context): void {
-    const { identitiesMax, identitiesPerPrincipalMax } = this.limits;
-    const given = command.toObject();
-    const one: Identity = { ...given, identity: sameForm(given) };
-    const { principalId } = one;
-    const owned = this.ownedBy(principalId);
-    const before = this.identities.get(nameOf(one));
+    const { principalId } = command;
     if (!this.owners.has(principalId)) return context.reject(RejectionCode.UnknownPrincipal, principalId);
-    if (!isValid(one)) return context.reject(RejectionCode.IdentityInvalid);
-    if (before !== undefined && before.principalId !== principalId) {
-      return context.reject(RejectionCode.IdentityTaken, before.principalId);
+    if (this.link(command.toObject(), context)) this.answerChange(principalId, context);
+  }
+
+  /** Stores an identity. @returns false if it has rejected the command */
+  link(given: Identity, context: Context): boolean {
+    const { identitiesMax, identitiesPerPrincipalMax } = this.limits;
+    const one: Identity = { ...given, identity: sameForm(given) };
+    const before = this.identities.get(nameOf(one));
+    if (!isValid(one)) context.reject(RejectionCode.IdentityInvalid);
+    else if (before !== undefined && before.principalId !== one.principalId) {
+      context.reject(RejectionCode.IdentityTaken, before.principalId);
+    } else if (before === undefined && this.identities.size >= identitiesMax) {
+      context.reject(RejectionCode.TooManyIdentities, identitiesMax);
+    } else if (before === undefined && this.ownedBy(one.principalId).length >= identitiesPerPrincipalMax) {
+      context.reject(RejectionCode.TooManyIdentities, identitiesPerPrincipalMax);
+    } else {
+      this.setIdentity(one);
+      return true;
     }
-    if (before === undefined && this.identities.size >= identitiesMax) {
-      return context.reject(RejectionCode.TooManyIdentities, identitiesMax);
-    }
-    if (before === undefined && owned.length >= identitiesPerPrincipalMax) {
-      return context.reject(RejectionCode.TooManyIdentities, identitiesPerPrincipalMax);
-    }
-    this.setIdentity(one);
-    this.answerChange(principalId, context);
+    return false;
   }
 
   onUnlinkIdentity(command: Decoder<"UnlinkIdentity">, context: Context): void {

@@ -46,7 +46,7 @@ const TABLE: readonly Row[] = [
   {
     right: "all",
     roles: ["operator"],
-    requests: { access: "change-principal create-api-key limit-api-key link-identity" },
+    requests: { access: "add-user change-principal create-api-key limit-api-key link-identity" },
   },
   {
     right: "read",

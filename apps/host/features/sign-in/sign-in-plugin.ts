@@ -1,5 +1,6 @@
 import type {} from "@lockstep/gateway/access/authentication-plugin"; // app.browserSessions
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
+import type { FastifyInstance } from "fastify";
 import type { NodeHooks, NodeSetup } from "../../feature.ts";
 import type {} from "../../node/node-plugin.ts"; // app.secretFor
 import { type Mailer, emailRoutes } from "./email-routes.ts";
@@ -8,6 +9,7 @@ import { passkeyRoutes } from "./passkey-routes.ts";
 import { providerOf, type ProviderOptions } from "./provider-options.ts";
 import { providerRoutes } from "./provider-routes.ts";
 import { sessionRoutes } from "./session-routes.ts";
+import { setupLink, setupRoutes } from "./setup-routes.ts";
 
 /** People sign in to the business of the public site, if there is one, whatever else the application runs. */
 export function signInHooks({ application, options }: NodeSetup): NodeHooks {
@@ -15,7 +17,12 @@ export function signInHooks({ application, options }: NodeSetup): NodeHooks {
   const business =
     site === undefined ? undefined : application.features?.find((each) => each.site !== undefined);
   const page = site === undefined ? undefined : "/staff/"; // A public site takes the place of the staff's page.
+  let withSetup: FastifyInstance | undefined;
   return {
+    async firstStep(url) {
+      const link = withSetup && (await setupLink(withSetup, `${publicUrl ?? url}${page}`));
+      return link && `${link} in a browser, within an hour: create the first operator`;
+    },
     async addRoutes(app) {
       const { mailer, nodeUrls = () => [] } = app;
       const provider = providerOf(options);
@@ -23,6 +30,9 @@ export function signInHooks({ application, options }: NodeSetup): NodeHooks {
       const currentTitle = async (): Promise<string> =>
         (await business?.currentSiteName?.(app, site!)) ?? title;
       await app.register(signInPlugin({ title, currentTitle, mailer, provider, publicUrl, page, nodeUrls }));
+      if (page === undefined || app.browserSessions === undefined) return;
+      setupRoutes(app, app.browserSessions);
+      withSetup = app;
     },
   };
 }

@@ -14,6 +14,8 @@ export interface Ready {
   readonly nativeAddress: string;
   /** Undefined in production. */
   readonly developmentKey: string | undefined;
+  /** What to do first without that key. */
+  readonly firstSteps?: readonly string[];
   readonly position: number;
   readonly halted: string | undefined;
 }
@@ -24,11 +26,11 @@ export function readyText(
   nodes: readonly Ready[],
   { data, members, site }: Pick<NodeOptions, "data" | "members" | "site">,
 ): string {
-  const { url, developmentKey } = nodes[0]!;
+  const { url, developmentKey, firstSteps = [] } = nodes[0]!;
   const tool = toolCommandOf(application);
   const first =
     developmentKey === undefined
-      ? [`${tool} create-key 1`]
+      ? [...firstSteps, `${tool} create-key 1`]
       : (application.firstSteps?.({ url, developmentKey, tool, site }) ?? usualFirstSteps(application, tool));
   const steps = [...settings(application, data), ...first, ...(nodes.length > 1 ? [`${tool} status`] : [])];
   const rows = [
