@@ -40,7 +40,8 @@ const ONLY_IN_FIRST = [
   ...under(
     "ticketing",
     `contact custom-fields next-show-id record-transfer assign-transfer dismiss-transfer transfer
-    open-transfers store-bank-layout bank-layouts set-site-text upload-site-picture reset-site-item site-items site-item`,
+    open-transfers store-bank-layout bank-layouts set-site-text upload-site-picture reset-site-item site-items site-item
+    set-bank-account set-return-policy venue-settings`,
   ),
   ...under("partitions", "partition register"),
 ];
@@ -59,7 +60,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       cancelOrderId: id,
       showId: show,
       chartId: show,
-      seriesId: show,
+      seriesId: (seriesId) => show(seriesId || 1), // The first partition chooses the id of a new series.
       showSectionId: showSection,
       holdId: id,
       ticketId: ticket,

@@ -21,6 +21,7 @@ import { sitePart } from "./site/site-part.ts";
 import { ticketsPart } from "./tickets/tickets-part.ts";
 import { customFieldsPart } from "./extensions/custom-fields-part.ts";
 import { ordersPart } from "./orders/orders-part.ts";
+import { settingsPart } from "./site/settings-part.ts";
 
 /** Contract of the box office: charts, shows, holds, payments and tickets. */
 export const ticketingContract = defineContract({
@@ -47,6 +48,7 @@ export const ticketingContract = defineContract({
     vouchersPart,
     seriesPart,
     sitePart,
+    settingsPart,
     customFieldsPart,
     ordersPart,
   ),

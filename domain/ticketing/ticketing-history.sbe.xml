@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing-history" id="13" version="4" description="Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="ticketing-history" id="13" version="5" description="Box office sales: orders, tickets with their buyers, takings of shows, and the venue's receipts." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -182,9 +182,9 @@
   <sbe:message name="OrderRecord" id="12" description="Returns an order with its tickets, receipts and timeline, also after its shows have left memory." sinceVersion="4" blockLength="8">
     <field name="orderId" id="1" description="order id" type="id"/>
   </sbe:message>
-  <sbe:message name="FindGuests" id="13" description="Finds the valid tickets of a show by parts of the buyer's name, for the door." sinceVersion="4" blockLength="4">
+  <sbe:message name="FindGuests" id="13" description="Finds the valid tickets of a show by parts of the buyer's name, the whole email address, or the number of the order or a ticket, for the door." sinceVersion="4" blockLength="4">
     <field name="showId" id="1" description="the show" type="u32"/>
-    <data name="text" id="2" description="parts of the name, with at least two letters" type="utf8Max300"/>
+    <data name="text" id="2" description="parts of the name, with at least two letters; or an address, or a number" type="utf8Max300"/>
   </sbe:message>
   <sbe:message name="TicketPage" id="40" description="Tickets with their buyers." blockLength="40">
     <field name="cursor" id="1" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
@@ -250,7 +250,7 @@
   <sbe:message name="ReceiptPage" id="42" description="Receipts." sinceVersion="3" blockLength="40">
     <field name="cursor" id="1" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
     <field name="completeSinceUs" id="2" description="beginning of the known history; absent if the history is complete (microseconds since 1970)" type="u53Optional" presence="optional"/>
-    <group name="receipts" id="3" description="the receipts" dimensionType="groupSizeMax1000" blockLength="74">
+    <group name="receipts" id="3" description="the receipts" dimensionType="groupSizeMax1000" blockLength="75">
       <field name="payeeAccountId" id="1" description="the account that takes the money for tickets" type="u32"/>
       <field name="receiptNumber" id="2" description="number of the receipt, from 1 without gaps" type="u53"/>
       <field name="issuedAtUs" id="3" description="time of the receipt (microseconds since 1970)" type="u53"/>
@@ -265,6 +265,7 @@
       <field name="isFee" id="12" description="true for a booking fee" type="bool"/>
       <field name="clerkPrincipalId" id="13" description="the clerk at the box office" type="u32Optional" presence="optional"/>
       <field name="orderId" id="14" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
+      <field name="isDeposit" id="15" description="true for money that has bought no tickets, and has no tax; the sale or a refund reverses it" type="bool" presence="optional" sinceVersion="5"/>
     </group>
   </sbe:message>
   <sbe:message name="ReceiptSumList" id="43" description="Sums of receipts." sinceVersion="3" blockLength="8">
@@ -339,7 +340,7 @@
       <field name="rowName" id="7" description="name of the row; empty in a general-admission area" type="text8"/>
       <field name="label" id="8" description="name of the seat; empty in a general-admission area" type="text8"/>
     </group>
-    <group name="receipts" id="11" description="the receipts, oldest first" dimensionType="groupSizeMax500" blockLength="62">
+    <group name="receipts" id="11" description="the receipts, oldest first" dimensionType="groupSizeMax500" blockLength="63">
       <field name="payeeAccountId" id="1" description="the account that took the money" type="u32"/>
       <field name="receiptNumber" id="2" description="number of the receipt" type="u53"/>
       <field name="issuedAtUs" id="3" description="time of the receipt (microseconds since 1970)" type="u53"/>
@@ -352,6 +353,7 @@
       <field name="keptAmount" id="10" description="part of the price of returned tickets that the venue kept (minor units)" type="u53"/>
       <field name="way" id="11" description="payment method" type="PaymentWay"/>
       <field name="isFee" id="12" description="true for a booking fee" type="bool"/>
+      <field name="isDeposit" id="13" description="true for money that has bought no tickets, and has no tax; the sale or a refund reverses it" type="bool" presence="optional" sinceVersion="5"/>
     </group>
     <group name="timeline" id="12" description="what happened, oldest first" dimensionType="groupSizeMax500" blockLength="66">
       <field name="timeUs" id="1" description="time of the entry (microseconds since 1970)" type="u53"/>

@@ -14,7 +14,7 @@ export const effects: codec.EffectsOf<Ticketing> = messages.effects();
 export type Outcome<Name extends codec.EffectNameOf<Ticketing>> = codec.OutcomeOf<Ticketing, Name>;
 export const RejectionCode: codec.RejectionCodesOf<Ticketing> = messages.rejectionCodes();
 
-export const { SectionKind, SeatState, SalePhase, SaleSwitch, SeatUse, PaymentOutcome, PaymentStatus, RefundCause, ReversalStatus, PaymentWay, Together, HoldStatus, RefundWay, TicketStatus, OrderStep, SiteTopic, SeatAttributes }: codec.NumbersOf<Ticketing> = messages.numbers();
+export const { SectionKind, SeatState, SalePhase, SaleSwitch, SeatUse, PaymentOutcome, PaymentStatus, RefundCause, ReversalStatus, PaymentWay, AssignedAs, Together, HoldStatus, RefundWay, TicketStatus, OrderStep, SiteTopic, SeatAttributes }: codec.NumbersOf<Ticketing> = messages.numbers();
 export type SectionKind = codec.EnumOf<Ticketing, "SectionKind">;
 export type SeatState = codec.EnumOf<Ticketing, "SeatState">;
 export type SalePhase = codec.EnumOf<Ticketing, "SalePhase">;

@@ -20,6 +20,7 @@ import {
 import { door } from "./ticketing-roles.ts";
 import { DOOR_READS_TICKETS, HOLD_FEES } from "./ticketing-versions.ts";
 import type { Office } from "./office/office.ts";
+import { TicketFlag } from "./tickets/ticket-table.ts";
 
 const ticketReaders: number = door | Role.Viewer;
 
@@ -308,6 +309,7 @@ export class TicketingQueries {
       issue: page.issue[at],
       orderId: page.orderId[at] || undefined,
       enteredAt: page.enteredAt[at] === 0 ? undefined : page.enteredAt[at],
+      isInside: (page.flags[at] & TicketFlag.Inside) !== 0 || undefined,
     };
     if (seat === noSeat) return { ...ticket, rowName: "", label: "" };
     return { ...ticket, seat, ...seatNameOf(chart, seat) };

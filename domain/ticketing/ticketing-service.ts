@@ -21,6 +21,9 @@ import { Extensions } from "../contract/services/extensions/extensions.ts";
 import { extensionParts } from "./extensions/extension-records.ts";
 import { orderParts } from "./orders/order-book.ts";
 import { keyLinksPart } from "./customers/key-links.ts";
+import { depositsPart } from "./ledger/deposits.ts";
+import { refundAccountsPart } from "./ledger/refund-accounts.ts";
+import { settingsParts } from "./site/venue-settings.ts";
 
 const wholeState = new StoredState<TicketingState>([
   ticketingState,
@@ -31,6 +34,9 @@ const wholeState = new StoredState<TicketingState>([
   ...orderParts,
   keyLinksPart,
   ...bankParts,
+  depositsPart,
+  refundAccountsPart,
+  ...settingsParts,
 ]);
 
 /** The ticketing service: the lifecycle of the `Office`, and the commands that involve several of its handlers. */

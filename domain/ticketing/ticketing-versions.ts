@@ -140,3 +140,15 @@ export const FORGOTTEN_LANGUAGES = 5;
 export const CHECKED_REFUNDS = 5;
 /** Each open card payment is checked by its own effect. */
 export const CHECKS_PER_PAYMENT = 5;
+/** An order takes payments of any size and method, owes back what it does not need, and has an account for refunds. */
+export const ORDER_LEDGER = 5;
+/** Reservations and invoices get the emails about their show, a reminder, and an email when they end. */
+export const UNPAID_ORDER_EMAILS = 5;
+/** Operators set the venue's bank account and return policy, and organisers name price bands. */
+export const VENUE_SETTINGS = 5;
+/** The office chooses the id of a new series. */
+export const ASSIGNED_SERIES_IDS = 5;
+/** An empty cell between two seats of a pasted seating plan is an aisle. */
+export const EMPTY_CELL_AISLES = 5;
+/** The details of a ticket say whether its holder is in the venue. */
+export const DOOR_PRESENCE = 5;

@@ -115,6 +115,14 @@
       <type name="length" primitiveType="uint32" maxValue="40000"/>
       <type name="varData" primitiveType="uint8" length="0"/>
     </composite>
+    <composite name="utf8Max140">
+      <type name="length" primitiveType="uint32" maxValue="140"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
+    <composite name="utf8Max60">
+      <type name="length" primitiveType="uint32" maxValue="60"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
     <type name="text24Optional" primitiveType="char" length="24" presence="optional" characterEncoding="UTF-8" sinceVersion="3"/>
     <composite name="groupSizeMax128">
@@ -243,6 +251,10 @@
       <validValue name="Card" description="through the payment service">3</validValue>
       <validValue name="Terminal" description="at the box office's card terminal">4</validValue>
       <validValue name="Transfer" description="by bank transfer">5</validValue>
+    </enum>
+    <enum name="AssignedAs" encodingType="uint8">
+      <validValue name="Recorded" description="the transfer that a clerk has already recorded by hand; nothing is booked again">1</validValue>
+      <validValue name="Overpayment" description="a payment that may exceed the amount due, also of an invoice that is not open; the excess is owed back">2</validValue>
     </enum>
     <enum name="SiteTopic" encodingType="uint8">
       <validValue name="Name" description="name of the venue">1</validValue>
@@ -380,6 +392,7 @@
       <validValue name="NothingToSend" description="Order {value} has no reservation, and no valid ticket for an upcoming show.">182</validValue>
       <validValue name="NothingToPay" description="The order is already paid, or its seats are no longer reserved.">183</validValue>
       <validValue name="PaymentWayUnfit" description="The box office records payments in cash, at the card terminal, or by bank transfer for an order with an invoice.">184</validValue>
+      <validValue name="BadIban" description="The IBAN is incomplete or mistyped.">195</validValue>
       <validValue name="TimesOutOfOrder" description="The sale must end after it begins, not at {value:time}.">146</validValue>
     </enum>
     <set name="SeatAttributes" encodingType="uint8">
@@ -618,7 +631,7 @@
       <data name="recipient" id="2" description="name and address of the school or group" type="utf8Max643"/>
     </group>
   </sbe:message>
-  <sbe:message name="WriteToGuests" id="270" description="Sends an email to all customers with valid tickets for a show and an email address." sinceVersion="3" blockLength="4">
+  <sbe:message name="WriteToGuests" id="270" description="Sends an email to all customers with valid tickets or a reservation for a show and an email address." sinceVersion="3" blockLength="4">
     <field name="showId" id="1" description="the show" type="u32"/>
     <data name="subject" id="2" description="subject of the email" type="utf8Max200"/>
     <data name="text" id="3" description="text of the email; an empty line begins a paragraph" type="utf8Max8000"/>
@@ -725,16 +738,17 @@
   <sbe:message name="CancelInvoice" id="321" description="Cancels an unpaid invoice. Its number stays in the books, and its seats stay held." sinceVersion="3" blockLength="8">
     <field name="paymentId" id="1" description="the payment, whose number is also in the reference of the bank transfer" type="id"/>
   </sbe:message>
-  <sbe:message name="PayRefund" id="322" description="Records that the box office has paid a refund itself: for an invoice, or one that the payment service could not pay." sinceVersion="3" blockLength="9">
+  <sbe:message name="PayRefund" id="322" description="Records that the box office has paid a refund itself: for an invoice, a deposit, or one that the payment service could not pay." sinceVersion="3" blockLength="17">
     <field name="refundId" id="1" description="the refund" type="id"/>
     <field name="isByTransfer" id="2" description="true if the box office has transferred the money; false for cash. Refunds of invoices are transferred" type="bool"/>
+    <field name="amount" id="3" description="amount paid; the command is rejected if another one is owed (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="ReopenRefund" id="330" description="Reports that a refund has failed after the payment service had accepted it. The box office then refunds the customer by another method. A repeated report changes nothing." sinceVersion="3" blockLength="24">
     <field name="refundId" id="1" description="the refund" type="id"/>
     <field name="paymentId" id="2" description="the payment that was refunded" type="id"/>
     <field name="amount" id="3" description="amount, with tax (minor units)" type="u53"/>
   </sbe:message>
-  <sbe:message name="RecordTransfer" id="760" description="Records an incoming bank transfer. It pays the named invoices if it matches their outstanding amount exactly; otherwise it waits for a clerk. A known transfer changes nothing." sinceVersion="4" blockLength="28">
+  <sbe:message name="RecordTransfer" id="760" description="Records an incoming bank transfer. It pays the named invoices if it matches their outstanding amount exactly; otherwise it waits for a clerk. A known transfer, or one that a clerk has recorded by hand, changes nothing." sinceVersion="4" blockLength="28">
     <field name="transferId" id="1" description="fingerprint of the transfer, with the bank's own reference if it has one" type="id"/>
     <field name="contentId" id="2" description="fingerprint without the bank's reference, which is the same in every file format" type="id"/>
     <field name="assetId" id="3" description="asset of the amount" type="u32"/>
@@ -745,11 +759,14 @@
     <data name="bookedOn" id="6" description="booking date as the bank writes it" type="utf8Max30"/>
     <data name="payer" id="7" description="name of the payer; erased when the transfer is settled" type="utf8Max242"/>
     <data name="purpose" id="8" description="text of the transfer; erased when the transfer is settled" type="utf8Max588"/>
+    <data name="iban" id="9" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
+    <data name="holder" id="10" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
   </sbe:message>
-  <sbe:message name="AssignTransfer" id="761" description="Assigns money from a transfer to an unpaid invoice. The invoice buys its seats once it is paid in full. If it is cancelled or paid by another method first, the money is unassigned again." sinceVersion="4" blockLength="24">
+  <sbe:message name="AssignTransfer" id="761" description="Assigns money from a transfer to an unpaid invoice. The invoice buys its seats once it is paid in full. If its order ends first, the money is owed back; before version 5, it is unassigned again." sinceVersion="4" blockLength="25">
     <field name="transferId" id="1" description="fingerprint of the transfer, with the bank's own reference if it has one" type="id"/>
     <field name="paymentId" id="2" description="payment of the invoice" type="id"/>
     <field name="amount" id="3" description="money of this transfer for this invoice in all; 0 undoes an assignment (minor units)" type="u53"/>
+    <field name="assignedAs" id="4" description="absent for a payment of at most the amount due" type="AssignedAs" presence="optional" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="DismissTransfer" id="762" description="Takes the unassigned money of a transfer off the list, because it was paid back or is not for tickets." sinceVersion="4" blockLength="8">
     <field name="transferId" id="1" description="fingerprint of the transfer, with the bank's own reference if it has one" type="id"/>
@@ -807,7 +824,7 @@
     <field name="seatsMax" id="4" description="number of discounted seats for each customer; absent to keep it" type="u16Optional" presence="optional"/>
   </sbe:message>
   <sbe:message name="StoreSeries" id="220" description="Creates or changes a series of shows in one hall. Sold subscriptions keep their terms." sinceVersion="2" blockLength="8">
-    <field name="seriesId" id="1" description="chosen by the organiser: 1 to 1,000,000" type="u32"/>
+    <field name="seriesId" id="1" description="chosen by the organiser: 1 to 1,000,000; or 0 for a new series, whose id the reply has" type="u32"/>
     <field name="discountPpm" id="2" description="discount on each price of a subscription (millionths)" type="u32Optional" presence="optional"/>
     <group name="shows" id="3" description="shows of the series" dimensionType="groupSizeMax50" blockLength="4">
       <field name="showId" id="1" description="the show" type="u32"/>
@@ -844,6 +861,22 @@
     <field name="language" id="2" description="code of the language, such as de; empty for all languages" type="ascii16"/>
     <data name="production" id="3" description="name of the shows, for a description or a poster; else empty" type="utf8Max100"/>
   </sbe:message>
+  <sbe:message name="SetBankAccount" id="810" description="Sets the account to which guests pay invoices, and from which refunds are transferred." sinceVersion="5" blockLength="0">
+    <data name="iban" id="1" description="IBAN of the venue's account" type="utf8Max100"/>
+    <data name="holder" id="2" description="name of the account's holder, as the bank has it" type="utf8Max140"/>
+  </sbe:message>
+  <sbe:message name="SetReturnPolicy" id="811" description="Sets the terms on which guests return tickets on the public site." sinceVersion="5" blockLength="7">
+    <field name="isAllowed" id="1" description="true if guests may return tickets on the site" type="bool"/>
+    <field name="untilHours" id="2" description="hours before a show until which they may" type="u16"/>
+    <field name="feeThousandths" id="3" description="amount that the venue keeps of each ticket: 2,500 for 2.50 (thousandths of the currency)" type="u32"/>
+  </sbe:message>
+  <sbe:message name="NamePriceBands" id="812" description="Names the price categories of a show. Further dates that repeat it get the same names." sinceVersion="5" blockLength="4">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <group name="bands" id="2" description="the named price categories" dimensionType="groupSizeMax32" blockLength="1">
+      <field name="category" id="1" description="price category, from 1" type="u8"/>
+      <data name="name" id="2" description="name that guests see, such as Premium" type="utf8Max60"/>
+    </group>
+  </sbe:message>
   <sbe:message name="SetCustomFields" id="340" description="Replaces the custom fields of a hold, and sets its price accordingly. Required fields may be missing until the purchase." sinceVersion="4" blockLength="8">
     <field name="holdId" id="1" description="the hold" type="id"/>
     <data name="customFields" id="2" description="values of the custom fields that extensions add" type="utf8Max4096" sinceVersion="4"/>
@@ -856,10 +889,16 @@
   <sbe:message name="ResendOrder" id="401" description="Emails the valid tickets of an order to its buyer, or the reservation if it is unpaid." sinceVersion="4" blockLength="8">
     <field name="orderId" id="1" description="order id" type="id"/>
   </sbe:message>
-  <sbe:message name="PayOrder" id="402" description="Records the payment of an unpaid order and issues its tickets. A payment in cash or at the terminal cancels the order's invoice." sinceVersion="4" blockLength="17">
+  <sbe:message name="PayOrder" id="402" description="Records a payment of an unpaid order, and issues its tickets once nothing is due. Before version 5, it takes only the whole amount, and cash or the terminal cancels the order's invoice." sinceVersion="4" blockLength="25">
     <field name="orderId" id="1" description="order id" type="id"/>
     <field name="way" id="2" description="cash, terminal, or transfer for an order with an invoice" type="PaymentWay"/>
-    <field name="amount" id="3" description="amount taken, which must be the amount due (minor units)" type="u53"/>
+    <field name="amount" id="3" description="amount taken; only a transfer may exceed the amount due (minor units)" type="u53"/>
+    <field name="dueAmount" id="4" description="amount due as the clerk has seen it; any other rejects the command (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
+  </sbe:message>
+  <sbe:message name="SetRefundAccount" id="800" description="Sets the bank account to which the refunds of an order are transferred." sinceVersion="5" blockLength="8">
+    <field name="orderId" id="1" description="order id" type="id"/>
+    <data name="iban" id="2" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100"/>
+    <data name="holder" id="3" description="name of the holder of that account" type="utf8Max242"/>
   </sbe:message>
   <sbe:message name="Chart" id="22" description="Returns the sections of a chart." blockLength="4">
     <field name="chartId" id="1" description="the chart" type="u32"/>
@@ -953,6 +992,9 @@
   <sbe:message name="Invoice" id="323" description="Returns an invoice." sinceVersion="3" blockLength="8">
     <field name="paymentId" id="1" description="the payment, whose number is also in the reference of the bank transfer" type="id"/>
   </sbe:message>
+  <sbe:message name="CreditNotes" id="802" description="Lists the credit notes of an invoice: for its cancellation, and for each refund of its tickets." sinceVersion="5" blockLength="8">
+    <field name="paymentId" id="1" description="the payment, whose number is also in the reference of the bank transfer" type="id"/>
+  </sbe:message>
   <sbe:message name="OpenInvoices" id="324" description="Lists the unpaid invoices in the order of their payments." sinceVersion="3" blockLength="0"/>
   <sbe:message name="OwedMoney" id="325" description="Lists the refunds that the venue owes its customers." sinceVersion="3" blockLength="0"/>
   <sbe:message name="Transfer" id="764" description="Tells whether a transfer is recorded." sinceVersion="4" blockLength="16">
@@ -996,6 +1038,10 @@
     <group name="shows" id="1" description="the shows" dimensionType="groupSizeMax128" blockLength="4">
       <field name="showId" id="1" description="the show" type="u32"/>
     </group>
+  </sbe:message>
+  <sbe:message name="VenueSettings" id="813" description="Returns the venue's bank account and return policy." sinceVersion="5" blockLength="0"/>
+  <sbe:message name="PriceBands" id="814" description="Lists the names of a show's price categories." sinceVersion="5" blockLength="4">
+    <field name="showId" id="1" description="the show" type="u32"/>
   </sbe:message>
   <sbe:message name="CustomFields" id="341" description="Lists the custom fields that a checkout asks for." sinceVersion="4" blockLength="0"/>
   <sbe:message name="HoldFields" id="342" description="Returns the custom fields of a pending or bought hold of the caller." sinceVersion="4" blockLength="8">
@@ -1181,7 +1227,7 @@
     <field name="way" id="4" description="payment method of the refund" type="RefundWay" presence="optional" sinceVersion="2"/>
     <field name="cashAmount" id="5" description="part of the amount that the box office pays in cash, if the rest is refunded by another method (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
   </sbe:message>
-  <sbe:message name="TicketDetails" id="66" description="A ticket and its place." blockLength="92">
+  <sbe:message name="TicketDetails" id="66" description="A ticket and its place." blockLength="93">
     <field name="ticketId" id="1" description="the ticket" type="id"/>
     <field name="showId" id="2" description="the show" type="u32"/>
     <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1198,6 +1244,7 @@
     <field name="feeAmount" id="14" description="booking fee in the price, which has no tax (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
     <field name="taxAmount" id="15" description="tax contained in the price (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
     <field name="orderId" id="16" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
+    <field name="isInside" id="17" description="true while the holder is in the venue; otherwise absent" type="bool" presence="optional" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="TicketList" id="67" description="Tickets of an account in the order of their ids." blockLength="5">
     <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1381,13 +1428,13 @@
     <field name="takenUntil" id="1" description="time until which a sender has claimed or delayed the email, or 0 (microseconds since 1970)" type="u53"/>
     <group name="mails" id="2" description="the email; none if it was sent, or the customer's data was erased" dimensionType="groupSizeMax1" blockLength="106">
       <field name="mailId" id="1" description="the email" type="id"/>
-      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
+      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, part-paid, payment-reminder, order-expired, order-cancelled, invoice-voided, refund-due, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
       <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="4" description="the show" type="u32"/>
       <field name="notedAt" id="5" description="cluster time of the event that caused the email (microseconds since 1970)" type="u53"/>
       <field name="firstTicketId" id="6" description="the first of the new tickets" type="idOptional" presence="optional"/>
       <field name="ticketCount" id="7" description="new tickets; their ids are consecutive" type="u16"/>
-      <field name="amount" id="8" description="money of a refund; 0 for other emails (minor units)" type="u53"/>
+      <field name="amount" id="8" description="money of a refund or a part payment; 0 for other emails (minor units)" type="u53"/>
       <field name="deadline" id="9" description="time until which the seats are held (microseconds since 1970)" type="u53Optional" presence="optional"/>
       <field name="letterId" id="10" description="the organiser's letter" type="idOptional" presence="optional"/>
       <field name="language" id="11" description="language of the customer, such as de; empty if unknown" type="ascii20"/>
@@ -1410,13 +1457,13 @@
   <sbe:message name="TakenMails" id="276" description="Emails to send now." sinceVersion="3" blockLength="0">
     <group name="mails" id="1" description="the emails" dimensionType="groupSizeMax20" blockLength="106">
       <field name="mailId" id="1" description="the email" type="id"/>
-      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
+      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, part-paid, payment-reminder, order-expired, order-cancelled, invoice-voided, refund-due, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
       <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="4" description="the show" type="u32"/>
       <field name="notedAt" id="5" description="cluster time of the event that caused the email (microseconds since 1970)" type="u53"/>
       <field name="firstTicketId" id="6" description="the first of the new tickets" type="idOptional" presence="optional"/>
       <field name="ticketCount" id="7" description="new tickets; their ids are consecutive" type="u16"/>
-      <field name="amount" id="8" description="money of a refund; 0 for other emails (minor units)" type="u53"/>
+      <field name="amount" id="8" description="money of a refund or a part payment; 0 for other emails (minor units)" type="u53"/>
       <field name="deadline" id="9" description="time until which the seats are held (microseconds since 1970)" type="u53Optional" presence="optional"/>
       <field name="letterId" id="10" description="the organiser's letter" type="idOptional" presence="optional"/>
       <field name="language" id="11" description="language of the customer, such as de; empty if unknown" type="ascii20"/>
@@ -1435,7 +1482,7 @@
     <field name="usesEffects" id="3" description="true if an effect is started for each email" type="bool" sinceVersion="4"><?lockstep fallback="0"?></field>
     <group name="undelivered" id="4" description="the emails" dimensionType="groupSizeMax100" blockLength="48">
       <field name="mailId" id="1" description="the email" type="id"/>
-      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
+      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, part-paid, payment-reminder, order-expired, order-cancelled, invoice-voided, refund-due, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
       <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="4" description="the show" type="u32"/>
       <field name="failedAt" id="5" description="time of the last attempt (microseconds since 1970)" type="u53"/>
@@ -1548,7 +1595,7 @@
       <field name="reference" id="4" description="reference of the payment service" type="ascii40"/>
     </group>
   </sbe:message>
-  <sbe:message name="InvoiceDetails" id="326" description="An invoice." sinceVersion="3" blockLength="97">
+  <sbe:message name="InvoiceDetails" id="326" description="An invoice." sinceVersion="3" blockLength="105">
     <field name="paymentId" id="1" description="the payment, whose number is also in the reference of the bank transfer" type="id"/>
     <field name="invoiceNumber" id="2" description="number of the invoice among those of the payee, from 1" type="u53"/>
     <field name="writtenAt" id="3" description="date of the invoice (microseconds since 1970)" type="u53"/>
@@ -1559,7 +1606,8 @@
     <field name="status" id="8" description="`requested` until the invoice is paid" type="PaymentStatus"/>
     <field name="reference" id="9" description="entry of the bank that paid the invoice; empty before" type="ascii40"/>
     <field name="orderId" id="10" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
-    <group name="holds" id="11" description="the holds that it is for" dimensionType="groupSizeMax50" blockLength="44">
+    <field name="dueAmount" id="11" description="amount that is still to be paid (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
+    <group name="holds" id="12" description="the holds that it is for" dimensionType="groupSizeMax50" blockLength="44">
       <field name="holdId" id="1" description="the hold" type="id"/>
       <field name="showId" id="2" description="the show" type="u32"/>
       <field name="amount" id="3" description="price of the seats, with tax and booking fees (minor units)" type="u53"/>
@@ -1568,10 +1616,22 @@
       <field name="taxPpm" id="6" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
       <field name="taxAmount" id="7" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
     </group>
-    <data name="recipient" id="12" description="name and address of the school or group" type="utf8Max643"/>
+    <data name="recipient" id="13" description="name and address of the school or group" type="utf8Max643"/>
+  </sbe:message>
+  <sbe:message name="CreditNoteList" id="803" description="Credit notes of an invoice." sinceVersion="5" blockLength="0">
+    <group name="lines" id="1" description="their lines, oldest first" dimensionType="groupSizeMax1000" blockLength="48">
+      <field name="noteNumber" id="1" description="number of the credit note among those of the invoice, from 1" type="u32"/>
+      <field name="issuedAt" id="2" description="date of the credit note (microseconds since 1970)" type="u53"/>
+      <field name="showId" id="3" description="the show" type="u32"/>
+      <field name="amount" id="4" description="price of the seats, with tax and booking fees (minor units)" type="u53"/>
+      <field name="placeCount" id="5" description="number of tickets" type="u32"/>
+      <field name="feeAmount" id="6" description="booking fees in the amount, which have no tax (minor units)" type="u53"/>
+      <field name="taxPpm" id="7" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
+      <field name="taxAmount" id="8" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
+    </group>
   </sbe:message>
   <sbe:message name="InvoiceList" id="327" description="Unpaid invoices." sinceVersion="3" blockLength="0">
-    <group name="invoices" id="1" description="the invoices" dimensionType="groupSizeMax500" blockLength="49">
+    <group name="invoices" id="1" description="the invoices" dimensionType="groupSizeMax500" blockLength="65">
       <field name="paymentId" id="1" description="the payment, whose number is also in the reference of the bank transfer" type="id"/>
       <field name="invoiceNumber" id="2" description="number of the invoice among those of the payee, from 1" type="u53"/>
       <field name="writtenAt" id="3" description="date of the invoice (microseconds since 1970)" type="u53"/>
@@ -1580,11 +1640,13 @@
       <field name="amount" id="6" description="amount, with tax (minor units)" type="u53"/>
       <field name="payBy" id="7" description="time until which the seats are held; 0 if they are free again (microseconds since 1970)" type="u53"/>
       <field name="status" id="8" description="`requested` until the invoice is paid" type="PaymentStatus"/>
-      <data name="recipient" id="9" description="name and address of the school or group" type="utf8Max643"/>
+      <field name="dueAmount" id="9" description="amount that is still to be paid (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
+      <field name="orderId" id="10" description="the order" type="idOptional" presence="optional" sinceVersion="5"/>
+      <data name="recipient" id="11" description="name and address of the school or group" type="utf8Max643"/>
     </group>
   </sbe:message>
   <sbe:message name="OwedMoneyList" id="328" description="Outstanding refunds, by payment method." sinceVersion="3" blockLength="0">
-    <group name="refunds" id="1" description="refunds to cards and bank accounts" dimensionType="groupSizeMax500" blockLength="40">
+    <group name="refunds" id="1" description="refunds of tickets, and deposits that are owed back" dimensionType="groupSizeMax500" blockLength="40">
       <field name="refundId" id="1" description="the refund" type="id"/>
       <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="3" description="the show" type="u32"/>
@@ -1596,6 +1658,8 @@
       <field name="isDisputed" id="9" description="true while the customer disputes the charge" type="bool" sinceVersion="4"><?lockstep fallback="0"?></field>
       <field name="orderId" id="10" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
       <data name="name" id="11" description="name of the customer; empty if unknown" type="utf8Max188"/>
+      <data name="iban" id="12" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
+      <data name="holder" id="13" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
     </group>
     <group name="accounts" id="2" description="account balances, which customers collect at the box office" dimensionType="groupSizeMax500" blockLength="16">
       <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1643,6 +1707,13 @@
       <field name="transferId" id="1" description="fingerprint of the transfer, with the bank's own reference if it has one" type="id"/>
       <field name="paymentId" id="2" description="payment of the invoice" type="id"/>
       <field name="amount" id="3" description="money that is assigned to the invoice (minor units)" type="u53"/>
+    </group>
+    <group name="expected" id="4" description="transfers that clerks have recorded by hand and no statement has shown, newest first" dimensionType="groupSizeMax500" blockLength="28" sinceVersion="5">
+      <field name="paymentId" id="1" description="payment of the invoice" type="id"/>
+      <field name="invoiceNumber" id="2" description="number of the invoice" type="u53"/>
+      <field name="assetId" id="3" description="asset of the amount" type="u32"/>
+      <field name="amount" id="4" description="amount recorded (minor units)" type="u53"/>
+      <data name="recipient" id="5" description="name and address of the school or group" type="utf8Max643"/>
     </group>
   </sbe:message>
   <sbe:message name="BankLayoutList" id="769" description="Layouts of CSV files." sinceVersion="4" blockLength="0">
@@ -1768,6 +1839,22 @@
       <field name="freeCount" id="7" description="number of free seats or places" type="u32"/>
     </group>
   </sbe:message>
+  <sbe:message name="VenueSettingsDetails" id="815" description="Settings of the venue. The account is empty until it is set." sinceVersion="5" blockLength="0">
+    <group name="returnPolicies" id="1" description="the return policy, if one is set" dimensionType="groupSizeMax1" blockLength="7">
+      <field name="isAllowed" id="1" description="true if guests may return tickets on the site" type="bool"/>
+      <field name="untilHours" id="2" description="hours before a show until which they may" type="u16"/>
+      <field name="feeThousandths" id="3" description="amount that the venue keeps of each ticket: 2,500 for 2.50 (thousandths of the currency)" type="u32"/>
+    </group>
+    <data name="iban" id="2" description="IBAN of the venue's account" type="utf8Max100"/>
+    <data name="holder" id="3" description="name of the account's holder, as the bank has it" type="utf8Max140"/>
+  </sbe:message>
+  <sbe:message name="PriceBandList" id="816" description="Names of price categories." sinceVersion="5" blockLength="4">
+    <field name="showId" id="1" description="the show" type="u32"/>
+    <group name="bands" id="2" description="the named price categories" dimensionType="groupSizeMax32" blockLength="1">
+      <field name="category" id="1" description="price category, from 1" type="u8"/>
+      <data name="name" id="2" description="name that guests see, such as Premium" type="utf8Max60"/>
+    </group>
+  </sbe:message>
   <sbe:message name="CustomFieldList" id="344" description="Custom fields that the active extensions declare." sinceVersion="4" blockLength="0">
     <group name="fields" id="1" description="fields in the order of their declaration" dimensionType="groupSizeMax1000" blockLength="65">
       <field name="name" id="1" description="member of customFields" type="ascii40"/>
@@ -1796,21 +1883,27 @@
   <sbe:message name="OrderUpdated" id="406" description="The command was applied." sinceVersion="4" blockLength="8">
     <field name="orderId" id="1" description="order id" type="id"/>
   </sbe:message>
-  <sbe:message name="OrderDetails" id="407" description="An order." sinceVersion="4" blockLength="37">
+  <sbe:message name="OrderDetails" id="407" description="An order." sinceVersion="4" blockLength="81">
     <field name="orderId" id="1" description="order id" type="id"/>
     <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
     <field name="dueAmount" id="3" description="amount that is still to be paid (minor units)" type="u53"/>
     <field name="paymentId" id="4" description="the open payment or invoice" type="idOptional" presence="optional"/>
     <field name="invoiceNumber" id="5" description="number of the open invoice" type="u53Optional" presence="optional"/>
     <field name="isLast" id="6" description="true if there are no tickets after these" type="bool"/>
-    <group name="holds" id="7" description="the reserved seats" dimensionType="groupSizeMax50" blockLength="30">
+    <field name="depositAmount" id="7" description="payments that have bought no tickets (minor units)" type="u53" sinceVersion="5"><?lockstep fallback="0"?></field>
+    <field name="owedAmount" id="8" description="refunds that are not paid yet (minor units)" type="u53" sinceVersion="5"><?lockstep fallback="0"?></field>
+    <field name="owedTransferAmount" id="9" description="part of them that goes back by bank transfer (minor units)" type="u53" sinceVersion="5"><?lockstep fallback="0"?></field>
+    <field name="owedCashAmount" id="10" description="part of them that the guest collects at the box office (minor units)" type="u53" sinceVersion="5"><?lockstep fallback="0"?></field>
+    <field name="assetId" id="11" description="asset of the refunds; absent without any" type="u32Optional" presence="optional" sinceVersion="5"/>
+    <field name="invoicePaymentId" id="12" description="the latest invoice, also if it is paid or cancelled" type="idOptional" presence="optional" sinceVersion="5"/>
+    <group name="holds" id="13" description="the reserved seats" dimensionType="groupSizeMax50" blockLength="30">
       <field name="holdId" id="1" description="the hold" type="id"/>
       <field name="showId" id="2" description="the show" type="u32"/>
       <field name="deadline" id="3" description="cluster time at which the hold ends (microseconds since 1970)" type="u53"/>
       <field name="amount" id="4" description="price of the seats (minor units)" type="u53"/>
       <field name="seatCount" id="5" description="number of seats or places" type="u16"/>
     </group>
-    <group name="tickets" id="8" description="the tickets, refunded ones included, in the order of their ids" dimensionType="groupSizeMax500" blockLength="68">
+    <group name="tickets" id="14" description="the tickets, refunded ones included, in the order of their ids" dimensionType="groupSizeMax500" blockLength="68">
       <field name="ticketId" id="1" description="the ticket" type="id"/>
       <field name="showId" id="2" description="the show" type="u32"/>
       <field name="price" id="3" description="price of one seat or place (minor units)" type="u53"/>
@@ -1828,8 +1921,10 @@
       <field name="rowName" id="15" description="name of the row; empty in a general-admission area" type="text8"/>
       <field name="label" id="16" description="name of the seat; empty in a general-admission area" type="text8"/>
     </group>
-    <data name="name" id="9" description="name of the buyer; may be empty" type="utf8Max188"/>
-    <data name="mail" id="10" description="email address of the buyer; may be empty" type="utf8Max394"/>
+    <data name="name" id="15" description="name of the buyer; may be empty" type="utf8Max188"/>
+    <data name="mail" id="16" description="email address of the buyer; may be empty" type="utf8Max394"/>
+    <data name="iban" id="17" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
+    <data name="holder" id="18" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="BuyerOrderList" id="408" description="Orders with one email address." sinceVersion="4" blockLength="0">
     <group name="orders" id="1" description="the orders" dimensionType="groupSizeMax1000" blockLength="8">
@@ -1964,7 +2059,7 @@
     </group>
     <data name="recipient" id="6" description="name and address of the school or group" type="utf8Max643"/>
   </sbe:message>
-  <sbe:message name="ReceiptIssued" id="329" description="An account has received or refunded money for tickets." sinceVersion="3" blockLength="67">
+  <sbe:message name="ReceiptIssued" id="329" description="An account has received or refunded money for tickets." sinceVersion="3" blockLength="68">
     <field name="payeeAccountId" id="1" description="the account, which has receipts of its own, numbered without gaps" type="u32"/>
     <field name="receiptNumber" id="2" description="number of the receipt, from 1" type="u53"/>
     <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1979,6 +2074,7 @@
     <field name="way" id="12" description="payment method" type="PaymentWay"/>
     <field name="clerkPrincipalId" id="13" description="the clerk at the box office" type="u32Optional" presence="optional"/>
     <field name="orderId" id="14" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
+    <field name="isDeposit" id="15" description="true for money that has bought no tickets, and has no tax; the sale or a refund reverses it" type="bool" presence="optional" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="QueueMoved" id="214" description="The places were drawn, or the queue admitted more customers: all with places up to the count." sinceVersion="2" blockLength="12">
     <field name="showId" id="1" description="the show" type="u32"/>

@@ -1,7 +1,21 @@
-import { ascii, bool, group, id, optional, personal, u32, u53, utf8 } from "../../contract/fields.ts";
+import {
+  ascii,
+  bool,
+  enumeration,
+  enumOf,
+  group,
+  id,
+  optional,
+  personal,
+  since,
+  u32,
+  u53,
+  utf8,
+} from "../../contract/fields.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { office } from "../ticketing-roles.ts";
-import { BANK_TRANSFERS } from "../ticketing-versions.ts";
+import { BANK_TRANSFERS, ORDER_LEDGER } from "../ticketing-versions.ts";
+import { holder, iban, recipient } from "../messages/personal-fields.ts";
 
 /** Most invoices that one transfer pays. */
 export const invoicesOfTransferMax = 50;
@@ -35,10 +49,19 @@ const layout = {
 
 /** Bank part of the contract: transfers that have arrived, and their assignment to invoices. */
 export const bankPart = addedIn(BANK_TRANSFERS, {
+  enums: {
+    AssignedAs: enumeration("u8", {
+      Recorded: [1, "the transfer that a clerk has already recorded by hand; nothing is booked again"],
+      Overpayment: [
+        2,
+        "a payment that may exceed the amount due, also of an invoice that is not open; the excess is owed back",
+      ],
+    }),
+  },
   commands: {
     RecordTransfer: {
       id: 760,
-      doc: "Records an incoming bank transfer. It pays the named invoices if it matches their outstanding amount exactly; otherwise it waits for a clerk. A known transfer changes nothing.",
+      doc: "Records an incoming bank transfer. It pays the named invoices if it matches their outstanding amount exactly; otherwise it waits for a clerk. A known transfer, or one that a clerk has recorded by hand, changes nothing.",
       roles: office,
       movesMoney: true,
       reply: "TransferState",
@@ -46,11 +69,13 @@ export const bankPart = addedIn(BANK_TRANSFERS, {
         ...identity,
         invoices: group(invoicesOfTransferMax, "invoices whose references the transfer names", { paymentId }),
         ...transfer,
+        iban: since(ORDER_LEDGER, iban),
+        holder: since(ORDER_LEDGER, holder),
       },
     },
     AssignTransfer: {
       id: 761,
-      doc: "Assigns money from a transfer to an unpaid invoice. The invoice buys its seats once it is paid in full. If it is cancelled or paid by another method first, the money is unassigned again.",
+      doc: "Assigns money from a transfer to an unpaid invoice. The invoice buys its seats once it is paid in full. If its order ends first, the money is owed back; before version 5, it is unassigned again.",
       roles: office,
       movesMoney: true,
       reply: "TransferState",
@@ -58,6 +83,10 @@ export const bankPart = addedIn(BANK_TRANSFERS, {
         transferId,
         paymentId,
         amount: u53("money of this transfer for this invoice in all; 0 undoes an assignment", "minor units"),
+        assignedAs: since(
+          ORDER_LEDGER,
+          optional(enumOf("AssignedAs", "absent for a payment of at most the amount due")),
+        ),
       },
     },
     DismissTransfer: {
@@ -124,6 +153,20 @@ export const bankPart = addedIn(BANK_TRANSFERS, {
           paymentId,
           amount: receivedAmount,
         }),
+        expected: since(
+          ORDER_LEDGER,
+          group(
+            listedMax,
+            "transfers that clerks have recorded by hand and no statement has shown, newest first",
+            {
+              paymentId,
+              invoiceNumber: u53("number of the invoice"),
+              assetId: transfer.assetId,
+              amount: u53("amount recorded", "minor units"),
+              recipient,
+            },
+          ),
+        ),
       },
     },
     BankLayoutList: {

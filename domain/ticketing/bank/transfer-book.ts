@@ -2,6 +2,7 @@ import {
   key,
   list,
   number,
+  since,
   StoredEntity,
   type StoredIn,
   text,
@@ -9,7 +10,7 @@ import {
 } from "../../contract/services/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
-import { BANK_TRANSFERS } from "../ticketing-versions.ts";
+import { BANK_TRANSFERS, ORDER_LEDGER } from "../ticketing-versions.ts";
 
 /** A transfer with money that has bought no seats yet. */
 const storedTransfers = new StoredEntity("openTransfer", {
@@ -22,8 +23,10 @@ const storedTransfers = new StoredEntity("openTransfer", {
   bookedOn: text,
   payer: text,
   purpose: text,
-  /** Money for invoices that lacked more. A part counts only while its invoice is unpaid. */
+  /** Part payments before version 5. */
   parts: list("partCount", { paymentId: number, amount: number }),
+  iban: since(ORDER_LEDGER, text, ""),
+  holder: since(ORDER_LEDGER, text, ""),
 });
 export type Transfer = Unchanged<StoredIn<typeof storedTransfers>>;
 
@@ -38,6 +41,8 @@ export class TransferBook {
   readonly marks: Map<number, Mark> = new Map();
   /** Mappings of CSV columns by layout id, the oldest first. */
   readonly layouts: Map<string, string> = new Map();
+  /** Money that clerks have recorded by hand and no statement has shown yet, by invoice. */
+  readonly expected: Map<number, number> = new Map();
   private readonly byContent = new Map<number, readonly Mark[]>();
   private lastNumber = 0;
 
@@ -63,6 +68,13 @@ export class TransferBook {
     this.byContent.set(contentId, [...(this.byContent.get(contentId) ?? []), mark]);
     if (this.marks.size > this.knownMax) this.forget(this.marks.values().next().value!);
     return number;
+  }
+
+  /** @param change below 0 when a statement shows the money */
+  expect(paymentId: number, change: number): void {
+    const amount = (this.expected.get(paymentId) ?? 0) + change;
+    if (amount > 0) this.expected.set(paymentId, amount);
+    else this.expected.delete(paymentId);
   }
 
   private forget(mark: Mark): void {
@@ -94,5 +106,11 @@ export const bankParts: readonly StatePart<TicketingState>[] = [
       Array.from(office.transfers.layouts, ([layoutId, mapping], age) => ({ age, layoutId, mapping })),
     ({ office }, { layoutId, mapping }) => office.transfers.layouts.set(layoutId, mapping),
     versions,
+  ),
+  partOf(
+    new StoredEntity("expectedTransfer", { paymentId: key, amount: number }),
+    ({ office }) => Array.from(office.transfers.expected, ([paymentId, amount]) => ({ paymentId, amount })),
+    ({ office }, { paymentId, amount }) => office.transfers.expect(paymentId, amount),
+    { since: ORDER_LEDGER },
   ),
 ];

@@ -1,66 +1,103 @@
 import type { Context } from "../../contract/context.ts";
-import type { Payment } from "../payments/payment-book.ts";
-import { type Decoder, encoders, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
+import { isOpen, type Payment } from "../payments/payment-book.ts";
+import { AssignedAs, type Decoder, encoders, RejectionCode } from "../ticketing-messages.ts";
 import { layoutsMax, listedMax } from "./bank-part.ts";
 import type { Transfer } from "./transfer-book.ts";
 import type { Office } from "../office/office.ts";
+import { ORDER_LEDGER } from "../ticketing-versions.ts";
+import type { Assignments, Part } from "./assignments.ts";
+import { matchAmount } from "./transfer-match.ts";
+import { depositsMax, paymentMax } from "../ledger/order-ledger.ts";
 
 /**
- * Reconciles bank transfers with invoices. The money of a transfer is always in one of three places: used, promised to
+ * Reconciles bank transfers with invoices. The money of a transfer is always in one of three places: used, assigned to
  * an unpaid invoice, or open. Cold path.
  */
 export class TransferHandlers {
   constructor(
-    private readonly office: Pick<Office, "limits" | "payments" | "transfers" | "paymentHandlers">,
+    private readonly office: Pick<
+      Office,
+      "limits" | "payments" | "transfers" | "refundAccounts" | "ledger" | "assignments" | "promisedParts"
+    >,
   ) {}
 
   onRecordTransfer(command: Decoder<"RecordTransfer">, context: Context): void {
-    const { transferId } = command;
+    const { transferId, iban = "", holder = "" } = command.toObject();
     this.record(command, context);
     // The log has the payer of a known or rejected transfer, too.
     if (!this.office.transfers.open.has(transferId)) context.erase?.({ transferId });
+    this.office.refundAccounts.release({ iban, holder }, context);
   }
 
   private record(command: Decoder<"RecordTransfer">, context: Context): void {
     const { transfers } = this.office;
-    const { contentId, invoices: named, ...arrived } = command.toObject();
+    const { contentId, invoices: named, iban = "", holder = "", ...arrived } = command.toObject();
     const { transferId, assetId, amount } = arrived;
     const knownId = transfers.find({ transferId, contentId });
     if (knownId !== undefined) return this.reply(knownId, { wasKnown: true }, context);
     if (amount === 0) return context.reject(RejectionCode.AmountOutOfRange, amount);
-    const invoices = [...new Set(named.map(({ paymentId }) => paymentId))].map((id) => this.unpaid(id));
-    const dues = invoices.map((invoice) => (invoice?.assetId === assetId ? this.dueOf(invoice) : Infinity));
-    const isExact = dues.reduce((sum, due) => sum + due, 0) === amount;
+    if (transferId === 0 && context.version >= ORDER_LEDGER) {
+      return context.reject(RejectionCode.UnknownTransfer, 0);
+    }
+    const assignments = this.assignmentsIn(context);
+    const invoices = [...new Set(named.map(({ paymentId }) => paymentId))].map((id) => this.invoiceOf(id));
+    const parts = matchAmount(
+      amount,
+      invoices.map((invoice) => {
+        if (invoice?.assetId !== assetId) return { due: 0, expected: 0 };
+        return {
+          due: isOpen(invoice) ? assignments.dueOn(invoice) : 0,
+          expected: transfers.expected.get(invoice.paymentId) ?? 0,
+        };
+      }),
+    );
     const { openTransfersMax } = this.office.limits;
-    if (!isExact && transfers.open.size >= openTransfersMax) {
+    if (parts === undefined && transfers.open.size >= openTransfersMax) {
       return context.reject(RejectionCode.LimitReached, openTransfersMax);
     }
     const number = transfers.remember({ transferId, contentId });
-    transfers.open.set(transferId, { ...arrived, number, usedAmount: 0, parts: [] });
-    const paid = isExact ? invoices.map((each, at) => this.assign(transferId, each!, dues[at], context)) : [];
-    this.reply(transferId, { wasKnown: false, isLate: paid.includes(PaymentStatus.Refunded) }, context);
+    transfers.open.set(transferId, { ...arrived, iban, holder, number, usedAmount: 0, parts: [] });
+    const areLate = (parts ?? []).map(({ expected, due }, at) => {
+      if (expected > 0) this.recognise(transfers.open.get(transferId)!, invoices[at]!, expected, context);
+      return due > 0 && assignments.assign(transfers.open.get(transferId)!, invoices[at]!, due, context);
+    });
+    this.reply(transferId, { wasKnown: false, isLate: areLate.includes(true) }, context);
   }
 
-  onAssignTransfer({ transferId, paymentId, amount }: Decoder<"AssignTransfer">, context: Context): void {
-    const { transfers } = this.office;
-    const [transfer, invoice] = [transfers.open.get(transferId), this.unpaid(paymentId)];
+  onAssignTransfer(command: Decoder<"AssignTransfer">, context: Context): void {
+    const { transferId, paymentId, amount, assignedAs } = command.toObject();
+    const { transfers, ledger } = this.office;
+    const [transfer, invoice] = [transfers.open.get(transferId), this.invoiceOf(paymentId)];
     if (transfer === undefined) return context.reject(RejectionCode.UnknownTransfer, transferId);
-    if (invoice === undefined) return context.reject(RejectionCode.InvoiceNotOpen, paymentId);
-    const room = Math.min(this.openOf(transfer), this.dueOf(invoice)) + partOf(transfer, paymentId);
+    if (invoice === undefined || (assignedAs === undefined ? !isOpen(invoice) : invoice.orderId === 0)) {
+      return context.reject(RejectionCode.InvoiceNotOpen, paymentId);
+    }
+    const assignments = this.assignmentsIn(context);
+    const [parts, due, isRecorded] = [
+      assignments.parts(),
+      assignments.dueOn(invoice),
+      assignedAs === AssignedAs.Recorded,
+    ];
+    const former =
+      parts.find((part) => part.transferId === transferId && part.paymentId === paymentId)?.amount ?? 0;
+    const room = isRecorded
+      ? Math.min(openOf(transfer, parts), transfers.expected.get(paymentId) ?? 0)
+      : Math.min(openOf(transfer, parts), assignedAs === AssignedAs.Overpayment ? paymentMax : due) + former;
     const amountMax = invoice.assetId === transfer.assetId ? room : 0;
     if (amount > amountMax) return context.reject(RejectionCode.TooMuchAssigned, amountMax);
-    const isNewPart = amount > 0 && amount < this.dueOf(invoice) && partOf(transfer, paymentId) === 0;
-    if (isNewPart && this.promised().length >= listedMax) {
-      return context.reject(RejectionCode.LimitReached, listedMax);
+    if (!isRecorded && amount > 0 && amount !== due && former === 0) {
+      if (parts.length >= listedMax) return context.reject(RejectionCode.LimitReached, listedMax);
+      if (!ledger.hasRoom(invoice.orderId)) return context.reject(RejectionCode.LimitReached, depositsMax);
     }
-    const isLate = this.assign(transferId, invoice, amount, context) === PaymentStatus.Refunded;
+    if (isRecorded && amount > 0) this.recognise(transfer, invoice, amount, context);
+    const isLate = !isRecorded && assignments.assign(transfer, invoice, amount, context);
     this.reply(transferId, { wasKnown: true, isLate }, context);
   }
 
   onDismissTransfer({ transferId }: Decoder<"DismissTransfer">, context: Context): void {
     const transfer = this.office.transfers.open.get(transferId);
     if (transfer === undefined) return context.reject(RejectionCode.UnknownTransfer, transferId);
-    this.use(transfer, this.openOf(transfer), context);
+    this.use(transferId, openOf(transfer, this.assignmentsIn(context).parts()), context);
     this.reply(transferId, { wasKnown: true }, context);
   }
 
@@ -70,13 +107,16 @@ export class TransferHandlers {
   }
 
   onOpenTransfers(query: Decoder<"OpenTransfers">, context: Context): void {
-    const { open } = this.office.transfers;
+    const { open, expected } = this.office.transfers;
     const { transferId } = query.toObject();
+    const parts = this.assignmentsIn(context).parts();
     const asked = [...open.values()].filter((each) => (transferId ?? each.transferId) === each.transferId);
+    const newest = [...expected].sort(([one], [other]) => other - one).slice(0, listedMax);
     new encoders.TransferList().reply(context).set({
       transferCount: open.size,
-      transfers: asked.slice(0, listedMax).map((each) => ({ ...each, openAmount: this.openOf(each) })),
-      parts: this.promised(),
+      transfers: asked.slice(0, listedMax).map((each) => ({ ...each, openAmount: openOf(each, parts) })),
+      parts: parts.slice(0, listedMax),
+      expected: newest.map(([paymentId, amount]) => ({ ...this.invoiceOf(paymentId)!, amount })),
     });
   }
 
@@ -101,69 +141,48 @@ export class TransferHandlers {
     new encoders.BankLayoutList().reply(context).set({ layouts });
   }
 
-  /** Sets the money of a transfer for an invoice, and captures the invoice if it is complete. @returns its status */
-  private assign(transferId: number, invoice: Payment, amount: number, context: Context): PaymentStatus {
-    const { paymentHandlers, transfers } = this.office;
-    const { paymentId } = invoice;
-    const transfer = transfers.open.get(transferId)!;
-    const others = this.livePartsOf(transfer).filter((part) => part.paymentId !== paymentId);
-    const parts = amount === 0 ? others : [...others, { paymentId, amount }];
-    transfers.open.set(transferId, { ...transfer, parts });
-    if (this.dueOf(invoice) > 0) return invoice.status;
-    const payers = [...transfers.open.values()].filter((each) => partOf(each, paymentId) > 0);
-    const { status } = paymentHandlers.captureWhole(invoice, `transfer ${transferId}`, context);
-    for (const payer of payers) this.use(payer, partOf(payer, paymentId), context);
-    return status;
-  }
-
-  /** Counts money as used, and erases the details of a transfer that has no other. */
-  private use(transfer: Transfer, amount: number, context: Context): void {
-    const { open } = this.office.transfers;
+  /** Counts money as used, and erases the details of a transfer that has no other. @param transferId 0 for none */
+  use(transferId: number, amount: number, context: Context): void {
+    const { transfers, refundAccounts, promisedParts } = this.office;
+    const transfer = transfers.open.get(transferId);
+    if (transfer === undefined) return;
     const usedAmount = transfer.usedAmount + amount;
-    const { transferId } = transfer;
     if (usedAmount < transfer.amount) {
-      open.set(transferId, { ...transfer, usedAmount, parts: this.livePartsOf(transfer) });
+      transfers.open.set(transferId, { ...transfer, usedAmount, parts: promisedParts.liveOf(transfer) });
       return;
     }
-    open.delete(transferId);
+    transfers.open.delete(transferId);
     context.erase?.({ transferId });
+    refundAccounts.release(transfer, context);
   }
 
-  private unpaid(paymentId: number): Payment | undefined {
-    const payment = this.office.payments.open.get(paymentId);
+  /** Ticks off money that a clerk has recorded by hand, and that is therefore in the books already. */
+  private recognise(transfer: Transfer, invoice: Payment, amount: number, context: Context): void {
+    this.office.transfers.expect(invoice.paymentId, -amount);
+    this.office.assignments.notePayer(transfer, invoice, context);
+    this.use(transfer.transferId, amount, context);
+  }
+
+  private assignmentsIn({ version }: Context): Assignments {
+    return version < ORDER_LEDGER ? this.office.promisedParts : this.office.assignments;
+  }
+
+  private invoiceOf(paymentId: number): Payment | undefined {
+    const payment = this.office.payments.get(paymentId);
     return payment?.invoiceNumber === 0 ? undefined : payment;
-  }
-
-  private dueOf({ paymentId, amount }: Payment): number {
-    let due = amount;
-    for (const transfer of this.office.transfers.open.values()) due -= partOf(transfer, paymentId);
-    return due;
-  }
-
-  private openOf(transfer: Transfer): number {
-    return this.livePartsOf(transfer).reduce(
-      (left, part) => left - part.amount,
-      transfer.amount - transfer.usedAmount,
-    );
-  }
-
-  private livePartsOf({ parts }: Transfer): Transfer["parts"] {
-    return parts.filter(({ paymentId }) => this.unpaid(paymentId) !== undefined);
-  }
-
-  private promised(): { transferId: number; paymentId: number; amount: number }[] {
-    return [...this.office.transfers.open.values()].flatMap((transfer) =>
-      this.livePartsOf(transfer).map((part) => ({ ...part, transferId: transfer.transferId })),
-    );
   }
 
   private reply(transferId: number, facts: { wasKnown: boolean; isLate?: boolean }, context: Context): void {
     const transfer = this.office.transfers.open.get(transferId);
-    const openAmount = transfer === undefined ? 0 : this.openOf(transfer);
+    const openAmount = transfer === undefined ? 0 : openOf(transfer, this.assignmentsIn(context).parts());
     new encoders.TransferState().reply(context).set({ transferId, openAmount, isLate: false, ...facts });
   }
 }
 
-function partOf({ parts }: Transfer, paymentId: number): number {
-  return parts.find((part) => part.paymentId === paymentId)?.amount ?? 0;
+/** Returns the money of a transfer that is neither used nor assigned. */
+function openOf({ transferId, amount, usedAmount }: Transfer, parts: readonly Part[]): number {
+  return parts.reduce(
+    (left, part) => left - (part.transferId === transferId ? part.amount : 0),
+    amount - usedAmount,
+  );
 }

@@ -16,13 +16,14 @@ import { Role } from "../../contract/context.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { accountId, holdId, ofOrder, showId } from "../messages/ticketing-fields.ts";
 import { office } from "../ticketing-roles.ts";
-import { BOOKS, REFUND_EFFECTS } from "../ticketing-versions.ts";
-import { guestName, recipient } from "../messages/personal-fields.ts";
+import { BOOKS, ORDER_LEDGER, REFUND_EFFECTS } from "../ticketing-versions.ts";
+import { guestName, holder, iban, recipient } from "../messages/personal-fields.ts";
 
 const paymentId = id("the payment, whose number is also in the reference of the bank transfer");
 const refundId = id("the refund");
 const assetId = u32("asset of the amount");
 const amount = u53("amount, with tax", "minor units");
+const dueAmount = since(ORDER_LEDGER, optional(u53("amount that is still to be paid", "minor units")));
 const name = guestName("name of the customer; empty if unknown");
 
 const invoice = {
@@ -35,6 +36,16 @@ const invoice = {
   payBy: u53("time until which the seats are held; 0 if they are free again", "microseconds since 1970"),
   status: enumOf("PaymentStatus", "`requested` until the invoice is paid"),
 };
+
+/** Most lines in the credit notes of one invoice. Later refunds have only their receipts. */
+export const creditLinesMax = 1_000;
+
+export const isDeposit = since(
+  ORDER_LEDGER,
+  optional(
+    bool("true for money that has bought no tickets, and has no tax; the sale or a refund reverses it"),
+  ),
+);
 
 /** Line of an invoice: the seats of one hold. */
 export const invoiceLine = {
@@ -82,7 +93,7 @@ export const booksPart = addedIn(BOOKS, {
     },
     PayRefund: {
       id: 322,
-      doc: "Records that the box office has paid a refund itself: for an invoice, or one that the payment service could not pay.",
+      doc: "Records that the box office has paid a refund itself: for an invoice, a deposit, or one that the payment service could not pay.",
       roles: office,
       reply: "RefundNoted",
       fields: {
@@ -92,6 +103,10 @@ export const booksPart = addedIn(BOOKS, {
           bool(
             "true if the box office has transferred the money; false for cash. Refunds of invoices are transferred",
           ),
+        ),
+        amount: since(
+          ORDER_LEDGER,
+          optional(u53("amount paid; the command is rejected if another one is owed", "minor units")),
         ),
       },
     },
@@ -109,6 +124,14 @@ export const booksPart = addedIn(BOOKS, {
       doc: "Returns an invoice.",
       roles: office,
       reply: "InvoiceDetails",
+      fields: { paymentId },
+    },
+    CreditNotes: {
+      id: 802,
+      since: ORDER_LEDGER,
+      doc: "Lists the credit notes of an invoice: for its cancellation, and for each refund of its tickets.",
+      roles: office,
+      reply: "CreditNoteList",
       fields: { paymentId },
     },
     OpenInvoices: {
@@ -134,20 +157,41 @@ export const booksPart = addedIn(BOOKS, {
         ...invoice,
         reference: ascii(40, "entry of the bank that paid the invoice; empty before"),
         orderId: ofOrder,
+        dueAmount,
         holds: group(50, "the holds that it is for", { holdId, ...invoiceLine }),
+
         recipient,
+      },
+    },
+    CreditNoteList: {
+      id: 803,
+      since: ORDER_LEDGER,
+      doc: "Credit notes of an invoice.",
+      fields: {
+        lines: group(creditLinesMax, "their lines, oldest first", {
+          noteNumber: u32("number of the credit note among those of the invoice, from 1"),
+          issuedAt: u53("date of the credit note", "microseconds since 1970"),
+          ...invoiceLine,
+        }),
       },
     },
     InvoiceList: {
       id: 327,
       doc: "Unpaid invoices.",
-      fields: { invoices: group(500, "the invoices", { ...invoice, recipient }) },
+      fields: {
+        invoices: group(500, "the invoices", {
+          ...invoice,
+          dueAmount,
+          orderId: since(ORDER_LEDGER, optional(id("the order"))),
+          recipient,
+        }),
+      },
     },
     OwedMoneyList: {
       id: 328,
       doc: "Outstanding refunds, by payment method.",
       fields: {
-        refunds: group(500, "refunds to cards and bank accounts", {
+        refunds: group(500, "refunds of tickets, and deposits that are owed back", {
           refundId,
           accountId,
           showId,
@@ -163,6 +207,8 @@ export const booksPart = addedIn(BOOKS, {
           isDisputed: since(REFUND_EFFECTS, bool("true while the customer disputes the charge"), false),
           orderId: ofOrder,
           name,
+          iban: since(ORDER_LEDGER, iban),
+          holder: since(ORDER_LEDGER, holder),
         }),
         accounts: group(500, "account balances, which customers collect at the box office", {
           accountId,
@@ -230,6 +276,7 @@ export const booksPart = addedIn(BOOKS, {
         way: enumOf("PaymentWay", "payment method"),
         clerkPrincipalId: optional(u32("the clerk at the box office")),
         orderId: ofOrder,
+        isDeposit,
       },
     },
   },

@@ -1,10 +1,12 @@
 import type { Context } from "../../contract/context.ts";
 import { noSlot } from "../holds/hold-table.ts";
-import type { PaidPlaces, Payment } from "../payments/payment-book.ts";
+import type { CreditLine, PaidPlaces, Payment } from "../payments/payment-book.ts";
 import { holdFee, holdTax } from "../prices/seat-price.ts";
 import { type Decoder, encoders, HoldStatus, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
 import { nameIn } from "../orders/order-placement.ts";
 import type { Office } from "../office/office.ts";
+import { ORDER_LEDGER, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
+import { creditLinesMax } from "./books-part.ts";
 
 const listMax = 500;
 
@@ -16,7 +18,17 @@ export class InvoiceHandlers {
   constructor(
     private readonly office: Pick<
       Office,
-      "holds" | "payments" | "change" | "events" | "holdLifecycle" | "paymentRequests" | "placement"
+      | "holds"
+      | "payments"
+      | "change"
+      | "events"
+      | "holdLifecycle"
+      | "paymentRequests"
+      | "placement"
+      | "orders"
+      | "ledger"
+      | "reservationNotices"
+      | "emailHandlers"
     >,
   ) {}
 
@@ -33,6 +45,7 @@ export class InvoiceHandlers {
     for (const id of holdIds) {
       if (change.isRefused(holdLifecycle.reserveHold(id, payBy, context), context)) return;
       events.hold(change.slot, context);
+      this.office.reservationNotices.planReminder(change.slot, context);
     }
     const invoiceNumber = payments.invoiceNumbers.next(payees[0]);
     const invoice = paymentRequests.add({
@@ -47,6 +60,9 @@ export class InvoiceHandlers {
     });
     this.details.reply(context).set(this.describe(invoice));
     this.publish(invoice, context);
+    if (context.version >= UNPAID_ORDER_EMAILS) {
+      this.office.emailHandlers.seatsHeld(holds.find(holdId), context);
+    }
   }
 
   onCancelInvoice({ paymentId }: Decoder<"CancelInvoice">, context: Context): void {
@@ -55,9 +71,11 @@ export class InvoiceHandlers {
     if (invoice === undefined || invoice.invoiceNumber === 0) {
       return context.reject(RejectionCode.UnknownPayment, paymentId);
     }
-    const cancelled = payments.change(invoice, { status: PaymentStatus.Failed });
-    this.details.reply(context).set(this.describe(cancelled));
-    this.publish(cancelled, context);
+    this.details.reply(context).set(this.describe(this.cancelled(invoice, PaymentStatus.Failed, context)));
+    this.cancel(invoice, context);
+    if (context.version < UNPAID_ORDER_EMAILS) return;
+    const { accountId, places, orderId } = invoice;
+    this.office.emailHandlers.note("invoice-voided", accountId, places[0].showId, context, { orderId });
   }
 
   /** Cancels the unpaid invoices with seats of a cancelled show, because no transfer can buy these. */
@@ -71,8 +89,23 @@ export class InvoiceHandlers {
     }
   }
 
-  cancel(invoice: Payment, context: Context): void {
-    this.publish(this.office.payments.change(invoice, { status: PaymentStatus.Failed }), context);
+  /** @param status `Refunded` if its money came too late for the seats */
+  cancel(invoice: Payment, context: Context, status: PaymentStatus = PaymentStatus.Failed): void {
+    const { payments, ledger } = this.office;
+    this.publish(payments.change(invoice, this.cancelled(invoice, status, context)), context);
+    ledger.settleTransfers(invoice, context);
+  }
+
+  /** Issues a credit note for refunded tickets, if their order has paid an invoice. */
+  credit(orderId: number, line: CreditLine, context: Context): void {
+    const { orders, payments } = this.office;
+    const invoice = payments.get(orders.get(orderId)?.paymentId ?? 0);
+    if (invoice?.status !== PaymentStatus.Bought || invoice.invoiceNumber === 0 || line.amount === 0) return;
+    payments.change(invoice, { credits: withCreditNote(invoice, [line], context) });
+  }
+
+  private cancelled(invoice: Payment, status: PaymentStatus, context: Context): Payment {
+    return { ...invoice, status, credits: withCreditNote(invoice, invoice.places, context) };
   }
 
   onInvoice({ paymentId }: Decoder<"Invoice">, context: Context): void {
@@ -81,6 +114,12 @@ export class InvoiceHandlers {
       return context.reject(RejectionCode.UnknownPayment, paymentId);
     }
     this.details.reply(context).set(this.describe(invoice));
+  }
+
+  onCreditNotes({ paymentId }: Decoder<"CreditNotes">, context: Context): void {
+    const invoice = this.office.payments.get(paymentId);
+    if (invoice === undefined) return context.reject(RejectionCode.UnknownPayment, paymentId);
+    new encoders.CreditNoteList().reply(context).set({ lines: invoice.credits });
   }
 
   onOpenInvoices(_query: Decoder<"OpenInvoices">, context: Context): void {
@@ -98,14 +137,15 @@ export class InvoiceHandlers {
 
   private publish(invoice: Payment, context: Context): void {
     this.office.paymentRequests.publish(invoice, context);
-    const isCancelled = invoice.status === PaymentStatus.Failed;
+    const isCancelled = invoice.status !== PaymentStatus.Requested;
     new encoders.InvoiceChanged().publish(context).set({ ...this.describe(invoice), isCancelled });
   }
 
   private describe(invoice: Payment) {
     const { places, ...terms } = invoice;
     const payBy = Math.min(...places.map(({ holdId }) => this.deadlineOf(holdId)));
-    return { ...terms, payBy, holds: places, orderId: terms.orderId || undefined };
+    const dueAmount = this.office.ledger.dueOn(invoice);
+    return { ...terms, dueAmount, payBy, holds: places, orderId: terms.orderId || undefined };
   }
 
   /** @returns 0 if the hold has ended */
@@ -114,4 +154,18 @@ export class InvoiceHandlers {
     const slot = holds.find(holdId);
     return slot !== noSlot && holds.status[slot] === HoldStatus.Pending ? holds.deadline[slot] : 0;
   }
+}
+
+/** An invoice never changes. Each cancellation or refund adds a credit note. @returns the lines of all of them */
+function withCreditNote(
+  { credits }: Payment,
+  lines: readonly CreditLine[],
+  { now, version }: Context,
+): Payment["credits"] {
+  if (version < ORDER_LEDGER || credits.length + lines.length > creditLinesMax) return credits;
+  const noteNumber = (credits.at(-1)?.noteNumber ?? 0) + 1;
+  const added = lines.map(({ showId, placeCount, amount, feeAmount, taxPpm, taxAmount }) => {
+    return { noteNumber, issuedAt: now, showId, placeCount, amount, feeAmount, taxPpm, taxAmount };
+  });
+  return [...credits, ...added];
 }

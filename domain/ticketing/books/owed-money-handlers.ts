@@ -4,12 +4,14 @@ import { Takings } from "../shows/takings.ts";
 import {
   type Decoder,
   encoders,
+  type Message,
   PaymentWay,
   RejectionCode,
   ReversalStatus,
   SalePhase,
 } from "../ticketing-messages.ts";
 import type { Office } from "../office/office.ts";
+import { methodOf, type Deposit } from "../ledger/deposits.ts";
 
 const listMax = 500;
 
@@ -21,22 +23,47 @@ export class OwedMoneyHandlers {
   constructor(
     private readonly office: Pick<
       Office,
-      "accounts" | "shows" | "tickets" | "payments" | "contacts" | "receipts" | "refundHandlers" | "orders"
+      | "accounts"
+      | "shows"
+      | "tickets"
+      | "payments"
+      | "contacts"
+      | "receipts"
+      | "refundHandlers"
+      | "orders"
+      | "deposits"
+      | "refundAccounts"
+      | "ledger"
+      | "emailHandlers"
     >,
   ) {}
 
   onOwedMoney(_query: Decoder<"OwedMoney">, context: Context): void {
     this.list.reply(context).set({
-      refunds: this.refunds(),
+      refunds: this.refunds(this.office.payments.refunds.values(), this.office.deposits.orderIds()),
       accounts: this.accounts(),
       shows: this.shows(),
       reversals: this.reversals(),
     });
   }
 
-  onPayRefund({ refundId, isByTransfer }: Decoder<"PayRefund">, context: Context): void {
+  /** Lists what the venue owes one order. */
+  owedTo(orderId: number): Message<"OwedMoneyList">["refunds"] {
+    return this.refunds(
+      [...this.office.payments.refunds.values()].filter((due) => due.orderId === orderId),
+      [orderId],
+    );
+  }
+
+  onPayRefund(command: Decoder<"PayRefund">, context: Context): void {
+    const { refundId, isByTransfer, amount } = command.toObject();
     const { payments, refundHandlers, shows, receipts } = this.office;
-    const due = payments.refunds.get(refundId);
+    const [due, surplus] = [payments.refunds.get(refundId), this.surplusWith(refundId)];
+    const owed = (due ?? surplus)?.amount;
+    if (owed !== undefined && (amount ?? owed) !== owed) {
+      return context.reject(RejectionCode.PriceChanged, owed);
+    }
+    if (surplus !== undefined) return this.payBack(surplus, isByTransfer, context);
     // The payment service still pays the others, and the guest would get the money twice.
     if (due === undefined || !this.isPayable(due)) {
       return context.reject(RejectionCode.UnknownPayment, refundId);
@@ -57,6 +84,24 @@ export class OwedMoneyHandlers {
       );
     }
     refundHandlers.end(due, way === PaymentWay.Cash ? "cash-back" : "money-back", context);
+  }
+
+  private surplusWith(refundId: number): Deposit | undefined {
+    const { deposits, ledger } = this.office;
+    const isMeant = (each: Deposit): boolean => each.refundId === refundId;
+    return ledger.surplusOf(deposits.all().find(isMeant)?.orderId ?? 0).find(isMeant);
+  }
+
+  private payBack(surplus: Deposit, isByTransfer: boolean, context: Context): void {
+    const { ledger, emailHandlers } = this.office;
+    const { refundId, accountId, showId, orderId, amount } = surplus;
+    const way = isByTransfer ? PaymentWay.Transfer : methodOf(surplus);
+    this.noted.reply(context).refundId = refundId;
+    ledger.payBack(surplus, way, context);
+    emailHandlers.note(way === PaymentWay.Cash ? "cash-back" : "money-back", accountId, showId, context, {
+      amount,
+      orderId,
+    });
   }
 
   private isPayable(due: DueRefund): boolean {
@@ -103,9 +148,13 @@ export class OwedMoneyHandlers {
       .slice(0, listMax);
   }
 
-  private refunds() {
-    const { payments } = this.office;
-    return [...payments.refunds.values()].slice(0, listMax).map((due) => {
+  /** Describes refunds, and the deposits that some orders do not need. */
+  private refunds(
+    dues: Iterable<DueRefund>,
+    orderIds: readonly number[],
+  ): Message<"OwedMoneyList">["refunds"] {
+    const { payments, ledger, refundAccounts } = this.office;
+    const ofTickets = [...dues].slice(0, listMax).map((due) => {
       const { accountId = 0, assetId = 0 } = payments.get(due.paymentId) ?? {};
       const showId = payments.showOf(due);
       const isDisputed = payments.reversals.isDisputed(due);
@@ -117,10 +166,23 @@ export class OwedMoneyHandlers {
         assetId,
         showId,
         way: this.paymentMethodOf(due),
-        orderId: due.orderId || undefined,
-        name: this.nameOf(accountId, due.orderId),
       };
     });
+    const ofDeposits = orderIds
+      .flatMap((orderId) => ledger.surplusOf(orderId))
+      .map((each) => ({
+        ...each,
+        way: methodOf(each),
+        isRefused: false,
+        isUnknown: false,
+        isDisputed: false,
+      }));
+    return [...ofTickets, ...ofDeposits].slice(0, listMax).map((refund) => ({
+      ...refund,
+      ...refundAccounts.of(refund.orderId),
+      orderId: refund.orderId || undefined,
+      name: this.nameOf(refund.accountId, refund.orderId),
+    }));
   }
 
   /** Returns the payment method by which the customer paid, and by which a refund first goes back. */

@@ -1,14 +1,31 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
-import { type Charge, sumOf } from "../payments/ticket-charges.ts";
+import { type Charge, divide, sumOf } from "../payments/ticket-charges.ts";
 import { divideAmong, taxIn } from "../prices/share.ts";
 import { earnedWith } from "../shows/takings.ts";
 import { type Encoder, encoders, PaymentWay, RefundWay } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import { BOOKS } from "../ticketing-versions.ts";
+import { BOOKS, ORDER_LEDGER } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
+import { type Deposit, methodOf } from "../ledger/deposits.ts";
+import { sharesWithFeesFirst } from "../legacy/before-ledger.ts";
 
 type Payer = Pick<Charge, "accountId" | "orderId">;
+
+/** What one payer pays, or gets back, by one method: an amount for tickets with its tax, and booking fees. */
+export interface Share {
+  readonly payer: Charge;
+  readonly amount: number;
+  readonly tax: number;
+  readonly fee: number;
+}
+
+/** Money of one ticket: its charges, the earliest first, and the fee and tax in them. */
+interface TicketLine {
+  readonly charges: readonly Charge[];
+  readonly fee: number;
+  readonly tax: number;
+}
 
 /** Issues a numbered receipt for each amount that an account takes or gives back for tickets. Hot path. */
 export class ReceiptBook {
@@ -16,7 +33,12 @@ export class ReceiptBook {
   /** Payer of the purchase in `change`; one object, so that a purchase allocates nothing. */
   private readonly buyer = { accountId: 0, orderId: 0 };
 
-  constructor(private readonly office: Pick<Office, "holds" | "tickets" | "payments" | "change">) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "holds" | "tickets" | "payments" | "change" | "charges" | "invoiceHandlers"
+    >,
+  ) {}
 
   /** Issues the receipts of the purchase in `change`. */
   purchase(context: Context): void {
@@ -24,6 +46,9 @@ export class ReceiptBook {
     const { change, holds, tickets } = this.office;
     const { slot, show, paidAmount, paidFee } = change;
     const first = holds.firstTicketId[slot];
+    if (this.office.charges.byTicket.has(first)) {
+      return this.mixedPurchase(first, holds.count[slot], show, context);
+    }
     const paymentId = tickets.pageOf(first).paymentId[tickets.rowOf(first)];
     const way = this.paymentMethodOf(tickets.refundMethodOf(first), paymentId);
     const { buyer } = this;
@@ -39,32 +64,52 @@ export class ReceiptBook {
     if (context.version < BOOKS) return;
     const { change, tickets } = this.office;
     const { taxPpm } = show.terms;
-    let [kept, tax, feeLeft] = [0, 0, change.paidFee];
-    for (const { ticketId } of change.refunded) {
-      const page = tickets.pageOf(ticketId);
-      const at = tickets.rowOf(ticketId);
+    let kept = 0;
+    const lines = change.refunded.map(({ ticketId, charges = [] }) => {
+      const [page, at] = [tickets.pageOf(ticketId), tickets.rowOf(ticketId)];
       kept += page.keptAmount[at];
-      tax += taxIn(page.price[at] - page.fee[at], taxPpm) - taxIn(earnedWith(page, at), taxPpm);
-    }
-    const fees = change.paidBack.map(({ amount }) => {
-      const fee = Math.min(feeLeft, amount);
-      feeLeft -= fee;
-      return fee;
+      const tax = taxIn(page.price[at] - page.fee[at], taxPpm) - taxIn(earnedWith(page, at), taxPpm);
+      return { charges, tax, fee: change.paidFee === 0 ? 0 : page.fee[at] };
     });
-    const taxes = divideAmong(
-      tax,
-      change.paidBack.map(({ amount }, nth) => amount - fees[nth]!),
-    );
-    for (const [nth, payer] of change.paidBack.entries()) {
-      const { way, paymentId, amount } = payer;
-      const paidBy = this.paymentMethodOf(way, paymentId);
-      this.issue(show, payer, paidBy, amount - fees[nth]!, taxes[nth]!, true, kept, context);
-      this.issueForFee(show, payer, paidBy, fees[nth]!, true, context);
-      kept = 0;
+    const shares =
+      context.version < ORDER_LEDGER ? sharesWithFeesFirst(change, totalOf(lines, "tax")) : sharesOf(lines);
+    this.issueShares(show, shares, true, kept, context);
+    for (const orderId of new Set(shares.map(({ payer }) => payer.orderId))) {
+      const own = shares.filter(({ payer }) => payer.orderId === orderId);
+      const [feeAmount, taxAmount] = [totalOf(own, "fee"), totalOf(own, "tax")];
+      const line = {
+        showId: show.terms.id,
+        placeCount: lines.length,
+        amount: totalOf(own, "amount") + feeAmount,
+      };
+      this.office.invoiceHandlers.credit(orderId, { ...line, feeAmount, taxPpm, taxAmount }, context);
     }
+    if (shares.length > 0) return;
     const [{ ticketId }] = change.refunded;
     const payer = { accountId: tickets.accountOf(ticketId), orderId: tickets.orderOf(ticketId) };
     this.issue(show, payer, this.paymentMethodOf(change.refundMethod, 0), 0, 0, true, kept, context);
+  }
+
+  /** Issues the receipt of a deposit, or its reversal. */
+  deposit(
+    deposit: Deposit,
+    isReversal: boolean,
+    context: Context,
+    way: PaymentWay = methodOf(deposit),
+  ): void {
+    const { payeeAccountId, showId: id, assetId, amount } = deposit;
+    this.publish(
+      payeeAccountId,
+      { id, assetId },
+      0,
+      deposit,
+      way,
+      amount,
+      0,
+      isReversal,
+      0,
+      context,
+    ).isDeposit = true;
   }
 
   /**
@@ -112,6 +157,33 @@ export class ReceiptBook {
     const tax = taxIn(amount, show.terms.taxPpm);
     this.issue(show, payer, from, amount, tax, false, 0, context);
     this.issue(show, payer, to, amount, tax, true, 0, context);
+  }
+
+  private mixedPurchase(first: number, count: number, show: Show, context: Context): void {
+    const { tickets, charges } = this.office;
+    const lines = Array.from({ length: count }, (_, nth) => {
+      const [{ price, fee }, at] = [tickets.pageOf(first + nth), tickets.rowOf(first + nth)];
+      return {
+        charges: charges.of(first + nth),
+        fee: fee[at],
+        tax: taxIn(price[at] - fee[at], show.terms.taxPpm),
+      };
+    });
+    this.issueShares(show, sharesOf(lines), false, 0, context);
+  }
+
+  private issueShares(
+    show: Show,
+    shares: readonly Share[],
+    isRefund: boolean,
+    kept: number,
+    context: Context,
+  ): void {
+    for (const [nth, { payer, amount, tax, fee }] of shares.entries()) {
+      const way = this.paymentMethodOf(payer.way, payer.paymentId);
+      this.issue(show, payer, way, amount, tax, isRefund, nth === 0 ? kept : 0, context);
+      this.issueForFee(show, payer, way, fee, isRefund, context);
+    }
   }
 
   /** Sums the tax of new tickets. Most of a purchase have one price. */
@@ -165,7 +237,7 @@ export class ReceiptBook {
 
   private publish(
     payeeAccountId: number,
-    { id, assetId }: Show["terms"],
+    { id, assetId }: Pick<Show["terms"], "id" | "assetId">,
     taxPpm: number,
     payer: Payer,
     way: PaymentWay,
@@ -194,3 +266,28 @@ export class ReceiptBook {
     return receipt;
   }
 }
+
+/** Sums tickets by payer and method. A sale and its refund both use it, so their receipts mirror each other. */
+function sharesOf(lines: readonly TicketLine[]): Share[] {
+  const shares = new Map<string, Share>();
+  for (const { charges, fee, tax } of lines) {
+    // The earliest charges bear the fee, as they do when it is not refunded.
+    const fees = divide(charges, fee).taken;
+    const amounts = charges.map(({ amount }, nth) => amount - (fees[nth]?.amount ?? 0));
+    const taxes = divideAmong(tax, amounts);
+    for (const [nth, payer] of charges.entries()) {
+      const key = `${payer.orderId} ${payer.accountId} ${payer.way} ${payer.paymentId}`;
+      const sum = shares.get(key) ?? { amount: 0, tax: 0, fee: 0 };
+      shares.set(key, {
+        payer,
+        amount: sum.amount + amounts[nth]!,
+        tax: sum.tax + taxes[nth]!,
+        fee: sum.fee + payer.amount - amounts[nth]!,
+      });
+    }
+  }
+  return [...shares.values()];
+}
+
+const totalOf = <Name extends string>(rows: readonly Readonly<Record<Name, number>>[], name: Name): number =>
+  rows.reduce((sum, row) => sum + row[name], 0);

@@ -2,7 +2,7 @@ import { bool, enumOf, group, i53, optional, u32, u53, utf8 } from "../../contra
 import { completeSinceUs, cursor, PAGE_ROWS_MAX, pageFields } from "../../contract/history-page.ts";
 import { addedIn } from "../messages/contract-part.ts";
 import { office } from "../ticketing-roles.ts";
-import { invoiceLine } from "./books-part.ts";
+import { invoiceLine, isDeposit } from "./books-part.ts";
 import { ofOrder } from "../messages/ticketing-fields.ts";
 import { recipient } from "../messages/personal-fields.ts";
 
@@ -119,6 +119,7 @@ export const receiptsPart = addedIn(3, {
           isFee: bool("true for a booking fee"),
           clerkPrincipalId: optional(u32("the clerk at the box office")),
           orderId: ofOrder,
+          isDeposit,
         }),
       },
     },

@@ -12,7 +12,13 @@ import {
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { isOffice } from "../ticketing-roles.ts";
-import { EMAIL_EFFECTS, FORGOTTEN_LANGUAGES, ORDERS, SHARES } from "../ticketing-versions.ts";
+import {
+  EMAIL_EFFECTS,
+  FORGOTTEN_LANGUAGES,
+  ORDERS,
+  SHARES,
+  UNPAID_ORDER_EMAILS,
+} from "../ticketing-versions.ts";
 import { addressKey, type Buyer } from "../orders/order-book.ts";
 import { cutToBytes } from "../../contract/values/text.ts";
 import { sendTicketsToContacts } from "../legacy/before-orders.ts";
@@ -48,6 +54,8 @@ export class EmailHandlers {
       | "orders"
       | "timeline"
       | "emailHandlers"
+      | "payments"
+      | "reservationNotices"
     >,
   ) {}
 
@@ -72,21 +80,20 @@ export class EmailHandlers {
     if (!isWaiting) this.note(again, accountId, 0, context, { orderId });
   }
 
-  /** Notes an email to each customer with valid tickets. @returns their number */
+  /** Notes an email to each customer with valid tickets or an unpaid order. @returns their number */
   writeToAll(
     kind: EmailKind,
     show: Show,
     context: Context,
     letter: { readonly subject: string; readonly text: string } = { subject: "", text: "" },
   ): number {
-    const { catalogue, emails, tickets } = this.office;
+    const { catalogue, emails } = this.office;
     const { now, version } = context;
     const showId = show.terms.id;
     const receivers = new Map<number | string, Receiver>();
-    for (const id of tickets.ofShow(showId)) {
-      const receiver = { accountId: tickets.accountOf(id), orderId: tickets.orderOf(id) };
+    for (const receiver of this.guestsOf(showId, kind, context)) {
       const mail = this.buyerOf(receiver)?.mail ?? "";
-      if (tickets.statusOf(id) !== TicketStatus.Valid || mail === "") continue;
+      if (mail === "") continue;
       // A letter is the same for all orders of a buyer; the other emails describe one order.
       const isOnce = kind === "letter" && receiver.orderId !== 0;
       receivers.set(isOnce ? addressKey(mail) : receiver.orderId || receiver.accountId, receiver);
@@ -237,6 +244,24 @@ export class EmailHandlers {
         language: orders.get(orderId)?.language || (emails.languages.get(email.accountId) ?? ""),
       },
     ];
+  }
+
+  private *guestsOf(showId: number, kind: EmailKind, context: Context): Generator<Receiver> {
+    const { tickets, holds, payments, reservationNotices } = this.office;
+    for (const id of tickets.ofShow(showId)) {
+      if (tickets.statusOf(id) !== TicketStatus.Valid) continue;
+      yield { accountId: tickets.accountOf(id), orderId: tickets.orderOf(id) };
+    }
+    if (context.version < UNPAID_ORDER_EMAILS) return;
+    for (const slot of holds.pendingOf("showId", showId)) {
+      const orderId = reservationNotices.orderOf(slot, context);
+      if (orderId !== 0) yield { accountId: holds.accountId[slot], orderId };
+    }
+    if (kind !== "show-cancelled") return;
+    // The recipient of an overdue invoice has no seats, but may be about to transfer the money.
+    for (const payment of payments.open.values()) {
+      if (payment.invoiceNumber > 0 && payment.places.some((place) => place.showId === showId)) yield payment;
+    }
   }
 
   private buyerOf({ accountId, orderId }: Receiver): Buyer | undefined {

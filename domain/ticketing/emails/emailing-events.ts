@@ -1,17 +1,23 @@
 import type { Context } from "../../contract/context.ts";
 import { type EventParts, OfficeEvents } from "../office/office-events.ts";
 import type { Show } from "../halls/show.ts";
-import { ORDERS } from "../ticketing-versions.ts";
-import { RefundWay } from "../ticketing-messages.ts";
+import { ORDER_LEDGER, ORDERS } from "../ticketing-versions.ts";
+import { RefundWay, SalePhase } from "../ticketing-messages.ts";
 import { emailRefundToContact } from "../legacy/before-orders.ts";
 import type { Office } from "../office/office.ts";
 
 /** Publishes the changes of a command, and starts the emails and refunds that follow from them. */
 export class EmailingEvents extends OfficeEvents {
   constructor(
-    protected override readonly office: EventParts & Pick<Office, "emailHandlers" | "refundHandlers">,
+    protected override readonly office: EventParts &
+      Pick<Office, "emailHandlers" | "refundHandlers" | "reservationNotices">,
   ) {
     super(office);
+  }
+
+  override hold(slot: number, context: Context): void {
+    super.hold(slot, context);
+    this.office.reservationNotices.holdChanged(slot, context);
   }
 
   override purchase(context: Context): void {
@@ -30,6 +36,14 @@ export class EmailingEvents extends OfficeEvents {
     super.paidBack(show, context);
     const { change, refundHandlers } = this.office;
     for (const { refundId } of change.refundsDue) refundHandlers.start(refundId, context);
+    // A transfer takes days, and may need the guest's account. The email about a cancellation says so itself.
+    if (context.version < ORDER_LEDGER || show.phase === SalePhase.Cancelled) return;
+    for (const { isForOffice, orderId, amount } of change.refundsDue) {
+      const { accountId } = change.paidBack.find((charge) => charge.orderId === orderId)!;
+      if (isForOffice) {
+        this.office.emailHandlers.note("refund-due", accountId, show.terms.id, context, { orderId, amount });
+      }
+    }
   }
 
   override refund(context: Context): void {

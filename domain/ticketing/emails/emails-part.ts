@@ -21,7 +21,7 @@ import { EMAIL_EFFECTS, EMAILS, ORDERS } from "../ticketing-versions.ts";
 const mailId = id("the email");
 const kind = ascii(
   16,
-  "kind of email: tickets, tickets-again, seats-held, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote",
+  "kind of email: tickets, tickets-again, seats-held, part-paid, payment-reminder, order-expired, order-cancelled, invoice-voided, refund-due, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote",
 );
 const subject = utf8(200, "subject of the email");
 const text = utf8(8_000, "text of the email; an empty line begins a paragraph");
@@ -38,7 +38,7 @@ const notedMail = {
   notedAt: u53("cluster time of the event that caused the email", "microseconds since 1970"),
   firstTicketId: optional(id("the first of the new tickets")),
   ticketCount: u16("new tickets; their ids are consecutive"),
-  amount: u53("money of a refund; 0 for other emails", "minor units"),
+  amount: u53("money of a refund or a part payment; 0 for other emails", "minor units"),
   deadline: optional(u53("time until which the seats are held", "microseconds since 1970")),
   letterId: optional(id("the organiser's letter")),
   name,
@@ -53,6 +53,12 @@ export type EmailKind =
   | "tickets"
   | "tickets-again"
   | "seats-held"
+  | "part-paid"
+  | "payment-reminder"
+  | "order-expired"
+  | "order-cancelled"
+  | "invoice-voided"
+  | "refund-due"
   | "show-moved"
   | "show-cancelled"
   | "money-back"
@@ -68,7 +74,7 @@ export const emailsPart = addedIn(EMAILS, {
   commands: {
     WriteToGuests: {
       id: 270,
-      doc: "Sends an email to all customers with valid tickets for a show and an email address.",
+      doc: "Sends an email to all customers with valid tickets or a reservation for a show and an email address.",
       example: { showId: 21, subject: "Use the side entrance", text: "The front doors are being repaired." },
       roles: organisers,
       reply: "GuestsWritten",

@@ -47,6 +47,7 @@ export class HoldHandlers {
       | "refunds"
       | "hooks"
       | "placement"
+      | "reservationNotices"
     >,
   ) {}
 
@@ -165,16 +166,19 @@ export class HoldHandlers {
     if (change.isRefused(code, context)) return;
     this.holdExtended.reply(context).set({ holdId, deadline: holds.deadline[change.slot] });
     events.hold(change.slot, context);
+    this.office.reservationNotices.planReminder(change.slot, context);
     if (!this.office.placement.reserve(change.slot, context)) emailHandlers.seatsHeld(change.slot, context);
   }
 
   onReleaseHold(command: Decoder<"ReleaseHold">, context: Context): void {
     const { change, holdLifecycle, events, waitingListHandlers } = this.office;
     const { holdId } = command;
+    const orderId = this.office.reservationNotices.orderOf(this.office.holds.find(holdId), context);
     if (change.isRefused(holdLifecycle.releaseHold(holdId, context), context)) return;
     this.holdReleased.reply(context).holdId = holdId;
     events.seats(context);
     events.hold(change.slot, context);
+    this.office.reservationNotices.ended(change.slot, orderId, context);
     waitingListHandlers.offerFreed(change.show, context);
   }
 
@@ -214,9 +218,11 @@ export class HoldHandlers {
       outageWatch.keep(slot, context);
       return events.hold(slot, context);
     }
+    const orderId = this.office.reservationNotices.orderOf(slot, context);
     holdLifecycle.timeOutHold(timer.key, context);
     events.seats(context);
     events.hold(change.slot, context);
+    this.office.reservationNotices.ended(slot, orderId, context);
     waitingListHandlers.offerFreed(change.show, context);
   }
 

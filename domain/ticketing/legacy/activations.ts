@@ -4,10 +4,15 @@ import { isCardPayment } from "../payments/payment-book.ts";
 import {
   CHECKS_PER_PAYMENT,
   EMAIL_EFFECTS,
+  ORDER_LEDGER,
   ORDERS,
   PAYMENT_CHECKS,
   REFUND_EFFECTS,
+  UNPAID_ORDER_EMAILS,
 } from "../ticketing-versions.ts";
+
+/** Most reservations that get a reminder at the activation, because one command sets a limited number of timers. */
+const remindersMax = 30_000;
 
 /** Hands what the version before has left open to the mechanisms of the version that has just become active. */
 export function takeOverOpenWork(office: Office, context: Context): void {
@@ -24,6 +29,13 @@ export function takeOverOpenWork(office: Office, context: Context): void {
     for (const refundId of payments.refunds.keys()) office.refundHandlers.start(refundId, context);
   }
   if (version === PAYMENT_CHECKS) office.paymentPolling.pollOpen(context);
+  if (version === ORDER_LEDGER) office.promisedParts.migrate(context);
+  if (version === UNPAID_ORDER_EMAILS) {
+    const unpaid = office.holds
+      .slotsById()
+      .filter((slot) => office.reservationNotices.orderOf(slot, context) !== 0);
+    for (const slot of unpaid.slice(-remindersMax)) office.reservationNotices.planReminder(slot, context);
+  }
   if (version === CHECKS_PER_PAYMENT) {
     const open = [...payments.open.values()].filter(isCardPayment);
     for (const { paymentId } of open) office.paymentChecks.start(paymentId, context);

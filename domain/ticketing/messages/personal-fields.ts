@@ -16,3 +16,6 @@ export const recipient: Text = personal(utf8(400, "name and address of the schoo
   since,
   byFirstLine: true,
 });
+
+export const iban: Text = personal(utf8(34, "IBAN for refunds, without spaces; empty if unknown"));
+export const holder: Text = personal(utf8(140, "name of the holder of that account"), { of: "iban" });

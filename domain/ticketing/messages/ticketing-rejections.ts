@@ -232,5 +232,6 @@ export const ticketingRejections = {
     code: 184,
     doc: "The box office records payments in cash, at the card terminal, or by bank transfer for an order with an invoice.",
   },
+  BadIban: { code: 195, doc: "The IBAN is incomplete or mistyped." },
   TimesOutOfOrder: { code: 146, doc: "The sale must end after it begins[, not at {value:time}]." },
 } as const satisfies Readonly<Record<string, RejectionDefinition>>;

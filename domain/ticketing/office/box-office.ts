@@ -18,6 +18,9 @@ import { OfficeChange } from "./office-change.ts";
 import { ExtensionRecords } from "../extensions/extension-records.ts";
 import { OrderBook } from "../orders/order-book.ts";
 import { KeyLinks } from "../customers/key-links.ts";
+import { Deposits } from "../ledger/deposits.ts";
+import { RefundAccounts } from "../ledger/refund-accounts.ts";
+import { VenueSettings } from "../site/venue-settings.ts";
 
 /** State of shows, holds and tickets: the tables that snapshots store, without the handlers that work on them. */
 export class BoxOffice {
@@ -27,6 +30,8 @@ export class BoxOffice {
   readonly tickets: TicketTable = new TicketTable();
   readonly payments: PaymentBook = new PaymentBook();
   readonly orders: OrderBook = new OrderBook();
+  readonly deposits: Deposits = new Deposits();
+  readonly refundAccounts: RefundAccounts = new RefundAccounts(this);
   readonly transfers: TransferBook;
   /** Names of guests without an account, by the hold that was sold to them. Orders have them since version 4. */
   readonly guests: Map<number, string> = new Map();
@@ -36,6 +41,7 @@ export class BoxOffice {
   readonly charges: TicketCharges;
   readonly series: Map<number, Series> = new Map();
   readonly site: SiteContent = new SiteContent();
+  readonly settings: VenueSettings = new VenueSettings();
   readonly proofs: Proofs = new Proofs();
   readonly contacts: Contacts;
   readonly keyLinks: KeyLinks = new KeyLinks();

@@ -15,6 +15,8 @@ export interface RefundedTicket {
   readonly amount: number;
   /** External payment of the refund; 0 without one. */
   readonly paymentId: number;
+  /** Parts of the amount, the earliest first; absent before version 3. */
+  readonly charges?: readonly Charge[];
 }
 
 /**

@@ -49,6 +49,11 @@ import { OrderMigration } from "../legacy/order-migration.ts";
 import { OrderPlacement } from "../orders/order-placement.ts";
 import { OrderTimeline } from "../orders/order-timeline.ts";
 import { PlainDataHandlers } from "../legacy/plain-data-handlers.ts";
+import { LedgerAssignments } from "../bank/assignments.ts";
+import { OrderLedger } from "../ledger/order-ledger.ts";
+import { ReservationNotices } from "../orders/reservation-notices.ts";
+import { VenueSettingsHandlers } from "../site/venue-settings.ts";
+import { PromisedParts } from "../legacy/before-ledger.ts";
 
 /**
  * The ticket office: its state, and every object that works on it.
@@ -76,6 +81,8 @@ export class Office extends BoxOffice {
   readonly showRefunds: ShowRefunds = new ShowRefunds(this);
   readonly paymentRequests: PaymentRequests = new PaymentRequests(this);
   readonly ticketExchange: TicketExchange = new TicketExchange(this);
+  readonly ledger: OrderLedger = new OrderLedger(this);
+  readonly assignments: LedgerAssignments = new LedgerAssignments(this);
 
   // Handlers. The service finds them by their `on…` methods.
   readonly customFieldHandlers: CustomFieldHandlers = new CustomFieldHandlers(this);
@@ -90,6 +97,7 @@ export class Office extends BoxOffice {
   readonly paymentHandlers: PaymentHandlers = new PaymentHandlers(this);
   readonly paymentChecks: PaymentChecks = new PaymentChecks(this);
   readonly orderHandlers: OrderHandlers = new OrderHandlers(this);
+  readonly reservationNotices: ReservationNotices = new ReservationNotices(this);
   readonly chartHandlers: ChartHandlers = new ChartHandlers(this);
   readonly showHandlers: ShowHandlers = new ShowHandlers(this);
   readonly holdHandlers: HoldHandlers = new HoldHandlers(this);
@@ -100,6 +108,7 @@ export class Office extends BoxOffice {
   readonly showReport: ShowReport = new ShowReport(this);
   readonly taxCorrection: TaxCorrection = new TaxCorrection(this);
   readonly siteHandlers: SiteHandlers = new SiteHandlers(this);
+  readonly settingsHandlers: VenueSettingsHandlers = new VenueSettingsHandlers(this);
   readonly programmeQueries: ProgrammeQueries = new ProgrammeQueries(this);
   readonly takingsReport: TakingsReport = new TakingsReport(this);
   readonly contactHandlers: ContactHandlers = new ContactHandlers(this);
@@ -112,6 +121,7 @@ export class Office extends BoxOffice {
   readonly orderMigration: OrderMigration = new OrderMigration(this);
   readonly plainDataHandlers: PlainDataHandlers = new PlainDataHandlers(this);
   readonly paymentPolling: PaymentPolling = new PaymentPolling(this);
+  readonly promisedParts: PromisedParts = new PromisedParts(this);
 }
 
 type IfHandlers<Member> = Extract<keyof Member, `on${Capitalize<string>}`> extends never ? never : Member;

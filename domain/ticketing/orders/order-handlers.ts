@@ -2,10 +2,8 @@ import type { Context } from "../../contract/context.ts";
 import { DAY_US } from "../../contract/values/wall-clock.ts";
 import { noSeat } from "../halls/show.ts";
 import { checkHolds } from "../payments/held-together.ts";
-import type { Payment } from "../payments/payment-book.ts";
 import { taxIn } from "../prices/share.ts";
 import { seatNameOf } from "../seating/seat-names.ts";
-import { showsPerSeriesMax } from "../ticketing-limits.ts";
 import {
   type Decoder,
   encoders,
@@ -13,19 +11,17 @@ import {
   OrderStep,
   PaymentStatus,
   PaymentWay,
+  RefundWay,
   RejectionCode,
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { TicketFlag } from "../tickets/ticket-table.ts";
 import { buyerOrdersMax, orderTicketsMax } from "./orders-part.ts";
 import type { Office } from "../office/office.ts";
-
-/** The unpaid part of an order. */
-interface Unpaid {
-  readonly slots: readonly number[];
-  readonly payment: Payment | undefined;
-  readonly dueAmount: number;
-}
+import { ORDER_LEDGER } from "../ticketing-versions.ts";
+import { payWholeOrder } from "../legacy/before-ledger.ts";
+import { depositsMax, paymentMax, type Unpaid } from "../ledger/order-ledger.ts";
+import { BY_TRANSFER } from "../ledger/deposits.ts";
 
 /** Handles the office's commands for one order, and the queries of orders. Cold path. */
 export class OrderHandlers {
@@ -46,6 +42,12 @@ export class OrderHandlers {
       | "emailHandlers"
       | "invoiceHandlers"
       | "paymentHandlers"
+      | "ledger"
+      | "transfers"
+      | "refundAccounts"
+      | "owedMoneyHandlers"
+      | "records"
+      | "paymentRequests"
     >,
   ) {}
 
@@ -71,7 +73,7 @@ export class OrderHandlers {
       const isOver = startsAt !== 0 && startsAt + DAY_US <= context.now;
       return tickets.statusOf(ticketId) === TicketStatus.Valid && !isOver;
     });
-    const { slots } = this.unpaidOf(orderId, accountId);
+    const { slots } = this.office.ledger.unpaidOf(orderId, accountId);
     if (!hasTickets && slots.length === 0) return context.reject(RejectionCode.NothingToSend, orderId);
     new encoders.OrderUpdated().reply(context).orderId = orderId;
     if (hasTickets) emailHandlers.note("tickets", accountId, 0, context, { orderId });
@@ -80,36 +82,41 @@ export class OrderHandlers {
 
   onReservationStands({ key: orderId }: Decoder<"ReservationStands">, context: Context): void {
     const order = this.office.orders.get(orderId);
-    const [slot] = order === undefined ? [] : this.unpaidOf(orderId, order.accountId).slots;
+    const [slot] = order === undefined ? [] : this.office.ledger.unpaidOf(orderId, order.accountId).slots;
     if (slot !== undefined) this.office.emailHandlers.seatsHeld(slot, context);
   }
 
-  onPayOrder({ orderId, way, amount }: Decoder<"PayOrder">, context: Context): void {
-    const { holds, change, invoiceHandlers, paymentHandlers } = this.office;
+  onPayOrder(command: Decoder<"PayOrder">, context: Context): void {
+    const paid = command.toObject();
+    const { orderId, way, amount } = paid;
+    const { change, ledger, transfers, paymentHandlers } = this.office;
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
-    const { slots, payment, dueAmount } = this.unpaidOf(orderId, accountId);
-    const invoice = payment !== undefined && payment.invoiceNumber > 0 ? payment : undefined;
-    const isTransfer = way === PaymentWay.Transfer && invoice !== undefined;
-    if (!isTransfer && way !== PaymentWay.Cash && way !== PaymentWay.Terminal) {
-      return context.reject(RejectionCode.PaymentWayUnfit);
-    }
-    const isWhole = invoice === undefined || invoice.places.length === slots.length;
-    if (!isTransfer && (slots.length === 0 || !isWhole)) return context.reject(RejectionCode.NothingToPay);
-    if (amount !== dueAmount) return context.reject(RejectionCode.PriceChanged, dueAmount);
-    if (isTransfer) {
-      new encoders.OrderUpdated().reply(context).orderId = orderId;
-      return void paymentHandlers.captureWhole(invoice, `recorded ${invoice.paymentId}`, context);
-    }
-    if (payment?.status === PaymentStatus.Authorised) {
-      return context.reject(RejectionCode.PaymentUnderWay, payment.paymentId);
-    }
-    const holdIds = slots.map((slot) => holds.id[slot]);
-    if (change.isRefused(checkHolds(this.office, holdIds, context), context)) return;
+    const unpaid = ledger.unpaidOf(orderId, accountId);
+    if (change.isRefused(this.checkPayment(paid, unpaid, context), context)) return;
     new encoders.OrderUpdated().reply(context).orderId = orderId;
-    if (invoice !== undefined) invoiceHandlers.cancel(invoice, context);
-    else if (payment !== undefined) paymentHandlers.abandon(payment, context);
-    paymentHandlers.sellAtWindow(holdIds, way === PaymentWay.Terminal, "", context);
+    const { slots, payment } = unpaid;
+    if (payment?.invoiceNumber === 0 && amount === unpaid.dueAmount) {
+      paymentHandlers.abandon(payment, context);
+    }
+    if (context.version < ORDER_LEDGER) return payWholeOrder(this.office, unpaid, way, context);
+    const atWindow = way === PaymentWay.Cash ? RefundWay.Cash : RefundWay.Terminal;
+    const received = { way: way === PaymentWay.Transfer ? BY_TRANSFER : atWindow, amount, transferId: 0 };
+    if (payment === undefined || payment.invoiceNumber === 0) {
+      return ledger.payHolds(orderId, slots, received, context);
+    }
+    if (way === PaymentWay.Transfer) transfers.expect(payment.paymentId, amount);
+    ledger.payInvoice(payment, received, `recorded ${payment.paymentId}`, context);
+  }
+
+  onSetRefundAccount(command: Decoder<"SetRefundAccount">, context: Context): void {
+    const { orderId, ...account } = command.toObject();
+    const { orders, refundAccounts } = this.office;
+    const isKnown = orders.get(orderId) !== undefined;
+    if (isKnown) refundAccounts.set(orderId, account, context);
+    refundAccounts.release(account, context);
+    if (isKnown) new encoders.OrderUpdated().reply(context).orderId = orderId;
+    else context.reject(RejectionCode.UnknownOrder, orderId);
   }
 
   onOrder(query: Decoder<"Order">, context: Context): void {
@@ -118,12 +125,13 @@ export class OrderHandlers {
     const accountId = this.accountOf(orderId, context);
     if (accountId === undefined) return;
     const { name = "", mail = "" } = orders.get(orderId) ?? {};
-    const { slots, payment, dueAmount } = this.unpaidOf(orderId, accountId);
+    const { slots, payment, dueAmount } = this.office.ledger.unpaidOf(orderId, accountId);
     const ticketIds = this.ticketsOf(orderId).filter((ticketId) => ticketId > afterTicketId);
     new encoders.OrderDetails().reply(context).set({
       orderId,
       accountId,
       dueAmount,
+      ...this.balanceOf(orderId),
       paymentId: payment?.paymentId,
       invoiceNumber: payment?.invoiceNumber || undefined,
       isLast: ticketIds.length <= orderTicketsMax,
@@ -146,6 +154,60 @@ export class OrderHandlers {
     new encoders.BuyerOrderList().reply(context).set({ orders: orderIds.map((id) => ({ orderId: id })) });
   }
 
+  /** @returns 0, or a `RejectionCode` with its value in `change` */
+  private checkPayment(
+    paid: Message<"PayOrder">,
+    { slots, payment, dueAmount }: Unpaid,
+    context: Context,
+  ): number {
+    const { holds, change, ledger } = this.office;
+    const { orderId, way, amount } = paid;
+    const invoice = payment !== undefined && payment.invoiceNumber > 0 ? payment : undefined;
+    const isTransfer = way === PaymentWay.Transfer && invoice !== undefined;
+    if (!isTransfer && way !== PaymentWay.Cash && way !== PaymentWay.Terminal) {
+      return change.refuse(RejectionCode.PaymentWayUnfit);
+    }
+    const isWhole = invoice === undefined || invoice.places.length === slots.length;
+    if (!isTransfer && (slots.length === 0 || !isWhole)) return change.refuse(RejectionCode.NothingToPay);
+    if ((paid.dueAmount ?? dueAmount) !== dueAmount) {
+      return change.refuse(RejectionCode.PriceChanged, dueAmount);
+    }
+    if (amount !== dueAmount) {
+      // The box office gives change. A transfer has arrived as it is.
+      const mayDiffer = context.version >= ORDER_LEDGER && (isTransfer || amount < dueAmount);
+      if (!mayDiffer) return change.refuse(RejectionCode.PriceChanged, dueAmount);
+      if (amount === 0 || amount > paymentMax) return change.refuse(RejectionCode.AmountOutOfRange, amount);
+      if (!ledger.hasRoom(orderId)) return change.refuse(RejectionCode.LimitReached, depositsMax);
+    }
+    if (isTransfer) return 0;
+    if (payment?.status === PaymentStatus.Authorised) {
+      return change.refuse(RejectionCode.PaymentUnderWay, payment.paymentId);
+    }
+    return checkHolds(
+      this.office,
+      slots.map((slot) => holds.id[slot]),
+      context,
+    );
+  }
+
+  /** Describes what an order has paid without getting tickets, and what the venue owes it. */
+  private balanceOf(orderId: number) {
+    const { orders, payments, ledger, refundAccounts, owedMoneyHandlers } = this.office;
+    const refunds = owedMoneyHandlers.owedTo(orderId);
+    const owedBy = (...ways: PaymentWay[]): number =>
+      refunds.reduce((sum, { way, amount }) => sum + (ways.includes(way) ? amount : 0), 0);
+    const { paymentId = 0 } = orders.get(orderId) ?? {};
+    return {
+      ...refundAccounts.of(orderId),
+      depositAmount: ledger.depositedBy(orderId),
+      owedAmount: refunds.reduce((sum, { amount }) => sum + amount, 0),
+      owedTransferAmount: owedBy(PaymentWay.Transfer),
+      owedCashAmount: owedBy(PaymentWay.Cash, PaymentWay.Terminal),
+      assetId: refunds[0]?.assetId,
+      invoicePaymentId: payments.isInvoice(paymentId) ? paymentId : undefined,
+    };
+  }
+
   /** Finds the account of an order that the caller may read; otherwise rejects the request. */
   private accountOf(orderId: number, context: Context): number | undefined {
     const { orders, tickets, permissions } = this.office;
@@ -160,20 +222,6 @@ export class OrderHandlers {
 
   private ticketsOf(orderId: number): number[] {
     return this.office.tickets.allOf("orderId", orderId);
-  }
-
-  private unpaidOf(orderId: number, accountId: number): Unpaid {
-    const { holds, orders, payments } = this.office;
-    const slots = holds
-      .pendingOf("accountId", accountId)
-      .filter((slot) => holds.noteOf(slot).orderId === orderId)
-      .sort((a, b) => holds.id[a] - holds.id[b])
-      .slice(0, showsPerSeriesMax);
-    const open = payments.open.get(orders.get(orderId)?.paymentId ?? 0);
-    // An invoice stays due after its seats are free again, because a late transfer buys them if they still are.
-    if (open !== undefined && open.invoiceNumber > 0) return { slots, payment: open, dueAmount: open.amount };
-    const dueAmount = slots.reduce((sum, slot) => sum + holds.amount[slot], 0);
-    return { slots, payment: slots.length === 0 ? undefined : open, dueAmount };
   }
 
   private describe(ticketId: number): Message<"OrderDetails">["tickets"][number] {

@@ -5,6 +5,7 @@ import { accountId, seatText, showId } from "../messages/ticketing-fields.ts";
 import { door, office, organisers } from "../ticketing-roles.ts";
 import { ORDERS } from "../ticketing-versions.ts";
 import { buyer, failure, orderId, stepFields } from "./orders-part.ts";
+import { isDeposit } from "../books/books-part.ts";
 
 export const foundOrdersMax = 100;
 export const foundGuestsMax = 200;
@@ -50,10 +51,13 @@ export const orderHistoryPart = addedIn(ORDERS, {
     },
     FindGuests: {
       id: 13,
-      doc: "Finds the valid tickets of a show by parts of the buyer's name, for the door.",
+      doc: "Finds the valid tickets of a show by parts of the buyer's name, the whole email address, or the number of the order or a ticket, for the door.",
       roles: door | organisers,
       reply: "GuestTicketList",
-      fields: { showId, text: utf8(300, "parts of the name, with at least two letters") },
+      fields: {
+        showId,
+        text: utf8(300, "parts of the name, with at least two letters; or an address, or a number"),
+      },
     },
   },
   replies: {
@@ -110,6 +114,7 @@ export const orderHistoryPart = addedIn(ORDERS, {
           keptAmount: u53("part of the price of returned tickets that the venue kept", "minor units"),
           way: enumOf("PaymentWay", "payment method"),
           isFee: bool("true for a booking fee"),
+          isDeposit,
         }),
         timeline: group(recordRowsMax, "what happened, oldest first", {
           timeUs: u53("time of the entry", "microseconds since 1970"),

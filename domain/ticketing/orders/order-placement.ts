@@ -16,7 +16,7 @@ export class OrderPlacement {
   constructor(
     private readonly office: Pick<
       Office,
-      "holds" | "tickets" | "contacts" | "emails" | "orders" | "timeline" | "keyLinks"
+      "holds" | "tickets" | "contacts" | "emails" | "orders" | "timeline" | "keyLinks" | "refundAccounts"
     >,
   ) {}
 
@@ -134,6 +134,7 @@ export class OrderPlacement {
   /** Erases the name and email address of orders, in the history too. */
   erase(orders: readonly Order[], context: Context): void {
     for (const order of orders) {
+      this.office.refundAccounts.set(order.orderId, undefined, context);
       if (order.name === "" && order.mail === "") continue;
       this.setBuyer(order, { name: "", mail: "" }, context);
       this.office.timeline.note(order, OrderStep.BuyerErased, {}, context);
@@ -146,6 +147,7 @@ export class OrderPlacement {
    */
   retire(shows: ReadonlyMap<number, unknown>, context: Context): void {
     for (const { orderId, accountId, name, mail } of this.office.orders.forgetWithout(shows)) {
+      this.office.refundAccounts.set(orderId, undefined, context);
       if (name === "" || mail !== "") continue;
       new encoders.OrderChanged().publish(context).set({ orderId, accountId, name: "", mail });
     }

@@ -56,8 +56,12 @@ export class OrderSearch {
   }
 
   onFindGuests({ showId, text }: Decoder<"FindGuests">, context: Context): void {
+    const numbered = this.numbered(text.trim(), true);
     // An usher finds one guest at the door, and gets no list of all.
-    if (searchable(text).replaceAll(/[^\p{L}\p{N}]/gu, "").length < guestLettersMin) {
+    if (
+      !NUMBER.test(text.trim()) &&
+      searchable(text).replaceAll(/[^\p{L}\p{N}]/gu, "").length < guestLettersMin
+    ) {
       return context.reject(RejectionCode.SearchTooShort, guestLettersMin);
     }
     const matches = matcherOf(text);
@@ -66,8 +70,11 @@ export class OrderSearch {
       const { ticketId, status, sectionNumber = 0, rowName, label } = ticket;
       const orderId = this.rows.ofTicket.get([ticketId])?.orderId;
       if (orderId === undefined || status !== TicketStatus.Valid) continue;
-      const name = this.rows.buyers.get([orderId])?.name ?? "";
-      if (matches(this.history.reveal(name))) {
+      const { name = "", mail = "" } = this.rows.buyers.get([orderId]) ?? {};
+      // Only a whole address matches, so that an usher cannot work one out letter by letter.
+      const hasAddress =
+        text.includes("@") && searchable(this.history.reveal(mail)) === searchable(text).trim();
+      if (numbered.includes(orderId) || hasAddress || matches(this.history.reveal(name))) {
         tickets.push({ ticketId, orderId, sectionNumber, rowName, label, name });
       }
       if (tickets.length > foundGuestsMax) break;
@@ -93,8 +100,8 @@ export class OrderSearch {
     });
   }
 
-  /** Finds the orders that a text names by their own number, or by the number or the code of a ticket. */
-  private numbered(text: string): number[] {
+  /** Finds the orders that a text names by their own number, or by the number or the code of a ticket. At the door, a bare number is an order's. */
+  private numbered(text: string, isAtDoor = false): number[] {
     const { orders, ofTicket } = this.rows;
     const number = Number(NUMBER.exec(text)?.[1] ?? 0);
     const coded = ticketsInCode(text);
@@ -103,7 +110,11 @@ export class OrderSearch {
       coded.find(({ showId, ticketId }) => this.sold.find(ticketId)?.showId === showId) ?? coded[0];
     const ofThatTicket = ofTicket.get([scanned?.ticketId ?? number])?.orderId ?? 0;
     const isTicket = scanned !== undefined || /^ticket/i.test(text);
-    const orderIds = isTicket ? [ofThatTicket] : /^\d/.test(text) ? [number, ofThatTicket] : [number];
+    const orderIds = isTicket
+      ? [ofThatTicket]
+      : /^\d/.test(text) && !isAtDoor
+        ? [number, ofThatTicket]
+        : [number];
     return [...new Set(orderIds)].filter((orderId) => orders.get([orderId]) !== undefined);
   }
 

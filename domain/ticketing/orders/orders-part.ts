@@ -7,6 +7,7 @@ import {
   group,
   id,
   optional,
+  since,
   u16,
   u32,
   u53,
@@ -24,8 +25,8 @@ import {
   showId,
 } from "../messages/ticketing-fields.ts";
 import { office } from "../ticketing-roles.ts";
-import { ORDERS } from "../ticketing-versions.ts";
-import { emailAddress, guestName } from "../messages/personal-fields.ts";
+import { ORDER_LEDGER, ORDERS, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
+import { emailAddress, guestName, holder, iban } from "../messages/personal-fields.ts";
 
 export const orderId = id("order id");
 /** The only personal data of an order. */
@@ -98,15 +99,29 @@ export const ordersPart = addedIn(ORDERS, {
     },
     PayOrder: {
       id: 402,
-      doc: "Records the payment of an unpaid order and issues its tickets. A payment in cash or at the terminal cancels the order's invoice.",
+      doc: "Records a payment of an unpaid order, and issues its tickets once nothing is due. Before version 5, it takes only the whole amount, and cash or the terminal cancels the order's invoice.",
       example: { orderId: 1, way: "cash", amount: 6000 },
       roles: office,
       reply: "OrderUpdated",
       fields: {
         orderId,
         way: enumOf("PaymentWay", "cash, terminal, or transfer for an order with an invoice"),
-        amount: u53("amount taken, which must be the amount due", "minor units"),
+        amount: u53("amount taken; only a transfer may exceed the amount due", "minor units"),
+        dueAmount: since(
+          ORDER_LEDGER,
+          optional(u53("amount due as the clerk has seen it; any other rejects the command", "minor units")),
+        ),
       },
+    },
+    SetRefundAccount: {
+      id: 800,
+      since: ORDER_LEDGER,
+      doc: "Sets the bank account to which the refunds of an order are transferred.",
+      example: { orderId: 1, iban: "DE02120300000000202051", holder: "Riverside School" },
+      roles: office,
+      movesMoney: true,
+      reply: "OrderUpdated",
+      fields: { orderId, iban, holder },
     },
   },
   queries: {
@@ -134,6 +149,13 @@ export const ordersPart = addedIn(ORDERS, {
       key: "the order's number",
       fields: {},
     },
+    PaymentReminder: {
+      id: 801,
+      since: UNPAID_ORDER_EMAILS,
+      doc: "Reminds the buyer of an unpaid order that its reservation ends soon.",
+      key: "the hold",
+      fields: {},
+    },
     OrdersGoOn: {
       id: 405,
       doc: "Publishes more of the orders that the activation of version 4 made of earlier purchases.",
@@ -153,6 +175,23 @@ export const ordersPart = addedIn(ORDERS, {
         paymentId: optional(id("the open payment or invoice")),
         invoiceNumber: optional(u53("number of the open invoice")),
         isLast: bool("true if there are no tickets after these"),
+        depositAmount: since(ORDER_LEDGER, u53("payments that have bought no tickets", "minor units"), 0),
+        owedAmount: since(ORDER_LEDGER, u53("refunds that are not paid yet", "minor units"), 0),
+        owedTransferAmount: since(
+          ORDER_LEDGER,
+          u53("part of them that goes back by bank transfer", "minor units"),
+          0,
+        ),
+        owedCashAmount: since(
+          ORDER_LEDGER,
+          u53("part of them that the guest collects at the box office", "minor units"),
+          0,
+        ),
+        assetId: since(ORDER_LEDGER, optional(u32("asset of the refunds; absent without any"))),
+        invoicePaymentId: since(
+          ORDER_LEDGER,
+          optional(id("the latest invoice, also if it is paid or cancelled")),
+        ),
         holds: group(50, "the reserved seats", {
           holdId,
           showId,
@@ -181,6 +220,8 @@ export const ordersPart = addedIn(ORDERS, {
           label: seatText("name of the seat; empty in a general-admission area"),
         }),
         ...buyer,
+        iban: since(ORDER_LEDGER, iban),
+        holder: since(ORDER_LEDGER, holder),
       },
     },
     BuyerOrderList: {

@@ -21,6 +21,7 @@ import {
   ALLOCATION_DISCOUNTS,
   BOOKS,
   CHECKED_REFUNDS,
+  ORDER_LEDGER,
   ORDERS,
   REFUND_EFFECTS,
   REFUND_METHODS,
@@ -68,6 +69,18 @@ export const noPlaces: PaidPlaces = {
   subscriptionId: 0,
 };
 
+const creditFields = {
+  noteNumber: number,
+  issuedAt: number,
+  showId: number,
+  placeCount: number,
+  amount: number,
+  feeAmount: number,
+  taxPpm: number,
+  taxAmount: number,
+};
+export type CreditLine = Omit<StateOf<typeof creditFields>, "noteNumber" | "issuedAt">;
+
 /** Payment through a payment service, for one or more holds. */
 const storedPayments = new StoredEntity("payment", {
   paymentId: key,
@@ -100,6 +113,8 @@ const storedPayments = new StoredEntity("payment", {
   orderId: since(ORDERS, number, 0),
   /** Further charges with their refunds. A repeated report refunds none again. */
   secondCharges: since(CHECKED_REFUNDS, list("secondChargeCount", { reference: text, refundId: number }), []),
+  /** Lines of the credit notes of an invoice. */
+  credits: since(ORDER_LEDGER, list("creditCount", creditFields), []),
 });
 export type Payment = Unchanged<StoredIn<typeof storedPayments>>;
 

@@ -158,15 +158,6 @@ export class PaymentHandlers {
     if (replaced !== undefined) this.abandon(replaced, context);
   }
 
-  /** Books the whole amount of an open payment, which the office has received itself. */
-  captureWhole(payment: Payment, reference: string, context: Context): Payment {
-    const { paymentRequests, records } = this.office;
-    const settled = this.capture(payment, reference, payment.amount, context);
-    records.payments.delete(payment.paymentId);
-    paymentRequests.publish(settled, context);
-    return settled;
-  }
-
   onPayment({ paymentId }: Decoder<"Payment">, context: Context): void {
     const { payments, permissions } = this.office;
     const payment = payments.get(paymentId);
@@ -220,7 +211,7 @@ export class PaymentHandlers {
     return authorised;
   }
 
-  private capture(payment: Payment, reference: string, taken: number, context: Context): Payment {
+  capture(payment: Payment, reference: string, taken: number, context: Context): Payment {
     const { payments, holds, placement } = this.office;
     const { paymentId } = payment;
     if (isSettledBy(payment, reference)) return payment; // A repeated report.
@@ -273,7 +264,7 @@ export class PaymentHandlers {
    * Holds all places of a payment. @returns the slots of the pending holds; undefined if a place is not
    * available
    */
-  private takePlaces({ paymentId, accountId, places }: Payment, context: Context): number[] | undefined {
+  takePlaces({ paymentId, accountId, places }: Payment, context: Context): number[] | undefined {
     const { holds, holdLifecycle, records, hooks } = this.office;
     const slots: number[] = [];
     const heldAgain: number[] = [];

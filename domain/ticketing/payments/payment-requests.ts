@@ -49,7 +49,7 @@ export class PaymentRequests {
   add(asked: AskedPayment, extras: readonly HoldExtras[] = this.extrasOf(asked)): Payment {
     const status = PaymentStatus.Requested;
     const noTickets = { exchangedIds: [], offeredId: 0, firstTicketId: 0 };
-    const noInvoice = { invoiceNumber: 0, payeeAccountId: 0, writtenAt: 0, recipient: "" };
+    const noInvoice = { invoiceNumber: 0, payeeAccountId: 0, writtenAt: 0, recipient: "", credits: [] };
     const none = { ...noTickets, ...noInvoice, reference: "", reopenedIds: [], secondCharges: [] };
     const payment = this.office.payments.add({ ...none, ...asked, status });
     this.office.records.notePayment(payment.paymentId, extras);

@@ -14,7 +14,7 @@ import type { TicketingState } from "../office/ticketing-state.ts";
 import { RefundWay } from "../ticketing-messages.ts";
 import { ORDERS, REFUND_METHODS } from "../ticketing-versions.ts";
 
-const chargeFields = {
+export const chargeFields = {
   /** Payment method by which the customer paid, and by which a refund goes back. */
   way: oneOf<RefundWay>(),
   /** Account of the customer that paid. */
@@ -95,12 +95,12 @@ export class TicketCharges {
 }
 
 /** Divides charges, in their order, into an amount and the rest. */
-export function divide(
-  charges: readonly Charge[],
+export function divide<Paid extends Charge>(
+  charges: readonly Paid[],
   amount: number,
-): { readonly taken: Charge[]; readonly rest: Charge[] } {
-  const taken: Charge[] = [];
-  const rest: Charge[] = [];
+): { readonly taken: Paid[]; readonly rest: Paid[] } {
+  const taken: Paid[] = [];
+  const rest: Paid[] = [];
   let left = amount;
   for (const charge of charges) {
     const part = Math.min(left, charge.amount);

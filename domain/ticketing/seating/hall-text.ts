@@ -11,12 +11,13 @@ import { ticketingLimits } from "../ticketing-limits.ts";
 import { RejectionCode, SeatAttributes } from "../ticketing-messages.ts";
 import {
   ALL_ALPHABETS,
+  EMPTY_CELL_AISLES,
   HALL_TEXT_CATEGORIES,
   HALL_TEXT_NUMBERS,
   HALL_TEXT_WORDS,
   NAMED_AISLES,
 } from "../ticketing-versions.ts";
-import { mentionsCategory, withKnownWords } from "./hall-words.ts";
+import { mentionsCategory, withAisles, withKnownWords } from "./hall-words.ts";
 import { numberIn, readSectionLine } from "./section-line.ts";
 
 const ROW_NAME_BYTES = 8;
@@ -53,7 +54,7 @@ export const seatLetters: Readonly<Record<string, number>> = {
  */
 export function readHallText(
   text: string,
-  version: number = HALL_TEXT_CATEGORIES,
+  version: number = EMPTY_CELL_AISLES,
 ): HallPlan["sections"] | Refusal {
   const reader = new HallReader(version);
   const lines = text.split(version >= HALL_TEXT_NUMBERS ? /\r\n?|[\n\u0085\u2028\u2029]/ : /\r?\n/);
@@ -80,7 +81,8 @@ class HallReader {
   /** Reads one line. @returns true if the line is clear */
   read(written: string, at: number): boolean {
     if (written === "") return true;
-    const line = this.version >= HALL_TEXT_WORDS ? withKnownWords(written) : written;
+    const spaced = this.version >= EMPTY_CELL_AISLES ? withAisles(written) : written;
+    const line = this.version >= HALL_TEXT_WORDS ? withKnownWords(spaced) : written;
     const colon = line.indexOf(":");
     if (colon < 0) return this.readSection(line, at);
     const [names, seats] = [line.slice(0, colon), line.slice(colon + 1)].map((part) =>

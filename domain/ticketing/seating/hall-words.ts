@@ -32,6 +32,19 @@ export function withKnownWords(line: string): string {
   return plain.slice(0, colon).replaceAll(rowWord, "").replaceAll(rangeOfRows, "-") + seats;
 }
 
+/** Marks the empty cells between two seats as an aisle. Those before a row's first seat only indent it. */
+export function withAisles(line: string): string {
+  const seatsAt = line.search(line.includes(":") ? /:/ : /\t/) + 1;
+  if (seatsAt === 0) return line;
+  const seats = line.slice(seatsAt).replaceAll(/[\s;,]+/g, (gap: string, at: number, all: string) => {
+    const isBetweenSeats = at > 0 && all[at - 1] !== "|" && /\d/.test(all[at + gap.length] ?? "");
+    return isBetweenSeats && ["\t", ";", ","].some((separator) => gap.split(separator).length > 2)
+      ? " | "
+      : gap;
+  });
+  return line.slice(0, seatsAt) + seats;
+}
+
 /** Puts a category and a number of places between commas. */
 function withKnownTerms(section: string): string {
   return section

@@ -10,7 +10,7 @@ import {
 } from "../../contract/services/state/stored-entity.ts";
 import type { Show } from "../halls/show.ts";
 import { type Decoder, encoders, RejectionCode, SalePhase } from "../ticketing-messages.ts";
-import { SHORTER_SERIES } from "../ticketing-versions.ts";
+import { ASSIGNED_SERIES_IDS, SHORTER_SERIES } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
 
 /** Shows that belong together. */
@@ -31,9 +31,10 @@ export class SeriesHandlers {
   constructor(private readonly office: Pick<Office, "shows" | "series" | "permissions">) {}
 
   onStoreSeries(command: Decoder<"StoreSeries">, context: Context): void {
-    const { seriesId, name, discountPpm = 0, shows: given } = command.toObject();
+    const { seriesId: givenId, name, discountPpm = 0, shows: given } = command.toObject();
     const { shows, series, permissions } = this.office;
     const showIds = [...new Set(given.map(({ showId }) => showId))];
+    const seriesId = givenId === 0 && context.version >= ASSIGNED_SERIES_IDS ? freeId(series) : givenId;
     const mayChange = [...showIds, ...(series.get(seriesId)?.showIds ?? [])].every((showId) => {
       return permissions.mayRun(shows.get(showId), context);
     });
@@ -98,6 +99,13 @@ export function leaveSeries(series: Map<number, Series>, showId: number): void {
     if (showIds.length === 0) series.delete(one.seriesId);
     else series.set(one.seriesId, { ...one, showIds });
   }
+}
+
+/** Returns the id after the highest one, or the lowest free one if that is the last. */
+function freeId(series: ReadonlyMap<number, Series>): number {
+  let seriesId = ((seriesInOrder(series).at(-1)?.seriesId ?? 0) % million) + 1;
+  while (series.has(seriesId)) seriesId++;
+  return seriesId;
 }
 
 function seriesInOrder(series: ReadonlyMap<number, Series>): Series[] {

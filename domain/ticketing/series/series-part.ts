@@ -28,7 +28,9 @@ export const seriesPart = addedIn(2, {
       roles: organisers,
       reply: "SeriesStored",
       fields: {
-        seriesId: u32("chosen by the organiser: 1 to 1,000,000"),
+        seriesId: u32(
+          "chosen by the organiser: 1 to 1,000,000; or 0 for a new series, whose id the reply has",
+        ),
         discountPpm,
         shows: group(showsPerSeriesMax, "shows of the series", { showId }),
         name,

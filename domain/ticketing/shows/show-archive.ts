@@ -42,6 +42,9 @@ export class ShowArchive {
       | "settlement"
       | "customFieldHandlers"
       | "placement"
+      | "deposits"
+      | "transfers"
+      | "settings"
     >,
   ) {}
 
@@ -89,6 +92,7 @@ export class ShowArchive {
     const { payments, tickets } = this.office;
     const isValid = (id: number): boolean => tickets.statusOf(id) === TicketStatus.Valid;
     const isCancelled = phase === SalePhase.Cancelled;
+    if (this.office.deposits.all().some(({ showId }) => showId === terms.id)) return true;
     return payments.owesFor(terms.id) || (isCancelled && tickets.ofShow(terms.id).some(isValid));
   }
 
@@ -114,6 +118,9 @@ export class ShowArchive {
     catalogue.putAway(showId);
     leaveSeries(series, showId);
     payments.forgetWithout(catalogue.shows);
+    const { expected } = this.office.transfers;
+    for (const paymentId of expected.keys()) if (!payments.isInvoice(paymentId)) expected.delete(paymentId);
+    this.office.settings.bands.delete(showId);
     this.office.placement.retire(catalogue.shows, context);
     this.office.customFieldHandlers.leavePayments();
     new encoders.ShowPutAway()

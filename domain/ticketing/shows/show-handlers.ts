@@ -81,6 +81,7 @@ export class ShowHandlers {
       | "showRefunds"
       | "showArchive"
       | "invoiceHandlers"
+      | "settings"
     >,
   ) {}
 
@@ -109,7 +110,9 @@ export class ShowHandlers {
     const repeated = repeatShow(catalogue, show, request, context);
     if (!Array.isArray(repeated)) return context.reject(repeated.code, repeated.value);
     new encoders.ShowList().reply(context).set({ isLast: true, shows: repeated.map(listed) });
+    const { bands } = this.office.settings;
     for (const one of repeated) {
+      if (bands.has(request.showId)) bands.set(one.terms.id, bands.get(request.showId)!);
       events.sale(one, context);
       this.setTimers(one, context);
     }

@@ -215,3 +215,14 @@ test.each([
 ])("%j names a category that no seat would get, and is rejected with its line", (text, line) => {
   expect(readHallText(text)).toMatchObject({ value: line });
 });
+
+test.each([
+  "A\t1\t2\t\t3\t4",
+  "A\t\t\t1\t2\t \t\t3\t4\t\t",
+  "A:\t1\t2\t\t3\t4",
+  "A: 1;2;;3;4",
+  "A: 1,2,,3,4",
+])("the empty cell between the seats of %j is an aisle since version 5", (row) => {
+  expect(readHallText(`Stalls\n${row}`)).toEqual(readHallText("Stalls\nA: 1-2 | 3-4"));
+  expect(readHallText(`Stalls\n${row}`, 4)).toEqual(readHallText("Stalls\nA: 1-4"));
+});

@@ -5,7 +5,13 @@ import { type Show, noSeat } from "../halls/show.ts";
 import { type Charge, sumOf } from "../payments/ticket-charges.ts";
 import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
 import { RefundWay, RejectionCode, SalePhase, TicketStatus } from "../ticketing-messages.ts";
-import { KEPT_AMOUNTS, LARGER_VENUES, NO_REFUNDS_INSIDE, REFUND_METHODS } from "../ticketing-versions.ts";
+import {
+  KEPT_AMOUNTS,
+  LARGER_VENUES,
+  NO_REFUNDS_INSIDE,
+  ORDER_LEDGER,
+  REFUND_METHODS,
+} from "../ticketing-versions.ts";
 import { TicketFlag, ticketTime } from "./ticket-table.ts";
 import { refundThroughHolder } from "../legacy/account-money.ts";
 import type { Office } from "../office/office.ts";
@@ -116,13 +122,16 @@ export class TicketRefunds {
     let fee = 0;
     for (const ticketId of ticketIds) {
       const parts = this.partsOf(ticketId, terms);
-      change.refunded.push({ ticketId, amount: sumOf(parts), paymentId: 0 });
+      change.refunded.push({ ticketId, amount: sumOf(parts), paymentId: 0, charges: parts.toReversed() });
       paidBack.push(...parts);
       if (terms.isFeeRefunded) fee += tickets.pageOf(ticketId).fee[tickets.rowOf(ticketId)];
     }
     const code = money.payBack(show, paidBack, fee, context);
     if (code !== 0) return code;
     change.paidAmount = sumOf(paidBack);
+    // Tickets of a purchase with several methods all name the first one.
+    const [only, other] = new Set(paidBack.map((charge) => charge.way));
+    if (context.version >= ORDER_LEDGER && other === undefined) change.refundMethod = only ?? way;
     change.isPaidOutside = way !== RefundWay.Account;
     this.takeBack(show, accountId, ticketIds, context);
     return 0;

@@ -25,7 +25,7 @@ import {
 } from "../messages/ticketing-fields.ts";
 import { seatsPerHoldMax } from "../ticketing-limits.ts";
 import { organisers } from "../ticketing-roles.ts";
-import { BOOKS, REFUND_METHODS } from "../ticketing-versions.ts";
+import { BOOKS, DOOR_PRESENCE, REFUND_METHODS } from "../ticketing-versions.ts";
 
 /** Tickets part of the contract: purchased tickets and their refunds. */
 export const ticketsPart = {
@@ -118,6 +118,10 @@ export const ticketsPart = {
           taxAmount: u53("tax contained in the price", "minor units"),
         }),
         orderId: ofOrder,
+        isInside: since(
+          DOOR_PRESENCE,
+          optional(bool("true while the holder is in the venue; otherwise absent")),
+        ),
       },
     },
     TicketList: {

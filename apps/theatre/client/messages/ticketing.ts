@@ -18,6 +18,7 @@ export type RefundCause = JsonNamesOf<Contract, "RefundCause">;
 export type ReversalStatus = JsonNamesOf<Contract, "ReversalStatus">;
 export type OrderStep = JsonNamesOf<Contract, "OrderStep">;
 export type PaymentWay = JsonNamesOf<Contract, "PaymentWay">;
+export type AssignedAs = JsonNamesOf<Contract, "AssignedAs">;
 export type Together = JsonNamesOf<Contract, "Together">;
 export type HoldStatus = JsonNamesOf<Contract, "HoldStatus">;
 export type RefundWay = JsonNamesOf<Contract, "RefundWay">;
@@ -101,13 +102,20 @@ export interface FreePlaces extends JsonOf<Contract, "FreePlaces"> {}
 export interface SetSiteText extends JsonOf<Contract, "SetSiteText"> {}
 export interface UploadSitePicture extends JsonOf<Contract, "UploadSitePicture"> {}
 export interface ResetSiteItem extends JsonOf<Contract, "ResetSiteItem"> {}
+export interface SetBankAccount extends JsonOf<Contract, "SetBankAccount"> {}
+export interface SetReturnPolicy extends JsonOf<Contract, "SetReturnPolicy"> {}
+export interface NamePriceBands extends JsonOf<Contract, "NamePriceBands"> {}
 export interface SiteRevisions extends JsonOf<Contract, "SiteRevisions"> {}
 export interface SiteItems extends JsonOf<Contract, "SiteItems"> {}
+export interface VenueSettings extends JsonOf<Contract, "VenueSettings"> {}
+export interface PriceBands extends JsonOf<Contract, "PriceBands"> {}
 export interface SiteItem extends JsonOf<Contract, "SiteItem"> {}
 export interface Availability extends JsonOf<Contract, "Availability"> {}
 export interface SiteChanged extends JsonOf<Contract, "SiteChanged"> {}
 export interface SiteRevisionDetails extends JsonOf<Contract, "SiteRevisionDetails"> {}
 export interface SiteItemList extends JsonOf<Contract, "SiteItemList"> {}
+export interface VenueSettingsDetails extends JsonOf<Contract, "VenueSettingsDetails"> {}
+export interface PriceBandList extends JsonOf<Contract, "PriceBandList"> {}
 export interface SiteItemDetails extends JsonOf<Contract, "SiteItemDetails"> {}
 export interface AvailabilityList extends JsonOf<Contract, "AvailabilityList"> {}
 export interface CorrectTax extends JsonOf<Contract, "CorrectTax"> {}
@@ -203,9 +211,11 @@ export interface ReversalNoted extends JsonOf<Contract, "ReversalNoted"> {}
 export interface ReopenRefund extends JsonOf<Contract, "ReopenRefund"> {}
 export interface Invoice extends JsonOf<Contract, "Invoice"> {}
 export interface OpenInvoices extends JsonOf<Contract, "OpenInvoices"> {}
+export interface CreditNotes extends JsonOf<Contract, "CreditNotes"> {}
 export interface OwedMoney extends JsonOf<Contract, "OwedMoney"> {}
 export interface InvoiceDetails extends JsonOf<Contract, "InvoiceDetails"> {}
 export interface InvoiceList extends JsonOf<Contract, "InvoiceList"> {}
+export interface CreditNoteList extends JsonOf<Contract, "CreditNoteList"> {}
 export interface GuestForgotten extends JsonOf<Contract, "GuestForgotten"> {}
 export interface InvoiceChanged extends JsonOf<Contract, "InvoiceChanged"> {}
 export interface OwedMoneyList extends JsonOf<Contract, "OwedMoneyList"> {}
@@ -252,6 +262,7 @@ export interface PurchaseFieldsChanged extends JsonOf<Contract, "PurchaseFieldsC
 export interface ChangeOrder extends JsonOf<Contract, "ChangeOrder"> {}
 export interface ResendOrder extends JsonOf<Contract, "ResendOrder"> {}
 export interface PayOrder extends JsonOf<Contract, "PayOrder"> {}
+export interface SetRefundAccount extends JsonOf<Contract, "SetRefundAccount"> {}
 export interface Order extends JsonOf<Contract, "Order"> {}
 export interface BuyerOrders extends JsonOf<Contract, "BuyerOrders"> {}
 export interface OrderUpdated extends JsonOf<Contract, "OrderUpdated"> {}

@@ -1,0 +1,66 @@
+import {
+  key,
+  list,
+  number,
+  type StateOf,
+  StoredEntity,
+  type Unchanged,
+} from "../../contract/services/state/stored-entity.ts";
+import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
+import type { TicketingState } from "../office/ticketing-state.ts";
+import { chargeFields } from "../payments/ticket-charges.ts";
+import { ORDER_LEDGER } from "../ticketing-versions.ts";
+import { PaymentWay, RefundWay } from "../ticketing-messages.ts";
+
+const depositFields = {
+  ...chargeFields,
+  /** Id under which the office pays it back. */
+  refundId: number,
+  /** Transfer of a statement whose assignment a clerk can still undo; otherwise 0. */
+  transferId: number,
+  // Its receipt names these, and its refund must do so even if the show has left memory.
+  showId: number,
+  payeeAccountId: number,
+  assetId: number,
+};
+
+/** A payment of an order that has bought no tickets: a part payment, or an overpayment. */
+export type Deposit = Unchanged<StateOf<typeof depositFields>>;
+
+/** A bank transfer is a charge of its invoice, as a card's charge is one of its payment. */
+export const BY_TRANSFER: RefundWay = RefundWay.Card;
+
+export function methodOf({ way }: Deposit): PaymentWay {
+  if (way === BY_TRANSFER) return PaymentWay.Transfer;
+  return way === RefundWay.Cash ? PaymentWay.Cash : PaymentWay.Terminal;
+}
+
+/** Deposits by order, the earliest first. */
+export class Deposits {
+  readonly byOrder: Map<number, readonly Deposit[]> = new Map();
+
+  of(orderId: number): readonly Deposit[] {
+    return this.byOrder.get(orderId) ?? [];
+  }
+
+  set(orderId: number, deposits: readonly Deposit[]): void {
+    if (deposits.length === 0) this.byOrder.delete(orderId);
+    else this.byOrder.set(orderId, deposits);
+  }
+
+  /** Sorted, because a snapshot changes the order of the map. */
+  orderIds(): number[] {
+    return [...this.byOrder.keys()].sort((a, b) => a - b);
+  }
+
+  all(): Deposit[] {
+    return this.orderIds().flatMap((orderId) => this.of(orderId));
+  }
+}
+
+export const depositsPart: StatePart<TicketingState> = partOf(
+  new StoredEntity("orderDeposits", { ofOrder: key, deposits: list("depositCount", depositFields) }),
+  ({ office }) => Array.from(office.deposits.byOrder, ([ofOrder, deposits]) => ({ ofOrder, deposits })),
+  ({ office }, { ofOrder, deposits }) => office.deposits.set(ofOrder, deposits),
+  { since: ORDER_LEDGER },
+);
