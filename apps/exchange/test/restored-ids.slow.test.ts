@@ -3,7 +3,7 @@ import { LockstepClient } from "@lockstep/client";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test, vi } from "vitest";
-import { paymentsIn, referenceOf } from "@lockstep/theatre/payments/bank/transfer-reference";
+import { paymentsIn, referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import { application } from "../application.ts";
 
 afterEach(stopProcesses);

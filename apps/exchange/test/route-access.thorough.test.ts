@@ -36,6 +36,7 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
   [
     everyone,
     `GET / /logo /shows/:showId /shows/:showId/picture /shows/:showId/taken /shows/:showId/exchange /series/:seriesId
+      /brand.json /invoices/:orderId
       /cart /payments/:id /receipts /tickets /tickets.pdf /tickets.pkpasses /tickets.ics /tickets/:showId
       /tickets/:showId/exchange /tickets/:showId/gift /guests/:key/:page /gifts/* /cart/answers /cart/pay
       /cart/guests /calendar /calendar/:date /shows/:showId/dates`,
@@ -44,14 +45,18 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
     everyone,
     `POST /shows/:showId/hold /shows/:showId/code /shows/:showId/queue /shows/:showId/exchange /shows/:showId/buy-offer
       /shows/:showId/join-list /shows/:showId/leave-list /series/:seriesId /cart/release/:id /cart/extend/:id
+      /cart/drop/:id /refunds/:orderId
       /cart/guests /cart/pay /payments/:id/give-up /tickets/send /tickets/:showId/return /tickets/:showId/offer
       /tickets/:showId/withdraw /tickets/:showId/exchange /tickets/:showId/gift /gifts/* /sign-out /cart/answers`,
   ],
   [everyone, "GET /v1/session /v1/session/provider /v1/session/provider/callback"],
   [everyone, "POST /v1/session/code /v1/session/passkey-challenge"],
   [everyone, "DELETE /v1/session"],
+  [needs(OFFICE, "read"), "GET /staff/money/refunds.xml /staff/orders/:id/clerks"],
+  [needs(OFFICE, "moveMoney"), "POST /staff/money/refund-accounts/:id"],
+  [needs(OFFICE, "trade"), "POST /staff/money/refunds"],
   // These take a proof that no credential replaces. WebSockets without an upgrade are in the tests of their APIs.
-  [noOne, "POST /v1/session/mail /v1/session/passkey /webhooks/stripe /v1/cluster/query"],
+  [noOne, "POST /v1/session/mail /v1/session/setup /v1/session/passkey /webhooks/stripe /v1/cluster/query"],
   [noOne, "GET /v1/cluster/past /v1/cluster/history /v1/cluster/history/digest"],
   [() => undefined, "GET /v1/ws /ws /ws/* /stream /stream/ws/* /ws-api/v3"],
   [({ isSession = false }) => isSession, "POST /v1/passkeys/challenge"],

@@ -1,15 +1,17 @@
 import type { ticketing, ticketingHistory } from "../client/index.ts";
-import { referenceOf } from "../payments/bank/transfer-reference.ts";
+import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import type { Venue } from "../site/venue.ts";
 import { type Html, html } from "@lockstep/host/features/pages/html";
 import type { Language, Texts } from "../site/language.ts";
-import type { Office } from "../site/office.ts";
+import { type Office, unlessInactive } from "../site/office.ts";
 import type { Asset } from "../site/programme.ts";
 import { type NamedShow, showNames } from "./show-names.ts";
+import { type Bill, billPage, type BillRow } from "./bill-page.ts";
+import { transferDetails } from "./transfer-details.ts";
 
 export type Receipt = ticketingHistory.ReceiptPage["receipts"][number];
 /** Parts of a venue that its bills show. */
-export type Issuer = Pick<Venue, "name" | "address" | "timeZone" | "invoiceTerms">;
+export type Issuer = Pick<Venue, "name" | "address" | "timeZone" | "invoiceTerms" | "bankAccount">;
 
 /** Amount on a bill, with the tax in it. */
 interface Line {
@@ -27,7 +29,7 @@ const PAYMENT_METHODS: Readonly<Record<ticketingHistory.PaymentWay, keyof Texts>
   transfer: "wayTransfer",
 };
 
-/** Writes receipts and invoices for print. Their amounts and their tax are those of the books. */
+/** Writes receipts, invoices and credit notes for print. Their amounts and their tax are those of the books. */
 export class Bills {
   readonly #office: Office;
   readonly #venue: Issuer;
@@ -40,30 +42,63 @@ export class Bills {
   }
 
   async invoice(invoice: ticketing.InvoiceDetails): Promise<Html> {
+    return html`${(await this.ofInvoice(invoice)).map(billPage)}`;
+  }
+
+  /** Writes an invoice, and then its credit notes. */
+  async ofInvoice(invoice: ticketing.InvoiceDetails): Promise<Bill[]> {
     const language = this.#language;
-    const { invoiceNumber, writtenAt, recipient, holds, assetId } = invoice;
-    const { assets } = await this.#office.query("accounts.assets", {});
+    const {
+      invoiceNumber,
+      paymentId,
+      writtenAt,
+      recipient,
+      holds,
+
+      amount,
+      dueAmount = amount,
+    } = invoice;
+    const credits =
+      (await unlessInactive(this.#office.query("ticketing.credit-notes", { paymentId })))?.lines ?? [];
+    const asset = assetOf((await this.#office.query("accounts.assets", {})).assets, invoice.assetId);
     const shows = await showNames(
       this.#office,
-      holds.map(({ showId }) => showId),
+      [...holds, ...credits].map(({ showId }) => showId),
     );
-    const lines = holds.map(({ showId, placeCount: count, amount, feeAmount, taxPpm, taxAmount }) => {
-      const text = language.say("invoiceTickets", { count, show: this.#titleOf(shows.get(showId)!) });
-      return { text, amount: amount - feeAmount, taxPpm, taxAmount };
+    const dated = (timeUs: number): string =>
+      language.day(timeUs, this.#venue.timeZone) + this.#orderOf(invoice);
+    const title = language.say("invoiceTitle", { number: invoiceNumber });
+    const isOpen = invoice.status === "requested";
+    const transfer = isOpen
+      ? transferDetails(this.#venue, language, { paymentId, amount: dueAmount, asset })
+      : undefined;
+    const balance = [
+      { text: language.say("billPaid"), amount: language.money(amount - dueAmount, asset) },
+      { text: language.say("billDue"), amount: language.money(dueAmount, asset), isTotal: true },
+    ];
+    const original = this.#bill({
+      title,
+      head: [dated(writtenAt), recipient],
+      rows: [
+        ...this.#table(this.#linesOf(holds, shows, 1), asset),
+        ...(isOpen && dueAmount < amount ? balance : []),
+      ],
+      foot: [...this.#stateOf(invoice), transfer?.text ?? ""],
+      payment:
+        transfer?.code === undefined
+          ? undefined
+          : { code: transfer.code, caption: language.say("scanToPay") },
     });
-    const fee = {
-      text: language.say("serviceFee"),
-      amount: sumOf(holds, "feeAmount"),
-      taxPpm: 0,
-      taxAmount: 0,
-    };
-    return this.#bill(
-      language.say("invoiceTitle", { number: invoiceNumber }),
-      html`<p>${language.day(writtenAt, this.#venue.timeZone)}${this.#orderOf(invoice)}</p>
-        <p class="lines">${recipient}</p>
-        ${this.#table(fee.amount === 0 ? lines : [...lines, fee], assetOf(assets, assetId))}
-        ${this.#stateOf(invoice).map((text) => html`<p>${text}</p>`)}`,
-    );
+    const notes = [...new Set(credits.map(({ noteNumber }) => noteNumber))].map((nth) => {
+      const lines = credits.filter(({ noteNumber }) => noteNumber === nth);
+      return this.#bill({
+        title: language.say("creditNoteTitle", { number: `${invoiceNumber}-C${nth}` }),
+        head: [`${dated(lines[0]!.issuedAt)} · ${title}`, recipient],
+        rows: this.#table(this.#linesOf(lines, shows, -1), asset),
+        foot: [],
+      });
+    });
+    return [original, ...notes];
   }
 
   async receipts(receipts: readonly Receipt[]): Promise<Html[]> {
@@ -76,57 +111,77 @@ export class Bills {
     return receipts.map((receipt) => {
       const { receiptNumber, issuedAtUs, showId, assetId, amount, keptAmount, isFee, way } = receipt;
       const asset = assetOf(assets, assetId);
-      const item = language.say(amount > 0 ? "receiptTickets" : "receiptRefund", {
+      const [paid, back] =
+        receipt.isDeposit === true
+          ? (["receiptDeposit", "receiptDepositUsed"] as const)
+          : (["receiptTickets", "receiptRefund"] as const);
+      const item = language.say(amount > 0 ? paid : back, {
         show: this.#titleOf(shows.get(showId)!),
       });
       const text = isFee ? `${language.say("serviceFee")} · ${item}` : item;
-      return this.#bill(
-        language.say("receiptTitle", { number: receiptNumber }),
-        html`<p>
-            ${language.moment(issuedAtUs, this.#venue.timeZone)} ·
-            ${language.say(PAYMENT_METHODS[way])}${this.#orderOf(receipt)}
-          </p>
-          ${this.#table([{ ...receipt, text }], asset)}
-          ${keptAmount > 0 && html`<p>${language.say("receiptKept", { amount: language.money(keptAmount, asset) })}</p>`}`,
+      return billPage(
+        this.#bill({
+          title: language.say("receiptTitle", { number: receiptNumber }),
+          head: [
+            `${language.moment(issuedAtUs, this.#venue.timeZone)} · ${language.say(PAYMENT_METHODS[way])}${this.#orderOf(receipt)}`,
+          ],
+          rows: this.#table([{ ...receipt, text }], asset),
+          foot:
+            keptAmount > 0
+              ? [language.say("receiptKept", { amount: language.money(keptAmount, asset) })]
+              : [],
+        }),
       );
     });
   }
 
-  #bill(title: string, body: Html): Html {
-    const { name, address, invoiceTerms } = this.#venue;
-    return html`<article class="bill" lang="${this.#language.code}">
-      <h2>${title}</h2>
-      <p>${[name, address].filter(Boolean).join(", ")}</p>
-      ${body} ${invoiceTerms !== "" && html`<p class="lines">${invoiceTerms}</p>`}
-    </article>`;
+  #bill({ head, foot, ...rest }: Omit<Bill, "language" | "columns">): Bill {
+    const [{ name, address, invoiceTerms }, language] = [this.#venue, this.#language];
+    return {
+      ...rest,
+      language: language.code,
+      head: [[name, address].filter(Boolean).join(", "), ...head],
+      columns: { text: language.say("billItem"), amount: language.say("billAmount") },
+      foot: [...foot, invoiceTerms].filter(Boolean),
+    };
   }
 
-  /** Lists the lines, their total, and the tax of each rate. */
-  #table(lines: readonly Line[], asset: Asset): Html {
+  /** Makes a line for the tickets of each show, and one for all booking fees. @param sign -1 for a credit note */
+  #linesOf(
+    places: readonly Omit<ticketing.InvoiceDetails["holds"][number], "holdId">[],
+    shows: ReadonlyMap<number, NamedShow>,
+    sign: 1 | -1,
+  ): Line[] {
     const language = this.#language;
-    const row = (text: string, amount: number): Html =>
-      html`<tr>
-        <td>${text}</td>
-        <td>${language.money(amount, asset)}</td>
-      </tr>`;
-    const total = sumOf(lines, "amount");
-    const rates = [...new Set(lines.map(({ taxPpm }) => taxPpm))].filter((rate) => rate > 0);
-    return html`<table>
-      <tr>
-        <th>${language.say("billItem")}</th>
-        <th>${language.say("billAmount")}</th>
-      </tr>
-      ${lines.map(({ text, amount }) => row(text, amount))}
-      <tr>
-        <th scope="row">${language.say("total")}</th>
-        <td><b>${language.money(total, asset)}</b></td>
-      </tr>
-      ${rates.length > 0 && row(language.say("billNet"), total - sumOf(lines, "taxAmount"))}
-      ${rates.map((rate) => {
-        const ofRate = lines.filter(({ taxPpm }) => taxPpm === rate);
-        return row(language.say("billTax", { rate: language.percent(rate) }), sumOf(ofRate, "taxAmount"));
-      })}
-    </table>`;
+    const lines = places.map(({ showId, placeCount: count, amount, feeAmount, taxPpm, taxAmount }) => {
+      const text = language.say("invoiceTickets", { count, show: this.#titleOf(shows.get(showId)!) });
+      return { text, amount: sign * (amount - feeAmount), taxPpm, taxAmount: sign * taxAmount };
+    });
+    const fees = sign * sumOf(places, "feeAmount");
+    return fees === 0
+      ? lines
+      : [...lines, { text: language.say("serviceFee"), amount: fees, taxPpm: 0, taxAmount: 0 }];
+  }
+
+  /** Lists the lines, their total, and the net amount and tax of each rate. */
+  #table(lines: readonly Line[], asset: Asset): BillRow[] {
+    const language = this.#language;
+    const row = (text: string, amount: number): BillRow => ({ text, amount: language.money(amount, asset) });
+    const rates = [...new Set(lines.map(({ taxPpm }) => taxPpm))];
+    const byRate = rates.flatMap((ppm) => {
+      const [ofRate, rate] = [lines.filter(({ taxPpm }) => taxPpm === ppm), language.percent(ppm)];
+      const tax = sumOf(ofRate, "taxAmount");
+      const net = row(
+        language.say("billNet") + (rates.length > 1 ? `, ${rate}` : ""),
+        sumOf(ofRate, "amount") - tax,
+      );
+      return ppm === 0 ? [net] : [net, row(language.say("billTax", { rate }), tax)];
+    });
+    return [
+      ...lines.map(({ text, amount }) => row(text, amount)),
+      { ...row(language.say("total"), sumOf(lines, "amount")), isTotal: true },
+      ...(rates.some((ppm) => ppm > 0) ? byRate : []),
+    ];
   }
 
   /** Asks for the money, unless the invoice is paid or cancelled. */

@@ -10,6 +10,8 @@ export interface SiteContent {
   readonly shown: SiteValues;
   /** Values of the venue's folder, or the defaults. */
   readonly folder: SiteValues;
+  /** Terms on which guests return tickets now; false if they may not. */
+  readonly returns: { readonly untilHours: number; readonly fee?: number } | false;
   /** Sentences about files in the folder that the site does not use. */
   readonly problems: readonly string[];
 }

@@ -1,5 +1,7 @@
 import type { PassSigner } from "./pass-signer.ts";
 import { type Letterhead, type PrintedTicket, ticketDocument } from "./ticket-document.ts";
+import { billDocument } from "./bill-document.ts";
+import type { Bill } from "../books/bill-page.ts";
 
 /* Functions for `app.workers`. A document takes tens of milliseconds, in which a leader would send no heartbeats. */
 
@@ -10,6 +12,16 @@ interface Tickets {
 
 export function renderPdf({ venue, tickets }: Tickets): Promise<Uint8Array> {
   return ticketDocument(venue, tickets);
+}
+
+export function renderBills({
+  venue,
+  bills,
+}: {
+  readonly venue: Letterhead;
+  readonly bills: readonly Bill[];
+}): Promise<Uint8Array> {
+  return billDocument(venue, bills);
 }
 
 export async function renderPasses(input: Tickets & { readonly signer: PassSigner }): Promise<Uint8Array> {

@@ -4,6 +4,8 @@ import type { Language } from "../site/language.ts";
 import type { Site } from "../site/site.ts";
 import { type CalendarEntry, calendarFile } from "./calendar-entry.ts";
 import type { Letterhead, PrintedTicket } from "./ticket-document.ts";
+import { Bills } from "../books/bills.ts";
+import type { Order } from "../site/guest-orders.ts";
 
 const THREAD = new URL("document-thread.ts", import.meta.url);
 /** Most passes that Apple allows in a bundle. */
@@ -55,6 +57,21 @@ export function calendarOf(
   return entries.length === 0
     ? undefined
     : calendarFile(entries, { name: venue.name, email: mailer.from }, nowUs / 1_000);
+}
+
+/** Makes the PDF with an order's latest invoice and its credit notes; undefined if it has none. */
+export async function printInvoice(
+  site: Site,
+  language: Language,
+  order: Order,
+): Promise<Buffer | undefined> {
+  const paymentId = order.invoiceNumber === undefined ? order.invoicePaymentId : order.paymentId;
+  if (paymentId === undefined) return undefined;
+  const invoice = await site.staff.query("ticketing.invoice", { paymentId });
+  const bills = await new Bills(site.staff, site.venue, language).ofInvoice(invoice);
+  return Buffer.from(
+    await site.workers.run<Uint8Array>(THREAD, "renderBills", { venue: letterheadOf(site, language), bills }),
+  );
 }
 
 function letterheadOf({ venue }: Site, language: Language): Letterhead {

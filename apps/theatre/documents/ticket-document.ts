@@ -45,14 +45,28 @@ const GREY = "#555555";
 
 /** Makes a PDF with a page of size A5 for each ticket. */
 export function ticketDocument(venue: Letterhead, tickets: readonly PrintedTicket[]): Promise<Buffer> {
+  return writeDocument(
+    venue,
+    { size: "A5", margin: MARGIN, title: tickets[0]?.show ?? venue.name },
+    (document) => {
+      for (const ticket of tickets) drawTicket(document.addPage(), venue, ticket);
+    },
+  );
+}
+
+/** Makes a PDF with the venue's fonts, `regular` and `bold`. */
+export function writeDocument(
+  venue: Letterhead,
+  { title, ...page }: { readonly size: string; readonly margin: number; readonly title: string },
+  draw: (document: PDFKit.PDFDocument) => void,
+): Promise<Buffer> {
   const document = new PDFDocument({
-    size: "A5",
-    margin: MARGIN,
+    ...page,
     autoFirstPage: false,
-    info: { Title: tickets[0]?.show ?? venue.name, Author: venue.name },
+    info: { Title: title, Author: venue.name },
   });
   document.registerFont("regular", venue.font ?? REGULAR).registerFont("bold", venue.font ?? BOLD);
-  for (const ticket of tickets) drawTicket(document.addPage(), venue, ticket);
+  draw(document);
   const chunks: Buffer[] = [];
   return new Promise((done, fail) => {
     document.on("data", (chunk: Buffer) => chunks.push(chunk));
@@ -87,7 +101,7 @@ function drawTicket(document: PDFKit.PDFDocument, venue: Letterhead, ticket: Pri
   }
 
   const codeY = Math.max(document.y + 14, 250);
-  drawCode(document, code, (document.page.width - CODE_SIZE) / 2, codeY);
+  drawCode(document, code, (document.page.width - CODE_SIZE) / 2, codeY, CODE_SIZE);
   document.font("regular").fontSize(8).fillColor(GREY);
   document.text(ticketId, MARGIN, codeY + CODE_SIZE + 4, { width: WIDTH, align: "center" });
   if (venue.terms === undefined) return;
@@ -112,9 +126,15 @@ function fitted(
   return document;
 }
 
-function drawCode(document: PDFKit.PDFDocument, code: string, x: number, y: number): void {
+export function drawCode(
+  document: PDFKit.PDFDocument,
+  code: string,
+  x: number,
+  y: number,
+  width: number,
+): void {
   const { data, size } = encode(code, { ecc: "M", border: 2 });
-  const module = CODE_SIZE / size;
+  const module = width / size;
   data.forEach((row, nth) => {
     row.forEach((isDark, at) => {
       // Neighbours overlap a little, so that no reader draws white lines between them.

@@ -1,4 +1,5 @@
 import { type Html, html } from "@lockstep/host/features/pages/html";
+import type { Attachment } from "@lockstep/host/features/email/mailer";
 import type { Venue } from "../site/venue.ts";
 
 export type EmailLine = readonly [text: string, amount: string];
@@ -16,6 +17,8 @@ export interface EmailContent {
   readonly title: string;
   readonly hello: string;
   readonly paragraphs: readonly string[];
+  /** Caption of the QR code in the attachment with the content id `code`. */
+  readonly codeCaption?: string | undefined;
   /** Such as `Order 1042`. */
   readonly reference?: string | undefined;
   readonly sections: readonly EmailSection[];
@@ -23,6 +26,11 @@ export interface EmailContent {
   readonly button?: { readonly text: string; readonly url: string } | undefined;
   /** Reason for which the guest gets the email. */
   readonly why: string;
+}
+
+/** The part of an email that depends on its reason. */
+export interface Written extends Omit<EmailContent, "hello" | "why"> {
+  readonly attachments?: readonly Attachment[];
 }
 
 /** Writes an email as text, for programs without HTML and for screen readers. */
@@ -49,7 +57,7 @@ export function emailText(content: EmailContent, venue: Venue): string {
  * @param hasLogo true if the email has an attachment with the content id `logo`
  */
 export function emailHtml(
-  { title, hello, paragraphs, reference, sections, total, button, why }: EmailContent,
+  { title, hello, paragraphs, codeCaption, reference, sections, total, button, why }: EmailContent,
   venue: Venue,
   language: string,
   hasLogo: boolean,
@@ -73,6 +81,7 @@ export function emailHtml(
           <h1 style="font-size:22px;line-height:1.3;margin:0 0 16px">${title}</h1>
           <p>${hello}</p>
           ${paragraphs.map((text) => html`<p style="white-space:pre-line">${text}</p>`)}
+          ${codeCaption !== undefined && html`<p><img src="cid:code" alt="" width="180" height="180" /><br />${codeCaption}</p>`}
           ${reference !== undefined && html`<h2 style="font-size:18px;margin:28px 0 0">${reference}</h2>`}
           ${sections.map(
             (section) =>

@@ -28,12 +28,14 @@ export function ticketSections(
 
 export function reservedSections(
   language: Language,
-  { order, request, holds }: Reservation,
+  { order, request, transfer, holds }: Reservation,
   namesOrders = false,
 ): EmailSection[] {
   return holds.map(({ performance, seatCount: count, amount, places }) => {
     const section = showSection(language, performance);
-    const facts = namesOrders ? [language.say("order", { number: order.orderId }), request] : [];
+    const facts = namesOrders
+      ? [language.say("order", { number: order.orderId }), request, ...(transfer?.text.split("\n") ?? [])]
+      : [];
     const line = [language.say("pickedSeats", { count }), language.money(amount, performance.asset)] as const;
     return { ...section, facts: [...section.facts, ...facts, ...places], lines: [line] };
   });

@@ -3,20 +3,16 @@ import type { ticketing } from "../client/index.ts";
 import { calendarOf, printTickets } from "../documents/printed-tickets.ts";
 import { type Order, ordersOfBuyer, readOrder } from "../site/guest-orders.ts";
 import { ticketsOfAccount, ticketsOfOrders, type TicketsOfPerformance } from "../site/guest-tickets.ts";
-import type { Language } from "../site/language.ts";
+import type { Language, Texts } from "../site/language.ts";
 import type { Performance } from "../site/programme.ts";
 import { reservationsIn } from "../site/reservations.ts";
 import type { Site } from "../site/site.ts";
-import { type EmailContent, emailHtml, emailText } from "./email-page.ts";
+import { emailHtml, emailText, type Written } from "./email-page.ts";
 import { reservedSections, showSection, ticketSections, totalOf } from "./email-sections.ts";
+import { withBalance } from "./order-emails.ts";
 
 /** An email that the ticket office has noted. */
 export type NotedMail = ticketing.TakenMails["mails"][number];
-
-type Written = Pick<EmailContent, "title" | "paragraphs" | "sections"> &
-  Partial<Pick<EmailContent, "reference" | "total" | "button">> & {
-    readonly attachments?: readonly Attachment[];
-  };
 
 /** The reason of an email. One that was noted before version 4, or offers seats to the waiting list, has no order. */
 interface Occasion {
@@ -31,6 +27,15 @@ const ABOUT_REFUNDS: Readonly<Record<string, "mailMoneyBack" | "mailCashBack" | 
   "cash-back": "mailCashBack",
   "refund-failed": "mailRefundFailed",
 };
+/** Texts of emails about the balance of an order, by their reason. */
+const ABOUT_BALANCE = {
+  "part-paid": "mailPartPaid",
+  "payment-reminder": "mailReminder",
+  "order-expired": "mailExpired",
+  "order-cancelled": "mailReleased",
+  "invoice-voided": "mailVoided",
+  "refund-due": "mailRefundDue",
+} as const;
 const SHOWS_IN_A_SUBJECT = 3;
 
 /** Writes emails to guests, in their language and with the look of the venue. */
@@ -81,7 +86,10 @@ export class EmailWriter {
   async #contentOf(occasion: Occasion): Promise<Written | undefined> {
     const { kind, showId, letterId } = occasion.noted;
     if (kind === "tickets") return this.#tickets(occasion, "mailTickets");
-    if (kind === "show-moved") return this.#tickets(occasion, "mailMoved");
+    if (kind === "show-moved") {
+      return (await this.#tickets(occasion, "mailMoved")) ?? this.#movedReservation(occasion);
+    }
+    if (kind in ABOUT_BALANCE) return this.#balance(occasion, kind as keyof typeof ABOUT_BALANCE);
     if (kind === "tickets-again") return this.#allOrders(occasion);
     if (kind === "seats-held") return this.#seatsHeld(occasion);
     if (kind === "show-cancelled") return this.#cancellation(occasion);
@@ -171,26 +179,69 @@ export class EmailWriter {
         button,
       };
     }
-    return {
+    return withBalance(site, language, order!, {
       title,
-      paragraphs: [language.say("mailReserved"), reservation.request],
-      sections: reservedSections(language, reservation),
-      button: this.#button(language.say("mailOpenOrder"), site.orderLinks.keyFor(order!, "one")),
+      paragraphs: [language.say("mailReserved")],
+      sections: [],
+    });
+  }
+
+  async #balance(
+    { noted, order, language }: Occasion,
+    kind: keyof typeof ABOUT_BALANCE,
+  ): Promise<Written | undefined> {
+    const isAboutDebt = kind === "part-paid" || kind === "payment-reminder";
+    // The order may have been paid, or paid back, since the email was noted.
+    if (
+      order === undefined ||
+      (isAboutDebt && order.holds.length === 0) ||
+      (kind === "refund-due" && !order.owedAmount)
+    ) {
+      return undefined;
+    }
+    const performance = await this.#site.programme.performance(noted.showId);
+    const {
+      show: { name: show },
+      asset,
+      timeZone,
+    } = performance;
+    const values = {
+      show,
+      amount: language.money(noted.amount, asset),
+      time: language.moment(noted.deadline ?? 0, timeZone),
     };
+    const key = ABOUT_BALANCE[kind];
+    return withBalance(this.#site, language, order, {
+      title: language.say(`${key}Title`, values),
+      paragraphs: [language.say(key, values)],
+      sections: [showSection(language, performance)],
+    });
+  }
+
+  async #movedReservation({ noted: { showId }, order, language }: Occasion): Promise<Written | undefined> {
+    if (order?.holds.some((hold) => hold.showId === showId) !== true) return undefined;
+    const section = showSection(language, await this.#site.programme.performance(showId));
+    const values = { show: section.title, time: section.facts[0]! };
+    return withBalance(this.#site, language, order, {
+      title: language.say("mailMovedTitle", values),
+      paragraphs: [language.say("mailMovedUnpaid", values)],
+      sections: [section],
+    });
   }
 
   async #cancellation({ noted: { showId }, order, language }: Occasion): Promise<Written> {
     const performance = await this.#site.programme.performance(showId);
     const show = performance.show.name;
-    const isAtWindow = order?.tickets.some(
-      (ticket) => ticket.showId === showId && ticket.isPaidAtWindow && ticket.status === "valid",
-    );
-    return {
+    const email = {
       title: language.say("mailCancelledTitle", { show }),
-      paragraphs: [language.say(isAtWindow === true ? "mailCancelledCash" : "mailCancelled", { show })],
+      paragraphs: cancellationTexts(order, showId).map((key) => language.say(key, { show })),
       sections: [showSection(language, performance)],
       attachments: this.#calendar([performance]),
     };
+    if (order === undefined || (order.invoicePaymentId === undefined && !order.depositAmount)) return email;
+    // A large show ends its holds in steps, and this email must not ask for their payment.
+    const holds = order.holds.filter((hold) => hold.showId !== showId);
+    return withBalance(this.#site, language, { ...order, holds }, email);
   }
 
   /** Names the show of a refund. One for a whole payment of several shows names the order in its place. */
@@ -249,6 +300,19 @@ export class EmailWriter {
     const contentType = `text/calendar; charset=utf-8; method=${method}`;
     return [{ filename: "show.ics", content, contentType }];
   }
+}
+
+/** Chooses the sentences about a cancelled show by the way in which the order has paid. */
+function cancellationTexts(order: Order | undefined, showId: number): (keyof Texts)[] {
+  if (order === undefined) return ["mailCancelled"];
+  const tickets = order.tickets.filter((ticket) => ticket.showId === showId);
+  if (tickets.length === 0) return ["mailShowCancelled", "mailReleased"];
+  if (tickets.some(({ isPaidAtWindow, status }) => isPaidAtWindow && status === "valid")) {
+    return ["mailCancelledCash"];
+  }
+  if (order.invoicePaymentId === undefined) return ["mailCancelled"];
+  // A large show refunds in steps, so the amount may not be known yet.
+  return order.owedTransferAmount ? ["mailShowCancelled"] : ["mailShowCancelled", "mailCancelledTransfer"];
 }
 
 function titleOf(shows: readonly { readonly performance: Performance }[]): string {

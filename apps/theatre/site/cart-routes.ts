@@ -111,6 +111,18 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     await office.command("ticketing.release-hold", { holdId });
     site.heldSeats.remove(holdId);
   });
+  app.post<CartRoute>("/cart/drop/:id", FORM, async (request, reply) => {
+    const guest = await guests.find(request);
+    try {
+      if (guest !== undefined) {
+        await dropPlace(guest, request.params.id, Number(request.body.get("drop") ?? NaN));
+      }
+    } catch (error) {
+      const saying = sayingOf(request, error);
+      return reply.redirect(pageFor(saying === "refused" ? "seatNotDropped" : saying), 303);
+    }
+    return reply.redirect("/cart", 303);
+  });
   change("/cart/extend/:id", ({ office }, { params: { id: holdId } }) =>
     office.command("ticketing.extend-hold", { holdId }),
   );
@@ -224,6 +236,20 @@ async function placesOf(
     category,
     price: areListed ? price : undefined,
   }));
+}
+
+/**
+ * Takes one place out of a hold. A repeated request takes no other.
+ *
+ * @param dropped index of a seat; in a general-admission area, the number of places before the change
+ */
+async function dropPlace({ office }: Guest, holdId: string, dropped: number): Promise<void> {
+  const { seats, seatCount } = await office.query("ticketing.hold", { holdId });
+  const kept = seats.filter(({ seat }) => seat !== dropped).map(({ seat }) => ({ seat }));
+  if (kept.length < seats.length) await office.command("ticketing.exchange-hold", { holdId, seats: kept });
+  else if (seats.length === 0 && seatCount === dropped) {
+    await office.command("ticketing.exchange-hold", { holdId, seatCount: seatCount - 1 });
+  }
 }
 
 /** Applies the answers and price types of a form to its holds. Each change sets their prices anew, so it sends no other. */

@@ -12,6 +12,11 @@ import { type Picture, translated, type Venue } from "./venue.ts";
 
 /** The logo and the posters. */
 export function pictureRoutes(app: FastifyInstance, site: Site): void {
+  // For the header of the back office, also before the sign-in.
+  app.get("/brand.json", PAGE, () => {
+    const { name, logo } = site.venue;
+    return { name, logo: logo && `/logo?v=${logo.tag}` };
+  });
   app.get("/logo", PAGE, (_request, reply) => sendPicture(reply, site.venue.logo));
   app.get<{ Params: { showId: string } }>("/shows/:showId/picture", PAGE, async ({ params }, reply) => {
     const { show } = await site.programme.performance(Number(params.showId));
@@ -42,6 +47,7 @@ export function contentRoutes(site: Site, folder: string): GatewayPlugin {
         languages: Array.from(venue.languages.values(), ({ code, name }) => ({ code, name })),
         shown: valuesOf(venue, production),
         folder: valuesOf(liveVenue.folder, production),
+        returns: venue.returns,
         problems: isOperator ? [...venue.problems, ...strays].map(withoutFolder) : [],
       };
       return reply.header("cache-control", "no-store").send(content);

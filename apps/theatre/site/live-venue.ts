@@ -71,7 +71,8 @@ export class LiveVenue {
       if (error instanceof RejectedError && error.code === "UNKNOWN_SITE_ITEM") return;
       throw error;
     }
-    [this.edits, this.current, this.#revision] = [edits, withEdits(this.folder, edits), revision];
+    const venue = { ...withEdits(this.folder, edits), ...(await storedSettings(this.#office)) };
+    [this.edits, this.current, this.#revision] = [edits, venue, revision];
   }
 
   async #editOf(item: Listed): Promise<Edit> {
@@ -90,6 +91,20 @@ export class LiveVenue {
     const printed = topic === "logo" ? printable(await read()) : undefined;
     return { ...item, text, picture: { type, tag: `r${revision}`, read, printed } };
   }
+}
+
+/** Reads the bank account and the return policy, as far as an operator has set them. */
+export async function storedSettings(
+  office: Office,
+): Promise<Partial<Pick<Venue, "bankAccount" | "returns">>> {
+  const settings = await unlessInactive(office.query("ticketing.venue-settings", {}, LOCAL));
+  const { iban = "", holder = "", returnPolicies: [policy] = [] } = settings ?? {};
+  return {
+    ...(iban !== "" && { bankAccount: { iban, holder } }),
+    ...(policy && {
+      returns: policy.isAllowed && { untilHours: policy.untilHours, fee: policy.feeThousandths / 1_000 },
+    }),
+  };
 }
 
 function withEdits(folder: Venue, edits: readonly Edit[]): Venue {

@@ -1,6 +1,7 @@
 import { limitEmails } from "@lockstep/host/features/sign-in/email-limit";
-import type { FastifyInstance } from "fastify";
-import { calendarOf, passesOf, printTickets } from "../documents/printed-tickets.ts";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { ibanIn } from "@lockstep/domain/contract/values/iban";
+import { calendarOf, passesOf, printInvoice, printTickets } from "../documents/printed-tickets.ts";
 import { purchasesOf } from "./guest-tickets.ts";
 import { isAddress, textOf } from "./pages/contact.ts";
 import { ticketsPage } from "./pages/tickets.ts";
@@ -8,9 +9,17 @@ import { reservationsIn } from "./reservations.ts";
 import { FORM, GUEST_FORM, PAGE } from "./route-options.ts";
 import { saidIn } from "./said.ts";
 import type { Site } from "./site.ts";
+import { owedRefundOf } from "./owed-refunds.ts";
+import type { Order } from "./guest-orders.ts";
 
 /** Emails with tickets that one address gets on request. */
 const EMAILS_IN_TEN_MINUTES = 3;
+const HOLDER_BYTES_MAX = 140;
+
+interface OrderRoute {
+  readonly Params: { readonly orderId: string };
+  readonly Body: URLSearchParams;
+}
 
 /** Orders of a guest: their tickets as a page and as files, and the links that open them on another device. */
 export function orderRoutes(app: FastifyInstance, site: Site): void {
@@ -20,7 +29,36 @@ export function orderRoutes(app: FastifyInstance, site: Site): void {
     const purchases = await purchasesOf(site, request);
     const visit = site.visit(request);
     const reservations = await reservationsIn(site, visit.language, purchases.orders);
-    return site.send(request, reply, ticketsPage(visit, purchases, reservations, saidIn(site, request)));
+    const refunds = await Promise.all(
+      purchases.orders.map((order) => owedRefundOf(site, visit.language, order)),
+    );
+    return site.send(
+      request,
+      reply,
+      ticketsPage(visit, purchases, reservations, saidIn(site, request), refunds),
+    );
+  });
+
+  const ownOrder = async (request: FastifyRequest<OrderRoute>): Promise<Order | undefined> =>
+    (await purchasesOf(site, request)).orders.find(({ orderId }) => orderId === request.params.orderId);
+
+  app.get<OrderRoute>("/invoices/:orderId", PAGE, async (request, reply) => {
+    const order = await ownOrder(request);
+    const file = order && (await printInvoice(site, site.visit(request).language, order));
+    if (file === undefined) return reply.redirect("/tickets", 303);
+    return reply.type("application/pdf").header("cache-control", "private, no-store").send(file);
+  });
+
+  // Guests forward their tickets' links, so only the box office can change an account that is known.
+  app.post<OrderRoute>("/refunds/:orderId", FORM, async (request, reply) => {
+    const order = await ownOrder(request);
+    if (!order?.owedTransferAmount || order.iban) return reply.redirect("/tickets", 303);
+    const [iban, holder] = [ibanIn(textOf(request.body, "iban")), textOf(request.body, "holder")];
+    if (iban === undefined || holder === "" || Buffer.byteLength(holder) > HOLDER_BYTES_MAX) {
+      return reply.redirect("/tickets?said=accountMistyped", 303);
+    }
+    await site.staff.command("ticketing.set-refund-account", { orderId: order.orderId, iban, holder });
+    return reply.redirect("/tickets?said=accountSaved", 303);
   });
 
   const hasEnough = limitEmails(app, EMAILS_IN_TEN_MINUTES, ({ body }) =>

@@ -31,6 +31,8 @@ export interface Performance {
   readonly timeZone: string;
   /** True if the show began so long ago that the site sells nothing for it, also if its sale has no end. */
   readonly isOver: boolean;
+  /** Names of the price categories that have one. */
+  readonly bandNames?: ReadonlyMap<number, string>;
 }
 
 /** State of a show's sale. */
@@ -101,7 +103,7 @@ export class Programme {
     }
     const assets = new Map<number, Asset>();
     for (const assetId of new Set(list.shows.map((sale) => sale.assetId))) {
-      assets.set(assetId, await this.#asset(assetId));
+      assets.set(assetId, await this.asset(assetId));
     }
     const sales = new Map(list.shows.map((sale) => [sale.showId, sale]));
     return dates.flatMap((date) => {
@@ -131,13 +133,15 @@ export class Programme {
         seatCount,
         category,
       }));
+      const named = await unlessInactive(this.#office.query("ticketing.price-bands", { showId }, LOCAL));
       return {
         show,
         hall,
         sections,
+        bandNames: new Map(named?.bands.map(({ category, name }) => [category, name])),
         timeZone: this.#zoneOf(hall),
         isOver: (show.startsAt ?? Infinity) + LATE_US <= this.#nowUs(),
-        asset: await this.#asset(show.assetId),
+        asset: await this.asset(show.assetId),
       };
     });
   }
@@ -229,7 +233,7 @@ export class Programme {
   }
 
   /** An asset never changes. */
-  #asset(wanted: number): Promise<Asset> {
+  asset(wanted: number): Promise<Asset> {
     return this.#recall(`asset ${wanted}`, Infinity, async () => {
       const { assets } = await this.#office.query("accounts.assets", {}, LOCAL);
       return assets.find(({ assetId }) => assetId === wanted)!;

@@ -1,14 +1,17 @@
-import { referenceOf } from "../payments/bank/transfer-reference.ts";
+import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import type { Order } from "./guest-orders.ts";
 import type { Language } from "./language.ts";
 import type { Performance } from "./programme.ts";
 import type { Site } from "./site.ts";
+import { type TransferDetails, transferDetails } from "../books/transfer-details.ts";
 
 /** The unpaid seats of an order that the guest does not pay for in the cart. */
 export interface Reservation {
   readonly order: Order;
   /** Sentence that says how much to pay, how and by when. */
   readonly request: string;
+  /** Undefined without an invoice. */
+  readonly transfer: TransferDetails | undefined;
   readonly holds: readonly ReservedHold[];
 }
 
@@ -29,13 +32,24 @@ export async function reservationsIn(
     if (holds.length === 0) return [];
     const { show, asset, timeZone } = holds[0]!.performance;
     const isInvoiced = order.invoiceNumber !== undefined;
-    if (site.takesMoney && !isInvoiced && order.accountId !== show.payeeAccountId) return [];
+    if (site.takesMoney && !isInvoiced && !order.depositAmount && order.accountId !== show.payeeAccountId) {
+      return [];
+    }
     const request = language.say(isInvoiced ? "payByTransfer" : "payAtTheatre", {
       amount: language.money(order.dueAmount, asset),
       time: language.moment(Math.min(...holds.map(({ deadline }) => deadline)), timeZone),
       reference: isInvoiced ? referenceOf(order.paymentId!) : "",
     });
-    return [{ order, request, holds }];
+    if (!isInvoiced) return [{ order, request, holds, transfer: undefined }];
+    const details = transferDetails(site.venue, language, {
+      paymentId: order.paymentId!,
+      amount: order.dueAmount,
+      asset,
+    });
+    // A venue without an IBAN names its account below its invoices.
+    return [
+      { order, request, holds, transfer: details ?? { text: site.venue.invoiceTerms, code: undefined } },
+    ];
   });
   return (await Promise.all(all)).flat();
 }

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
+import type { BankAccount } from "@lockstep/domain/contract/values/iban";
 import { type PassSigner, readPassSigner } from "../documents/pass-signer.ts";
 import { folderError } from "./folder-error.ts";
 import { type Entry, FolderReader } from "./folder/folder-reader.ts";
@@ -22,6 +23,8 @@ export interface Venue extends Settings {
   readonly printedFont: string | undefined;
   /** Lines below receipts and invoices, such as the bank account and the tax number; may be empty. */
   readonly invoiceTerms: string;
+  /** Account for transfers, which an operator sets in the back office. */
+  readonly bankAccount?: BankAccount | undefined;
   /** Undefined if the venue has no certificate for passes in the wallets of phones. */
   readonly passSigner: PassSigner | undefined;
   /** Sentences about the files of the folder that the site cannot use, or has had to guess at. */

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { RejectedError } from "@lockstep/gateway/problem";
 import type { Receipt } from "../books/bills.ts";
 import { showNames } from "../books/show-names.ts";
@@ -7,6 +8,7 @@ import type { MoneyFacts } from "./money-page.ts";
 
 /** The page opens also while the history of a started node is still behind. */
 const ROWS_THERE = { consistency: "local" } as const;
+const CATCH_UP_MS_MAX = 1_000;
 const RECEIPTS_MAX = 50;
 
 /**
@@ -23,6 +25,13 @@ export async function moneyFacts(
   hasHistory: boolean,
   records: Office = office,
 ): Promise<Omit<MoneyFacts, "holdId" | "said">> {
+  // A clerk who has just taken money must see it in the drawer's total. A linearizable query makes the history catch up.
+  if (hasHistory) {
+    await Promise.race([
+      Promise.allSettled([office.query("ticketing.payees", {})]),
+      delay(CATCH_UP_MS_MAX, undefined, { ref: false }),
+    ]);
+  }
   const [{ assets }, owed, { invoices }, { clerks }, { accounts }] = await Promise.all([
     office.query("accounts.assets", {}),
     office.query("ticketing.owed-money", {}),
@@ -37,15 +46,25 @@ export async function moneyFacts(
     [...owed.refunds, ...owed.shows, ...owed.reversals, ...receipts].map(({ showId }) => showId),
   );
   const people = new Map<number, string>();
-  for (const { clerkPrincipalId: principalId } of clerks) {
-    // The principal of the development key may have no entry, and a clerk may not read others.
-    const clerk = await records.query("access.principal", { principalId }).catch((error: unknown) => {
-      if (error instanceof RejectedError) return undefined;
-      throw error;
-    });
-    people.set(principalId, clerk === undefined ? `${principalId}` : `${clerk.name} (${principalId})`);
+  for (const { clerkPrincipalId } of clerks) {
+    people.set(clerkPrincipalId, await staffName(records, clerkPrincipalId));
   }
-  return { assets, clock, owed, invoices, clerks, people, shows, payees, receipts, day };
+  const payeeNames = new Map<number, string>();
+  for (const accountId of payees.length > 1 ? payees : []) {
+    const { ownerPrincipalId } = await records.query("accounts.account", { accountId });
+    payeeNames.set(accountId, await staffName(records, ownerPrincipalId));
+  }
+  return { assets, clock, owed, invoices, clerks, people, shows, payees, payeeNames, receipts, day };
+}
+
+/** @param records requests of an operator, because a clerk may not read other principals */
+export async function staffName(records: Office, principalId: number): Promise<string> {
+  try {
+    return (await records.query("access.principal", { principalId })).name;
+  } catch (error) {
+    if (!(error instanceof RejectedError)) throw error;
+    return "Operator"; // The development key and the CLI have no entry.
+  }
 }
 
 async function latestReceipts(office: Office, payees: readonly number[], period: object): Promise<Receipt[]> {

@@ -1,19 +1,17 @@
 import type { accounts, ticketing, ticketingHistory } from "../client/index.ts";
 import type { Receipt } from "../books/bills.ts";
 import type { NamedShow } from "../books/show-names.ts";
-import { referenceOf } from "../payments/bank/transfer-reference.ts";
+import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import { confirmed, NO_DEFAULT_BUTTON } from "../site/confirmation.ts";
 import { type Html, html } from "@lockstep/host/features/pages/html";
 import { BANK_PATH, STATEMENT_FORM } from "./bank/transfer-pages.ts";
 import { staffTable } from "./staff-table.ts";
 import type { VenueClock } from "./venue-clock.ts";
 import { moneyText } from "./money-text.ts";
-import { PAYMENT_METHODS } from "./month-file.ts";
+import { METHOD_LABELS } from "./month-file.ts";
+import { refundSection } from "./refund-section.ts";
 
 type Asset = accounts.AssetList["assets"][number];
-
-/** The monthly file keeps its released name for the card terminal. */
-const METHODS = { ...PAYMENT_METHODS, terminal: "card terminal" };
 
 export interface MoneyFacts {
   readonly assets: readonly Asset[];
@@ -26,6 +24,8 @@ export interface MoneyFacts {
   readonly shows: ReadonlyMap<number, NamedShow>;
   /** Accounts that take money for tickets. */
   readonly payees: readonly number[];
+  /** Names of the owners of these accounts. */
+  readonly payeeNames?: ReadonlyMap<number, string>;
   /** Latest receipts of the day, the newest first. */
   readonly receipts: readonly Receipt[];
   /** Hold for which the clerk wants to write an invoice; may be empty. */
@@ -46,62 +46,7 @@ export function moneyPage(facts: MoneyFacts): Html {
   };
   const money = (assetId: number, amount: number): string => moneyText(assets, assetId, amount);
   return html`${said !== undefined && html`<p role="status"><b>${said}</b></p>`}
-    <section>
-      <h2>Refunds to pay</h2>
-      ${staffTable(
-        "Refunds to pay",
-        ["Guest", "Show", "Amount", "Payment method", "Action"],
-        [
-          ...owed.refunds.map(
-            ({
-              refundId,
-              name,
-              accountId,
-              showId,
-              assetId,
-              amount,
-              way,
-              isRefused,
-              isUnknown,
-              isDisputed,
-            }) => [
-              name || `account ${accountId}`,
-              titleOf(showId),
-              money(assetId, amount),
-              isDisputed
-                ? "disputed: do not pay, the bank decides"
-                : isUnknown
-                  ? "card refund may have been paid: do not pay, ask an operator"
-                  : isRefused
-                    ? "card refund failed"
-                    : METHODS[way],
-              (isRefused || way === "transfer") &&
-                html`<form method="post" action="/staff/money/refunds/${refundId}">
-                  ${confirmed("Record the refund", `Has the guest received ${money(assetId, amount)}?`, [isRefused && html`<button>Paid in cash</button> `, html`<button name="way" value="transfer">Transferred</button>`])}
-                </form>`,
-            ],
-          ),
-          ...owed.accounts.map(({ accountId, name, assetId, amount }) => [
-            name || `account ${accountId}`,
-            "",
-            money(assetId, amount),
-            "cash, from the account",
-            html`<form method="post" action="/staff/money/accounts/${accountId}">
-              <input type="hidden" name="asset" value="${assetId}" />
-              ${confirmed("Record the refund", `Has the guest received ${money(assetId, amount)}?`, html`<button name="amount" value="${amount}">Paid in cash</button>`)}
-            </form>`,
-          ]),
-          ...owed.shows.map(({ showId, assetId, amount, ticketCount }) => [
-            ticketCount === 1 ? "1 ticket" : `${ticketCount} tickets`,
-            titleOf(showId),
-            money(assetId, amount),
-            "cash: refund the tickets on the Office screen",
-            "",
-          ]),
-        ],
-        "No refunds are due.",
-      )}
-    </section>
+    ${refundSection(owed, assets, titleOf)}
     ${
       reversals.length > 0 &&
       html`<section>
@@ -125,17 +70,20 @@ export function moneyPage(facts: MoneyFacts): Html {
       <h2>Invoices</h2>
       ${staffTable(
         "Unpaid invoices",
-        ["Invoice", "For", "Amount", "Reference", "Seats held until", "Action"],
-        invoices.map(({ paymentId, invoiceNumber, recipient, assetId, amount, payBy }) => [
-          html`<a href="/staff/money/invoices/${paymentId}">${invoiceNumber}</a>`,
-          recipient.split("\n", 1)[0],
-          money(assetId, amount),
-          referenceOf(paymentId),
-          payBy === 0 ? "released" : clock.text(payBy),
-          html`<form method="post" action="/staff/money/invoices/${paymentId}">
-            ${confirmed("Cancel", "This voids the invoice and releases its seats.", html`<button>Cancel the invoice</button>`)}
-          </form>`,
-        ]),
+        ["Invoice", "For", "Amount", "Due", "Reference", "Seats held until", "Action"],
+        invoices.map(
+          ({ paymentId, invoiceNumber, recipient, assetId, amount, dueAmount = amount, payBy }) => [
+            html`<a href="/staff/money/invoices/${paymentId}">${invoiceNumber}</a>`,
+            recipient.split("\n", 1)[0],
+            money(assetId, amount),
+            money(assetId, dueAmount),
+            referenceOf(paymentId),
+            payBy === 0 ? "released" : clock.text(payBy),
+            html`<form method="post" action="/staff/money/invoices/${paymentId}">
+              ${confirmed("Cancel", "This issues a credit note. The seats stay reserved until you cancel the order.", html`<button>Cancel the invoice</button>`)}
+            </form>`,
+          ],
+        ),
         "No unpaid invoices.",
       )}
       <details id="invoice" ${holdId !== "" && "open"}>
@@ -158,7 +106,7 @@ export function moneyPage(facts: MoneyFacts): Html {
       </section>
       <section>
         <h2>Monthly export</h2>
-        ${booksForm(payees, day)}
+        ${booksForm(payees, day, facts.payeeNames)}
       </section>
     </div>
     <section>
@@ -180,15 +128,17 @@ export function moneyPage(facts: MoneyFacts): Html {
       ${staffTable(
         "Receipts",
         ["Receipt", "Time", "Show", "Amount", "Payment method"],
-        receipts.map(({ payeeAccountId, receiptNumber, issuedAtUs, showId, assetId, amount, way }) => [
-          html`<a href="/staff/money/receipts/${payeeAccountId}?time=${issuedAtUs}&number=${receiptNumber}"
-            >${receiptNumber}</a
-          >`,
-          clock.text(issuedAtUs).slice(11),
-          titleOf(showId),
-          money(assetId, amount),
-          METHODS[way],
-        ]),
+        receipts.map(
+          ({ payeeAccountId, receiptNumber, issuedAtUs, showId, assetId, amount, way, isDeposit }) => [
+            html`<a href="/staff/money/receipts/${payeeAccountId}?time=${issuedAtUs}&number=${receiptNumber}"
+              >${receiptNumber}</a
+            >`,
+            clock.text(issuedAtUs).slice(11),
+            titleOf(showId),
+            money(assetId, amount),
+            METHOD_LABELS[way] + (isDeposit === true ? ", deposit" : ""),
+          ],
+        ),
         "This day has no receipts.",
       )}
     </section>
@@ -205,15 +155,26 @@ export function moneyPage(facts: MoneyFacts): Html {
 }
 
 /** Form for the books of a month. @param accountIds the accounts that take money for tickets */
-export function booksForm(accountIds: readonly number[], day: string): Html {
+export function booksForm(
+  accountIds: readonly number[],
+  day: string,
+  names?: ReadonlyMap<number, string>,
+): Html {
   if (accountIds.length === 0) return html`<p class="dim">There are no receipts yet.</p>`;
+  const options = accountIds.map(
+    (id) => html`<option value="${id}">${names?.get(id) ?? "Account"} (${id})</option>`,
+  );
+  const account =
+    accountIds.length === 1
+      ? html`<input type="hidden" name="account" value="${accountIds[0]}" />`
+      : html`<label
+          >Books of
+          <select name="account">
+            ${options}
+          </select></label
+        >`;
   return html`<form action="/staff/money/month">
-    <label>
-      Revenue account
-      <select name="account">
-        ${accountIds.map((accountId) => html`<option>${accountId}</option>`)}
-      </select>
-    </label>
+    ${account}
     <label>Month <input type="month" name="month" value="${day.slice(0, 7)}" required /></label>
     <button>Download CSV</button>
   </form>`;

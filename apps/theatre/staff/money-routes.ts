@@ -5,17 +5,18 @@ import { Problem } from "@lockstep/gateway/problem";
 import type {} from "@lockstep/host/node/node-plugin"; // app.nodeOptions
 import { allPages } from "../books/all-pages.ts";
 import { Bills, type Issuer } from "../books/bills.ts";
-import { LiveVenue } from "../site/live-venue.ts";
+import { LiveVenue, storedSettings } from "../site/live-venue.ts";
 import { type Html, html } from "@lockstep/host/features/pages/html";
 import { Language } from "../site/language.ts";
 import { type Office, officeFor } from "../site/office.ts";
 import { acceptForms, FORM_ROUTE, once, textOf } from "./staff-forms.ts";
 import { VenueClock } from "./venue-clock.ts";
 import { bookkeeperOf, BOX_OFFICE, mayRead } from "./money-access.ts";
-import { moneyFacts } from "./money-facts.ts";
+import { moneyFacts, staffName } from "./money-facts.ts";
 import { booksForm, moneyPage } from "./money-page.ts";
 import { monthFile } from "./month-file.ts";
 import { explainErrors, sendPage, staffPages } from "@lockstep/host/features/pages/staff-pages";
+import { refundRoutes } from "./refund-routes.ts";
 
 const ERASED =
   "The guest's data has been erased. An unassigned bank transfer keeps its payer's name until you assign or dismiss it.";
@@ -42,7 +43,11 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   const { site, history: hasHistory = true } = app.nodeOptions;
   const liveVenue = site === undefined ? undefined : LiveVenue.of(app.cluster, site, app.publicUrl);
   const venue = liveVenue?.folder;
-  const issuer = venue ?? UNNAMED_ISSUER;
+  const issuer = async (): Promise<Issuer> =>
+    liveVenue?.refresh() ?? {
+      ...UNNAMED_ISSUER,
+      ...(await storedSettings(officeFor(app.cluster, ANONYMOUS))),
+    };
   const clock = new VenueClock(venue?.timeZone);
   const pageFor = staffPages(app);
   const page = pageFor({ ...BOX_OFFICE, right: "read" });
@@ -59,10 +64,10 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   const officeOf = ({ principal }: FastifyRequest): Office => officeFor(app.cluster, principal!);
   const isOffice = ({ principal }: FastifyRequest): boolean =>
     ((principal!.limits ?? principal!).roles & BOX_OFFICE.roles) !== 0;
-  const bills = async (): Promise<Bills> =>
+  const bills = async (request: FastifyRequest): Promise<Bills> =>
     new Bills(
-      officeFor(app.cluster, ANONYMOUS),
-      (await liveVenue?.refresh()) ?? issuer,
+      officeOf(request),
+      await issuer(),
       venue?.languages.get(venue.language) ?? new Language("en", {}),
     );
   const today = (): string => clock.text(Date.now() * 1_000).slice(0, 10);
@@ -103,14 +108,17 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     );
   });
 
-  app.post<MoneyRoute>("/staff/money/refunds/:id", form, async (request, reply) => {
-    const isByTransfer = textOf(request.body, "way") === "transfer";
-    await officeOf(request).command(
-      "ticketing.pay-refund",
-      { refundId: request.params.id, isByTransfer },
-      once(request),
+  refundRoutes(app, async () => (await issuer()).bankAccount);
+
+  // Clerks learn the names of those who have worked on an order, and of no other principal.
+  app.get<MoneyRoute>("/staff/orders/:id/clerks", page, async (request) => {
+    const { timeline } = await officeOf(request).query("ticketing.order-record", {
+      orderId: request.params.id,
+    });
+    const ids = [...new Set(timeline.flatMap(({ clerkPrincipalId }) => clerkPrincipalId ?? []))];
+    return Object.fromEntries(
+      await Promise.all(ids.map(async (id) => [id, await staffName(bookkeeperOf(request), id)] as const)),
     );
-    return reply.redirect("/staff/money", 303);
   });
   app.post<MoneyRoute>("/staff/money/accounts/:id", moneyForm, async (request, reply) => {
     const [assetId, amount] = ["asset", "amount"].map((name) => Number(textOf(request.body, name)));
@@ -152,7 +160,7 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
 
   app.get<MoneyRoute>("/staff/money/invoices/:id", page, async (request, reply) => {
     const invoice = await officeOf(request).query("ticketing.invoice", { paymentId: request.params.id });
-    return sendBill(reply, await (await bills()).invoice(invoice));
+    return sendBill(reply, await (await bills(request)).invoice(invoice));
   });
 
   app.get<MoneyRoute>("/staff/money/receipts/:id", page, async (request, reply) => {
@@ -166,7 +174,7 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
       .flatMap((each) => each.receipts)
       .find(({ receiptNumber }) => `${receiptNumber}` === query.number);
     if (receipt === undefined) throw new Problem("NOT_FOUND", "The books have no such receipt.");
-    return sendBill(reply, html`${await (await bills()).receipts([receipt])}`);
+    return sendBill(reply, html`${await (await bills(request)).receipts([receipt])}`);
   });
 
   app.get<MoneyRoute>("/staff/money/month", books, async (request, reply) => {

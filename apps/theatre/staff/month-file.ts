@@ -14,6 +14,9 @@ export const PAYMENT_METHODS: Readonly<Record<ticketingHistory.PaymentWay, strin
   transfer: "bank transfer",
 };
 
+/** The same on pages. The file keeps its released name for the card terminal. */
+export const METHOD_LABELS: typeof PAYMENT_METHODS = { ...PAYMENT_METHODS, terminal: "card terminal" };
+
 const COLUMNS =
   "kind number date show showDate way currency amount taxRate tax kept taken givenBack clerk recipient".split(
     " ",
@@ -65,7 +68,7 @@ export async function monthFile(
   };
   return csvTable(COLUMNS, [
     ...receipts.map((row) => ({
-      kind: row.isFee ? "fee receipt" : "receipt",
+      kind: row.isFee ? "fee receipt" : row.isDeposit === true ? "deposit receipt" : "receipt",
       number: row.receiptNumber,
       ...about(row),
       way: PAYMENT_METHODS[row.way],

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
 import { found } from "../../web/test/page-commands.ts";
 import { application } from "../application.ts";
-import { referenceOf } from "../payments/bank/transfer-reference.ts";
+import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import { type Office, officeFor, unlessInactive } from "../site/office.ts";
 import { announceSeason, openVenue, type SeasonVenue } from "../testing/season.ts";
 import { SiteVisitor } from "./site-visitor.ts";

@@ -7,7 +7,7 @@ import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import type { LightMyRequestResponse } from "fastify";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
-import { referenceOf } from "../payments/bank/transfer-reference.ts";
+import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import { DEVELOPMENT_KEY } from "../../host/test/node-in-process.ts";
 
 const venue = 2;
@@ -255,10 +255,12 @@ test("an invoice and its receipts show the same tax, which leaves out the bookin
   const textAt = async (url: string): Promise<string> =>
     (await open(url)).body.replaceAll(/<[^>]*>/g, " ").replaceAll(/\s+/g, " ");
   expect(await textAt(`/staff/money/invoices/${paymentId}`)).toContain(
-    "25 tickets for Faust $250.25 Booking fee $37.50 Total $287.75 Net amount $271.50 Tax, 7% $16.25 Please transfer",
+    "25 tickets for Faust $250.25 Booking fee $37.50 Total $287.75 Net amount, 7% $234.00 Tax, 7% $16.25 Net amount, 0% $37.50 Please transfer",
   );
   await client.command("ticketing.report-payment", { paymentId, outcome: "captured", reference: "entry" });
-  expect(await textAt(`/staff/money/invoices/${paymentId}`)).toContain("$16.25 This invoice is paid.");
+  expect(await textAt(`/staff/money/invoices/${paymentId}`)).toContain(
+    "$16.25 Net amount, 0% $37.50 This invoice is paid.",
+  );
   const link = new RegExp(`/staff/money/receipts/${payeeAccountId}\\?time=\\d+&number=1`);
   const url = await vi.waitFor(async () => link.exec((await open("/staff/money")).body)![0], PATIENCE);
   expect(await textAt(url)).toMatch(

@@ -186,6 +186,7 @@ export const movedModules: Moves = {
   "exchange/site/*": "theatre/site/*",
   "exchange/staff/*": "theatre/staff/*",
   "exchange/payments/*": "theatre/payments/*",
+  "theatre/payments/bank/*": "host/features/bank/*",
   "exchange/books/*": "theatre/books/*",
   "exchange/tickets/*": "theatre/documents/*",
   "exchange/mails/*": "theatre/emails/*",

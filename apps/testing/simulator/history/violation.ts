@@ -47,6 +47,7 @@ export type Invariant =
   | "the erased are unreadable, and all others readable"
   | "a command means the same with partitions"
   | "one bad item delays nothing else"
+  | "every guest is told"
   | "a receiver's answer is obeyed"
   | "no process ends by itself"
   | "a node starts, or names the cause"

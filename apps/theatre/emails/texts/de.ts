@@ -69,4 +69,37 @@ export const de: typeof en = {
   yourOrder: "Bestellung {number}",
   gift: "Geschenk",
   ticketOrder: "Bestellung",
+  accountHolder: "Kontoinhaber",
+  transferReference: "Verwendungszweck",
+  scanToPay: "Scannen Sie diesen Code mit Ihrer Banking-App.",
+  billPaid: "Bereits bezahlt",
+  billDue: "Offener Betrag",
+  creditNoteTitle: "Rechnungskorrektur {number}",
+  receiptDeposit: "Anzahlung für {show}",
+  receiptDepositUsed: "Anzahlung für {show}, verrechnet oder erstattet",
+  invoiceOfOrder: "Rechnung zur Bestellung {number}",
+  mailPartPaidTitle: "Zahlung erhalten: {show}",
+  mailPartPaid:
+    "Vielen Dank für Ihre Zahlung von {amount}. Sie erhalten Ihre Karten, sobald der Rest bezahlt ist.",
+  mailReminderTitle: "Zahlungserinnerung: {show}",
+  mailReminder:
+    "Ihre Reservierung für {show} endet am {time}. Falls Sie gerade bezahlt haben, ist diese Erinnerung hinfällig.",
+  mailExpiredTitle: "Reservierung abgelaufen: {show}",
+  mailExpired:
+    "Ihre Reservierung für {show} wurde nicht rechtzeitig vollständig bezahlt. Die Plätze sind wieder im Verkauf.",
+  mailReleasedTitle: "Reservierung storniert: {show}",
+  mailReleased: "Ihre Reservierung für {show} ist storniert. Bitte zahlen Sie nichts dafür.",
+  mailVoidedTitle: "Rechnung storniert: {show}",
+  mailVoided:
+    "Wir haben eine Rechnung für {show} storniert. Bitte überweisen Sie nichts mit ihrem Verwendungszweck.",
+  mailRefundDueTitle: "Erstattung ausstehend: {show}",
+  mailRefundDue: "Aus Ihrer Bestellung für {show} steht Ihnen eine Erstattung zu.",
+  mailMovedUnpaid: "{show} wurde auf {time} verlegt. Ihre Reservierung gilt für den neuen Termin.",
+  mailShowCancelled: "Leider müssen wir Ihnen mitteilen, dass {show} ausfällt.",
+  mailCancelledTransfer:
+    "Was Sie überwiesen haben, erstatten wir vollständig. Bitte prüfen oder ergänzen Sie Ihre Bankverbindung in Ihrer Bestellung.",
+  refundByTransfer: "Wir überweisen {amount} auf Ihr Konto mit der Endung {digits}.",
+  refundNeedsAccount:
+    "Für die Erstattung von {amount} brauchen wir Ihre Bankverbindung. Bitte tragen Sie Ihre IBAN in Ihrer Bestellung ein, oder nennen Sie sie der Kasse.",
+  refundAtBoxOffice: "Bitte holen Sie {amount} an der Kasse ab.",
 };

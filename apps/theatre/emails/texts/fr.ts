@@ -69,4 +69,36 @@ export const fr: typeof en = {
   yourOrder: "la commande {number}",
   gift: "Cadeau",
   ticketOrder: "Commande",
+  accountHolder: "Titulaire du compte",
+  transferReference: "Référence",
+  scanToPay: "Scannez ce code avec votre application bancaire.",
+  billPaid: "Déjà payé",
+  billDue: "Reste à payer",
+  creditNoteTitle: "Avoir {number}",
+  receiptDeposit: "Acompte pour {show}",
+  receiptDepositUsed: "Acompte pour {show}, déduit ou remboursé",
+  invoiceOfOrder: "Facture de la commande {number}",
+  mailPartPaidTitle: "Paiement reçu : {show}",
+  mailPartPaid: "Merci pour votre paiement de {amount}. Vous recevrez vos billets une fois le solde réglé.",
+  mailReminderTitle: "Rappel de paiement : {show}",
+  mailReminder:
+    "Votre réservation pour {show} prend fin le {time}. Si vous venez de payer, ne tenez pas compte de ce rappel.",
+  mailExpiredTitle: "Réservation expirée : {show}",
+  mailExpired:
+    "Votre réservation pour {show} n’a pas été entièrement réglée à temps. Les places sont remises en vente.",
+  mailReleasedTitle: "Réservation annulée : {show}",
+  mailReleased: "Votre réservation pour {show} est annulée. Merci de ne pas la régler.",
+  mailVoidedTitle: "Facture annulée : {show}",
+  mailVoided:
+    "Nous avons annulé une facture pour {show}. Merci de ne pas faire de virement avec sa référence.",
+  mailRefundDueTitle: "Remboursement à venir : {show}",
+  mailRefundDue: "Nous vous devons un remboursement sur votre commande pour {show}.",
+  mailMovedUnpaid: "{show} est reporté au {time}. Votre réservation vaut pour la nouvelle date.",
+  mailShowCancelled: "Nous avons le regret de vous annoncer l’annulation de {show}.",
+  mailCancelledTransfer:
+    "Ce que vous avez payé par virement sera intégralement remboursé. Ouvrez votre commande pour vérifier ou indiquer votre compte bancaire.",
+  refundByTransfer: "Nous virerons {amount} sur votre compte se terminant par {digits}.",
+  refundNeedsAccount:
+    "Pour vous rembourser {amount}, il nous faut votre compte bancaire. Indiquez votre IBAN dans votre commande ou au guichet.",
+  refundAtBoxOffice: "Merci de retirer {amount} au guichet.",
 };

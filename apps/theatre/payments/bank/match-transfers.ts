@@ -1,15 +1,17 @@
 import { invoicesOfTransferMax } from "@lockstep/domain/ticketing/bank/bank-part";
 import { RejectedError } from "@lockstep/gateway/problem";
+import { type Awaited, matchAmount } from "@lockstep/domain/ticketing/bank/transfer-match";
 import type { accounts, ticketing } from "../../client/index.ts";
 import { type Office, unlessInactive } from "../../site/office.ts";
-import type { BankEntry } from "./bank-entry.ts";
-import { identityOf, paymentsOf, withOccurrences } from "./transfer-identity.ts";
-import { amountIn, minorUnitsOf } from "./written-amount.ts";
+import type { BankEntry } from "@lockstep/host/features/bank/bank-entry";
+import { identityOf, paymentsOf, withOccurrences } from "@lockstep/host/features/bank/transfer-identity";
+import { amountIn, minorUnitsOf } from "@lockstep/host/features/bank/written-amount";
 
-/** A transfer has paid its invoices, was read before, came too late for the seats, or needs a clerk for this reason. */
+/** A transfer has paid its invoices, was read before or recorded by hand, came too late for the seats, or needs a clerk for this reason. */
 export type TransferResult =
   | "paid"
   | "known"
+  | "recorded"
   | "late"
   | "noReference"
   | "severalReferences"
@@ -21,6 +23,8 @@ export type TransferResult =
 
 export interface MatchedTransfer extends BankEntry {
   readonly result: TransferResult;
+  /** `skipped` if the office has no currency for its amount, and so cannot store it. */
+  readonly status: "booked" | "waiting" | "known" | "skipped";
   readonly invoice?: ticketing.InvoiceDetails;
   /** Present if the transfer has money that a clerk can assign. */
   readonly transferId?: string;
@@ -60,15 +64,21 @@ export function openTransfers(
   );
 }
 
-/** Sums the parts that an invoice has received. */
-export function receivedFor(paymentId: string, list: ticketing.TransferList | undefined): number {
-  return (list?.parts ?? []).reduce((sum, part) => sum + (part.paymentId === paymentId ? part.amount : 0), 0);
+/** Returns the rest of an unpaid invoice. Before version 5, only the transfers know of part payments. */
+export function dueOn(
+  { paymentId, amount, dueAmount }: Pick<Invoice, "paymentId" | "amount" | "dueAmount">,
+  list: ticketing.TransferList | undefined,
+): number {
+  return (
+    dueAmount ??
+    (list?.parts ?? []).reduce((due, part) => due - (part.paymentId === paymentId ? part.amount : 0), amount)
+  );
 }
 
 class Matcher {
   /** Transfers and invoices that this statement has already dealt with. A preview finds neither in the office. */
   private readonly seen = new Set<string>();
-  private readonly paid = new Set<string>();
+  private readonly awaited = new Map<string, Awaited>();
 
   private constructor(
     private readonly office: Office,
@@ -77,16 +87,26 @@ class Matcher {
     /** Asset of transfers that name neither a currency nor an invoice. */
     private readonly usualAssetId: number | undefined,
     private readonly waiting: ticketing.TransferList | undefined,
+    /** Undefined until version 5. */
+    private readonly settings: ticketing.VenueSettingsDetails | undefined,
   ) {}
 
   static async open(office: Office, isPreview: boolean): Promise<Matcher> {
-    const [{ assets }, { invoices }, waiting] = await Promise.all([
+    const [{ assets }, { invoices }, waiting, settings] = await Promise.all([
       office.query("accounts.assets", {}),
       office.query("ticketing.open-invoices", {}),
       openTransfers(office),
+      unlessInactive(office.query("ticketing.venue-settings", {})),
     ]);
     const [assetId, other] = new Set((invoices.length > 0 ? invoices : assets).map((each) => each.assetId));
-    return new Matcher(office, isPreview, assets, other === undefined ? assetId : undefined, waiting);
+    return new Matcher(
+      office,
+      isPreview,
+      assets,
+      other === undefined ? assetId : undefined,
+      waiting,
+      settings,
+    );
   }
 
   async matchAll(entries: readonly BankEntry[]): Promise<MatchedTransfer[]> {
@@ -105,51 +125,75 @@ class Matcher {
     const about = invoice === undefined ? {} : { invoice };
     const identity = identityOf(entry);
     const state = this.waiting && (await this.office.query("ticketing.transfer", identity));
-    if (state?.wasKnown === true && state.openAmount === 0) return { ...about, result: "known" };
-    if (this.seen.has(identity.transferId) || invoice?.reference === entry.id) {
-      return { ...about, result: "known" };
+    const isSettled = state?.wasKnown === true && state.openAmount === 0;
+    if (isSettled || this.seen.has(identity.transferId) || invoice?.reference === entry.id) {
+      return { ...about, ...outcome("known") };
     }
     this.seen.add(identity.transferId);
 
     const asset = this.assetOf(entry, named[0]);
     const amount = asset && minorUnitsIn(entry, asset);
-    const result = this.resultOf(named, asset, amount);
+    const parts = matchAmount(
+      amount ?? 0,
+      named.map((each) => this.awaitedBy(each, asset)),
+    );
+    const result =
+      parts === undefined
+        ? this.mismatchOf(named, asset)
+        : parts.some(({ due }) => due > 0)
+          ? "paid"
+          : "recorded";
     // A transfer that waits for a clerk pays nothing by itself later.
     if (state?.wasKnown === true) {
-      return { ...about, result: result === "paid" ? "known" : result, ...assignable(state) };
+      return {
+        ...about,
+        result: parts === undefined ? result : "known",
+        status: "known",
+        ...assignable(state),
+      };
     }
-    if (result === "paid") for (const each of named) this.paid.add(each!.paymentId);
-    if (this.isPreview || asset === undefined || !amount) return { ...about, result };
+    if (asset === undefined || !amount) return { ...about, result, status: "skipped" };
+    for (const [at, part] of (parts ?? []).entries()) {
+      const { due, expected } = this.awaitedBy(named[at], asset);
+      this.awaited.set(named[at]!.paymentId, { due: due - part.due, expected: expected - part.expected });
+    }
+    if (this.isPreview) return { ...about, ...outcome(result) };
     if (this.waiting === undefined) {
-      return { ...about, result: result === "paid" ? await this.report(entry, named) : result };
+      return { ...about, ...outcome(result === "paid" ? await this.report(entry, named) : result) };
     }
+    const { iban } = entry;
     const recorded = await this.office.command("ticketing.record-transfer", {
       ...identity,
-      invoices: result === "paid" ? named.map((each) => ({ paymentId: each!.paymentId })) : [],
+      invoices: parts === undefined ? [] : named.map((each) => ({ paymentId: each!.paymentId })),
       assetId: asset.assetId,
       amount,
       bookedOn: cut(entry.bookedOn, 30),
-      // The log needs no name of a payer whose transfer no clerk will look at.
-      payer: result === "paid" ? "" : cut(entry.payer, 140),
-      purpose: result === "paid" ? "" : cut(entry.purpose || entry.text, 400),
+      // The log needs no purpose of a transfer that no clerk will look at.
+      payer: parts === undefined ? cut(entry.payer, 140) : "",
+      purpose: parts === undefined ? cut(entry.purpose || entry.text, 400) : "",
+      // Some tables have only the venue's own IBAN.
+      ...(iban !== undefined &&
+        this.settings !== undefined &&
+        iban !== this.settings.iban && { iban, holder: cut(entry.payer, 140) }),
     });
-    return { ...about, result: resultAfter(recorded, result), ...assignable(recorded) };
+    return { ...about, ...outcome(resultAfter(recorded, result)), ...assignable(recorded) };
   }
 
-  private resultOf(named: readonly (Invoice | undefined)[], asset?: Asset, amount?: number): TransferResult {
+  private awaitedBy(invoice: Invoice | undefined, asset: Pick<Asset, "assetId"> | undefined): Awaited {
+    if (invoice === undefined || invoice.assetId !== asset?.assetId) return { due: 0, expected: 0 };
+    const due = invoice.status === "requested" ? dueOn(invoice, this.waiting) : 0;
+    const expected =
+      this.waiting?.expected?.find(({ paymentId }) => paymentId === invoice.paymentId)?.amount ?? 0;
+    return this.awaited.get(invoice.paymentId) ?? { due, expected };
+  }
+
+  private mismatchOf(named: readonly (Invoice | undefined)[], asset: Asset | undefined): TransferResult {
     const [first] = named;
     if (named.length === 0) return "noReference";
-    const isPayable = (each?: Invoice): each is Invoice =>
-      each?.status === "requested" && !this.paid.has(each.paymentId);
-    const dueOf = (each?: Invoice): number =>
-      isPayable(each) && each.assetId === asset?.assetId
-        ? each.amount - receivedFor(each.paymentId, this.waiting)
-        : NaN;
-    if (named.reduce((sum, each) => sum + dueOf(each), 0) === amount) return "paid";
     if (named.length > 1) return "severalReferences";
     if (first === undefined) return "unknownInvoice";
     if (first.status === "failed") return "cancelled";
-    if (!isPayable(first)) return "paidBefore";
+    if (this.awaitedBy(first, first).due === 0) return "paidBefore";
     return first.assetId === asset?.assetId ? "wrongAmount" : "wrongCurrency";
   }
 
@@ -186,6 +230,11 @@ class Matcher {
   }
 }
 
+function outcome(result: TransferResult): Pick<MatchedTransfer, "result" | "status"> {
+  if (result === "known" || result === "recorded") return { result, status: "known" };
+  return { result, status: result === "paid" || result === "late" ? "booked" : "waiting" };
+}
+
 /** Another clerk may have been faster than this statement. */
 function resultAfter(
   { wasKnown, isLate, openAmount }: ticketing.TransferState,
@@ -193,7 +242,7 @@ function resultAfter(
 ): TransferResult {
   if (wasKnown) return "known";
   if (isLate) return "late";
-  return expected === "paid" && openAmount > 0 ? "paidBefore" : expected;
+  return (expected === "paid" || expected === "recorded") && openAmount > 0 ? "paidBefore" : expected;
 }
 
 const assignable = ({ transferId, openAmount }: ticketing.TransferState): { transferId?: string } =>

@@ -158,6 +158,7 @@ function heldPart(visit: Visit, { hold, performance, places }: HeldPerformance):
       ${places.map((place, at) => {
         const { category, price } = place;
         const name = language.place(place);
+        const mayDrop = hold.seatCount > 1 && (hold.seats.length > 0 || at === places.length - 1);
         const chosen = hold.guests[at]?.priceType ?? 1;
         const kinds = kindsIn(performance, category);
         return html`<li>
@@ -177,7 +178,8 @@ function heldPart(visit: Visit, { hold, performance, places }: HeldPerformance):
               )}
             </select>`
           }
-          <span>${price !== undefined && language.money(price, asset)}</span>
+          <span class="price">${price !== undefined && language.money(price, asset)}</span>
+          ${mayDrop && html`<button class="quiet drop" formaction="/cart/drop/${holdId}" formnovalidate name="drop" value="${hold.seats[at]?.seat ?? hold.seatCount}" aria-label="${language.say("dropSeat", { place: name })}"></button>`}
         </li>`;
       })}
     </ul>

@@ -152,7 +152,10 @@ function priceTable(visit: Visit, performance: Performance): Html {
       ${categories.map(
         (category) =>
           html`<li>
-            <span><i class="c${colourOf(category)}"></i> ${language.say("category", { category })}</span>
+            <span
+              ><i class="c${colourOf(category)}"></i>
+              ${performance.bandNames?.get(category) ?? language.say("category", { category })}</span
+            >
             ${line(category)}
           </li>`,
       )}

@@ -6,18 +6,22 @@ import { isOwnTicket, type Purchases, type TicketsOfPerformance } from "../guest
 import type { Reservation } from "../reservations.ts";
 import { signedIn } from "./contact.ts";
 import { reservedSeats } from "./reservation.ts";
+import { paymentCode } from "../../books/bill-page.ts";
+import type { OwedRefund } from "../owed-refunds.ts";
 
 export function ticketsPage(
   visit: Visit,
-  { performances: all, contact }: Purchases,
+  { performances: all, contact, orders }: Purchases,
   reservations: readonly Reservation[],
   said: Html | undefined,
+  refunds: readonly OwedRefund[] = [],
 ): Page {
   const { language } = visit;
   return {
     title: language.say("yourTickets"),
     body: html`
-      ${said} ${reservations.map((reservation) => reservationPart(visit, reservation))}
+      ${said} ${refunds.map((refund) => refund.notes.length > 0 && refundPart(visit, refund))}
+      ${reservations.map((reservation) => reservationPart(visit, reservation))}
       ${(all.length > 0 || reservations.length === 0) && html`<p class="hint">${language.say(all.length === 0 ? "noTickets" : "ticketsKept")}</p>`}
       ${all.length > 0 && html`<button class="quiet" data-prints hidden>${language.say("print")}</button>`}
       ${
@@ -55,6 +59,7 @@ export function ticketsPage(
           }
         </section>`;
       })}
+      ${orders.map(({ orderId: number, invoicePaymentId }) => invoicePaymentId !== undefined && html`<p class="files"><a href="/invoices/${number}">${language.say("invoiceOfOrder", { number })}</a></p>`)}
       ${contact.mail !== "" && html`<p class="files"><a href="/receipts">${language.say("receipts")}</a></p>`}
       <form class="cart find-orders" method="post" action="/tickets/send">
         <p>${language.say("askForTickets")}</p>
@@ -71,13 +76,32 @@ export function ticketsPage(
 
 function reservationPart(visit: Visit, reservation: Reservation): Html {
   const { language } = visit;
-  const { order, request } = reservation;
+  const { order, request, transfer } = reservation;
   const { orderId, paymentId, invoiceNumber } = order;
   return html`<section class="evening">
     <h2>${language.say("reserved")} · ${language.say("order", { number: orderId })}</h2>
     ${reservedSeats(visit, reservation)}
     <p><b>${request}</b></p>
+    ${transfer && html`<p>${transfer.text.split("\n").map((line) => html`${line}<br />`)}</p>`}
+    ${transfer?.code !== undefined && paymentCode(transfer.code, language.say("scanToPay"))}
     ${paymentId !== undefined && invoiceNumber === undefined && html`<p><a href="/payments/${paymentId}">${language.say("cancelReservation")}</a></p>`}
+  </section>`;
+}
+
+function refundPart(
+  { language }: Visit,
+  { order: { orderId, name }, notes, needsAccount }: OwedRefund,
+): Html {
+  const form = html`<form class="cart" method="post" action="/refunds/${orderId}">
+    <label>IBAN <input name="iban" maxlength="50" required autocomplete="off" spellcheck="false" /></label>
+    <label
+      >${language.say("accountHolder")} <input name="holder" value="${name}" maxlength="70" required
+    /></label>
+    <button>${language.say("saveAccount")}</button>
+  </form>`;
+  return html`<section class="evening">
+    <h2>${language.say("yourRefund")} · ${language.say("order", { number: orderId })}</h2>
+    ${notes.map((note) => html`<p>${note}</p>`)} ${needsAccount && form}
   </section>`;
 }
 

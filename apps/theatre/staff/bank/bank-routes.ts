@@ -5,12 +5,12 @@ import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { Problem } from "@lockstep/gateway/problem";
 import { type Content, html } from "@lockstep/host/features/pages/html";
 import { explainErrors, sendPage, staffPages } from "@lockstep/host/features/pages/staff-pages";
-import { isIncoming } from "../../payments/bank/bank-entry.ts";
-import type { Statement } from "../../payments/bank/bank-file.ts";
-import type { Layouts } from "../../payments/bank/column-mapping.ts";
+import type { Layouts } from "@lockstep/host/features/bank/column-mapping";
+import { StatementThread } from "@lockstep/host/features/bank/statement-thread";
+import { paymentsIn } from "@lockstep/host/features/bank/transfer-reference";
 import { matchTransfers, openTransfers, previewTransfers } from "../../payments/bank/match-transfers.ts";
-import { amountIn } from "../../payments/bank/written-amount.ts";
-import { type Office, unlessInactive } from "../../site/office.ts";
+import { amountIn } from "@lockstep/host/features/bank/written-amount";
+import { type Office, unlessInactive, unlessUnknown } from "../../site/office.ts";
 import { bookkeeperOf, BOX_OFFICE, mayRead } from "../money-access.ts";
 import { acceptForms, FORM_ROUTE, once, textOf } from "../staff-forms.ts";
 import { correctionsIn, mappingIn, mappingText } from "./mapping-form.ts";
@@ -26,8 +26,7 @@ import {
 } from "./transfer-pages.ts";
 
 const FILE_BYTES_MAX = 20_000_000;
-/** The parsers are loaded only in the worker thread. */
-const READER = new URL("../../payments/bank/bank-file.ts", import.meta.url);
+
 const NOTICES: Readonly<Record<string, string>> = {
   assigned: "The assignment is saved.",
   late: "The invoice is paid, but its seats are no longer available. The refund is listed under Money.",
@@ -57,6 +56,8 @@ export const bankRoutes: GatewayPlugin = async (app) => {
     Object.hasOwn(NOTICES, done) && html`<p role="status">${NOTICES[done]}</p>`;
   explainErrors(app, BANK_PATH);
   acceptForms(app);
+  const reader = new StatementThread();
+  app.addHook("onClose", () => reader.close());
 
   app.get<BankRoute>(BANK_PATH, page, async (request, reply) =>
     send(reply, [
@@ -74,9 +75,8 @@ export const bankRoutes: GatewayPlugin = async (app) => {
     const [office, body] = [bookkeeperOf(request), request.body];
     const [bytes, stored, edited] = [await statementIn(body), await storedLayouts(office), mappingIn(body)];
     const layouts = { ...stored, ...(edited && { [edited.layoutId]: edited.corrections }) };
-    const statement = await app.workers.run<Statement>(READER, "readStatement", { bytes, layouts });
-    const { problem } = statement;
-    const entries = statement.lines.filter(isIncoming);
+    const statement = await reader.read({ bytes, layouts });
+    const { problem, incoming: entries, skipped, totals } = statement;
     const mapping = mappingText(edited?.corrections);
     const isUnseen = edited !== undefined && mapping !== textOf(body, "shown"); // A changed mapping needs a new preview.
     const isPreview = problem !== undefined || isUnseen || textOf(body, "step") === "preview";
@@ -89,7 +89,7 @@ export const bankRoutes: GatewayPlugin = async (app) => {
       await office.command("ticketing.store-bank-layout", { layoutId: edited.layoutId, mapping });
     }
     const transfers = await (isPreview ? previewTransfers : matchTransfers)(office, entries);
-    if (isProgram) return reply.send({ transfers });
+    if (isProgram) return reply.send({ transfers, skipped, totals });
     if (!mayRead(request)) {
       return send(reply.code(problem === undefined ? 200 : 400), html`<p>${problem ?? "Done."}</p>`);
     }
@@ -100,7 +100,19 @@ export const bankRoutes: GatewayPlugin = async (app) => {
 
   app.get<BankRoute>(`${BANK_PATH}/:id`, page, async (request, reply) => {
     const { facts, transfer } = await transferFacts(bookkeeperOf(request), request.params.id);
-    return send(reply, [noticeOf(request), transferPage(facts, transfer)]);
+    const named = await Promise.all(
+      paymentsIn(transfer.purpose)
+        .filter((id) => Number.isSafeInteger(Number(id)))
+        .map((paymentId) => unlessUnknown(bookkeeperOf(request).query("ticketing.invoice", { paymentId }))),
+    );
+    return send(reply, [
+      noticeOf(request),
+      transferPage(
+        facts,
+        transfer,
+        named.flatMap((each) => each ?? []),
+      ),
+    ]);
   });
 
   app.post<BankRoute>(`${BANK_PATH}/:id`, form, async (request, reply) => {
@@ -114,7 +126,15 @@ export const bankRoutes: GatewayPlugin = async (app) => {
     if (amount < 0) {
       throw new Problem("OUT_OF_RANGE", `"${typed}" is not an amount. Enter one such as 120.50.`);
     }
-    const assignment = { transferId, paymentId: textOf(request.body, "payment"), amount };
+    const assignedAs = (["recorded", "overpayment"] as const).find(
+      (each) => each === textOf(request.body, "as"),
+    );
+    const assignment = {
+      transferId,
+      paymentId: textOf(request.body, "payment"),
+      amount,
+      ...(assignedAs && { assignedAs }),
+    };
     const { isLate, openAmount } = await office.command(
       "ticketing.assign-transfer",
       assignment,

@@ -5,7 +5,7 @@ import {
   type ColumnRole,
   NO_COLUMN,
   type TablePreview,
-} from "../../payments/bank/column-mapping.ts";
+} from "@lockstep/host/features/bank/column-mapping";
 import { textOf } from "../staff-forms.ts";
 
 const ROLES = Object.keys(COLUMN_ROLES) as ColumnRole[];

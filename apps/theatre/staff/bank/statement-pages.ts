@@ -1,7 +1,8 @@
 import { type Html, html } from "@lockstep/host/features/pages/html";
-import type { EntryKind, StatementLine } from "../../payments/bank/bank-entry.ts";
-import type { Statement } from "../../payments/bank/bank-file.ts";
-import type { TablePreview } from "../../payments/bank/column-mapping.ts";
+import { SKIP_REASONS } from "@lockstep/host/features/bank/bank-entry";
+import type { TablePreview } from "@lockstep/host/features/bank/column-mapping";
+import type { StatementReport } from "@lockstep/host/features/bank/statement-report";
+import { exact, exactText } from "@lockstep/host/features/bank/balances";
 import type { MatchedTransfer, TransferResult } from "../../payments/bank/match-transfers.ts";
 import { staffTable } from "../staff-table.ts";
 import { mappingFields, mappingText } from "./mapping-form.ts";
@@ -10,6 +11,7 @@ import { assignButton, BANK_PATH } from "./transfer-pages.ts";
 const RESULTS: Readonly<Record<TransferResult, string>> = {
   paid: "paid",
   known: "already booked",
+  recorded: "already recorded by hand",
   late: "seats no longer available: a refund is due",
   noReference: "no reference",
   severalReferences: "several references, and not their sum",
@@ -20,22 +22,20 @@ const RESULTS: Readonly<Record<TransferResult, string>> = {
   cancelled: "the invoice was cancelled",
 };
 
-const KINDS: Readonly<Record<EntryKind, string>> = {
-  incoming: "Money in",
-  outgoing: "Money out, and returned payments (ignored)",
-  pending: "Pending or failed (ignored until booked)",
-  collective: "Collective credits without details (upload the bank's camt.054 file)",
-};
+const UNSTORED =
+  "skipped: the amount is in none of the venue's currencies. For CSV, enter the account currency";
+const OPEN_ROWS_MAX = 20;
 
 /** Shows how a statement was read and what booking it would do. @param packed the file, for the next step */
 export function previewPage(
-  statement: Statement,
+  statement: StatementReport,
   transfers: readonly MatchedTransfer[],
   packed: string,
 ): Html {
   const { table, problem, formats } = statement;
   const newCount = transfers.filter(
-    ({ result, transferId }) => result !== "known" && transferId === undefined,
+    ({ result, status, transferId }) =>
+      result !== "known" && status !== "skipped" && transferId === undefined,
   ).length;
   if (problem !== undefined && table === undefined) return html`<p role="alert">${problem}</p>`;
   return html`${problem === undefined ? html`<p role="status">Read as ${formats.join(" and ")}. Nothing is booked yet.</p>` : html`<p role="alert">${problem}</p>`}
@@ -53,7 +53,7 @@ export function previewPage(
       }
       ${
         problem === undefined &&
-        html`${totals(statement)}
+        html`${totals(statement, transfers)}
           <section>
             <h2>Incoming transfers</h2>
             ${transferTable(
@@ -69,12 +69,12 @@ export function previewPage(
 }
 
 /** Shows what a statement has booked. */
-export function bookedPage(statement: Statement, transfers: readonly MatchedTransfer[]): Html {
+export function bookedPage(statement: StatementReport, transfers: readonly MatchedTransfer[]): Html {
   return html`<section>
       <h2>Incoming transfers</h2>
       ${transferTable(transfers, RESULTS)}
     </section>
-    ${totals(statement)}`;
+    ${totals(statement, transfers)}`;
 }
 
 /** Shows the beginning of a CSV file as it is, also on a phone, where it scrolls sideways. */
@@ -96,47 +96,45 @@ function firstRows({ names, rows }: TablePreview): Html {
 
 function transferTable(transfers: readonly MatchedTransfer[], results: typeof RESULTS): Html {
   const rows = transfers.map(
-    ({ bookedOn, payer, amount, decimal, currency = "", text, purpose, result, transferId }) => [
+    ({ bookedOn, payer, amount, decimal, currency = "", text, purpose, result, status, transferId }) => [
       bookedOn,
       payer,
-      `${decimal === undefined ? amount : sumOf([decimal])} ${currency}`,
+      `${decimal === undefined ? amount : exactText(exact(decimal))} ${currency}`,
       purpose || text,
       transferId === undefined
-        ? results[result]
+        ? status === "skipped"
+          ? UNSTORED
+          : results[result]
         : html`<div class="beside">${results[result]} ${assignButton(transferId)}</div>`,
     ],
   );
   return staffTable("Incoming transfers", ["Date", "Payer", "Amount", "Purpose", "Result"], rows);
 }
 
-function totals({ lines, skippedFiles }: Statement): Html {
-  const rows = (Object.keys(KINDS) as EntryKind[]).flatMap((kind) => {
-    const ofKind = lines.filter((line) => line.kind === kind);
-    const isShown = ofKind.length > 0 || kind === "incoming";
-    return isShown ? [[KINDS[kind], ofKind.length, sumsByCurrency(ofKind)]] : [];
-  });
+/** Accounts for every row of the upload. */
+function totals({ totals: all, skipped }: StatementReport, transfers: readonly MatchedTransfer[]): Html {
+  const countOf = (wanted: MatchedTransfer["status"]): number =>
+    transfers.filter(({ status }) => status === wanted).length;
+  const skippedCount = all.reduce((sum, { count }) => sum + count, 0) - transfers.length;
+  const rows = all.map(({ kind, count, sums }) => [
+    kind === "incoming" ? "Money in" : SKIP_REASONS[kind],
+    count,
+    sums.join(", "),
+  ]);
+  const listed = skipped.map(({ place, text, reason }) => [place, text, SKIP_REASONS[reason]]);
   return html`<section>
     <h2>Totals</h2>
+    <p>
+      Booked on invoices: ${countOf("booked")}. Waiting for a clerk: ${countOf("waiting")}. Already known:
+      ${countOf("known")}. Skipped: ${skippedCount + countOf("skipped")}.
+    </p>
     ${staffTable("Totals", ["Entries", "Count", "Sum"], rows)}
-    ${skippedFiles.length > 0 && html`<p>PDF files in the archive were not read: ${skippedFiles.join(", ")}.</p>`}
+    ${
+      skippedCount > 0 &&
+      html`<details ${skippedCount <= OPEN_ROWS_MAX && "open"}>
+        <summary>Skipped rows${listed.length < skippedCount && ", the first of each reason"}</summary>
+        ${staffTable("Skipped rows", ["Place", "Row", "Reason"], listed)}
+      </details>`
+    }
   </section>`;
-}
-
-function sumsByCurrency(lines: readonly StatementLine[]): string {
-  const currencies = [...new Set(lines.map(({ currency }) => currency))];
-  const sumIn = (code?: string): string =>
-    sumOf(lines.filter(({ currency }) => currency === code).map(({ decimal }) => decimal));
-  return currencies.map((code) => `${sumIn(code)} ${code ?? ""}`).join(", ");
-}
-
-/** Adds decimals exactly. The sum has at least two decimals. */
-function sumOf(decimals: readonly string[]): string {
-  const parts = decimals.map((decimal) => decimal.split("."));
-  const places = parts.reduce((most, [, fraction = ""]) => Math.max(most, fraction.length), 2);
-  const sum = parts.reduce(
-    (total, [whole, fraction = ""]) => total + BigInt(whole + fraction.padEnd(places, "0")),
-    0n,
-  );
-  const digits = String(sum).padStart(places + 1, "0");
-  return `${digits.slice(0, -places)}.${digits.slice(-places)}`;
 }

@@ -1,7 +1,7 @@
-import { type Html, html } from "@lockstep/host/features/pages/html";
+import { type Content, type Html, html } from "@lockstep/host/features/pages/html";
 import type { accounts, ticketing } from "../../client/index.ts";
-import { receivedFor } from "../../payments/bank/match-transfers.ts";
-import { referenceOf } from "../../payments/bank/transfer-reference.ts";
+import { dueOn } from "../../payments/bank/match-transfers.ts";
+import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import { confirmed } from "../../site/confirmation.ts";
 import { moneyText } from "../money-text.ts";
 import { decimal } from "../month-file.ts";
@@ -51,8 +51,8 @@ export function openTransfersSection(facts: BankFacts | undefined): Html {
   </section>`;
 }
 
-/** Shows a transfer with the unpaid invoices, the likeliest first. */
-export function transferPage(facts: BankFacts, transfer: Transfer): Html {
+/** Shows a transfer with the unpaid invoices, the likeliest first. @param named invoices whose references it has */
+export function transferPage(facts: BankFacts, transfer: Transfer, named: readonly Invoice[]): Html {
   const { transferId, bookedOn, payer, purpose, assetId, amount, openAmount } = transfer;
   const invoices = facts.invoices
     .filter((invoice) => invoice.assetId === assetId)
@@ -70,7 +70,9 @@ export function transferPage(facts: BankFacts, transfer: Transfer): Html {
       <h2>${moneyText(facts.assets, assetId, amount)} from ${payer || "an unnamed payer"}</h2>
       <p>${bookedOn}: ${purpose}</p>
       <p><b>${moneyText(facts.assets, assetId, openAmount)}</b> is unassigned.</p>
+      ${named.map((invoice) => overpaymentForm(facts, transfer, invoice))}
     </section>
+    ${recordedSection(facts, transfer)}
     <section>
       <h2>Unpaid invoices</h2>
       ${staffTable("Unpaid invoices", ["Invoice", "Recipient", "Reference", "Total", "Due", "Action"], rows, "No unpaid invoices in this currency.")}
@@ -81,6 +83,63 @@ export function transferPage(facts: BankFacts, transfer: Transfer): Html {
         ${confirmed("Paid back, or not for tickets", question, html`<button>Dismiss</button>`)}
       </form>`
     }`;
+}
+
+/** Offers to book all of a transfer on an invoice that needs less, or nothing. */
+function overpaymentForm(facts: BankFacts, transfer: Transfer, invoice: Invoice): Content {
+  const { transferId, assetId, openAmount } = transfer;
+  const { paymentId, invoiceNumber, dueAmount = Infinity } = invoice;
+  if (invoice.assetId !== assetId || openAmount <= dueAmount) return false;
+  const part = facts.list.parts.find(
+    (each) => each.transferId === transferId && each.paymentId === paymentId,
+  );
+  const label = `Book on invoice ${invoiceNumber}, and owe ${moneyText(facts.assets, assetId, openAmount - dueAmount)} back`;
+  return fixedForm(facts, transfer, {
+    paymentId,
+    amount: openAmount + (part?.amount ?? 0),
+    as: "overpayment",
+    label,
+  });
+}
+
+/** Lists the transfers that clerks have recorded by hand, of which this may be one. */
+function recordedSection(facts: BankFacts, transfer: Transfer): Content {
+  const { assetId, openAmount } = transfer;
+  const rows = (facts.list.expected ?? [])
+    .filter((each) => each.assetId === assetId)
+    .map(({ paymentId, invoiceNumber, recipient, amount }) => [
+      invoiceNumber,
+      recipient.split("\n", 1)[0],
+      moneyText(facts.assets, assetId, amount),
+      fixedForm(facts, transfer, {
+        paymentId,
+        amount: Math.min(amount, openAmount),
+        as: "recorded",
+        label: "This is the same transfer",
+      }),
+    ]);
+  if (rows.length === 0 || openAmount === 0) return false;
+  return html`<section>
+    <h2>Recorded by hand, and not yet in a statement</h2>
+    ${staffTable("Recorded transfers", ["Invoice", "Recipient", "Amount", "Action"], rows)}
+  </section>`;
+}
+
+function fixedForm(
+  facts: BankFacts,
+  { transferId, assetId }: Transfer,
+  form: {
+    readonly paymentId: string;
+    readonly amount: number;
+    readonly as: ticketing.AssignedAs;
+    readonly label: string;
+  },
+): Html {
+  return html`<form method="post" action="${BANK_PATH}/${transferId}">
+    <input type="hidden" name="payment" value="${form.paymentId}" />
+    <input type="hidden" name="amount" value="${decimal(form.amount, decimalsOf(facts, assetId))}" />
+    <button name="as" value="${form.as}">${form.label}</button>
+  </form>`;
 }
 
 function assignmentForm(
@@ -124,8 +183,7 @@ function likeness(facts: BankFacts, { payer, purpose, openAmount }: Transfer, in
   return (isNamed ? 100 : 0) + (dueOf(facts, invoice) === openAmount ? 2 : 0) + shared.length;
 }
 
-const dueOf = ({ list }: BankFacts, { paymentId, amount }: Invoice): number =>
-  amount - receivedFor(paymentId, list);
+const dueOf = ({ list }: BankFacts, invoice: Invoice): number => dueOn(invoice, list);
 
 export const decimalsOf = ({ assets }: BankFacts, assetId: number): number =>
   assets.find((asset) => asset.assetId === assetId)!.decimals;

@@ -1,8 +1,9 @@
 import type { SystemSimulation } from "@lockstep/test-kit/system/scenario";
 import { theatreScenario } from "./theatre.ts";
+import { invoicesScenario } from "./invoices.ts";
 
 export const system: SystemSimulation = {
-  scenarios: [theatreScenario],
+  scenarios: [theatreScenario, invoicesScenario],
   mutants: [
     {
       name: "a refund that trusts webhooks to tell of refunds in the dashboard",

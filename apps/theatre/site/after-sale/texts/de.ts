@@ -76,4 +76,11 @@ export const de: typeof en = {
   cancelReservationText: "Ihre Plätze gehen wieder in den Verkauf.",
   cancelReservationNow: "Ja, stornieren",
   reservationCancelled: "Ihre Reservierung wurde storniert.",
+  yourRefund: "Ihre Erstattung",
+  saveAccount: "Konto speichern",
+  accountSaved: "Vielen Dank. Wir überweisen Ihre Erstattung auf dieses Konto.",
+  accountMistyped: "Bitte prüfen Sie die IBAN und den Namen des Kontoinhabers.",
+  dropSeat: "{place} entfernen",
+  seatNotDropped:
+    "Dieser Platz lässt sich nicht einzeln entfernen, etwa weil ein einzelner Platz frei bliebe.",
 };

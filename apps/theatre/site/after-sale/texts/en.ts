@@ -70,4 +70,11 @@ export const en = {
   cancelReservationText: "Your seats will go back on sale.",
   cancelReservationNow: "Yes, cancel it",
   reservationCancelled: "Your reservation has been cancelled.",
+  yourRefund: "Your refund",
+  saveAccount: "Save account",
+  accountSaved: "Thank you. We will transfer your refund to this account.",
+  accountMistyped: "Please check the IBAN and the name of the account holder.",
+  dropSeat: "Remove {place}",
+  seatNotDropped:
+    "This seat cannot be removed by itself, for example because it would leave a single seat empty.",
 };

@@ -70,4 +70,11 @@ export const es: typeof en = {
   cancelReservationText: "Sus asientos volverán a ponerse a la venta.",
   cancelReservationNow: "Sí, cancelarla",
   reservationCancelled: "Su reserva se ha cancelado.",
+  yourRefund: "Su reembolso",
+  saveAccount: "Guardar cuenta",
+  accountSaved: "Gracias. Transferiremos su reembolso a esta cuenta.",
+  accountMistyped: "Compruebe el IBAN y el nombre del titular.",
+  dropSeat: "Quitar {place}",
+  seatNotDropped:
+    "Esta localidad no se puede quitar por separado, por ejemplo porque quedaría un asiento suelto.",
 };

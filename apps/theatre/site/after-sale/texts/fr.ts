@@ -75,4 +75,10 @@ export const fr: typeof en = {
   cancelReservationText: "Vos places seront remises en vente.",
   cancelReservationNow: "Oui, l’annuler",
   reservationCancelled: "Votre réservation est annulée.",
+  yourRefund: "Votre remboursement",
+  saveAccount: "Enregistrer le compte",
+  accountSaved: "Merci. Nous virerons votre remboursement sur ce compte.",
+  accountMistyped: "Vérifiez l’IBAN et le nom du titulaire.",
+  dropSeat: "Retirer {place}",
+  seatNotDropped: "Cette place ne peut pas être retirée seule, par exemple parce qu’elle resterait isolée.",
 };

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { CsvError, parse } from "csv-parse/sync";
-import { BankFileError } from "./bank-entry.ts";
+import { BankFileError, ROWS_MAX, tooManyRows } from "./bank-entry.ts";
 import { COLUMN_NAMES, plain } from "./bank-words.ts";
 import { writtenAmount } from "./written-amount.ts";
 
@@ -15,18 +15,24 @@ export interface Table {
   readonly layoutId: string;
   readonly names: readonly string[];
   readonly rows: readonly Row[];
+  /** Rows above the header, and its repetitions in files that were joined. */
+  readonly headings: readonly Row[];
 }
 
 const SEPARATORS = [";", ",", "\t", "|"];
 /** Banks write facts about the account above the header. */
 const PREAMBLE_ROWS_MAX = 50;
+const PREAMBLE_LENGTH_MAX = 200_000;
 const COLUMNS_MAX = 100;
+const ROW_LENGTH_MAX = 50_000;
+/** A name such as `VWZ1`, which would also be an amount with its currency. */
+const NUMBERED_NAME = /^[A-Z]{3} ?\d\d?$/;
 const NAME_PATTERNS = Object.values(COLUMN_NAMES).flat();
 
 /** Finds the separator and the header of a CSV file. A file without a header gets numbered columns. @throws BankFileError */
-export function tableIn(text: string): Table {
+export function tableIn(text: string, rowsMax: number = ROWS_MAX): Table {
   const [best] = SEPARATORS.map((separator) =>
-    headerIn(rowsIn(text, separator, PREAMBLE_ROWS_MAX), separator),
+    headerIn(rowsIn(text.slice(0, PREAMBLE_LENGTH_MAX), separator, PREAMBLE_ROWS_MAX, true), separator),
   )
     .filter(({ width }) => width > 1)
     .toSorted((one, other) => other.knownCount - one.knownCount || other.width - one.width);
@@ -40,14 +46,13 @@ export function tableIn(text: string): Table {
     .update(JSON.stringify(names.map(plain)))
     .digest("hex")
     .slice(0, 32);
-  const isHeader = ({ cells }: Row): boolean => cells.join() === header?.join(); // Joined files repeat it.
-  return {
-    layoutId,
-    names,
-    rows: rowsIn(text, separator)
-      .slice(firstRow)
-      .filter((row) => !isHeader(row)),
-  };
+  const all = rowsIn(text, separator, rowsMax + 2, false);
+  if (all.length > rowsMax + 1) throw tooManyRows();
+  const headerText = header?.join();
+  const isHeader = ({ cells }: Row): boolean => cells.join() === headerText;
+  const [above, below] = [all.slice(0, firstRow), all.slice(firstRow)];
+  const headings = [...above.filter((row) => !isHeader(row)), ...below.filter(isHeader)];
+  return { layoutId, names, rows: below.filter((row) => !isHeader(row)), headings };
 }
 
 interface Header {
@@ -61,7 +66,8 @@ interface Header {
 
 /** The header is the row with the most known names, else the first of the widest rows, unless that one has an amount. */
 function headerIn(rows: readonly Row[], separator: string): Header {
-  const hasAmount = ({ cells }: Row): boolean => cells.some((cell) => writtenAmount(cell) !== undefined);
+  const hasAmount = ({ cells }: Row): boolean =>
+    cells.some((cell) => writtenAmount(cell) !== undefined && !NUMBERED_NAME.test(cell));
   const counts = rows.map((row) =>
     hasAmount(row)
       ? 0
@@ -81,8 +87,8 @@ function headerIn(rows: readonly Row[], separator: string): Header {
     : { separator, header: above.cells, knownCount: 0, width, firstRow: firstRow + 1 };
 }
 
-/** @param countMax reads only the first rows, and leaves out those that this separator cannot read */
-function rowsIn(text: string, delimiter: string, countMax?: number): Row[] {
+/** Reads the first rows. @param isTrial true to leave out those that this separator cannot read */
+function rowsIn(text: string, delimiter: string, countMax: number, isTrial: boolean): Row[] {
   const rows: Row[] = [];
   try {
     parse(text, {
@@ -92,7 +98,9 @@ function rowsIn(text: string, delimiter: string, countMax?: number): Row[] {
       relax_quotes: true,
       relax_column_count: true,
       skip_records_with_empty_values: true,
-      ...(countMax !== undefined && { to: countMax, skip_records_with_error: true }),
+      to: countMax,
+      skip_records_with_error: isTrial,
+      ...(!isTrial && { max_record_size: ROW_LENGTH_MAX }),
       on_record(cells: string[], { lines }) {
         rows.push({ line: lines, cells: cells.map((cell) => cell.trim()) });
         return cells;

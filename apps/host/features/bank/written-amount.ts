@@ -8,10 +8,12 @@ export interface WrittenAmount {
   readonly currency: string | undefined;
 }
 
+const AMOUNT_LENGTH_MAX = 60;
 const CURRENCY_SIGNS: Readonly<Record<string, string>> = { "€": "EUR", "£": "GBP" };
 
 /** Reads an amount as banks write it: `1.234,50`, `1,234.50 EUR`, `1'234.50`, `45,00-`, `(45.00)`, `45.00 DR`. */
 export function writtenAmount(text: string): WrittenAmount | undefined {
+  if (text.length > AMOUNT_LENGTH_MAX) return undefined;
   const currency = /[A-Z]{3}/.exec(text)?.[0] ?? CURRENCY_SIGNS[/[€£]/.exec(text)?.[0] ?? ""];
   const plain = text.replaceAll(/[\s'’]|[A-Z]{3}|\p{Sc}/gu, "").replace(/[\u2212\u2013]/, "-");
   const [, open, before, digits, after, close] =

@@ -1,23 +1,35 @@
-import { filesIn, type PackedFile, TextFileError, textIn } from "@lockstep/host/node/files/text-file";
-import { type BankEntry, BankFileError, isIncoming, type StatementLine } from "./bank-entry.ts";
+// Invariants: every row of an upload becomes a line or a skipped row with a reason, and nothing is read on a guess. What is in
+// doubt, and balances that do not add up, are a problem of the whole upload.
+import { filesIn, type PackedFile, TextFileError, textIn } from "../../node/files/text-file.ts";
+import {
+  type BankEntry,
+  BankFileError,
+  isIncoming,
+  type Rows,
+  ROWS_MAX,
+  type SkippedRow,
+  type StatementLine,
+  tooManyRows,
+} from "./bank-entry.ts";
 import { linesInCamt } from "./camt-file.ts";
-import { corrected, detectColumns } from "./column-detection.ts";
+import { detectColumns } from "./column-detection.ts";
 import type { Layouts, TablePreview } from "./column-mapping.ts";
-import { linesInTable } from "./csv-file.ts";
+import { rowsInTable } from "./csv-file.ts";
 import { tableIn } from "./csv-table.ts";
 import { isMt940, linesInMt940 } from "./mt940-file.ts";
 import { withOccurrences } from "./transfer-identity.ts";
 
-/** An uploaded file, or all files of an archive. */
-export interface Statement {
-  /** Empty if there is a problem. */
-  readonly lines: readonly StatementLine[];
+export interface Upload {
+  readonly bytes: Uint8Array;
+  readonly layouts: Layouts;
+}
+
+/** An uploaded file, or all files of an archive. It has no rows if there is a problem. */
+export interface Statement extends Rows {
   /** Names of the formats, such as `MT940`. */
   readonly formats: readonly string[];
   /** The CSV file with the problem, else the first one. */
   readonly table: TablePreview | undefined;
-  /** PDF copies in an archive. */
-  readonly skippedFiles: readonly string[];
   /** Reason why the statement cannot be read. */
   readonly problem: string | undefined;
 }
@@ -36,13 +48,7 @@ export function readBankFile(bytes: Buffer): BankEntry[] {
 }
 
 /** Reads camt.052, camt.053, camt.054, MT940 and CSV, also from ZIP and gzip files. It is meant for a worker thread. */
-export function readStatement({
-  bytes,
-  layouts,
-}: {
-  readonly bytes: Uint8Array;
-  readonly layouts: Layouts;
-}): Statement {
+export function readStatement({ bytes, layouts }: Upload): Statement {
   const reader = new StatementReader(layouts);
   let problem: string | undefined;
   try {
@@ -51,20 +57,21 @@ export function readStatement({
     if (!(error instanceof BankFileError || error instanceof TextFileError)) throw error;
     problem = reader.fileName === "" ? error.message : `${reader.fileName}: ${error.message}`;
   }
-  const { lines, formats, firstTable, table, skippedFiles } = reader;
+  const { lines, formats, firstTable, table, skipped } = reader;
   return problem === undefined
-    ? { lines, formats: [...formats], table: firstTable, skippedFiles, problem }
-    : { lines: [], formats: [...formats], table, skippedFiles, problem };
+    ? { lines, formats: [...formats], table: firstTable, skipped, problem }
+    : { lines: [], formats: [...formats], table, skipped: [], problem };
 }
 
 class StatementReader {
-  lines: StatementLine[] = [];
+  readonly lines: StatementLine[] = [];
   readonly formats = new Set<string>();
-  readonly skippedFiles: string[] = [];
+  readonly skipped: SkippedRow[] = [];
   firstTable: TablePreview | undefined;
   /** Table and name in the archive of the file that is being read. */
   table: TablePreview | undefined;
   fileName = "";
+  private incomingCount = 0;
 
   constructor(private readonly layouts: Layouts) {}
 
@@ -72,8 +79,9 @@ class StatementReader {
     const files = filesIn("The file", bytes, UNPACKED_BYTES_MAX);
     for (const file of files) {
       [this.fileName, this.table] = [file.name, undefined];
-      if (file.bytes.toString("latin1", 0, 5) === "%PDF-") this.skippedFiles.push(file.name);
-      else this.add(this.linesIn(file));
+      const isPdf = file.bytes.toString("latin1", 0, 5) === "%PDF-";
+      if (isPdf) this.skipped.push({ place: file.name, text: "", reason: "document" });
+      else this.add(this.rowsIn(file));
     }
     this.fileName = "";
     if (this.formats.size === 0) {
@@ -82,13 +90,15 @@ class StatementReader {
     }
   }
 
-  private add(lines: readonly StatementLine[]): void {
-    this.lines = [
-      ...this.lines,
-      ...withOccurrences(lines.filter(isIncoming)),
-      ...lines.filter((line) => !isIncoming(line)),
-    ];
-    if (this.lines.filter(isIncoming).length > TRANSFERS_MAX) {
+  private add({ lines, skipped }: Rows): void {
+    const incoming = withOccurrences(lines.filter(isIncoming));
+    const inFile = (place = ""): string => [this.fileName, place].filter(Boolean).join(", ");
+    for (const line of [...incoming, ...lines.filter((each) => !isIncoming(each))]) {
+      this.lines.push({ ...line, place: inFile(line.place) });
+    }
+    for (const row of skipped) this.skipped.push({ ...row, place: inFile(row.place) });
+    this.incomingCount += incoming.length;
+    if (this.incomingCount > TRANSFERS_MAX) {
       this.table = undefined;
       throw new BankFileError(
         `The statement has more than ${TRANSFERS_MAX} incoming transfers. Download a shorter period.`,
@@ -96,7 +106,7 @@ class StatementReader {
     }
   }
 
-  private linesIn({ bytes }: PackedFile): StatementLine[] {
+  private rowsIn({ bytes }: PackedFile): Rows {
     const declared = (head: string): string | undefined =>
       /^<\?xml[^>]*encoding=["']([^"']+)/.exec(head)?.[1];
     const text = textIn("The file", bytes, { declared, otherwise: OF_WINDOWS });
@@ -105,15 +115,23 @@ class StatementReader {
     }
     const format = /^\s*</.test(text) ? "camt" : isMt940(text) ? "MT940" : "CSV";
     this.formats.add(format);
-    if (format !== "CSV") return format === "camt" ? linesInCamt(text) : linesInMt940(text);
-    const table = tableIn(text);
+    const rowsMax = ROWS_MAX - this.lines.length - this.skipped.length;
+    if (format === "CSV") return this.rowsInCsv(text, rowsMax);
+    // Counted before a parser builds its tree.
+    if (text.split(/<(?:\w{1,20}:)?Ntry>|:61:/, rowsMax + 2).length > rowsMax + 1) throw tooManyRows();
+    const lines = format === "camt" ? linesInCamt(text) : linesInMt940(text);
+    return { lines: lines.map((line, at) => ({ ...line, place: `entry ${at + 1}` })), skipped: [] };
+  }
+
+  private rowsInCsv(text: string, rowsMax: number): Rows {
+    const table = tableIn(text, rowsMax);
     const { layoutId, names, rows } = table;
-    const [detection, corrections] = [detectColumns(table), this.layouts[layoutId] ?? { columns: {} }];
-    const { mapping, doubt } = corrected(detection, corrections);
+    const corrections = this.layouts[layoutId] ?? { columns: {} };
+    const { detected, mapping, doubt } = detectColumns(table, corrections);
     const firstRows = rows.slice(0, PREVIEW_ROWS).map(({ cells }) => cells);
-    this.table = { layoutId, names, rows: firstRows, detected: detection.mapping.columns, corrections };
+    this.table = { layoutId, names, rows: firstRows, detected, corrections };
     this.firstTable ??= this.table;
     if (doubt !== undefined) throw new BankFileError(doubt);
-    return linesInTable(table, mapping);
+    return rowsInTable(table, mapping);
   }
 }

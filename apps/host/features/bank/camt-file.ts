@@ -1,4 +1,5 @@
 import { type X2jOptions, XMLParser, XMLValidator } from "fast-xml-parser";
+import { checkBalances, exact, totalOf } from "./balances.ts";
 import {
   type BankEntry,
   BankFileError,
@@ -6,6 +7,7 @@ import {
   isIncoming,
   type StatementLine,
 } from "./bank-entry.ts";
+import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { idOf } from "./transfer-identity.ts";
 import { decimalOf } from "./written-amount.ts";
 
@@ -25,6 +27,8 @@ const PARSER_OPTIONS: X2jOptions = {
 /** Message and list of entries in camt.052, camt.053 and camt.054. */
 const MESSAGES = [
   ["BkToCstmrAcctRpt", "Rpt"],
+  ["BkToCstmrAcctRptV01", "Rpt"],
+  ["BkToCstmrStmtV01", "Stmt"],
   ["BkToCstmrStmt", "Stmt"],
   ["BkToCstmrDbtCdtNtfctn", "Ntfctn"],
 ] as const;
@@ -40,8 +44,39 @@ export function linesInCamt(text: string): StatementLine[] {
       "This XML file is not a bank statement. Ask the bank for camt.053, MT940 or CSV.",
     );
   }
-  return lists.flatMap((list) => at(list, "Ntry")).flatMap(linesOf);
+  const lines = lists.flatMap((list) => at(list, "Ntry")).flatMap(linesOf);
+  for (const list of lists) checkList(list);
+  return lines;
 }
+
+/** Checks a list that has an opening and a closing booked balance. */
+function checkList(list: Node): void {
+  const [opening, closing] = [/^(OPBD|PRCD)$/, /^CLBD$/].map((type) =>
+    at(list, "Bal").find((balance) => type.test(textAt(balance, "Tp", "CdOrPrtry", "Cd"))),
+  );
+  if (opening === undefined || closing === undefined) return;
+  const booked = at(list, "Ntry").filter(isBooked);
+  checkBalances(
+    signed(opening),
+    booked.map((entry) => signed(entry)),
+    signed(closing),
+  );
+}
+
+/** Reads the amount of a balance or an entry, or that of one of an entry's transfers. */
+function signed(node: Node, amount: Node = at(node, "Amt")[0], transfer: Node = node): bigint {
+  return exact(decimalIn(amount), (textAt(transfer, "CdtDbtInd") || textAt(node, "CdtDbtInd")) === "DBIT");
+}
+
+function decimalIn(amount: Node): string {
+  const decimal = /^[\d.]{1,30}$/.test(textOf(amount)) ? decimalOf(textOf(amount), ".") : undefined;
+  if (decimal === undefined) throw new BankFileError(`The amount "${textOf(amount)}" is not a number.`);
+  return decimal;
+}
+
+/** Later versions of the format have the status in an element of its own. */
+const isBooked = (entry: Node): boolean =>
+  /^(BOOK)?$/.test(textAt(entry, "Sts", "Cd") || textAt(entry, "Sts", "Prtry") || textAt(entry, "Sts"));
 
 /** Reads the money that has arrived from such a file. @throws BankFileError */
 export const entriesInCamt = (text: string): BankEntry[] => linesInCamt(text).filter(isIncoming);
@@ -58,7 +93,11 @@ function linesOf(entry: Node): StatementLine[] {
       (amount) => currencyOf(amount) === currencyOf(total),
     ),
   );
-  if (transfers.length === count && !amounts.includes(undefined)) {
+  const isListed = transfers.length === count && !amounts.includes(undefined);
+  if (
+    isListed &&
+    totalOf(transfers.map((transfer, nth) => signed(entry, amounts[nth], transfer))) === signed(entry)
+  ) {
     return transfers.map((transfer, nth) => lineOf(entry, transfer, amounts[nth], nth));
   }
   const whole = lineOf(entry, entry, total, 0);
@@ -84,17 +123,12 @@ function lineOf(entry: Node, transfer: Node, amount: Node, nth: number): Stateme
     payer: textOf(payer),
     text: joined([...remittance, ...added]),
   };
-  const decimal = /^[\d.]+$/.test(written.amount) ? decimalOf(written.amount, ".") : undefined;
-  if (decimal === undefined) {
-    throw new BankFileError(
-      `The entry of ${written.bookedOn} has the amount "${written.amount}", which is not a number.`,
-    );
-  }
   return {
     ...written,
     id: idOf([reference, `${nth}`, ...Object.values(written)]),
     kind: kindOf(entry, transfer),
-    decimal,
+    decimal: decimalIn(amount),
+    iban: ibanIn(textAt(transfer, "RltdPties", "DbtrAcct", "Id", "IBAN")),
     text: joined([
       written.text,
       ...at(transfer, "AddtlTxInf"),
@@ -106,12 +140,7 @@ function lineOf(entry: Node, transfer: Node, amount: Node, nth: number): Stateme
 }
 
 function kindOf(entry: Node, transfer: Node): EntryKind {
-  // Later versions of the format have the status in an element of its own.
-  if (
-    !/^(BOOK)?$/.test(textAt(entry, "Sts", "Cd") || textAt(entry, "Sts", "Prtry") || textAt(entry, "Sts"))
-  ) {
-    return "pending";
-  }
+  if (!isBooked(entry)) return "pending";
   const direction = textAt(transfer, "CdtDbtInd") || textAt(entry, "CdtDbtInd");
   if (direction !== "CRDT" && direction !== "DBIT") {
     throw new BankFileError("An entry does not say whether it is a credit or a debit (CdtDbtInd).");

@@ -4,6 +4,7 @@ import type { DecimalMark } from "./written-amount.ts";
 export const COLUMN_ROLES = {
   date: "Booking date",
   payer: "Payer",
+  iban: "Payer's IBAN",
   purpose: "Reference or purpose",
   amount: "Amount",
   credit: "Money in",
@@ -11,6 +12,7 @@ export const COLUMN_ROLES = {
   direction: "Credit or debit mark",
   status: "Status",
   currency: "Currency",
+  balance: "Balance",
 } as const;
 export type ColumnRole = keyof typeof COLUMN_ROLES;
 

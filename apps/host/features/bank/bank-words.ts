@@ -16,7 +16,12 @@ export const COLUMN_NAMES: Readonly<Record<ColumnRole, readonly RegExp[]>> = {
     /^(af.?bij|bij.?af|[cdsh][rt]? ?[/_-]? ?[cdsha][rt]?$|in ?\/ ?out|\+ ?\/ ?-|sens$|richtung|direction|sign[eo]?$|segno|vorzeichen|kennzeichen)/,
     /^(credit|debit|debet|soll|haben|debe|dare|cargo)[ /_-]*(or |oder )?(credit|debit|debet|soll|haben|haber|avere|abono)|indicator$/,
   ],
-  status: [/^(status|state|statut|etat|estado|stato|buchungsstatus|transaction status)$/],
+  status: [/^(state|statut|etat|estado|stato)$|status$/],
+  balance: [/^((running |account |ledger )?balance|running bal|saldo|solde|kontostand)/],
+  iban: [
+    /^(tegenrekening|rekeningnummer tegenpartij|gegenkonto|iban (zahlungsbeteiligter|gegenkonto)|(payer|sender|partner|counter ?party)('s)? (iban|account))/,
+    /^(iban|kontonummer(\/iban)?)$/,
+  ],
   currency: [/^(wahrung|waehrung|currency|ccy|devise|moneda|divisa|munt)/],
   credit: [
     /^(haben|gutschrift|eingang|einnahme|credit(?!or| card)|paid in|money in|deposit|in$|abono|haber|ingreso|entrate|avere|accredit|bij$|amount in$|betrag haben)/,
@@ -28,16 +33,16 @@ export const COLUMN_NAMES: Readonly<Record<ColumnRole, readonly RegExp[]>> = {
     /^(betrag|umsatz\b|buchungsbetrag|amount|transaction amount|montant|importe|importo|bedrag|transactiebedrag|belopp|bel[oø]b|bel[oø]p)/,
   ],
   date: [
-    /^(buchungs(tag|datum)|buchung$|booking|posting date|posted|completed date|boekdatum|bokf|date (de )?compta|data contabile)/,
-    /^(datum|date|fecha|data|dato|transaction date|transactiedatum)/,
+    /^(buchungs(tag|datum)|buchung$|booking|post(ing)? date|posted|completed date|boekdatum|bokf|date (de )?compta|data contabile)/,
+    /^(datum|date|fecha|data|dato|(transaction|txn|trans) date|transactiedatum)/,
     /^(valuta|wertstellung|value date)/,
   ],
   payer: [
-    /^(zahlungspflichtig|auftraggeber(?!konto)|payer|name zahlungsbeteiligter|naam tegenpartij|ordenante)/,
+    /^((empfanger\/)?zahlungspflichtig|auftraggeber(?!konto|\/zahlungsempf)|payer|name zahlungsbeteiligter|naam tegenpartij|ordenante)/,
     /^(beguenstigter|begunstigter|name|naam|payee|counter ?party|partner|nom\b|nombre)/,
   ],
   purpose: [
-    /^(verwendungszweck|purpose|payment reference|remittance|mededeling|communication|concepto|causale|motif)/,
+    /^((vorgang\/)?verwendungszweck|vwz|purpose|payment reference|remittance|mededeling|communication|concepto|causale|motif)/,
     /^(reference|memo|message|omschrijving|description|descrizione|libelle|details|narrative|buchungstext|text)/,
   ],
 };
@@ -53,6 +58,19 @@ export const BOOKED_MARK: RegExp =
   /^((umsatz )?gebucht|book(ed)?|complete(d)?|cleared|posted|settled|executed|geboekt|verwerkt|comptabilisee?|contabilizado|contabilizzato|bokford)$/;
 export const PENDING_MARK: RegExp =
   /^((umsatz )?vorgemerkt|offen|pending|pdng|processing|unbooked|uncleared|reserved|reservation|reserviert|declined|reverted|cancell?ed|failed|storniert|en attente|en cours|a venir|pendiente|in behandeling|gereserveerd|non contabilizzato|reserverat)$/;
-/** Rows that are no transactions. */
+/** Types of transactions that usually mean money out. They only raise a doubt: the venue may collect direct debits itself. */
+export const OUTGOING_HINT: RegExp =
+  /^(sent|send|paid( out)?|(money|transfer|payment) (out|sent)|outflow|outbound|expense|direct debit|(sepa-|folge|basis)?lastschrift|abbuchung|auszahlung|ausgabe|gesendet|prelevement|virement emis|envoye|adeudo|enviado|incasso|uscita)$/;
+/** Names of columns about the parties, which say nothing about the direction. */
+export const ABOUT_PARTIES: RegExp =
+  /\b(bic|swift|bank|account|address|city|country|recipient|beneficiary|sender|e-?mail)\b|konto|empfanger|auftraggeber/;
+
+// A row with a date is a balance or a total only if its whole text says so: payers have names such as "Total Dance Studio".
+export const OPENING_BALANCE: RegExp =
+  /^((opening|starting|beginning|previous) balance|balance (brought )?forward|anfangssaldo|alter (saldo|kontostand)|beginsaldo|solde (initial|precedent)|ancien solde|saldo (inicial|iniziale))$/;
+export const CLOSING_BALANCE: RegExp =
+  /^((closing|ending|new) balance|balance carried forward|(end|schluss)saldo|neuer (saldo|kontostand)|eindsaldo|solde final|nouveau solde|saldo finale?)$/;
+export const ANY_BALANCE: RegExp = /^(tagessaldo|saldo|solde|kontostand)$/;
+/** Beginning of a row without a date that is no transaction. */
 export const SUMMARY_ROW: RegExp =
-  /^(total|sum(me)?\b|gesamt|totaal|(opening|closing) balance|(anfangs|end)?saldo|(alter |neuer )?kontostand|solde)/;
+  /^(total[es]?|sum(me)?|gesamt(summe|betrag)?|totaal|(opening |closing )?balance|(anfangs|end)?saldo|(alter |neuer )?kontostand|solde)\b/;

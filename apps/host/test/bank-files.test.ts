@@ -1,10 +1,11 @@
 import { gzipSync } from "node:zlib";
 import AdmZip from "adm-zip";
 import { expect, test } from "vitest";
-import { readBankFile, readStatement } from "../payments/bank/bank-file.ts";
-import { identityOf } from "../payments/bank/transfer-identity.ts";
-import { paymentsIn, referenceOf } from "../payments/bank/transfer-reference.ts";
-import { amountIn } from "../payments/bank/written-amount.ts";
+import { readBankFile, readStatement } from "../features/bank/bank-file.ts";
+import { identityOf } from "../features/bank/transfer-identity.ts";
+import { paymentsIn, referenceOf } from "../features/bank/transfer-reference.ts";
+import { amountIn } from "../features/bank/written-amount.ts";
+import { reportStatement } from "../features/bank/statement-report.ts";
 
 test("a reference is found as people and banks write it, and a mistyped one is not", () => {
   const reference = referenceOf("17");
@@ -159,10 +160,10 @@ const DIRECTIONS: readonly (readonly [string, string, string])[] = [
   ["Amount¦", "1300.50¦C", "80.00¦D"],
   ["Debit/Credit", "+1300.50", "-80.00"],
   ["Betrag¦Soll¦Haben", "¦¦1.300,50", "¦80,00¦"],
-  ["Debit Amount¦Credit Amount¦Balance", "0.00¦1300.50¦9.00", "80.00¦0.00¦9.00"],
+  ["Debit Amount¦Credit Amount¦Balance", "0.00¦1300.50¦89.00", "80.00¦0.00¦9.00"],
   ["Paid out¦Paid in", "-¦1300.50", "-80.00¦-"],
   ["Débit euros¦Crédit euros", "¦1300,50", "80,00¦"],
-  ["Original amount¦Amount¦Balance amount", "7.00¦1300.50¦9.00", "7.00¦-80.00¦9.00"],
+  ["Original amount¦Amount¦Balance amount", "7.00¦1300.50¦89.00", "7.00¦-80.00¦9.00"],
 ];
 
 test.each(DIRECTIONS)(
@@ -278,7 +279,7 @@ test("MT940 is read with references and names that its lines divide, and must ad
   expect(readBankFile(Buffer.from(MT940))).toMatchObject([
     { bookedOn: "2027-01-04", currency: "EUR", payer: "Riverside School", purpose: `Class 7b ${REFERENCE}` },
   ]);
-  expect(read(MT940.replace("160,00", "161,00"))).toMatch(/not a complete MT940 statement/);
+  expect(read(MT940.replace("160,00", "161,00"))).toMatch(/The balances do not add up/);
 });
 
 test("a transfer has the same content in every format, and in every download", () => {
@@ -315,4 +316,126 @@ test("all statements of a ZIP file are read, and a broken one is named", () => {
   };
   expect(read(zipOf(files))).toEqual(["incoming 75", "incoming 75", "outgoing 20", "outgoing 5"]);
   expect(read(zipOf({ ...files, "2.xml": "<Document>" }))).toMatch(/^2.xml: This is not a complete XML file/);
+});
+
+const csvOf = (...rows: string[]): string => rows.join("\n");
+
+test("every row is a line, or is skipped with its reason, whatever its payer is called", () => {
+  const payers = ["Gesamtschule Nord", "TOTAL", "Saldo GmbH", "Summe & Partner", "Closing Balance Band"];
+  const file = csvOf(
+    "Statement of January",
+    "Date,Description,Amount",
+    "2027-01-01,Opening balance,10.00",
+    ...payers.map((payer) => `2027-01-04,${payer},5.00`),
+    "2027-01-05,Rent,-1.00",
+    "2027-01-06,Notice,",
+    "2027-01-31,Closing balance,34.00",
+    ",Total,24.00",
+  );
+  const { incoming, skipped, totals } = reportStatement({ bytes: Buffer.from(file), layouts: {} });
+  expect(incoming.map(({ purpose }) => purpose)).toEqual(payers);
+  expect(skipped.map(({ place, reason }) => `${place}: ${reason}`)).toEqual([
+    "line 9: outgoing",
+    "line 1: heading",
+    "line 3: summary",
+    "line 10: noAmount",
+    "line 11: summary",
+    "line 12: summary",
+  ]);
+  expect(totals.reduce((sum, { count }) => sum + count, 0)).toBe(11);
+  expect(read(file.replace("34.00", "39.00"))).toMatch(
+    /the entries sum to 24.00, but the balance changes by 29.00/,
+  );
+});
+
+test.each([
+  ["Type", "Received", "Sent"],
+  ["Buchungstext", "Dauerauftrag", "Lastschrift"],
+  ["Laji", "Pano", "Otto"],
+  ["Code", "1", "2"],
+])(
+  "amounts without a sign beside the column %s are read only after a clerk has said what it means",
+  (name, into, out) => {
+    const file = csvOf(`Date;Purpose;Amount;${name}`, `4.1.2027;a;10,00;${into}`, `4.1.2027;b;20,00;${out}`);
+    expect(read(file)).toMatch(`in the column "${name}" may mean money out`);
+    expect(read(file, { columns: { direction: 3 }, creditMark: into })).toEqual([
+      "incoming 10",
+      "outgoing 20",
+    ]);
+    expect(read(file, { columns: { direction: -1 } })).toEqual(["incoming 10", "incoming 20"]);
+  },
+);
+
+test("the only column of dates is the booking date by any name; among several, a clerk chooses", () => {
+  expect(readBankFile(Buffer.from("When,Amount\n4 Jan 2027,1.00"))).toMatchObject([
+    { bookedOn: "4 Jan 2027" },
+  ]);
+  for (const file of ["Printed,When,Amount\n2027-02-01,2027-01-04,1.00", "Name,Amount\nAnn,1.00"]) {
+    expect(read(file)).toMatch(/No column is clearly the booking date/);
+  }
+});
+
+test("a reference is found wherever numbered columns divide it", () => {
+  for (let at = 0; at < REFERENCE.length; at++) {
+    const file = csvOf(
+      "Buchungstag;VWZ1;VWZ2;VWZ3;Betrag",
+      `04.01.2027;Klasse ${REFERENCE.slice(0, at)};${REFERENCE.slice(at)};7b;1,00`,
+    );
+    expect(paymentsIn(readBankFile(Buffer.from(file))[0]!.text), file).toEqual(["17"]);
+  }
+});
+
+test("a running balance must add up, in either order, on each row or each day", () => {
+  const rows = ["2027-01-04,10.00", "2027-01-05,-3.00", "2027-01-05,5.00", "2027-01-06,1.00"];
+  for (const balances of [
+    ["10", "7", "12", "13"],
+    ["10", "", "12", "13"],
+    ["10", "12", "12", "13"],
+  ]) {
+    const whole = rows.map((row, at) => `${row},${balances[at]}`);
+    const lacking = whole.toSpliced(1, 1);
+    for (const each of [whole, whole.toReversed()]) {
+      expect(read(csvOf("Date,Amount,Balance", ...each))).toHaveLength(4);
+    }
+    expect(read(csvOf("Date,Amount,Balance", ...lacking))).toMatch(/^Line 3: The balances/);
+    expect(read(csvOf("Date,Amount,Balance", ...lacking), { columns: { balance: -1 } })).toHaveLength(3);
+  }
+});
+
+test("the booked entries of a camt statement must lead to its closing balance", () => {
+  const balance = (type: string, amount: string, side: string): string =>
+    `<Bal><Tp><CdOrPrtry><Cd>${type}</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">${amount}</Amt><CdtDbtInd>${side}</CdtDbtInd></Bal>`;
+  const balances = balance("PRCD", "5", "DBIT") + balance("CLBD", "70.00", "CRDT");
+  expect(read(camt(balances + paid + entry("CRDT", "PDNG", "")))).toEqual(["incoming 75", "pending 75"]);
+  expect(read(camt(balances + paid + paid))).toMatch(/The balances do not add up/);
+});
+
+test.each([
+  ["a time of day that a line break divides", "side School", "side School 16\r\n:20:37 h"],
+  ["a line that is a dash", "side School", "side School\r\n-"],
+  ["blanks for the entry date", "2612310104CR", "261231    CR"],
+  ["a field of the bank's own", ":86:166", ":NS:01526715\r\n02Branch\r\n:86:166"],
+  ["no transaction type", "75,00NTRF", "75,00S   "],
+  ["no statement number", ":28C:1/1\r\n", ""],
+])("MT940 is read with %s", (_, usual, written) => {
+  expect(MT940).toContain(usual);
+  expect(read(MT940.replace(usual, written))).toEqual(read(MT940));
+});
+
+test("the payer's IBAN is read from every format, and the statement's own is not", () => {
+  const iban = "DE02120300000000202051";
+  const ibansIn = (file: string): unknown[] => readBankFile(Buffer.from(file)).map((each) => each.iban);
+  expect(
+    ibansIn(camt(paid.replace("</Dbtr>", `</Dbtr><DbtrAcct><Id><IBAN>${iban}</IBAN></Id></DbtrAcct>`))),
+  ).toEqual([iban]);
+  expect(ibansIn(MT940.replace("?32River", `?31${iban}?32River`))).toEqual([iban]);
+  expect(ibansIn(`Date,Name,IBAN,Amount\n2027-01-04,Ann,${iban},1.00`)).toEqual([iban]);
+  expect(ibansIn(`Date,Name,IBAN,Amount\n2027-01-04,Ann,${iban},1.00\n2027-01-04,Bob,${iban},1.00`)).toEqual([
+    undefined,
+    undefined,
+  ]);
+});
+
+test("too many entries are refused before they are parsed", () => {
+  expect(read("<Document>" + "<Ntry>".repeat(200_001))).toMatch(/more than 200000 rows/);
 });

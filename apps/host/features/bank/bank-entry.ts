@@ -13,6 +13,10 @@ export interface BankEntry {
   /** ISO code; undefined if the file names none. */
   readonly currency: string | undefined;
   readonly payer: string;
+  /** The payer's account, if the file certainly names it. */
+  readonly iban?: string | undefined;
+  /** Place in the upload, such as `march.csv, line 7`. */
+  readonly place?: string;
   /** All text of the entry, in which references are searched. */
   readonly text: string;
   /** Part of the text that the payer has written, if the file tells it apart. */
@@ -34,6 +38,36 @@ export interface StatementLine extends BankEntry {
   readonly kind: EntryKind;
   readonly decimal: string;
 }
+
+/** Reasons for which a row is not booked, as staff read them. */
+export const SKIP_REASONS = {
+  outgoing: "Money out, or a returned payment",
+  pending: "Pending or failed",
+  collective: "Collective credit without its details: upload the bank's camt.054 file",
+  summary: "Balance or total",
+  noAmount: "No amount",
+  heading: "Above the table, or a repeated header",
+  document: "PDF file",
+} as const;
+export type SkipReason = keyof typeof SKIP_REASONS;
+
+export interface SkippedRow {
+  readonly place: string;
+  readonly text: string;
+  readonly reason: SkipReason;
+}
+
+/** All rows of a file but blank ones and the header: each is in exactly one of the lists. */
+export interface Rows {
+  readonly lines: readonly StatementLine[];
+  readonly skipped: readonly SkippedRow[];
+}
+
+/** Most rows of an upload, in all its files. */
+export const ROWS_MAX = 200_000;
+
+export const tooManyRows = (): BankFileError =>
+  new BankFileError(`The upload has more than ${ROWS_MAX} rows. Download a shorter period.`);
 
 export const isIncoming = ({ kind }: StatementLine): boolean => kind === "incoming";
 

@@ -1,14 +1,29 @@
+import { brokenBalanceIn, checkBalances, exact, type Movement } from "./balances.ts";
 import {
   type BankEntry,
   BankFileError,
   type EntryKind,
   isIncoming,
+  type Rows,
+  type SkippedRow,
   type StatementLine,
 } from "./bank-entry.ts";
-import { BOOKED_MARK, CREDIT_MARK, DEBIT_MARK, PENDING_MARK, plain, SUMMARY_ROW } from "./bank-words.ts";
+import {
+  ANY_BALANCE,
+  BOOKED_MARK,
+  CLOSING_BALANCE,
+  CREDIT_MARK,
+  DEBIT_MARK,
+  OPENING_BALANCE,
+  OUTGOING_HINT,
+  PENDING_MARK,
+  plain,
+  SUMMARY_ROW,
+} from "./bank-words.ts";
 import { detectColumns } from "./column-detection.ts";
 import type { ColumnMapping, ColumnRole } from "./column-mapping.ts";
 import { type Row, type Table, tableIn } from "./csv-table.ts";
+import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { idOf } from "./transfer-identity.ts";
 import { paymentsIn } from "./transfer-reference.ts";
 import {
@@ -24,12 +39,12 @@ export function entriesInCsv(text: string): BankEntry[] {
   const table = tableIn(text);
   const { mapping, doubt } = detectColumns(table);
   if (doubt !== undefined) throw new BankFileError(doubt);
-  return linesInTable(table, mapping).filter(isIncoming);
+  return rowsInTable(table, mapping).lines.filter(isIncoming);
 }
 
-/** Reads every row that has an amount. @throws BankFileError at the first row that the mapping leaves in doubt */
-export function linesInTable(table: Table, mapping: ColumnMapping): StatementLine[] {
-  return new TableReader(table, mapping).lines();
+/** Reads every row. @throws BankFileError at the first row that the mapping leaves in doubt */
+export function rowsInTable(table: Table, mapping: ColumnMapping): Rows {
+  return new TableReader(table, mapping).rows();
 }
 
 interface Amount extends WrittenAmount {
@@ -39,19 +54,29 @@ interface Amount extends WrittenAmount {
 }
 
 class TableReader {
+  /** Some banks spread the purpose over numbered columns, and break it anywhere. */
+  private readonly purposeColumns: readonly number[];
+
   constructor(
     private readonly table: Table,
     private readonly mapping: ColumnMapping,
-  ) {}
+  ) {
+    const stemOf = (name: string): string => name.replace(/[ _-]?\d{1,2}$/, "");
+    const stem = stemOf(this.nameOf("purpose"));
+    const isPart = (name: string, at: number): boolean =>
+      at === mapping.columns.purpose || (stem !== "Column" && stemOf(name) === stem);
+    this.purposeColumns = table.names.flatMap((name, at) => (isPart(name, at) ? at : []));
+  }
 
-  lines(): StatementLine[] {
+  rows(): Rows {
     const { amount, credit } = this.mapping.columns;
     if ((amount ?? credit) === undefined) {
       throw new BankFileError(
         "The table has no column with amounts, such as Amount, Credit, Betrag or Montant.",
       );
     }
-    const rows = this.table.rows.filter((row) => !this.isSummary(row));
+    const summaries = new Set(this.table.rows.filter((row) => this.isSummary(row)));
+    const rows = this.table.rows.filter((row) => !summaries.has(row));
     const amounts = rows.flatMap((row) => this.amountOf(row) ?? []);
     if (amounts.length === 0 && rows.some(({ cells }) => cells.length > 2)) {
       throw new BankFileError(
@@ -61,7 +86,7 @@ class TableReader {
     const mark = this.mapping.decimalMark ?? this.decimalMarkOf(amounts);
     const isSigned = amounts.some(({ sign }) => sign === "-");
     const counts = new Map<string, number>();
-    return amounts.map((each) => {
+    const lines = amounts.map((each) => {
       const { cells } = each.row;
       const nth = (counts.get(cells.join("\n")) ?? 0) + 1;
       counts.set(cells.join("\n"), nth);
@@ -71,6 +96,55 @@ class TableReader {
         kind: this.kindOf(each, isSigned),
       };
     });
+    const lineOf = new Map(amounts.map(({ row }, at) => [row, lines[at]!]));
+    this.checkRunningBalance(lineOf, mark);
+    this.checkBalanceRows([...summaries], lines, mark);
+    const others = this.table.rows.filter((row) => !lineOf.has(row));
+    const skipped = [
+      ...this.table.headings.map((row) => skip(row, "heading")),
+      ...others.map((row) => skip(row, summaries.has(row) ? "summary" : "noAmount")),
+    ];
+    return { lines, skipped };
+  }
+
+  private checkRunningBalance(lineOf: ReadonlyMap<Row, StatementLine>, mark: DecimalMark): void {
+    if (this.mapping.columns.balance === undefined) return;
+    const byCurrency = new Map<string | undefined, Movement[]>();
+    for (const [row, line] of lineOf) {
+      if (line.kind === "pending") continue;
+      if (!byCurrency.has(line.currency)) byCurrency.set(line.currency, []);
+      const balance = signed(this.cell(row, "balance"), mark);
+      byCurrency
+        .get(line.currency)!
+        .push({ line: row.line, day: line.bookedOn, amount: movementOf(line), balance });
+    }
+    const line = Array.from(byCurrency.values(), brokenBalanceIn).find((each) => each !== undefined);
+    if (line === undefined) return;
+    throw fault(
+      { line },
+      `The balances in the column "${this.nameOf("balance")}" do not add up. Export all rows of one account, or choose None as the balance if your export leaves rows out.`,
+    );
+  }
+
+  /** Checks a table with one row for the opening balance and one for the closing balance. */
+  private checkBalanceRows(
+    summaries: readonly Row[],
+    lines: readonly StatementLine[],
+    mark: DecimalMark,
+  ): void {
+    const [opening, closing] = [OPENING_BALANCE, CLOSING_BALANCE].map((label) => {
+      const [row, other] = summaries.filter((each) => label.test(this.wordsOf(each)[0]!));
+      if (row === undefined || other !== undefined) return undefined;
+      const role = (["balance", "amount", "credit", "debit"] as const).find(
+        (each) => this.cell(row, each) !== "",
+      );
+      const balance = role && signed(this.cell(row, role), mark);
+      const isDebit = role === "debit" || DEBIT_MARK.test(plain(this.cell(row, "direction")));
+      return balance !== undefined && balance > 0n && isDebit ? -balance : balance;
+    });
+    if (opening !== undefined && closing !== undefined) {
+      checkBalances(opening, lines.map(movementOf), closing);
+    }
   }
 
   private entryOf(amount: Amount, mark: DecimalMark): Omit<StatementLine, "id" | "kind"> {
@@ -81,14 +155,19 @@ class TableReader {
     }
     const { amount: amountAt, credit, debit, date } = this.mapping.columns;
     const text = row.cells.filter((cell, at) => cell !== "" && ![amountAt, credit, debit, date].includes(at));
+    const purposes = this.purposeColumns.map((at) => row.cells[at] ?? "").filter(Boolean);
+    // In pairs, because digits of a third column would lengthen a reference that ends with the second.
+    text.push(...purposes.slice(1).map((part, at) => purposes[at] + part));
     return {
+      place: `line ${row.line}`,
+      iban: ibanIn(this.cell(row, "iban")),
       bookedOn: this.cell(row, "date"),
       amount: written,
       decimal,
       currency: this.currencyOf(amount),
       payer: this.cell(row, "payer"),
       text: text.join(" | "),
-      purpose: this.cell(row, "purpose").replace(/^SVWZ\+/, ""),
+      purpose: purposes.join(" ").replace(/^SVWZ\+/, ""),
     };
   }
 
@@ -124,7 +203,9 @@ class TableReader {
     const mark = plain(this.cell(row, "direction"));
     if (creditMark) return mark === plain(creditMark) ? "incoming" : "outgoing";
     if (DEBIT_MARK.test(mark)) return "outgoing";
-    if (CREDIT_MARK.test(mark) || isSigned || role === "credit") return "incoming";
+    if (CREDIT_MARK.test(mark) || (isSigned && !OUTGOING_HINT.test(mark)) || role === "credit") {
+      return "incoming";
+    }
     throw fault(
       row,
       `${this.quote(row, "direction")} may mean money in or money out. Enter the value for money in.`,
@@ -153,13 +234,25 @@ class TableReader {
   }
 
   private isSummary(row: Row): boolean {
-    const hasDate = /\d/.test(this.cell(row, "date"));
-    const words = row.cells.filter((cell) => /\p{L}/u.test(cell) && !/^[A-Z]{3}$/.test(cell));
-    return (
-      (!hasDate || words.length === 1) &&
-      SUMMARY_ROW.test(plain(words[0] ?? "")) &&
-      !/RF ?\d/i.test(words.join())
-    );
+    const [label = "", ...others] = this.wordsOf(row);
+    if (
+      others.length === 0 &&
+      [OPENING_BALANCE, CLOSING_BALANCE, ANY_BALANCE].some((each) => each.test(label))
+    ) {
+      return true;
+    }
+    return !/\d/.test(this.cell(row, "date")) && SUMMARY_ROW.test(label) && !/RF ?\d/i.test(row.cells.join());
+  }
+
+  /** Lists the texts of a row, without its date, amounts, currency and marks. */
+  private wordsOf(row: Row): string[] {
+    const [date, direction] = [this.cell(row, "date"), this.cell(row, "direction")];
+    const isWord = (cell: string): boolean =>
+      /\p{L}{3}/u.test(cell) && !/^[A-Z]{3}$/.test(cell) && writtenAmount(cell) === undefined;
+    const isMark = (cell: string): boolean =>
+      (cell === date && /\d/.test(date)) ||
+      (cell === direction && [CREDIT_MARK, DEBIT_MARK].some((mark) => mark.test(plain(cell))));
+    return row.cells.filter((cell) => isWord(cell) && !isMark(cell)).map(plain);
   }
 
   /** One amount such as `45,50` settles the mark for all. `1.234` alone does not. */
@@ -202,5 +295,21 @@ class TableReader {
   }
 }
 
-const fault = ({ line }: Row, problem: string): BankFileError =>
+const skip = ({ line, cells }: Row, reason: SkippedRow["reason"]): SkippedRow => ({
+  place: `line ${line}`,
+  text: cells.filter(Boolean).join(" | "),
+  reason,
+});
+
+const movementOf = ({ kind, decimal }: StatementLine): bigint =>
+  kind === "pending" ? 0n : exact(decimal, kind === "outgoing");
+
+/** Reads a balance; undefined if the cell has none. */
+function signed(cell: string, mark: DecimalMark): bigint | undefined {
+  const written = writtenAmount(cell);
+  const decimal = written && decimalOf(written.digits, decimalMarkIn(written.digits) ?? mark);
+  return decimal === undefined ? undefined : exact(decimal, written!.sign === "-");
+}
+
+const fault = ({ line }: Pick<Row, "line">, problem: string): BankFileError =>
   new BankFileError(`Line ${line}: ${problem}`);

@@ -1,0 +1,112 @@
+import { createHash } from "node:crypto";
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { type BankAccount, ibanIn } from "@lockstep/domain/contract/values/iban";
+import { Problem } from "@lockstep/gateway/problem";
+import { pain001 } from "@lockstep/host/features/bank/sepa";
+import { staffPages } from "@lockstep/host/features/pages/staff-pages";
+import { type Office, officeFor, unlessInactive } from "../site/office.ts";
+import { bookkeeperOf, BOX_OFFICE } from "./money-access.ts";
+import { type Refund, refundKey, transferable } from "./refund-section.ts";
+import { FORM_ROUTE, once, textOf } from "./staff-forms.ts";
+
+interface RefundRoute {
+  readonly Querystring: { readonly refunds?: string };
+  readonly Params: { readonly id: string };
+  readonly Body: FormData;
+}
+
+/** Forms with which clerks pay refunds: one by one, or all transfers with a SEPA file. */
+export function refundRoutes(
+  app: FastifyInstance,
+  venueAccount: () => Promise<BankAccount | undefined>,
+): void {
+  const pageFor = staffPages(app);
+  const formFor = (right: "trade" | "moveMoney"): object => ({
+    ...pageFor({ ...BOX_OFFICE, right }),
+    ...FORM_ROUTE,
+  });
+  const officeOf = ({ principal }: FastifyRequest): Office => officeFor(app.cluster, principal!);
+
+  app.post<RefundRoute>("/staff/money/refunds/:id", formFor("trade"), async (request, reply) => {
+    const [way, amount] = [textOf(request.body, "way"), textOf(request.body, "amount")];
+    // Version 4 rejects a command with an amount.
+    const takesAmount =
+      (await unlessInactive(bookkeeperOf(request).query("ticketing.venue-settings", {}))) !== undefined;
+    const refund = {
+      refundId: request.params.id,
+      isByTransfer: way === "transfer",
+      ...(takesAmount && amount !== "" && { amount: Number(amount) }),
+    };
+    await officeOf(request).command("ticketing.pay-refund", refund, once(request));
+    return reply.redirect("/staff/money", 303);
+  });
+
+  app.post<RefundRoute>("/staff/money/refund-accounts/:id", formFor("moveMoney"), async (request, reply) => {
+    const [iban, holder] = [ibanIn(textOf(request.body, "iban")), textOf(request.body, "holder")];
+    if (iban === undefined) throw new Problem("INVALID_PARAMETER", "The IBAN is incomplete or mistyped.");
+    await officeOf(request).command("ticketing.set-refund-account", {
+      orderId: request.params.id,
+      iban,
+      holder,
+    });
+    return reply.redirect("/staff/money", 303);
+  });
+
+  app.get<RefundRoute>(
+    "/staff/money/refunds.xml",
+    pageFor({ ...BOX_OFFICE, right: "read" }),
+    async (request, reply) => {
+      const from = await venueAccount();
+      if (from === undefined) {
+        throw new Problem(
+          "NOT_FOUND",
+          "The venue has no bank account yet. An operator enters it under Theatre, Settings.",
+        );
+      }
+      const refunds = await refundsOf(officeOf(request), request.query.refunds?.toString());
+      // The same refunds make the same id, so that the bank can refuse a second upload.
+      const id = createHash("sha256")
+        .update(refunds.map((each) => `${refundKey(each)} ${each.iban}`).join())
+        .digest("hex")
+        .slice(0, 24);
+      const transfers = refunds.map(({ refundId, orderId, amount, iban, holder, name }) => ({
+        id: `refund-${refundId}`,
+        to: { iban, holder: holder || name },
+        cents: amount,
+        purpose: `${from.holder}: refund, order ${orderId}`,
+      }));
+      return reply
+        .type("application/xml; charset=utf-8")
+        .header("content-disposition", `attachment; filename="refunds-${id.slice(0, 8)}.xml"`)
+        .header("cache-control", "no-store")
+        .send(pain001({ id, from, createdAt: new Date(), transfers }));
+    },
+  );
+
+  app.post<RefundRoute>("/staff/money/refunds", formFor("trade"), async (request, reply) => {
+    const office = officeOf(request);
+    for (const { refundId, amount } of await refundsOf(
+      bookkeeperOf(request),
+      textOf(request.body, "refunds"),
+    )) {
+      await office.command("ticketing.pay-refund", { refundId, amount, isByTransfer: true });
+    }
+    return reply.redirect("/staff/money", 303);
+  });
+}
+
+/** Finds the refunds that a form names, or else all that can be transferred. @throws Problem unless each is still due */
+async function refundsOf(office: Office, keys: string | undefined): Promise<Refund[]> {
+  const [{ refunds }, { assets }] = await Promise.all([
+    office.query("ticketing.owed-money", {}),
+    office.query("accounts.assets", {}),
+  ]);
+  const due = transferable(refunds, assets);
+  const wanted = new Set(keys?.split(",") ?? due.map(refundKey));
+  const found = due.filter((refund) => wanted.has(refundKey(refund)));
+  if (wanted.size === 0) throw new Problem("NOT_FOUND", "No refund in euros with a known account is due.");
+  if (found.length < wanted.size) {
+    throw new Problem("NOT_FOUND", "Some of these refunds were paid or have changed. Check the list again.");
+  }
+  return found;
+}

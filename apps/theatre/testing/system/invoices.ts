@@ -1,0 +1,98 @@
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { TestMailServer } from "@lockstep/test-kit/providers/mail-server";
+import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
+import { SystemCluster } from "@lockstep/test-kit/system/system-cluster";
+import { type Fault, trouble } from "@lockstep/test-kit/system/trouble";
+import type { World } from "@lockstep/test-kit/system/world";
+import { application } from "../../application.ts";
+import type { Office } from "../../site/office.ts";
+import { announceSeason, openVenue } from "../season.ts";
+import { School, unlessRejected } from "./school.ts";
+
+const SHOW_IDS = [1, 2, 3];
+
+/**
+ * Schools pay invoices in parts and by any method, too much, too late or never. Shows are cancelled, buyers erased, and a
+ * clerk pays back what is owed. Then the drawer, the terminal and the bank must hold what the orders say, and each school must
+ * have been told how its order has ended.
+ */
+export const invoicesScenario: SystemScenario = {
+  name: "invoices",
+  async play(world) {
+    const [mail, site] = [await TestMailServer.start(), join(world.directory, "site")];
+    mkdirSync(site);
+    const args = [
+      "--site",
+      site,
+      "--mail",
+      `smtp://127.0.0.1:${mail.port}`,
+      "--mail-from",
+      "tickets@theatre.example",
+    ];
+    const cluster = await SystemCluster.start(world, { application, args });
+    const office = cluster.operator as unknown as Office;
+    await announceSeason(office, await openVenue(office), { showCount: SHOW_IDS.length });
+    const schools: School[] = [];
+    async function visit(): Promise<void> {
+      schools.push(new School(cluster, schools.length + 1, world.random.pick(SHOW_IDS)));
+      await schools.at(-1)!.visit();
+      await world.sleep(world.random.exponential(2_000));
+    }
+    const serve = (): Promise<void> => payBack(office, schools).then(() => world.sleep(3_000));
+    const cancel: Fault = async (_, random) => {
+      await unlessRejected(
+        office.command("ticketing.cancel-show", { showId: random.pick(SHOW_IDS.slice(1)) }),
+      );
+    };
+    await trouble([cluster], { users: [visit, visit, serve], faults: { "shows cancelled": cancel } });
+    await world.sleep(5_000);
+    await payBack(office, schools);
+    for (const school of schools) await check(world, office, mail, school);
+    cluster.checkServices();
+  },
+};
+
+/** A clerk pays each listed refund by its method. */
+async function payBack(office: Office, schools: readonly School[]): Promise<void> {
+  for (const { refundId, orderId, way, amount } of (await office.query("ticketing.owed-money", {})).refunds) {
+    if ((await unlessRejected(office.command("ticketing.pay-refund", { refundId, amount }))) === undefined) {
+      continue;
+    }
+    schools.find((school) => school.orderId === orderId)!.paid[way as keyof School["paid"]] -= amount;
+  }
+}
+
+async function check(
+  world: World,
+  office: Office,
+  { received }: TestMailServer,
+  school: School,
+): Promise<void> {
+  const { orderId, paid, mail, showId } = school;
+  if (orderId === undefined) return;
+  const { tickets, holds, depositAmount } = await office.query("ticketing.order", { orderId });
+  const booked = tickets.reduce(
+    (sum, { status, price }) => sum + (status === "valid" ? price : 0),
+    depositAmount,
+  );
+  const isEqual =
+    paid.cash + paid.terminal + paid.transfer === booked &&
+    Object.values(paid).every((amount) => amount >= 0);
+  world.check(
+    "our books equal the provider's",
+    isEqual,
+    () => `order ${orderId} has ${booked} for ${JSON.stringify(paid)}`,
+  );
+  if (school.isErased) return;
+  const isCancelled = (await office.query("ticketing.show", { showId })).phase === "cancelled";
+  const ending =
+    tickets.length > 0 ? (isCancelled ? "Cancelled" : "Your tickets") : "Reservation expired|Cancelled";
+  const subject = new RegExp(
+    `Subject: (${holds.length > 0 ? "Your seats|=\\?UTF-8\\?Q\\?Your_seats" : ending})`,
+  );
+  const isTold = await world.within(120_000, () =>
+    received.some(({ to, text }) => to.includes(mail) && subject.test(text)),
+  );
+  world.check("every guest is told", isTold, () => `${mail} gets no email with ${subject.source}`);
+}
