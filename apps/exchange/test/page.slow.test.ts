@@ -1,5 +1,6 @@
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { command } from "@lockstep/test-kit/processes/node-request";
 import { expectScreens } from "../../theatre/test/page/staff-screens.ts";
 import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
 
@@ -13,18 +14,19 @@ describe.skipIf(!hasBrowser)("the page of the exchange and the ticket office tog
     await stopProcesses();
   });
 
-  test("opens on the trade screen, and has the screens of both in one order", async () => {
+  test("opens on the trade screen, and has the screens of both, by product", async () => {
     const page = await both.open("");
     await page.waitForURL(/#trade\//);
-    const forAll = ["Trade", "Box office", "Cluster", "Time machine"];
     await expectScreens(page, [
-      ...forAll,
-      "Theatre",
+      "Trade",
+      "Time machine",
+      "Markets",
       "Office",
       "Orders",
       "Money",
       "Door",
-      "Markets",
+      "Theatre",
+      "Cluster",
       "Effects",
     ]);
   });
@@ -34,12 +36,13 @@ describe.skipIf(!hasBrowser)("the page of the exchange and the ticket office tog
     const balances = page.getByRole("region", { name: "Balances" });
     await balances.getByText("USD").first().waitFor();
     const before = await balances.innerText();
-    await page.getByRole("link", { name: "Box office" }).click();
-    await page.getByLabel("Show", { exact: true }).selectOption("A Midsummer Night's Dream");
-    await page.getByRole("button", { name: "Best 2 together" }).click();
-    await page.getByRole("button", { name: /from your balance$/ }).click();
-    await page.getByText(/tickets are yours/).waitFor();
-    await page.getByRole("link", { name: "Trade" }).click();
+    const { body } = await command(both.url, "ticketing/hold-best-available", {
+      showId: 1,
+      accountId: 1,
+      seatCount: 2,
+      together: "row",
+    });
+    await command(both.url, "ticketing/buy-hold", { holdId: body["holdId"] });
     await expect.poll(() => balances.innerText()).not.toBe(before);
   });
 });

@@ -19,42 +19,34 @@ describe.skipIf(!hasBrowser)("the staff's page of a theatre that shares its node
   });
 
   test.each([
-    ["usher", ["Box office", "Cluster", "Door"]],
-    ["clerk", ["Box office", "Cluster", "Office", "Orders", "Money", "Door"]],
-    ["organiser", ["Box office", "Cluster", "Theatre", "Office", "Money", "Door"]],
-  ])("shows nothing of trading to the role %s, even at its address", async (role, screens) => {
+    ["usher", ["Door"], "Door"],
+    ["clerk", ["Office", "Orders", "Money", "Door"], "Office"],
+    ["organiser", ["Office", "Money", "Door", "Theatre"], "Theatre"],
+  ])("shows nothing of trading to the role %s, even at its address", async (role, screens, home) => {
     const page = await openAs(both, role, { screen: "trade" });
-    await expect.poll(() => page.title()).toMatch(/^Box office · /);
+    await expect.poll(() => page.title()).toBe(`${home} · Theatre`);
     await walkScreens(page, screens);
   });
 
   test("shows nothing of trading to an usher's key without an account, whose roles it cannot ask for", async () => {
     const page = await openAs(both, "usher", { screen: "time-machine", hasAccount: false });
-    await expect.poll(() => page.title()).toMatch(/^Box office · /);
-    await expectScreens(page, [
-      "Box office",
-      "Cluster",
-      "Theatre",
-      "Office",
-      "Orders",
-      "Money",
-      "Door",
-      "Effects",
-    ]);
+    await expect.poll(() => page.title()).toMatch(/^Office · /);
+    await expectScreens(page, ["Office", "Orders", "Money", "Door", "Theatre"]);
   });
 
   test.each([true, false])("shows all screens to an operator (with an account: %s)", async (hasAccount) => {
     const page = await openAs(both, "operator", { screen: "markets", hasAccount });
     await page.getByRole("region", { name: "API keys" }).waitFor();
-    const forAll = ["Box office", "Trade", "Cluster", "Time machine"];
     await expectScreens(page, [
-      ...forAll,
-      "Theatre",
       "Office",
       "Orders",
       "Money",
       "Door",
+      "Theatre",
+      "Trade",
+      "Time machine",
       "Markets",
+      "Cluster",
       "Effects",
     ]);
   });

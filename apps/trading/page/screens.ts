@@ -12,6 +12,7 @@ const background = import("./trade/background/tasks.ts");
 
 addFeature({
   name: "trading",
+  title: "Exchange",
   screens: [
     { name: "trade", title: "Trade", order: 10, component: TradeScreen },
     timeMachineScreen,

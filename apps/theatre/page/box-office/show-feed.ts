@@ -177,7 +177,7 @@ export function followAddress(): () => void {
   let known = "";
   return effect(() => {
     // A link to another screen changes the address before this screen is closed.
-    if (!["box-office", "theatre", "office"].some(isOpen)) return;
+    if (!["theatre", "office"].some(isOpen)) return;
     const [named, selected] = [place.value, String(selectedShowId.value)];
     const isNew = named !== known && Number(named) > 0;
     known = isNew || selected === "0" ? named : selected;

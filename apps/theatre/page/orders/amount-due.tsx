@@ -1,13 +1,15 @@
-import type { ticketing } from "../../client/index.ts";
+import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
+import { typedInto } from "@lockstep/web/page/controls/bound.ts";
+import { assets } from "@lockstep/web/page/session/reference-data.ts";
+import { readTyped } from "@lockstep/web/page/controls/typed-number.ts";
+import { readAmount, type ticketing } from "../../client/index.ts";
 import type { JSX } from "preact";
 import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { dateText } from "@lockstep/web/page/units/time.ts";
-import { act, complain, isBusy } from "./open-order.ts";
+import { act, isBusy } from "./open-order.ts";
 import { money, PAYMENT_METHODS, ticketsText } from "./order-texts.ts";
 import { showTitle } from "./show-titles.ts";
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
-import { client } from "@lockstep/web/page/session/session.ts";
 import { moneyLink } from "../money/money-link.ts";
 
 interface AmountDueProps {
@@ -17,17 +19,26 @@ interface AmountDueProps {
 
 /** The unpaid part of an order, with the buttons that record its payment or cancel it. */
 export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
-  const { orderId, holds, dueAmount: amount, paymentId, invoiceNumber } = order;
-  const due = money(amount, assetId);
-  const arrived = useArrived(order);
+  const { orderId, holds, dueAmount, depositAmount, paymentId, invoiceNumber } = order;
+  const typed = useSignal("");
+  const amount = typed.value.trim() === "" ? dueAmount : typedAmount(typed.value, assetId);
+  const [due, received] = [money(dueAmount, assetId), money(amount ?? 0, assetId)];
   const pay = (way: ticketing.PaymentWay): void =>
     void act(async (from) => {
-      await from.command("ticketing.pay-order", { orderId, way, amount });
+      await from.command("ticketing.pay-order", {
+        orderId,
+        way,
+        amount: amount!,
+        ...(amount !== dueAmount && { dueAmount }),
+      });
+      typed.value = "";
+      const recorded = `Recorded ${received} (${PAYMENT_METHODS[way]}).`;
+      if (amount! < dueAmount) return `${recorded} ${money(dueAmount - amount!, assetId)} is still due.`;
       const { tickets } = await from.query("ticketing.order", { orderId });
       if (tickets.length === 0) {
-        throw new Error(`The seats are no longer available. ${due} is listed under Money as a refund.`);
+        throw new Error(`The seats are no longer available. The money is listed under Money as a refund.`);
       }
-      return `Recorded ${due} (${PAYMENT_METHODS[way]}). The tickets are issued.`;
+      return `${recorded} The tickets are issued.`;
     });
   const cancel = (): void =>
     void act(async (from) => {
@@ -40,8 +51,8 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
   const button = (text: string, way: ticketing.PaymentWay): JSX.Element => (
     <ConfirmButton
       text={text}
-      question={`Received ${due}?`}
-      disabled={isBusy.value}
+      question={`Received ${received}?`}
+      disabled={isBusy.value || amount === undefined || (way !== "transfer" && amount > dueAmount)}
       onConfirm={() => pay(way)}
     />
   );
@@ -59,17 +70,19 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
             ". The reservation has expired. A transfer buys the seats if they are still free."}
         </p>
       )}
-      {arrived > 0 && (
-        <p class="warning">
-          {money(arrived, assetId)} of it has arrived by bank transfer. The buttons below record the whole
-          amount.
-        </p>
-      )}
+      {depositAmount > 0 && <p>{money(depositAmount, assetId)} is already paid.</p>}
       {holds.map(({ holdId, showId, seatCount, deadline }) => (
         <p key={holdId}>
           {ticketsText(seatCount)} for {showTitle(showId)}, reserved until {dateText(deadline)}
         </p>
       ))}
+      <TextField
+        label="Received"
+        inputMode="decimal"
+        placeholder={due}
+        complaint={amount === undefined ? "Enter an amount, such as 80.00." : undefined}
+        {...typedInto(typed)}
+      />
       <div class="button-row">
         {holds.length > 0 && button("Record cash payment", "cash")}
         {holds.length > 0 && button("Record card payment", "terminal")}
@@ -85,19 +98,13 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
   );
 }
 
-/** Returns the part payments that a clerk has assigned to the order's invoice. */
-function useArrived(order: ticketing.OrderDetails): number {
-  const arrived = useSignal(0);
-  useEffect(() => {
-    arrived.value = 0;
-    if (order.invoiceNumber === undefined) return;
-    client
-      .peek()!
-      .query("ticketing.open-transfers", {})
-      .then(({ parts }) => {
-        const own = parts.filter(({ paymentId }) => paymentId === order.paymentId);
-        arrived.value = own.reduce((sum, { amount }) => sum + amount, 0);
-      }, complain);
-  }, [order.paymentId]);
-  return arrived.value;
+/** @returns undefined if the text is no amount */
+function typedAmount(text: string, assetId = 0): number | undefined {
+  const asset = assets.value.get(assetId);
+  try {
+    return asset && readTyped(text, (decimal) => readAmount(asset, decimal));
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
 }

@@ -11,6 +11,7 @@ import { entryText, money, PAYMENT_METHODS, shownEntries } from "./order-texts.t
 import { OrderTickets } from "./order-tickets.tsx";
 import { showTitle } from "./show-titles.ts";
 import { moneyLink } from "../money/money-link.ts";
+import { staffFetch } from "../staff-fetch.ts";
 
 type OrderRecord = NonNullable<OpenOrder["record"]>;
 
@@ -32,7 +33,9 @@ export function OrderPage({ order }: { readonly order: OpenOrder }): JSX.Element
     <>
       <header>
         <h2>Order {orderId}</h2>
-        <span class={`tag ${isDue ? "warning" : ""}`}>{isDue ? "Unpaid" : statusOf(order)}</span>
+        <span class={`tag ${isDue ? "warning" : ""}`}>
+          {isDue ? (live.depositAmount ? "Partly paid" : "Unpaid") : statusOf(order)}
+        </span>
         {record !== undefined && <span class="dim">{formatTime(MOMENT, record.placedAtUs)}</span>}
       </header>
       <p role="status" class={`order-answer ${answer.value?.isRefusal === true ? "complaint" : "buy"}`}>
@@ -51,6 +54,16 @@ export function OrderPage({ order }: { readonly order: OpenOrder }): JSX.Element
           )}
         </section>
         {isDue && <AmountDue order={live} assetId={assetId} />}
+        {live?.assetId !== undefined && (
+          <p class="warning">
+            The guest is owed {money(live.owedAmount ?? 0, live.assetId)}. <a href="#money">Refunds to pay</a>
+          </p>
+        )}
+        {live?.invoicePaymentId !== undefined && live.invoiceNumber === undefined && (
+          <p>
+            <a href={moneyLink(`/invoices/${live.invoicePaymentId}`)}>Invoice and credit notes</a>
+          </p>
+        )}
         {hasTickets && <OrderTickets key={orderId} order={order} assetId={assetId} />}
         {record !== undefined && record.receipts.length > 0 && <Receipts record={record} />}
       </div>
@@ -60,6 +73,7 @@ export function OrderPage({ order }: { readonly order: OpenOrder }): JSX.Element
 }
 
 function statusOf({ live, record }: OpenOrder): string {
+  if (live?.owedAmount) return "Refund due";
   const tickets = record?.tickets ?? live!.tickets.map((ticket) => ({ ...ticket, isTransferred: false }));
   const own = tickets.filter(({ isTransferred }) => !isTransferred);
   const validCount = own.filter(({ status }) => status === "valid").length;
@@ -99,7 +113,7 @@ function Receipts({
                   Receipt {receiptNumber}
                 </a>
               </td>
-              <td>{isFee ? "Booking fee" : showTitle(showId)}</td>
+              <td>{isFee ? "Booking fee" : paid.isDeposit === true ? "Deposit" : showTitle(showId)}</td>
               <td>{PAYMENT_METHODS[way]}</td>
               <td>{money(paid.amount, paid.assetId)}</td>
             </tr>
@@ -119,6 +133,15 @@ function Receipts({
 }
 
 function Timeline({ record }: { readonly record: OrderRecord }): JSX.Element {
+  const names = useSignal<Readonly<Partial<Record<number, string>>>>({});
+  useEffect(() => {
+    if (record.timeline.every(({ clerkPrincipalId: id }) => id === undefined || id in names.peek())) return;
+    staffFetch(`/staff/orders/${record.orderId}/clerks`, "application/json")
+      .then(async (response) => {
+        if (response.ok) names.value = { ...names.peek(), ...((await response.json()) as object) };
+      })
+      .catch(console.warn); // The timeline does without the names.
+  }, [record]);
   return (
     <section class="timeline" aria-label="Timeline">
       <h3>Timeline</h3>
@@ -134,7 +157,8 @@ function Timeline({ record }: { readonly record: OrderRecord }): JSX.Element {
               )}
               <small class="dim">
                 {formatTime(MOMENT, entry.timeUs)}
-                {entry.clerkPrincipalId !== undefined && ` · staff member ${entry.clerkPrincipalId}`}
+                {entry.clerkPrincipalId !== undefined &&
+                  ` · ${names.value[entry.clerkPrincipalId] ?? "staff"}`}
               </small>
             </li>
           ))}

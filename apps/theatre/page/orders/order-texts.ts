@@ -17,6 +17,12 @@ const EMAILS: Readonly<Partial<Record<string, string>>> = {
   tickets: "tickets",
   "tickets-again": "all tickets for the address",
   "seats-held": "reservation",
+  "part-paid": "part payment",
+  "payment-reminder": "payment reminder",
+  "order-expired": "reservation expired",
+  "order-cancelled": "reservation cancelled",
+  "invoice-voided": "invoice cancelled",
+  "refund-due": "refund due",
   "show-moved": "new date",
   "show-cancelled": "cancellation",
   "money-back": "refund",
@@ -59,7 +65,10 @@ export function entryText(entry: Entry, show: string): string {
     transferredOut: `${tickets} for ${show} transferred to order ${otherOrderId}`,
     transferredIn: `${tickets} for ${show} received from order ${otherOrderId}`,
     returned: `${tickets} returned for ${show}`,
-    refunded: `Refunded ${amount} (${method})`,
+    refunded:
+      entry.way === "card" || entry.way === "transfer"
+        ? `Refund of ${amount} booked (${method})`
+        : `Refunded ${amount} (${method})`,
     refundPaid: `Refund of ${amount} paid out`,
     refundFailed: `Refund of ${amount} returned by the bank`,
     admitted: `${tickets} admitted to ${show}`,

@@ -7,9 +7,10 @@ import { ConfirmButton } from "@lockstep/web/page/controls/confirm-button.tsx";
 import { optionsOf } from "@lockstep/web/page/controls/segments.tsx";
 import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import type { LockstepError } from "@lockstep/gateway/client/lockstep-error";
 import { ACCESS_LABELS } from "../access-labels.ts";
 import { act } from "../tickets/office.ts";
-import { loadStaff, type Member, staff, useStaff } from "./staff.ts";
+import { loadStaff, type Member, useStaff } from "./staff.ts";
 
 const ROLES = {
   clerk: "Clerk: sells and refunds tickets",
@@ -38,14 +39,15 @@ export function PeopleForm(): JSX.Element {
   const submit = (): void =>
     void act(async () => {
       const from = client.peek()!;
-      const principalId = 1 + Math.max(DEVELOPER, ...staff.peek().map((each) => each.principalId));
+
       const [person, identity] = [name.peek().trim(), email.peek().trim()];
-      await from.command("access.create-principal", { principalId, name: person, roles: [role.peek()] });
-      await from.command("access.link-identity", { principalId, kind: "mail", identity });
-      if (role.peek() === "organiser") {
-        // The money of an organiser's shows goes to this account.
-        await from.command("accounts.open-account", { ownerPrincipalId: principalId });
-      }
+      await from
+        .command("access.add-user", { name: person, mail: identity, roles: [role.peek()] })
+        .catch((error: LockstepError) => {
+          throw error.code === "IDENTITY_TAKEN"
+            ? new Error("This email address already belongs to a staff member.")
+            : error;
+        });
       await loadStaff(from);
       name.value = "";
       email.value = "";

@@ -30,10 +30,12 @@ export function SeriesForm(): JSX.Element {
     void act(async () => {
       const discountPpm = readPercent(discount.peek());
       if (discountPpm === undefined) throw new Error("The discount is a percentage, such as 10.");
-      const seriesId = 1 + Math.max(0, ...series.peek().map((each) => each.seriesId));
+
       const shows = [...chosen.peek()].map((showId) => ({ showId }));
       const title = name.peek().trim();
-      await client.peek()!.command("ticketing.store-series", { seriesId, name: title, discountPpm, shows });
+      await client
+        .peek()!
+        .command("ticketing.store-series", { seriesId: 0, name: title, discountPpm, shows });
       await load();
       name.value = "";
       chosen.value = new Set();

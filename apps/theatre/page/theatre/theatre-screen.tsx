@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { togglePicked } from "../box-office/hall/choice.ts";
+import { togglePicked } from "../box-office/hall/seat-status.ts";
 import { SeatMap } from "../box-office/hall/seat-map.tsx";
 import { ShowChoice, useSelectedShow } from "../box-office/show-choice.tsx";
 import { shows } from "../box-office/show-feed.ts";
@@ -22,6 +22,8 @@ import { ShowParts } from "./show/show-parts.tsx";
 import "../box-office/box-office.css";
 import "../tickets/tickets.css";
 import "./theatre.css";
+import { Today } from "../today/today.tsx";
+import { SettingsForms } from "./settings-forms.tsx";
 
 const PARTS = {
   show: "Show",
@@ -30,6 +32,7 @@ const PARTS = {
   series: "Series",
   people: "People",
   site: "Website",
+  settings: "Settings",
 };
 
 const VIEWS = { plan: "Preview", grid: "Draw the hall" };
@@ -52,10 +55,13 @@ export function TheatreScreen(): JSX.Element {
       if (halls.peek().length === 0) part.value = "halls"; // A new theatre begins with its hall.
     });
   }, [client.value]);
-  const parts = optionsOf(PARTS).filter(([name]) => name !== "site" || isOperator.value !== false);
+  const parts = optionsOf(PARTS).filter(
+    ([name]) => !["people", "site", "settings"].includes(name) || isOperator.value !== false,
+  );
   const isOfShow = part.value === "show";
   return (
     <main class="tickets-screen theatre">
+      {isOperator.value === false && <Today />}
       <section class="panel form-column scroll" aria-label="Theatre">
         <h1>Theatre</h1>
         <Segments label="Part" options={parts} {...chosenInto(part)} />
@@ -70,6 +76,7 @@ export function TheatreScreen(): JSX.Element {
         {part.value === "series" && <SeriesForm />}
         {part.value === "people" && <PeopleForm />}
         {part.value === "site" && <VenueForm />}
+        {part.value === "settings" && <SettingsForms />}
       </section>
       <section class="panel hall" aria-label="Plan">
         {part.value === "halls" ? (

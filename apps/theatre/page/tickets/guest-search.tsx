@@ -8,7 +8,10 @@ import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { placeText } from "../orders/show-titles.ts";
 import { direction, passByHand, showsAtDoor } from "./scans.ts";
 
-type GuestTicket = ticketingHistory.GuestTicketList["tickets"][number] & { readonly showId: number };
+type GuestTicket = ticketingHistory.GuestTicketList["tickets"][number] & {
+  readonly showId: number;
+  readonly isInside: boolean;
+};
 
 /** Finds the tickets of a guest without a code, and checks them in. */
 export function GuestSearch(): JSX.Element {
@@ -22,17 +25,24 @@ export function GuestSearch(): JSX.Element {
       const lists = await Promise.all(
         showIds.map((showId) => client.peek()!.query("ticketing.find-guests", { showId, text: name.peek() })),
       );
-      found.value = lists.flatMap(({ showId, tickets }) => tickets.map((ticket) => ({ ...ticket, showId })));
-      if (found.peek().length === 0) said.value = "No valid ticket for this show has that name.";
+      found.value = await Promise.all(
+        lists.flatMap(({ showId, tickets }) => tickets.map((ticket) => withPresence({ ...ticket, showId }))),
+      );
+      if (found.peek().length === 0) said.value = "No valid ticket for this show matches.";
       if (lists.some(({ isLast }) => !isLast)) said.value = "There are more. Type more of the name.";
     } catch (error) {
       said.value = (error as Error).message;
     }
   };
+  const pass = async (ticket: GuestTicket): Promise<void> => {
+    await passByHand(ticket);
+    const now = await withPresence(ticket);
+    found.value = found.peek().map((each) => (each.ticketId === now.ticketId ? now : each));
+  };
   const action = direction.value === "in" ? "Admit" : "Check out";
   return (
     <form class="form-column" aria-label="Guest list" onSubmit={submitted(() => void search())}>
-      <TextField label="Guest" placeholder="part of the name" {...typedInto(name)} />
+      <TextField label="Guest" placeholder="name, email or order number" {...typedInto(name)} />
       <ActionButton type="submit" class="quiet" disabled={name.value.trim() === "" || !isOnline.value}>
         Find guest
       </ActionButton>
@@ -43,10 +53,11 @@ export function GuestSearch(): JSX.Element {
             <li key={ticket.ticketId}>
               <span>
                 <b>{ticket.name}</b> {placeText(ticket)} <span class="dim">order {ticket.orderId}</span>
+                {ticket.isInside && <b class="buy"> ✓ inside</b>}
               </span>
               <SmallButton
                 aria-label={`${action} ${ticket.name}, ${placeText(ticket)}`}
-                onClick={() => void passByHand(ticket)}
+                onClick={() => void pass(ticket).catch((error: Error) => (said.value = error.message))}
               >
                 {action}
               </SmallButton>
@@ -56,4 +67,10 @@ export function GuestSearch(): JSX.Element {
       )}
     </form>
   );
+}
+
+/** The history finds the tickets, and the ticket office knows who is in. */
+async function withPresence(ticket: Omit<GuestTicket, "isInside">): Promise<GuestTicket> {
+  const { isInside = false } = await client.peek()!.query("ticketing.ticket", { ticketId: ticket.ticketId });
+  return { ...ticket, isInside };
 }

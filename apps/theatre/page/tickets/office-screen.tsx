@@ -11,6 +11,7 @@ import { Takings } from "./takings.tsx";
 import { printTickets } from "./ticket-sheet.tsx";
 import "../box-office/box-office.css";
 import "./tickets.css";
+import { Today } from "../today/today.tsx";
 
 /** Screen of the ticket office: sales to guests without an account, and a show's tickets and takings. */
 export function OfficeScreen(): JSX.Element {
@@ -21,6 +22,7 @@ export function OfficeScreen(): JSX.Element {
   const canSell = roles.value?.some((role) => role === "operator" || role === "clerk") ?? true;
   return (
     <main class="tickets-screen">
+      <Today />
       <section class="panel form-column scroll" aria-label="Counter">
         <h1>Office</h1>
         <ShowChoice />

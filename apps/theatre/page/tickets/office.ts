@@ -1,6 +1,7 @@
+import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { type LockstepClient, LockstepError, type ticketing } from "../../client/index.ts";
 import { effect, type Signal, signal } from "@preact/signals";
-import type { Hold } from "../box-office/purchase/customer.ts";
+
 import type { Section } from "../box-office/hall/hall.ts";
 import type { Guests } from "../box-office/purchase/held-places.tsx";
 import { moneyText } from "../box-office/purchase/money.ts";
@@ -22,6 +23,8 @@ export interface GuestWish {
   /** `F 12, F 13`; empty unless the guest names the seats. */
   readonly seatNames: string;
 }
+
+export type Hold = Reply<"ticketing.hold">;
 
 /** Tickets of the selected show, newest first; an organizer may not see those of others. */
 export const tickets: Signal<readonly OfficeTicket[] | "loading" | "refused"> = signal("loading");
@@ -53,6 +56,10 @@ function keepOffer(hold: Hold | undefined): void {
 export const soldTickets: Signal<readonly OfficeTicket[]> = signal([]);
 /** Result of the last sale or refund. */
 export const answer: Signal<Answer | undefined> = signal();
+
+export function complain({ message }: Error): void {
+  answer.value = { isRefusal: true, text: message };
+}
 
 /** Holds places for the account that the show pays, because cash belongs to the venue. */
 export async function findPlaces({ show }: ShowFeed, wish: GuestWish): Promise<string> {
@@ -122,7 +129,7 @@ export async function release({ holdId }: Hold): Promise<string> {
 
 const REFUND_METHODS = {
   cash: "in cash, from the drawer",
-  card: "to the original card",
+  card: "to the card or bank account that paid",
   terminal: "to the card, at the terminal",
   account: "to the account",
 } as const;

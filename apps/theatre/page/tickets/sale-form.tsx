@@ -1,7 +1,6 @@
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";
-import type { Hold } from "../box-office/purchase/customer.ts";
 import { HeldPlaces } from "../box-office/purchase/held-places.tsx";
 import { moneyText } from "../box-office/purchase/money.ts";
 import { PartySize } from "../box-office/purchase/party-size.tsx";
@@ -12,7 +11,17 @@ import { TextField } from "@lockstep/web/page/controls/text-field.tsx";
 import { useClusterNow } from "@lockstep/web/page/session/cluster-clock.ts";
 import { isOnline } from "@lockstep/web/page/session/session.ts";
 import { countdownText } from "@lockstep/web/page/units/time.ts";
-import { act, chooseGuests, findPlaces, handOver, offer, release, reloadOffer, sell } from "./office.ts";
+import {
+  act,
+  chooseGuests,
+  findPlaces,
+  handOver,
+  type Hold,
+  offer,
+  release,
+  reloadOffer,
+  sell,
+} from "./office.ts";
 import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { QuestionInputs, useHoldQuestions } from "../box-office/purchase/hold-questions.tsx";
 import { moneyLink } from "../money/money-link.ts";

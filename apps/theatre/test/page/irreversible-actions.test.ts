@@ -18,19 +18,20 @@ const QUESTIONS: Readonly<Record<string, string>> = {
 
 /** Commands that another one undoes or replaces, and the sales for which a form was filled in. */
 const WITHOUT_QUESTION = `
-  access: change-principal create-principal link-identity
+  access: add-user change-principal
   accounts: create-asset open-account
   ticketing: change-order check-in check-out resend-order
-  ticketing: assign-seats build-chart buy-hold change-capacity change-prices change-sale choose-price-types create-show
-    create-voucher extend-hold hold-best-available hold-places hold-seats join-queue join-waiting-list leave-waiting-list
-    open-queue prove release-hold repeat-show request-payment reserve-hold scan sell-hold set-time-zone store-series
-    set-custom-fields use-voucher set-site-text upload-site-picture reset-site-item`;
+  ticketing: assign-seats build-chart change-capacity change-prices change-sale choose-price-types create-show
+    create-voucher hold-best-available hold-places hold-seats name-price-bands open-queue release-hold repeat-show scan
+    sell-hold set-time-zone store-series set-bank-account set-return-policy
+    set-custom-fields set-site-text upload-site-picture reset-site-item`;
 
 /** Forms of the pages without scripts that cannot be undone, by the end of their address. */
 const CONFIRMED_FORMS = [
   "/return",
   "/give-up",
   "/refunds/:id",
+  "/refunds",
   "/accounts/:id",
   "/invoices/:id",
   "/forget",
@@ -38,7 +39,8 @@ const CONFIRMED_FORMS = [
 ];
 /** The other forms. Purchases and exchanges have a page of their own that names the price. */
 const OTHER_FORMS = `/bank /invoices /hold /code /queue /release/:id /extend/:id /guests /pay /send /sign-out /offer
-  /withdraw /exchange /gift /gifts/* /buy-offer /series/:seriesId /join-list /leave-list /answers`;
+  /withdraw /exchange /gift /gifts/* /buy-offer /series/:seriesId /join-list /leave-list /answers
+  /drop/:id /refunds/:orderId /refund-accounts/:id`;
 
 test("every command of the web UI asks a question first, or is known to need none", () => {
   expectQuestions(new URL("../../page/", import.meta.url), QUESTIONS, WITHOUT_QUESTION);

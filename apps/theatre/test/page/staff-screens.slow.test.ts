@@ -20,31 +20,21 @@ describe.skipIf(!hasBrowser)("the staff of a theatre without an exchange", () =>
   });
 
   test.each([
-    ["usher", ["Box office", "Cluster", "Door"]],
-    ["clerk", ["Box office", "Cluster", "Office", "Orders", "Money", "Door"]],
-    ["organiser", ["Box office", "Cluster", "Theatre", "Office", "Money", "Door"]],
-    [
-      "operator",
-      ["Box office", "Cluster", "Theatre", "Office", "Orders", "Money", "Door", "Effects", "Keys"],
-    ],
-  ])("read no word of trading as %s on %j", async (role, screens) => {
-    await walkScreens(await openAs(theatre, role), screens);
+    ["usher", ["Door"], "Door"],
+    ["clerk", ["Office", "Orders", "Money", "Door"], "Office"],
+    ["organiser", ["Office", "Money", "Door", "Theatre"], "Theatre"],
+    ["operator", ["Office", "Orders", "Money", "Door", "Theatre", "Cluster", "Effects", "Keys"], "Office"],
+  ])("read no word of trading as %s on %j, and begin on %s", async (role, screens, home) => {
+    const page = await openAs(theatre, role);
+    await expect.poll(() => page.title()).toBe(`${home} · Theatre`);
+    await walkScreens(page, screens);
+    expect(/leader|node/.test(await page.getByRole("banner").innerText())).toBe(role === "operator");
   });
 
   test.each(["trade", "time-machine", "markets"])("find the box office at #%s", async (screen) => {
     const page = await theatre.open(screen, { address: `${theatre.url}/staff/` });
-    await expectScreens(page, [
-      "Box office",
-      "Cluster",
-      "Theatre",
-      "Office",
-      "Orders",
-      "Money",
-      "Door",
-      "Effects",
-      "Keys",
-    ]);
-    expect(await page.title()).toMatch(/^Box office · /);
+    await expectScreens(page, ["Office", "Orders", "Money", "Door", "Theatre", "Cluster", "Effects", "Keys"]);
+    expect(await page.title()).toMatch(/^Office · /);
   });
 
   test("read no word of trading on the money page", async () => {

@@ -8,7 +8,6 @@ const FOREIGN_WORDS = /.{0,40}(?:exchang|\btrade|trading|market|time machine|ris
 
 /** Text of each screen that shows that its data has arrived. */
 const SIGNS: Readonly<Record<string, RegExp>> = {
-  "Box office": / of 482 free/,
   Cluster: /consistent ✓/,
   Theatre: /^Date and sale$/,
   Office: /^Find \d seats$|^Only this show’s organiser/,

@@ -5,7 +5,7 @@ import { violations } from "../../../web/test/accessibility.ts";
 import { PageInBrowser, hasBrowser } from "../../../web/test/browser.ts";
 
 const SHOW_ID = 88;
-const SHOW = "A show with a queue";
+const SHOW = "A show for families";
 
 describe.skipIf(!hasBrowser)("tickets in a browser", () => {
   let theatre: PageInBrowser;
@@ -24,8 +24,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
       ...terms
     } = (await ask("show?showId=1")).body;
     await ask("create-show", { ...terms, showId: SHOW_ID, name: SHOW });
-    const drawAt = (Date.now() + 10_000) * 1_000; // The queue has to be open before that.
-    await ask("open-queue", { showId: SHOW_ID, drawAt, admissionsPerSecond: 10, admissionUs: 600_000_000 });
+
     const prices = [...(terms["prices"] as object[]), { category: 1, price: 3_250, priceName: "child" }];
     await ask("change-prices", { showId: SHOW_ID, prices });
   });
@@ -34,22 +33,15 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     await stopProcesses();
   });
 
-  test("queue, hold, pay, show the code, come in, and be refused the second time", async () => {
-    const page = await theatre.open("box-office", { hoursAhead: -5 }); // Deadlines follow the cluster's clock.
-    await page.getByLabel("Show", { exact: true }).selectOption(SHOW);
-    await page.getByRole("button", { name: "Join the queue" }).click();
-    await page.getByText("It is your turn").waitFor();
-    const room = page.getByRole("region", { name: "Waiting room" });
-    expect(await violations(page)).toEqual([]);
-    expect(await room.locator(".countdown").innerText()).toMatch(/^(10:00|[1-9]:\d\d)$/);
+  test("a ticket is sold, its code lets the guest in, and is refused the second time", async () => {
+    const page = await theatre.open("office/1");
     await page.getByRole("radio", { name: "1", exact: true }).click();
-    await page.getByRole("button", { name: "Best seat" }).click();
-    await page.getByRole("button", { name: "Pay 65.00 USD from your balance" }).click();
-    await page.getByText("The ticket is yours.").waitFor();
-    const ticket = page.getByRole("region", { name: "Your tickets" }).getByRole("listitem").first();
-    await ticket.getByRole("button", { name: "Show code" }).click();
-    await ticket.getByRole("img", { name: /^Code of ticket/ }).waitFor();
-    const code = await ticket.locator("code").innerText();
+    await page.getByRole("button", { name: "Find 1 seat" }).click();
+    await page.getByLabel("Guest", { exact: true }).fill("Grace");
+    await page.getByRole("button", { name: "Paid at card terminal" }).click();
+    await page.getByRole("row").filter({ hasText: "Grace" }).getByRole("button", { name: /code/i }).click();
+    await page.getByRole("img", { name: /^Code of ticket/ }).waitFor();
+    const code = await page.locator("main code").innerText();
 
     await page.getByRole("link", { name: "Door" }).click();
     await page.locator(".tickets-screen form input").first().waitFor(); // Earlier keys would be lost.
@@ -64,24 +56,6 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
       await scans.first().filter({ hasText: answer }).waitFor();
     }
     expect(await scans.count()).toBe(3);
-  });
-
-  test("seats of a sold-out show are waited for, and held when they are returned", async () => {
-    const plan = "Floor\nA: 1-2";
-    await ask("build-chart", { chartId: 90, name: "Studio", plan });
-    const show = { showId: 90, chartId: 90, assetId: 1, payeeAccountId: 3, name: "Chamber play" };
-    await ask("create-show", { ...show, prices: [{ category: 1, price: 3_000 }] });
-    const { holdId } = (await ask("hold-seats", { showId: 90, accountId: 3, seatNames: "A1, A2" })).body;
-    const { firstTicketId: ticketId } = (await ask("sell-hold", { holdId })).body;
-    const page = await theatre.open("box-office", { viewport: { width: 390, height: 844 } });
-    await page.getByLabel("Show", { exact: true }).selectOption("Chamber play");
-    await page.getByRole("button", { name: "Best 2 together" }).click();
-    await page.getByRole("button", { name: "Wait for 2 seats" }).click();
-    await page.getByText("you are number 1").waitFor();
-    expect(await violations(page)).toEqual([]);
-    await ask("refund-tickets", { ticketId, ticketCount: 2 });
-    await page.getByRole("button", { name: "Pay 60.00 USD from your balance" }).waitFor();
-    await page.getByRole("button", { name: "Release" }).click();
   });
 
   test("a clerk sells for cash, and refunds a ticket", async () => {
@@ -99,7 +73,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     await page.getByRole("button", { name: "Print the 2 tickets" }).click();
     await page.locator(".ticket-sheet img").nth(1).waitFor({ state: "attached" });
     const printed = await page.locator(".ticket-sheet section").first().textContent();
-    expect(printed).toMatch(/^A show with a queue.* at 19:30Lockstep TheatreStalls .*Ada/);
+    expect(printed).toMatch(/^A show for families.* at 19:30Lockstep TheatreStalls .*Ada/);
     const row = page.getByRole("row").filter({ hasText: "Ada" }).last();
     await row.getByRole("button", { name: "Refund", exact: true }).click();
     await row.getByRole("button", { name: "Refund it?" }).click();

@@ -1,15 +1,18 @@
 import type { LockstepClient } from "@lockstep/gateway/client";
 import type { ComponentType } from "preact";
+import { type Signal, signal } from "@preact/signals";
 import type { PastView } from "../time-machine/past-view.ts";
 
 export interface Screen {
   /** Name after the `#` of the address, for links. */
   readonly name: string;
   readonly title: string;
-  /** Position in the navigation, ascending. The cluster has 30; screens with `roles` begin at 50. */
+  /** Position among the screens of its feature, ascending. The first one places the feature; the cluster has 30. */
   readonly order: number;
   /** Roles that can use the screen; one of them is enough. Absent: it is open to all. */
   readonly roles?: readonly string[];
+  /** Roles for which the page opens on this screen, and not on the first one that they can use. */
+  readonly homeOf?: readonly string[];
   /** Component of a screen in the first bundle; others are loaded when they are opened. */
   readonly component?: ComponentType;
   readonly load?: () => Promise<ComponentType>;
@@ -19,6 +22,8 @@ export interface Screen {
 export interface PageFeature {
   /** Name of its folder in `apps`. */
   readonly name: string;
+  /** Heading of its screens, on a page with several features. */
+  readonly title?: string;
   readonly screens: readonly Screen[];
   /** Starts what runs on every screen, such as subscriptions. Called once, after all features were added. */
   readonly start?: () => void;
@@ -35,8 +40,7 @@ export interface PageFeature {
   /** True if one of the screens shows the panels for API keys and actions; otherwise they get a screen of their own. */
   readonly hasOperatorPanels?: boolean;
   /**
-   * Roles of the feature's staff. On a page that the node opens at one of the feature's screens, they see no other
-   * feature, unless they are operators.
+   * Roles of the feature's staff. They see neither the cluster nor other features, unless they are operators.
    */
   readonly staffRoles?: readonly string[];
   /** Labels for roles and rights of keys, by their names on the wire, where the shell's screen for keys shows them. */
@@ -48,6 +52,15 @@ export interface PageFeature {
 }
 
 export type Labels = Readonly<Partial<Record<string, string>>>;
+
+export interface Brand {
+  readonly name: string;
+  /** Address of a picture. */
+  readonly logo?: string;
+}
+
+/** Shown in the header in place of the application's name, if a feature sets it. */
+export const brand: Signal<Brand | undefined> = signal();
 
 const added: PageFeature[] = [];
 

@@ -7,7 +7,7 @@ import { accountId, accountIds } from "../session/reference-data.ts";
 import { client, signOut } from "../session/session.ts";
 import { person } from "../session/person.ts";
 import { isUtc } from "../units/time.ts";
-import { visibleFeatures } from "./visible-features.ts";
+import { firstScreen, visibleFeatures, workplace } from "./visible-features.ts";
 
 const SignedIn = later(import("./signed-in.tsx").then((part) => part.SignedIn));
 
@@ -20,14 +20,16 @@ function leave(isEverywhere: boolean): void {
 /** Menu with the account in use and the appearance of the page. */
 export function SettingsMenu(): JSX.Element {
   const { theme } = look.value;
+  const hasAccount = accountId.value !== 0 && workplace.value === undefined;
+  const name = (workplace.value ?? firstScreen()) === undefined ? undefined : person.value?.name;
   return (
     <>
       <button type="button" class="settings-button" popovertarget="settings">
-        {accountId.value === 0 ? "Settings" : `Account ${accountId.value}`} <span aria-hidden="true">▾</span>
+        {name ?? (hasAccount ? `Account ${accountId.value}` : "Settings")} <span aria-hidden="true">▾</span>
       </button>
       <div id="settings" popover="auto" class="settings">
         <SignedIn />
-        {accountIds.value.length > 0 && (
+        {hasAccount && (
           <Choice
             label="Account"
             options={accountIds.value.map((id) => [id, String(id)] as const)}

@@ -4,10 +4,10 @@ import { later } from "../controls/later.tsx";
 import { isOperator, roles } from "../session/reference-data.ts";
 import { ignoreRepeatedPresses } from "../controls/repeated-presses.ts";
 import { clientState } from "../session/session.ts";
-import { features, type Screen } from "./features.ts";
+import { brand, features, type PageFeature, type Screen } from "./features.ts";
 import { SettingsMenu } from "./settings-menu.tsx";
 import { ConnectionNotice, StatusLine } from "./status-line.tsx";
-import { firstScreen, visibleFeatures } from "./visible-features.ts";
+import { firstScreen, workplace } from "./visible-features.ts";
 import "./shell.css";
 
 const SignIn = later(import("./sign-in.tsx").then((form) => form.SignIn));
@@ -20,18 +20,27 @@ const applicationName = document.title;
 
 const allScreens: Signal<readonly Screen[]> = signal([]);
 /** Screens of the shell and of the features that the user sees. */
-const screens: ReadonlySignal<readonly Screen[]> = computed(() => {
-  const hidden = features.filter((feature) => !visibleFeatures.value.includes(feature));
-  return allScreens.value.filter((screen) => !hidden.some((feature) => feature.screens.includes(screen)));
-});
+const screens: ReadonlySignal<readonly Screen[]> = computed(() =>
+  allScreens.value.filter((screen) => workplace.value?.screens.includes(screen) ?? true),
+);
 /** Name of the screen in the address. */
 const wantedName: Signal<string> = signal("");
 /** Undefined while it is unknown whether the user may see the screen in the address. */
 const current: ReadonlySignal<Screen | undefined> = computed(() => {
   const isWanted = ({ name }: Screen): boolean => name === wantedName.value;
   const isUndecided = isOperator.value === undefined && allScreens.value.some(isWanted);
-  return screens.value.find(isWanted) ?? (isUndecided ? undefined : screens.value[0]);
+  return screens.value.find(isWanted) ?? (isUndecided ? undefined : homeScreen());
 });
+
+/** Returns the screen on which the user's work begins; undefined while that depends on roles that are not known yet. */
+function homeScreen(): Screen | undefined {
+  const open = screens.value.filter(isOpenToUs);
+  if (isOperator.value === undefined && open[0]?.roles !== undefined) return undefined;
+  return open.find(({ homeOf }) => roles.value?.some((role) => homeOf?.includes(role))) ?? open[0];
+}
+
+const featureOf = (screen: Screen): PageFeature | undefined =>
+  features.find((feature) => feature.screens.includes(screen));
 const loaded: Signal<ReadonlyMap<string, ComponentType>> = signal(new Map());
 
 /** Part of the address after the screen's name: `64` of `#time-machine/64`. */
@@ -50,14 +59,18 @@ export function writePlace(text: string): void {
 /** Opens the screen that the address names, now and after each change; without a name, the first one. */
 export function openScreens(all: readonly Screen[]): void {
   const rankOf = ({ name, order }: Screen): number => (name === firstScreen() ? 0 : order);
-  allScreens.value = [...new Set(all)].toSorted((one, other) => rankOf(one) - rankOf(other));
+  const groupOf = (screen: Screen): number =>
+    Math.min(...(featureOf(screen)?.screens ?? [screen]).map(rankOf));
+  allScreens.value = [...new Set(all)].toSorted(
+    (one, other) => groupOf(one) - groupOf(other) || rankOf(one) - rankOf(other),
+  );
   ignoreRepeatedPresses();
   addEventListener("hashchange", readAddress);
   readAddress();
   effect(() => {
     const screen = current.value;
     if (screen === undefined) return;
-    document.title = `${screen.title} · ${applicationName}`;
+    document.title = `${screen.title} · ${brand.value?.name ?? applicationName}`;
     loadScreen(screen).catch(() => undefined); // No node answers, and the notice says so.
   });
   clientState.subscribe((state) => {
@@ -91,6 +104,30 @@ function isOpenToUs({ roles: wanted }: Screen): boolean {
   );
 }
 
+/** Links to the user's screens, grouped by feature. */
+function Navigation(): JSX.Element {
+  const open = screens.value.filter(isOpenToUs);
+  const groups = [...new Set(open.map(featureOf))];
+  return (
+    <nav aria-label="Screens" hidden={clientState.value === "refused"}>
+      {groups.map((feature) => (
+        <div
+          key={feature?.name}
+          data-title={groups.length > 2 ? (feature === undefined ? "System" : feature.title) : undefined}
+        >
+          {open
+            .filter((screen) => featureOf(screen) === feature)
+            .map(({ name, title }) => (
+              <a key={name} href={`#${name}`} aria-current={isOpen(name) ? "page" : undefined}>
+                {title}
+              </a>
+            ))}
+        </div>
+      ))}
+    </nav>
+  );
+}
+
 /** Frame around all screens. */
 export function Shell(): JSX.Element {
   const screen = current.value;
@@ -98,20 +135,12 @@ export function Shell(): JSX.Element {
   return (
     <>
       <header class="top">
-        <b class="brand">{applicationName}</b>
-        <nav aria-label="Screens" hidden={clientState.value === "refused"}>
-          {screens.value.filter(isOpenToUs).map(({ name, title, roles: staff }) => (
-            <a
-              key={name}
-              href={`#${name}`}
-              class={staff && "of-staff"}
-              aria-current={name === screen?.name ? "page" : undefined}
-            >
-              {title}
-            </a>
-          ))}
-        </nav>
-        <StatusLine />
+        <b class="brand">
+          {brand.value?.logo !== undefined && <img src={brand.value.logo} alt="" />}
+          {brand.value?.name ?? applicationName}
+        </b>
+        <Navigation />
+        {workplace.value === undefined ? <StatusLine /> : <div class="status-line" />}
         <SettingsMenu />
       </header>
       <ConnectionNotice />

@@ -1,9 +1,10 @@
-import { type Signal, signal } from "@preact/signals";
+import { type Signal, signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { TextField } from "../controls/text-field.tsx";
-import { type SignInMethods, signInMethods } from "../session/person.ts";
+import { ask, type SignInMethods, signInMethods } from "../session/person.ts";
 import { enter, refusal, signIn } from "../session/session.ts";
 import { askForCode, signInByEmail, signInByPasskey } from "../session/sign-in-steps.ts";
+import { submitted, typedInto } from "../controls/bound.ts";
 
 const key = signal("");
 const secret = signal("");
@@ -40,11 +41,15 @@ const prove = (step: () => Promise<unknown>): Promise<void> =>
 
 /** Sign-in form, for pages that do not come from a development node on this machine. */
 export function SignIn(): JSX.Element {
+  const setupLink = /^#sign-in-setup\/(\S+)$/.exec(location.hash)?.[1];
   return (
     <main class="sign-in">
       <div class="panel">
-        <h1>Sign in</h1>
-        {signInMethods.value !== undefined && <ForPeople signInMethods={signInMethods.value} />}
+        <h1>{setupLink === undefined ? "Sign in" : "Create the first operator"}</h1>
+        {setupLink !== undefined && <SetupForm link={setupLink} />}
+        {setupLink === undefined && signInMethods.value !== undefined && (
+          <ForPeople signInMethods={signInMethods.value} />
+        )}
         {refusal.value !== undefined && (
           <p role="alert" class="complaint">
             {refusal.value}
@@ -56,6 +61,25 @@ export function SignIn(): JSX.Element {
         </details>
       </div>
     </main>
+  );
+}
+
+function SetupForm(props: { readonly link: string }): JSX.Element {
+  const name = useSignal("");
+  const create = (): Promise<unknown> =>
+    ask("POST", "/v1/session/setup", {
+      link: props.link,
+      name: name.peek().trim(),
+      mail: email.peek().trim(),
+    });
+  return (
+    <form onSubmit={submitted(() => void prove(create))}>
+      <TextField label="Your name" autoComplete="name" {...typedInto(name)} />
+      <TextField label="Email address" autoComplete="email" {...typedInto(email)} />
+      <button type="submit" class="action" disabled={isBusy.value}>
+        Create and sign in
+      </button>
+    </form>
   );
 }
 

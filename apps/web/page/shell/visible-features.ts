@@ -12,12 +12,19 @@ export function firstScreen(): string | undefined {
 }
 
 /**
- * Features that the user sees. A page that opens at one feature's screen is the workplace of that feature's staff: it
- * shows the other features only when the roles are known, and then to operators and to users outside that staff.
+ * Feature to whose staff the user belongs, and whose screens are all that they see. A page that opens at one feature's screen
+ * assumes this until the roles are known.
  */
-export const visibleFeatures: ReadonlySignal<readonly PageFeature[]> = computed(() => {
-  const first = features.find(({ screens }) => screens.some(({ name }) => name === firstScreen()));
-  const staffRoles = first?.staffRoles;
-  if (staffRoles === undefined || isOperator.value === true) return features;
-  return (roles.value?.some((role) => staffRoles.includes(role)) ?? true) ? [first!] : features;
+export const workplace: ReadonlySignal<PageFeature | undefined> = computed(() => {
+  if (isOperator.value === true) return undefined;
+  return features.find(({ screens, staffRoles }) => {
+    if (staffRoles === undefined) return false;
+    const areStaff = roles.value?.map((role) => staffRoles.includes(role));
+    const isFirst = screens.some(({ name }) => name === firstScreen());
+    return isFirst ? (areStaff?.includes(true) ?? true) : areStaff?.[0] === true && !areStaff.includes(false);
+  });
 });
+
+export const visibleFeatures: ReadonlySignal<readonly PageFeature[]> = computed(() =>
+  workplace.value === undefined ? features : [workplace.value],
+);

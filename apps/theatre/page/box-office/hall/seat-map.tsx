@@ -3,7 +3,6 @@ import type { JSX } from "preact";
 import { SmallButton } from "@lockstep/web/page/controls/buttons.tsx";
 import { client } from "@lockstep/web/page/session/session.ts";
 import type { SectionFeed, ShowFeed } from "../show-feed.ts";
-import { wantedSection } from "./choice.ts";
 import { extentOf, type Hall } from "./hall.ts";
 import { SEAT_SIZE, SectionSeats } from "./seat-marks.tsx";
 import { zoom, zoomIn, zoomOut, zoomToHit } from "./zoom.ts";
@@ -127,8 +126,9 @@ function SectionChoice({ feed, chosen, isLive }: SectionChoiceProps): JSX.Elemen
         return (
           <SmallButton
             key={number}
-            aria-pressed={isSeated ? each === chosen : wantedSection.value === number}
-            onClick={() => (isSeated ? show(each) : (wantedSection.value = number))}
+            aria-pressed={each === chosen}
+            disabled={!isSeated}
+            onClick={() => show(each)}
           >
             {name} <span class="dim">{each.freeCount.value} free</span>
           </SmallButton>

@@ -9,7 +9,7 @@ export const SEAT_SIZE = 40;
 
 interface SectionSeatsProps {
   readonly feed: SectionFeed;
-  /** True for the present state, in which some seats may be the customer's own. */
+  /** True for the present state, in which the user may have picked seats. */
   readonly isLive: boolean;
 }
 
@@ -57,7 +57,7 @@ interface SeatMarkProps {
 /** Mark of a seat. States differ in shape and size as well as in colour. */
 function SeatMark({ seat, status }: SeatMarkProps): JSX.Element {
   const { x, y, index, category, isAccessible } = seat;
-  const size = { free: SEAT_SIZE / 2, picked: 23, yours: 23, taken: 11 }[status];
+  const size = { free: SEAT_SIZE / 2, picked: 23, taken: 11 }[status];
   const shared = {
     class: "seat",
     "data-seat": index,

@@ -1,26 +1,19 @@
-import type { Seat } from "./hall.ts";
-import { type Hold, holds, type Ticket, tickets } from "../purchase/customer.ts";
-import { picked } from "./choice.ts";
-import { selectedShowId } from "../show-feed.ts";
-import { computed, type ReadonlySignal } from "@preact/signals";
+import { type Signal, signal } from "@preact/signals";
 import type { ticketing } from "../../../client/index.ts";
+import type { Seat } from "./hall.ts";
 
-/** A seat's status for the signed-in account. */
-export type SeatStatus = "free" | "picked" | "yours" | "taken";
+export type SeatStatus = "free" | "picked" | "taken";
 
-/** Seats of the selected show that the account holds or has bought. */
-export const ownSeats: ReadonlySignal<ReadonlySet<number>> = computed(() => {
-  const isHere = ({ showId }: Hold | Ticket): boolean => showId === selectedShowId.value;
-  return new Set([
-    ...holds.value.filter(isHere).flatMap(({ seats }) => seats.map(({ seat }) => seat)),
-    ...tickets.value
-      .filter((ticket) => isHere(ticket) && ticket.status === "valid")
-      .flatMap(({ seat }) => seat ?? []),
-  ]);
-});
+/** Seats that the user has picked on the map, by index. */
+export const picked: Signal<ReadonlySet<number>> = signal(new Set());
+
+export function togglePicked(seat: number): void {
+  const next = new Set(picked.peek());
+  if (!next.delete(seat)) next.add(seat);
+  picked.value = next;
+}
 
 export function statusOf({ index }: Seat, state: ticketing.SeatState | undefined): SeatStatus {
-  if (ownSeats.value.has(index)) return "yours";
   if (state !== "free") return "taken";
   return picked.value.has(index) ? "picked" : "free";
 }

@@ -19,8 +19,3 @@ export function priceTypesIn({ prices }: ShowDetails, category: number): readonl
       return { priceType, name: priceName === "" ? unnamed : priceName };
     });
 }
-
-/** Lists one price for each category, by which the plan is coloured. */
-export function normalPrices({ prices }: ShowDetails): ShowDetails["prices"] {
-  return prices.filter(({ priceType = NORMAL_PRICE }) => priceType === NORMAL_PRICE);
-}

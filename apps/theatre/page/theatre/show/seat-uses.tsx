@@ -1,7 +1,7 @@
 import type { ticketing } from "../../../client/index.ts";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { picked } from "../../box-office/hall/choice.ts";
+import { picked } from "../../box-office/hall/seat-status.ts";
 import type { ShowFeed } from "../../box-office/show-feed.ts";
 import { submitted, typedInto } from "@lockstep/web/page/controls/bound.ts";
 import { ActionButton } from "@lockstep/web/page/controls/buttons.tsx";

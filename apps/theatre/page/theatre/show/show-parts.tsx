@@ -11,6 +11,7 @@ import { Settlement } from "./settlement.tsx";
 import { Tax } from "./tax.tsx";
 import { WaitingRoom } from "./waiting-room.tsx";
 import { useSignal } from "@preact/signals";
+import { BandNames } from "./band-names.tsx";
 
 /** Lists everything that an organiser changes for one show. */
 export function ShowParts({ feed }: { readonly feed: ShowFeed }): JSX.Element {
@@ -28,6 +29,9 @@ export function ShowParts({ feed }: { readonly feed: ShowFeed }): JSX.Element {
       </Fold>
       <Fold title="Prices">
         <Prices feed={feed} />
+      </Fold>
+      <Fold title="Band names">
+        <BandNames feed={feed} />
       </Fold>
       <Fold title="Tax">
         <Tax feed={feed} />

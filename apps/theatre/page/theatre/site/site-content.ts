@@ -7,6 +7,7 @@ import type { ticketing } from "../../../client/index.ts";
 import type { SiteContent } from "../../../client/site-content.ts";
 import { staffFetch } from "../../staff-fetch.ts";
 import { act } from "../../tickets/office.ts";
+import { loadBrand } from "../../venue-brand.ts";
 
 /** A text or picture of the site. `production` is empty for those of the venue. */
 export interface Item {
@@ -36,7 +37,7 @@ export function useSiteContent(production: string): SiteContent | string | undef
 export function changeSite(production: string, change: () => Promise<unknown>): void {
   void act(async () => {
     await change();
-    await load(production);
+    await Promise.all([load(production), loadBrand()]);
     return "Saved. Guests see the change now.";
   });
 }
