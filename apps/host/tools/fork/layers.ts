@@ -37,7 +37,6 @@ export const layers: readonly Layer[] = [
       "theatre",
       "operating/limits.md#Shows and sales",
       "operating/limits.md#Ticket office",
-      "getting-started/web-ui.md#Pay by card",
       "operating/reconcile.md#Ticket office",
       "internals/architecture.md#A card purchase",
     ],
