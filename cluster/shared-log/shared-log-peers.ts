@@ -21,6 +21,7 @@ export function withoutPromises(introduction: Introduction): Introduction {
 /** Longest time between renewals of the lease; a linearizable read renews it at once. */
 const RENEW_MS = 150;
 const FENCED = "this node was fenced: another one writes the log, and this one follows it";
+const OUTDATED = "this node was fenced: a member has a later term";
 const LOST = "the log's servers have lost batches: a node that has them appends them again";
 
 export interface SharedLogPeersOptions {
@@ -142,20 +143,24 @@ export class SharedLogPeers implements PeerTransport {
   /** Handles a message of a member. */
   receive(message: Message, wallUs: number): void {
     const { onMessage, onClock, raft, members, world } = this.options;
+    const { id, term, isLeader } = raft();
+    const isBallot = message.type === MessageType.PreVote || message.type === MessageType.Vote;
     if (message.type === MessageType.HeartbeatReply) {
       onClock(message.from, wallUs);
-    } else if (message.type === MessageType.PreVote || message.type === MessageType.Vote) {
+      // A member whose campaign failed cannot follow an earlier term. As in Raft, the writer yields.
+      if (isLeader && message.term > term) {
+        this.stepDown({ term: message.term, holder: message.from }, OUTDATED);
+      }
+    } else if (isBallot || (message.type === MessageType.Heartbeat && message.term < term)) {
+      // The core would refuse such a heartbeat, and each refusal restarts the follower before it has read a batch.
       onClock(message.from, wallUs);
-      const { id, term } = raft();
       const reply = createMessage(MessageType.HeartbeatReply, message.from);
       members.send({ ...reply, from: id, term }, world.wallUs());
     } else if (message.type === MessageType.Heartbeat) {
       // A writer that was paused may learn of its successor before it sees the lease.
-      const { isLeader, term } = raft();
       if (isLeader && message.term > term) this.stepDown({ term: message.term, holder: message.from });
       // The commit index is that of the shared log, of which this node may have less.
       onMessage({ ...message, commit: 0, context: 0 }, wallUs);
-      if (message.term < raft().term) return;
       this.follower.start();
       this.follower.onCommit(message.commit, message.term);
     } else if (message.type === MessageType.TimeoutNow) {

@@ -12,12 +12,15 @@ export class MemorySharedLog implements SharedLog {
   fateOf: (index: number) => AppendFate = () => "stored";
   /** Nodes that do not reach it. */
   readonly cut: Set<number> = new Set();
+  /** Time that each request takes. */
+  latencyMs = 0;
   private readonly followers = new Set<() => void>();
   private readonly leaseWatchers = new Set<(stored: StoredLease) => void>();
 
   /** The same log, as far as that node reaches it. */
-  seenBy(nodeId: number): SharedLog {
+  seenBy(nodeId: number, wait: (durationMs: number) => Promise<void>): SharedLog {
     const reach = async <Answer>(ask: () => Promise<Answer>): Promise<Answer> => {
+      if (this.latencyMs > 0) await wait(this.latencyMs);
       if (this.cut.has(nodeId)) throw new Error("no server answers");
       return ask();
     };

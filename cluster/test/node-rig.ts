@@ -241,7 +241,7 @@ export class Rig {
         : new SharedLogPeers({
             nodeId,
             clusterId,
-            shared: sharedLog.seenBy(nodeId),
+            shared: sharedLog.seenBy(nodeId, (durationMs) => this.wait(durationMs)),
             log,
             members,
             raft: () => test.node.raft,

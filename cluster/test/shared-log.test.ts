@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { Batch, BatchKind, sealBatch } from "../log/batches/batch.ts";
 import { EntryKind, type Entry } from "../raft/storage.ts";
+import { createMessage, MessageType } from "../raft/message.ts";
 import type { Raft } from "../raft/raft.ts";
 import { BatchFollower } from "../shared-log/batch-follower.ts";
 import { BatchPublisher } from "../shared-log/batch-publisher.ts";
@@ -137,6 +138,29 @@ test("a writer that finds another one's batch at its place is fenced, says so, a
   expect(lines).toContain("this node was fenced: another one writes the log, and this one follows it");
   expect(ear.values).toEqual([1, 2]);
 });
+
+test.each([0, 5, 30, 80].flatMap((latencyMs) => ["idle", "busy"].map((load) => [load, latencyMs] as const)))(
+  "a node whose term ran ahead rejoins the writer (%s, %i ms from the log)",
+  async (load, latencyMs) => {
+    const { rig, log, write } = await threeNodes();
+    await rig.runAsync(300);
+    log.latencyMs = latencyMs;
+    const { id: from, term } = rig.leader!.raft;
+    const ahead = rig.node(otherThan(rig, rig.leader!.nodeId));
+    // As after a campaign whose claim of the lease got no answer.
+    const news = createMessage(MessageType.HeartbeatReply, ahead.raft.id);
+    ahead.inbox.onSharedLogMessage({ ...news, from, term: term + 1 });
+    await rig.runAsync(100);
+    await write();
+    const written = log.batches.length;
+    for (let nth = 0; nth < 30; nth++) {
+      if (load === "busy") await write();
+      await rig.runAsync(100);
+    }
+    expect(ahead.nodeState.appliedIndex).toBeGreaterThanOrEqual(written);
+    expect(ahead.raft.term).toBe(rig.leader!.raft.term);
+  },
+);
 
 test("a writer goes on when the lease's servers have lost its last revisions", async () => {
   const { rig, log, ear, write } = await threeNodes();
