@@ -142,6 +142,10 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="10000"/>
     </composite>
+    <composite name="groupSizeMax5">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="5"/>
+    </composite>
     <type name="i53" primitiveType="int64" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <type name="text16" primitiveType="char" length="16" characterEncoding="UTF-8" sinceVersion="3"/>
     <composite name="groupSizeMax999">
@@ -743,6 +747,11 @@
     <field name="isByTransfer" id="2" description="true if the box office has transferred the money; false for cash. Refunds of invoices are transferred" type="bool"/>
     <field name="amount" id="3" description="amount paid; the command is rejected if another one is owed (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
   </sbe:message>
+  <sbe:message name="FileRefund" id="804" description="Notes that a refund is in a file of bank transfers, so that no other file has it. It stays listed until PayRefund." sinceVersion="5" blockLength="24">
+    <field name="refundId" id="1" description="the refund" type="id"/>
+    <field name="fileId" id="2" description="the file, named after its first refund" type="id"/>
+    <field name="amount" id="3" description="amount in the file; the command is rejected if another one is owed (minor units)" type="u53"/>
+  </sbe:message>
   <sbe:message name="ReopenRefund" id="330" description="Reports that a refund has failed after the payment service had accepted it. The box office then refunds the customer by another method. A repeated report changes nothing." sinceVersion="3" blockLength="24">
     <field name="refundId" id="1" description="the refund" type="id"/>
     <field name="paymentId" id="2" description="the payment that was refunded" type="id"/>
@@ -894,6 +903,9 @@
     <field name="way" id="2" description="cash, terminal, or transfer for an order with an invoice" type="PaymentWay"/>
     <field name="amount" id="3" description="amount taken; only a transfer may exceed the amount due (minor units)" type="u53"/>
     <field name="dueAmount" id="4" description="amount due as the clerk has seen it; any other rejects the command (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
+  </sbe:message>
+  <sbe:message name="CancelOrder" id="805" description="Cancels the unpaid part of an order: releases its seats, cancels its invoice and emails the buyer. Its deposits are owed back." sinceVersion="5" blockLength="8">
+    <field name="orderId" id="1" description="order id" type="id"/>
   </sbe:message>
   <sbe:message name="SetRefundAccount" id="800" description="Sets the bank account to which the refunds of an order are transferred." sinceVersion="5" blockLength="8">
     <field name="orderId" id="1" description="order id" type="id"/>
@@ -1226,6 +1238,10 @@
     <field name="ticketCount" id="3" description="tickets" type="u16"/>
     <field name="way" id="4" description="payment method of the refund" type="RefundWay" presence="optional" sinceVersion="2"/>
     <field name="cashAmount" id="5" description="part of the amount that the box office pays in cash, if the rest is refunded by another method (minor units)" type="u53Optional" presence="optional" sinceVersion="3"/>
+    <group name="parts" id="6" description="the refund by payment method; the box office pays cash and the terminal at once" dimensionType="groupSizeMax5" blockLength="9" sinceVersion="5">
+      <field name="way" id="1" description="payment method" type="PaymentWay"/>
+      <field name="amount" id="2" description="amount refunded (minor units)" type="u53"/>
+    </group>
   </sbe:message>
   <sbe:message name="TicketDetails" id="66" description="A ticket and its place." blockLength="93">
     <field name="ticketId" id="1" description="the ticket" type="id"/>
@@ -1508,6 +1524,10 @@
     <field name="paidAmount" id="4" description="additional amount that the customer pays (minor units)" type="u53"/>
     <field name="refundedAmount" id="5" description="amount refunded to the customer (minor units)" type="u53"/>
     <field name="paymentId" id="6" description="the requested payment: the tickets change when the payment service has the money" type="idOptional" presence="optional" sinceVersion="3"/>
+    <group name="parts" id="7" description="the refund by payment method; the box office pays cash and the terminal at once" dimensionType="groupSizeMax5" blockLength="9" sinceVersion="5">
+      <field name="way" id="1" description="payment method" type="PaymentWay"/>
+      <field name="amount" id="2" description="amount refunded (minor units)" type="u53"/>
+    </group>
   </sbe:message>
   <sbe:message name="TicketsMoved" id="167" description="The tickets belong to another account." sinceVersion="2" blockLength="30">
     <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>
@@ -1619,8 +1639,8 @@
     <data name="recipient" id="13" description="name and address of the school or group" type="utf8Max643"/>
   </sbe:message>
   <sbe:message name="CreditNoteList" id="803" description="Credit notes of an invoice." sinceVersion="5" blockLength="0">
-    <group name="lines" id="1" description="their lines, oldest first" dimensionType="groupSizeMax1000" blockLength="48">
-      <field name="noteNumber" id="1" description="number of the credit note among those of the invoice, from 1" type="u32"/>
+    <group name="lines" id="1" description="their lines, oldest first" dimensionType="groupSizeMax1000" blockLength="52">
+      <field name="noteNumber" id="1" description="number of the credit note among those of the invoice, from 1" type="u53"/>
       <field name="issuedAt" id="2" description="date of the credit note (microseconds since 1970)" type="u53"/>
       <field name="showId" id="3" description="the show" type="u32"/>
       <field name="amount" id="4" description="price of the seats, with tax and booking fees (minor units)" type="u53"/>
@@ -1646,7 +1666,7 @@
     </group>
   </sbe:message>
   <sbe:message name="OwedMoneyList" id="328" description="Outstanding refunds, by payment method." sinceVersion="3" blockLength="0">
-    <group name="refunds" id="1" description="refunds of tickets, and deposits that are owed back" dimensionType="groupSizeMax500" blockLength="40">
+    <group name="refunds" id="1" description="refunds of tickets, and deposits that are owed back" dimensionType="groupSizeMax500" blockLength="48">
       <field name="refundId" id="1" description="the refund" type="id"/>
       <field name="accountId" id="2" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="3" description="the show" type="u32"/>
@@ -1657,9 +1677,10 @@
       <field name="isUnknown" id="8" description="true if an operator has to find out whether it was paid" type="bool" sinceVersion="4"><?lockstep fallback="0"?></field>
       <field name="isDisputed" id="9" description="true while the customer disputes the charge" type="bool" sinceVersion="4"><?lockstep fallback="0"?></field>
       <field name="orderId" id="10" description="order id" type="idOptional" presence="optional" sinceVersion="4"/>
-      <data name="name" id="11" description="name of the customer; empty if unknown" type="utf8Max188"/>
-      <data name="iban" id="12" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
-      <data name="holder" id="13" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
+      <field name="fileId" id="11" description="file of bank transfers that has the refund" type="idOptional" presence="optional" sinceVersion="5"/>
+      <data name="name" id="12" description="name of the customer; empty if unknown" type="utf8Max188"/>
+      <data name="iban" id="13" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
+      <data name="holder" id="14" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
     </group>
     <group name="accounts" id="2" description="account balances, which customers collect at the box office" dimensionType="groupSizeMax500" blockLength="16">
       <field name="accountId" id="1" description="the customer's account, which holds the seats and pays" type="u32"/>

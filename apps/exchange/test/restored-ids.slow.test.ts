@@ -20,9 +20,10 @@ const COUNTED = {
   holdId: [],
   ticketId: ["firstTicketId"],
   issue: [],
-  paymentId: [],
-  refundId: [],
+  paymentId: ["invoicePaymentId"],
+  refundId: ["fileId"],
   invoiceNumber: [],
+  noteNumber: [],
   receiptNumber: [],
   mailId: ["letterId"],
 } as const;
@@ -52,6 +53,7 @@ test("every id in a reply or event is covered by the test of restores, or needs 
 interface Before {
   readonly ticketId: string;
   readonly orderId: string;
+  readonly paymentId: string;
 }
 
 const clientOf = ({ url }: NodeProcess): LockstepClient => new LockstepClient({ urls: [url], key: "dev" });
@@ -80,7 +82,19 @@ async function prepare(client: LockstepClient): Promise<Before> {
   });
   const { firstTicketId } = await client.command("ticketing.buy-hold", { holdId });
   const { orderId } = await client.command("exchange.place-order", BID);
-  return { ticketId: firstTicketId, orderId };
+  const { paymentId } = await writeInvoice(client, 1, 39);
+  return { ticketId: firstTicketId, orderId, paymentId };
+}
+
+async function writeInvoice(client: LockstepClient, accountId: number, seat: number) {
+  const { holdId } = await client.command("ticketing.hold-seats", {
+    showId: SHOW_ID,
+    accountId,
+    seats: [{ seat }],
+  });
+  const payBy = (Date.now() + 600_000) * 1_000;
+  const invoice = await client.command("ticketing.write-invoice", { holdId, payBy, recipient: "A school" });
+  return { ...invoice, holdId };
 }
 
 /** Draws a number from every counter. */
@@ -104,14 +118,9 @@ async function giveOutIds(client: LockstepClient, before: Before): Promise<Ids> 
   });
   const { issue } = await client.query("ticketing.ticket", { ticketId: before.ticketId });
 
-  const { holdId } = await client.command("ticketing.hold-seats", {
-    showId: SHOW_ID,
-    accountId,
-    seats: [{ seat: 20 }],
-  });
-  const payBy = (Date.now() + 600_000) * 1_000;
-  const invoice = await client.command("ticketing.write-invoice", { holdId, payBy, recipient: "A school" });
-  const { paymentId, amount, invoiceNumber } = invoice;
+  await client.command("ticketing.cancel-invoice", { paymentId: before.paymentId });
+  const { lines } = await client.query("ticketing.credit-notes", { paymentId: before.paymentId });
+  const { holdId, paymentId, amount, invoiceNumber } = await writeInvoice(client, accountId, 20);
   expect(paymentsIn(`Tickets ${referenceOf(paymentId)} 2 seats`)).toEqual([paymentId]);
   await client.command("ticketing.report-payment", {
     paymentId,
@@ -145,6 +154,7 @@ async function giveOutIds(client: LockstepClient, before: Before): Promise<Ids> 
     paymentId: [paymentId],
     refundId: refunds.map(({ refundId }) => refundId),
     invoiceNumber: [invoiceNumber],
+    noteNumber: lines.map(({ noteNumber }) => noteNumber),
     receiptNumber: [Math.max(...receipts.map(({ receiptNumber }) => receiptNumber))],
     mailId: mails.map(({ mailId }) => mailId),
   };

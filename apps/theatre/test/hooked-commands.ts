@@ -29,13 +29,13 @@ export const hooksOf: ReadonlyMap<string, readonly Hook[]> = new Map([
     ReportRefund WriteInvoice CancelInvoice PayRefund ReopenRefund OpenQueue JoinQueue CreateVoucher
     UseVoucher JoinWaitingList ConfirmCustomer LeaveWaitingList WithdrawVoucher LimitVoucher StoreSeries
     SetSiteText UploadSitePicture ResetSiteItem CorrectTax
-    SetRefundAccount SetBankAccount SetReturnPolicy NamePriceBands PaymentReminder
+    SetRefundAccount SetBankAccount SetReturnPolicy NamePriceBands PaymentReminder FileRefund CancelOrder
     ShowLeaves SaleEnds SaleBegins HoldEnds OutageWatch QueueAdmits OffersGoOn MailsGoOn PaymentsGoOn PaymentCheckDue`,
   ),
 ]);
 
 /** Commands and timers after which the waiting list may get seats, through the hooks of a hold. */
 export const offering: readonly string[] =
-  "JoinWaitingList ReleaseHold ExchangeHold RefundTickets ReturnTickets ExchangeTickets ReportPayment ChangeSale ChangeShow ChangeCapacity AssignSeats HoldEnds OffersGoOn".split(
+  "JoinWaitingList CancelOrder ReleaseHold ExchangeHold RefundTickets ReturnTickets ExchangeTickets ReportPayment ChangeSale ChangeShow ChangeCapacity AssignSeats HoldEnds OffersGoOn".split(
     " ",
   );

@@ -1,3 +1,4 @@
+import { sumOf } from "@lockstep/domain/ticketing/payments/ticket-charges";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { PaymentWay } from "@lockstep/domain/ticketing/ticketing-messages";
 import type { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
@@ -127,6 +128,7 @@ export function playRandomExtensions(
       books.enter(scenario.after("2h").events as Fields[]);
       scenario.ask(operator, "Audit").expect("AuditReply", { takings: books.paid });
       expect(books.receipts).toBe(books.paid);
+      expect(books.depositReceipts).toBe(sumOf(office.office.deposits.all()));
     },
     { survivesExceptions: true, seed, ...options },
   );
@@ -199,16 +201,18 @@ function settling({ office }: Ticketing, now: number, random: Random): Partial<R
 class Books {
   paid = 0;
   receipts = 0;
+  /** Money that orders have paid and that has bought no tickets. */
+  depositReceipts = 0;
   private readonly shown = new Map<unknown, unknown>();
 
   enter(events: readonly Fields[]): void {
-    for (const { template, holdId, status, amount, isRefund } of events) {
+    for (const { template, holdId, status, amount, isRefund, isDeposit } of events) {
       const signed = (isRefund === true ? -1 : 1) * (amount as number);
       expect(template).not.toBe("Unapproved");
       if (template === "HoldChanged" && status === "pending") this.shown.set(holdId, amount);
       if (template === "TicketsIssued") expect(amount).toBe(this.shown.get(holdId) ?? amount);
       if (template === "TicketsPaid") this.paid += signed;
-      if (template === "ReceiptIssued") this.receipts += signed;
+      if (template === "ReceiptIssued") this[isDeposit === true ? "depositReceipts" : "receipts"] += signed;
     }
   }
 }

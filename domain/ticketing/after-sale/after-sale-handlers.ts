@@ -1,6 +1,5 @@
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Context } from "../../contract/context.ts";
-import { cashIn } from "../office/office-change.ts";
 import { noPlaces, type Payment } from "../payments/payment-book.ts";
 import type { Charge } from "../payments/ticket-charges.ts";
 import { type SeatName, seatNameOf } from "../seating/seat-names.ts";
@@ -55,13 +54,7 @@ export class AfterSaleHandlers {
       context.reject(code, change.refusedValue);
       return undefined;
     }
-    const made = new encoders.RefundMade().reply(context);
-    made.ticketId = selected.ticketIds[0];
-    made.amount = change.paidAmount;
-    made.ticketCount = selected.ticketIds.length;
-    made.way = change.refundMethod;
-    const cashAmount = cashIn(change);
-    if (cashAmount !== undefined) made.cashAmount = cashAmount;
+    refunds.reply(selected.ticketIds[0], selected.ticketIds.length, context);
     events.refund(context);
     return selected.show;
   }

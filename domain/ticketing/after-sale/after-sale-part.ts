@@ -4,6 +4,7 @@ import {
   accountId,
   ofOrder,
   price,
+  refundParts,
   seat,
   seatName,
   seatNames,
@@ -128,6 +129,7 @@ export const afterSalePart = addedIn(2, {
         paidAmount,
         refundedAmount,
         paymentId,
+        parts: refundParts,
       },
     },
     TicketsMoved: {

@@ -110,6 +110,7 @@ export class TicketExchange {
       ticketCount: ticketIds.length,
       paidAmount: Math.max(0, change.paidAmount),
       refundedAmount: refunded,
+      parts: refunded === 0 ? [] : this.office.receipts.refundParts(),
     });
     this.publishFreed(selected, context);
     this.move(selected, wanted, context);

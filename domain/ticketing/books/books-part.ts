@@ -110,6 +110,18 @@ export const booksPart = addedIn(BOOKS, {
         ),
       },
     },
+    FileRefund: {
+      id: 804,
+      since: ORDER_LEDGER,
+      doc: "Notes that a refund is in a file of bank transfers, so that no other file has it. It stays listed until PayRefund.",
+      roles: office,
+      reply: "RefundNoted",
+      fields: {
+        refundId,
+        fileId: id("the file, named after its first refund"),
+        amount: u53("amount in the file; the command is rejected if another one is owed", "minor units"),
+      },
+    },
     ReopenRefund: {
       id: 330,
       doc: "Reports that a refund has failed after the payment service had accepted it. The box office then refunds the customer by another method. A repeated report changes nothing.",
@@ -169,7 +181,7 @@ export const booksPart = addedIn(BOOKS, {
       doc: "Credit notes of an invoice.",
       fields: {
         lines: group(creditLinesMax, "their lines, oldest first", {
-          noteNumber: u32("number of the credit note among those of the invoice, from 1"),
+          noteNumber: u53("number of the credit note among those of the invoice, from 1"),
           issuedAt: u53("date of the credit note", "microseconds since 1970"),
           ...invoiceLine,
         }),
@@ -206,6 +218,7 @@ export const booksPart = addedIn(BOOKS, {
           ),
           isDisputed: since(REFUND_EFFECTS, bool("true while the customer disputes the charge"), false),
           orderId: ofOrder,
+          fileId: since(ORDER_LEDGER, optional(id("file of bank transfers that has the refund"))),
           name,
           iban: since(ORDER_LEDGER, iban),
           holder: since(ORDER_LEDGER, holder),

@@ -101,11 +101,11 @@ export class InvoiceHandlers {
     const { orders, payments } = this.office;
     const invoice = payments.get(orders.get(orderId)?.paymentId ?? 0);
     if (invoice?.status !== PaymentStatus.Bought || invoice.invoiceNumber === 0 || line.amount === 0) return;
-    payments.change(invoice, { credits: withCreditNote(invoice, [line], context) });
+    payments.change(invoice, { credits: this.withCreditNote(invoice, [line], context) });
   }
 
   private cancelled(invoice: Payment, status: PaymentStatus, context: Context): Payment {
-    return { ...invoice, status, credits: withCreditNote(invoice, invoice.places, context) };
+    return { ...invoice, status, credits: this.withCreditNote(invoice, invoice.places, context) };
   }
 
   onInvoice({ paymentId }: Decoder<"Invoice">, context: Context): void {
@@ -154,18 +154,21 @@ export class InvoiceHandlers {
     const slot = holds.find(holdId);
     return slot !== noSlot && holds.status[slot] === HoldStatus.Pending ? holds.deadline[slot] : 0;
   }
-}
 
-/** An invoice never changes. Each cancellation or refund adds a credit note. @returns the lines of all of them */
-function withCreditNote(
-  { credits }: Payment,
-  lines: readonly CreditLine[],
-  { now, version }: Context,
-): Payment["credits"] {
-  if (version < ORDER_LEDGER || credits.length + lines.length > creditLinesMax) return credits;
-  const noteNumber = (credits.at(-1)?.noteNumber ?? 0) + 1;
-  const added = lines.map(({ showId, placeCount, amount, feeAmount, taxPpm, taxAmount }) => {
-    return { noteNumber, issuedAt: now, showId, placeCount, amount, feeAmount, taxPpm, taxAmount };
-  });
-  return [...credits, ...added];
+  /** An invoice never changes. Each cancellation or refund adds a credit note. @returns the lines of all of them */
+  private withCreditNote(
+    { credits, invoiceNumber }: Payment,
+    lines: readonly CreditLine[],
+    { now, version }: Context,
+  ): Payment["credits"] {
+    if (version < ORDER_LEDGER || credits.length + lines.length > creditLinesMax) return credits;
+    // In the time that a restore has lost, an invoice from before it may have got credit notes.
+    const { skippedThrough } = this.office.payments.invoiceNumbers;
+    const skipped = invoiceNumber <= skippedThrough ? skippedThrough : 0;
+    const noteNumber = Math.max(credits.at(-1)?.noteNumber ?? 0, skipped) + 1;
+    const added = lines.map(({ showId, placeCount, amount, feeAmount, taxPpm, taxAmount }) => {
+      return { noteNumber, issuedAt: now, showId, placeCount, amount, feeAmount, taxPpm, taxAmount };
+    });
+    return [...credits, ...added];
+  }
 }

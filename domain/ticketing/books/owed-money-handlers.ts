@@ -86,6 +86,17 @@ export class OwedMoneyHandlers {
     refundHandlers.end(due, way === PaymentWay.Cash ? "cash-back" : "money-back", context);
   }
 
+  onFileRefund({ refundId, fileId, amount }: Decoder<"FileRefund">, context: Context): void {
+    const { payments, ledger } = this.office;
+    const [due, surplus] = [payments.refunds.get(refundId), this.surplusWith(refundId)];
+    const refund = due !== undefined && this.isPayable(due) ? due : surplus;
+    if (refund?.fileId !== 0 || fileId === 0) return context.reject(RejectionCode.UnknownPayment, refundId);
+    if (amount !== refund.amount) return context.reject(RejectionCode.PriceChanged, refund.amount);
+    this.noted.reply(context).refundId = refundId;
+    if (surplus === undefined) payments.refunds.set(refundId, { ...due!, fileId });
+    else ledger.file(surplus, fileId, context);
+  }
+
   private surplusWith(refundId: number): Deposit | undefined {
     const { deposits, ledger } = this.office;
     const isMeant = (each: Deposit): boolean => each.refundId === refundId;
@@ -181,6 +192,7 @@ export class OwedMoneyHandlers {
       ...refund,
       ...refundAccounts.of(refund.orderId),
       orderId: refund.orderId || undefined,
+      fileId: refund.fileId || undefined,
       name: this.nameOf(refund.accountId, refund.orderId),
     }));
   }

@@ -90,6 +90,16 @@ export class ReceiptBook {
     this.issue(show, payer, this.paymentMethodOf(change.refundMethod, 0), 0, 0, true, kept, context);
   }
 
+  /** Sums the refund in `change` by payment method, as its receipts do. The clerk pays by these. */
+  refundParts(): { readonly way: PaymentWay; readonly amount: number }[] {
+    const sums = new Map<PaymentWay, number>();
+    for (const { way, paymentId, amount } of this.office.change.paidBack) {
+      const method = this.paymentMethodOf(way, paymentId);
+      sums.set(method, (sums.get(method) ?? 0) + amount);
+    }
+    return Array.from(sums, ([way, amount]) => ({ way, amount }));
+  }
+
   /** Issues the receipt of a deposit, or its reversal. */
   deposit(
     deposit: Deposit,

@@ -2,7 +2,7 @@ import type { Context } from "../../contract/context.ts";
 import type { SeatRequest } from "./best-available.ts";
 import type { Chart } from "../halls/chart.ts";
 import { noSlot } from "./hold-table.ts";
-import { cashIn, noSection } from "../office/office-change.ts";
+import { noSection } from "../office/office-change.ts";
 import { seatPrice } from "../prices/seat-price.ts";
 import { notSaid } from "../seating/kept-seats.ts";
 import { nameSeat, readSeatNames } from "../seating/seat-names.ts";
@@ -29,7 +29,6 @@ export class HoldHandlers {
   private readonly holdExtended = new encoders.HoldExtended();
   private readonly holdReleased = new encoders.HoldReleased();
   private readonly holdBought = new encoders.HoldBought();
-  private readonly refundMade = new encoders.RefundMade();
 
   constructor(
     private readonly office: Pick<
@@ -200,13 +199,7 @@ export class HoldHandlers {
     const { change, refunds, events, waitingListHandlers } = this.office;
     const { ticketId, ticketCount } = command;
     if (change.isRefused(refunds.refundTickets(ticketId, ticketCount, context), context)) return;
-    const made = this.refundMade.reply(context);
-    made.ticketId = ticketId;
-    made.amount = change.paidAmount;
-    made.ticketCount = ticketCount;
-    made.way = change.refundMethod;
-    const cashAmount = cashIn(change);
-    if (cashAmount !== undefined) made.cashAmount = cashAmount;
+    refunds.reply(ticketId, ticketCount, context);
     events.refund(context);
     waitingListHandlers.offerFreed(change.show, context);
   }

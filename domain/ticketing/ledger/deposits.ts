@@ -18,6 +18,8 @@ const depositFields = {
   refundId: number,
   /** Transfer of a statement whose assignment a clerk can still undo; otherwise 0. */
   transferId: number,
+  /** File of transfers that pays it back; 0 for none. The bank may have that file, so the deposit buys nothing any more. */
+  fileId: number,
   // Its receipt names these, and its refund must do so even if the show has left memory.
   showId: number,
   payeeAccountId: number,
@@ -41,6 +43,15 @@ export class Deposits {
 
   of(orderId: number): readonly Deposit[] {
     return this.byOrder.get(orderId) ?? [];
+  }
+
+  /** Lists those that can still pay for seats. */
+  usableOf(orderId: number): Deposit[] {
+    return this.of(orderId).filter(({ fileId }) => fileId === 0);
+  }
+
+  filedOf(orderId: number): Deposit[] {
+    return this.of(orderId).filter(({ fileId }) => fileId !== 0);
   }
 
   set(orderId: number, deposits: readonly Deposit[]): void {

@@ -73,14 +73,15 @@ export class OrderLedger {
   }
 
   depositedBy(orderId: number): number {
-    return sumOf(this.office.deposits.of(orderId));
+    return sumOf(this.office.deposits.usableOf(orderId));
   }
 
   /** Lists the deposits that the order's seats do not need, and that the venue therefore owes. */
   surplusOf(orderId: number): Deposit[] {
-    const deposits = this.office.deposits.of(orderId);
-    if (deposits.length === 0) return [];
-    return divide(deposits, this.priceOf(this.slotsOf(orderId, deposits[0]!.accountId))).rest;
+    const { deposits } = this.office;
+    const usable = deposits.usableOf(orderId);
+    const price = usable.length === 0 ? 0 : this.priceOf(this.slotsOf(orderId, usable[0]!.accountId));
+    return [...deposits.filedOf(orderId), ...divide(usable, price).rest];
   }
 
   hasRoom(orderId: number): boolean {
@@ -92,7 +93,7 @@ export class OrderLedger {
     const { holds } = this.office;
     const { id: showId, payeeAccountId, assetId } = holds.showAt(slots[0]).terms;
     const payer = { orderId, accountId: holds.accountId[slots[0]], paymentId: 0, reference: "" };
-    const paid = { ...received, ...payer, showId, payeeAccountId, assetId, refundId: 0 };
+    const paid = { ...received, ...payer, showId, payeeAccountId, assetId, refundId: 0, fileId: 0 };
     const isEnough = this.depositedBy(orderId) + paid.amount >= this.priceOf(slots);
     if (isEnough) this.sell(slots, paid, context);
     else this.deposit(paid, context);
@@ -128,6 +129,16 @@ export class OrderLedger {
     return isLate;
   }
 
+  /** Books a card payment for the rest of a partly paid order, whose seats are held. */
+  payRestByCard(payment: Payment, slots: readonly number[], reference: string, context: Context): void {
+    const paid = {
+      ...depositFor(payment, { way: RefundWay.Card, amount: payment.amount, transferId: 0 }),
+      reference,
+    };
+    this.sell(slots, paid, context);
+    this.tell(paid, true, context);
+  }
+
   deposit(paid: Deposit, context: Context): void {
     if (paid.amount === 0) return;
     const { deposits, payments, receipts } = this.office;
@@ -150,8 +161,26 @@ export class OrderLedger {
 
   /** Records that the office has paid back an entry of `surplusOf`. */
   payBack(surplus: Deposit, way: PaymentWay, context: Context): void {
-    const { deposits, payments, receipts, timeline, transferHandlers } = this.office;
-    const { orderId, refundId, transferId, assetId, amount } = surplus;
+    const { receipts, timeline } = this.office;
+    this.takeOut(surplus, context);
+    receipts.deposit(surplus, true, context, way);
+    timeline.note(
+      surplus,
+      OrderStep.RefundPaid,
+      { assetId: surplus.assetId, amount: surplus.amount },
+      context,
+    );
+  }
+
+  /** Sets an entry of `surplusOf` aside for a file of transfers. */
+  file(surplus: Deposit, fileId: number, context: Context): void {
+    const { deposits } = this.office;
+    this.takeOut(surplus, context);
+    deposits.set(surplus.orderId, [...deposits.of(surplus.orderId), { ...surplus, fileId, transferId: 0 }]);
+  }
+
+  private takeOut({ orderId, refundId, transferId, amount }: Deposit, context: Context): void {
+    const { deposits, payments, transferHandlers } = this.office;
     const rest = deposits.of(orderId).flatMap((each) => {
       if (each.refundId !== refundId) return each;
       // The rest gets another id, so that a repeated command cannot pay it.
@@ -161,8 +190,6 @@ export class OrderLedger {
     });
     deposits.set(orderId, rest);
     transferHandlers.use(transferId, amount, context);
-    receipts.deposit(surplus, true, context, way);
-    timeline.note(surplus, OrderStep.RefundPaid, { assetId, amount }, context);
   }
 
   /** Makes the assignments to an invoice final, when it is no longer open. The money stays with the order. */
@@ -180,9 +207,11 @@ export class OrderLedger {
   private sell(slots: readonly number[], last: Deposit, context: Context): void {
     const { holds, deposits, placement, events, receipts, transferHandlers } = this.office;
     const { orderId } = last;
-    const earlier = deposits.of(orderId);
-    let funds = [...earlier, last];
-    deposits.set(orderId, []);
+    const earlier = deposits.usableOf(orderId);
+    // The office cannot pay a card back, so a card's money is used first, and none of it is left over.
+    const isCard = last.paymentId !== 0 && !this.office.payments.isInvoice(last.paymentId);
+    let funds = isCard ? [last, ...earlier] : [...earlier, last];
+    deposits.set(orderId, deposits.filedOf(orderId));
     for (const deposit of earlier) receipts.deposit(deposit, true, context);
     for (const { transferId, amount } of funds) transferHandlers.use(transferId, amount, context);
     for (const slot of slots) {
@@ -248,6 +277,7 @@ export function depositFor(invoice: Payment, received: Received): Deposit {
     payeeAccountId,
     assetId,
     refundId: 0,
+    fileId: 0,
   };
 }
 

@@ -15,7 +15,7 @@ import {
   utf8,
 } from "../../contract/fields.ts";
 import type { FixedText } from "../../contract/contract.ts";
-import { ALL_ALPHABETS, CUSTOM_FIELDS, ORDERS } from "../ticketing-versions.ts";
+import { ALL_ALPHABETS, CUSTOM_FIELDS, ORDER_LEDGER, ORDERS } from "../ticketing-versions.ts";
 import { customFields } from "../../contract/services/extensions/custom-field-messages.ts";
 
 /** Builds a field for the name of a row or a seat on a ticket. */
@@ -136,3 +136,11 @@ export function runs(runsMax: number, doc: string) {
     state: enumOf("SeatState", "state of all seats in the run"),
   });
 }
+
+export const refundParts = since(
+  ORDER_LEDGER,
+  group(5, "the refund by payment method; the box office pays cash and the terminal at once", {
+    way: enumOf("PaymentWay", "payment method"),
+    amount: u53("amount refunded", "minor units"),
+  }),
+);

@@ -13,6 +13,7 @@ import {
   PaymentWay,
   RefundWay,
   RejectionCode,
+  SalePhase,
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { TicketFlag } from "../tickets/ticket-table.ts";
@@ -48,6 +49,9 @@ export class OrderHandlers {
       | "owedMoneyHandlers"
       | "records"
       | "paymentRequests"
+      | "holdLifecycle"
+      | "events"
+      | "waitingListHandlers"
     >,
   ) {}
 
@@ -109,6 +113,25 @@ export class OrderHandlers {
     ledger.payInvoice(payment, received, `recorded ${payment.paymentId}`, context);
   }
 
+  onCancelOrder({ orderId }: Decoder<"CancelOrder">, context: Context): void {
+    const { holds, ledger, holdLifecycle, events, invoiceHandlers, paymentHandlers } = this.office;
+    const accountId = this.accountOf(orderId, context);
+    if (accountId === undefined) return;
+    const { slots, payment } = ledger.unpaidOf(orderId, accountId);
+    if (slots.length === 0 && payment === undefined) return context.reject(RejectionCode.NothingToPay);
+    new encoders.OrderUpdated().reply(context).orderId = orderId;
+    const showId = payment?.places[0].showId ?? holds.showId[slots[0]];
+    if (payment?.invoiceNumber === 0) paymentHandlers.abandon(payment, context);
+    else if (payment !== undefined) invoiceHandlers.cancel(payment, context);
+    for (const slot of slots) {
+      holdLifecycle.voidHold(slot, context);
+      events.seats(context);
+      events.hold(slot, context);
+      this.office.waitingListHandlers.offerFreed(holds.showAt(slot), context);
+    }
+    this.office.emailHandlers.note("order-cancelled", accountId, showId, context, { orderId });
+  }
+
   onSetRefundAccount(command: Decoder<"SetRefundAccount">, context: Context): void {
     const { orderId, ...account } = command.toObject();
     const { orders, refundAccounts } = this.office;
@@ -126,12 +149,13 @@ export class OrderHandlers {
     if (accountId === undefined) return;
     const { name = "", mail = "" } = orders.get(orderId) ?? {};
     const { slots, payment, dueAmount } = this.office.ledger.unpaidOf(orderId, accountId);
-    const ticketIds = this.ticketsOf(orderId).filter((ticketId) => ticketId > afterTicketId);
+    const all = this.ticketsOf(orderId);
+    const ticketIds = all.filter((ticketId) => ticketId > afterTicketId);
     new encoders.OrderDetails().reply(context).set({
       orderId,
       accountId,
       dueAmount,
-      ...this.balanceOf(orderId),
+      ...this.balanceOf(orderId, all),
       paymentId: payment?.paymentId,
       invoiceNumber: payment?.invoiceNumber || undefined,
       isLast: ticketIds.length <= orderTicketsMax,
@@ -191,9 +215,12 @@ export class OrderHandlers {
   }
 
   /** Describes what an order has paid without getting tickets, and what the venue owes it. */
-  private balanceOf(orderId: number) {
+  private balanceOf(orderId: number, ticketIds: readonly number[]) {
     const { orders, payments, ledger, refundAccounts, owedMoneyHandlers } = this.office;
-    const refunds = owedMoneyHandlers.owedTo(orderId);
+    const refunds = [
+      ...owedMoneyHandlers.owedTo(orderId),
+      ...ticketIds.flatMap((id) => this.uncollected(id)),
+    ];
     const owedBy = (...ways: PaymentWay[]): number =>
       refunds.reduce((sum, { way, amount }) => sum + (ways.includes(way) ? amount : 0), 0);
     const { paymentId = 0 } = orders.get(orderId) ?? {};
@@ -206,6 +233,21 @@ export class OrderHandlers {
       assetId: refunds[0]?.assetId,
       invoicePaymentId: payments.isInvoice(paymentId) ? paymentId : undefined,
     };
+  }
+
+  /** Describes a ticket of a cancelled show that waits for its refund at the box office; nothing for any other. */
+  private uncollected(ticketId: number): { way: PaymentWay; amount: number; assetId: number }[] {
+    const { tickets, shows, charges } = this.office;
+    const { phase, terms } = shows.get(tickets.showOf(ticketId))!;
+    const isOwed = phase === SalePhase.Cancelled && tickets.statusOf(ticketId) === TicketStatus.Valid;
+    if (!isOwed || !charges.isPaidAtWindow(ticketId)) return [];
+    return [
+      {
+        way: PaymentWay.Cash,
+        amount: tickets.pageOf(ticketId).price[tickets.rowOf(ticketId)],
+        assetId: terms.assetId,
+      },
+    ];
   }
 
   /** Finds the account of an order that the caller may read; otherwise rejects the request. */

@@ -113,6 +113,14 @@ export const ordersPart = addedIn(ORDERS, {
         ),
       },
     },
+    CancelOrder: {
+      id: 805,
+      since: ORDER_LEDGER,
+      doc: "Cancels the unpaid part of an order: releases its seats, cancels its invoice and emails the buyer. Its deposits are owed back.",
+      roles: office,
+      reply: "OrderUpdated",
+      fields: { orderId },
+    },
     SetRefundAccount: {
       id: 800,
       since: ORDER_LEDGER,

@@ -155,6 +155,8 @@ const storedRefunds = new StoredEntity("refund", {
   orderId: since(ORDERS, number, 0),
   /** Show whose tickets are refunded; 0 if it is unknown, or the refund is for several. */
   showId: since(ORDERS, number, 0),
+  /** File of transfers that has it; 0 for none. */
+  fileId: since(ORDER_LEDGER, number, 0),
 });
 export type DueRefund = Readonly<StoredIn<typeof storedRefunds>>;
 
@@ -166,7 +168,7 @@ const noSubject: RefundSubject = { orderId: 0, showId: 0 };
 export function subjectOf({ orderId, places }: Payment): RefundSubject {
   return { orderId, showId: orderId !== 0 && places.length === 1 ? places[0].showId : 0 };
 }
-const noEffect = { isUnknown: false, effectId: 0 };
+const noEffect = { isUnknown: false, effectId: 0, fileId: 0 };
 
 const storedBook = new StoredEntity("paymentBook", { lastPaymentId: number, lastRefundId: number });
 

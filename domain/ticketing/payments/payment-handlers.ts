@@ -55,6 +55,7 @@ export class PaymentHandlers {
       | "records"
       | "hooks"
       | "placement"
+      | "ledger"
     >,
   ) {}
 
@@ -119,7 +120,8 @@ export class PaymentHandlers {
     const asked = paymentRequests.ask(holdIds, context);
     if (asked === undefined) return;
     const orderId = this.office.placement.checkOut(holdIds, "", context);
-    const payment = paymentRequests.add({ ...asked, cardToken, orderId });
+    const rest = asked.amount - this.office.ledger.depositedBy(orderId);
+    const payment = paymentRequests.add({ ...asked, ...(rest > 0 && { amount: rest }), cardToken, orderId });
     const { paymentId, amount, places } = payment;
     const deadline = Math.min(...places.map((place) => holds.deadline[holds.find(place.holdId)]));
     new encoders.PaymentRequested()
@@ -226,7 +228,10 @@ export class PaymentHandlers {
     if (payment.exchangedIds.length > 0 || payment.offeredId !== 0) {
       return this.changeTickets(payment, reference, taken, context);
     }
-    const slots = taken === payment.amount ? this.takePlaces(payment, context) : undefined;
+    // Deposits pay the part of the price that the payment has not asked for, unless they were paid back meanwhile.
+    const deposited = payment.places.reduce((sum, place) => sum + place.amount, 0) - payment.amount;
+    const isEnough = taken === payment.amount && this.office.ledger.depositedBy(payment.orderId) >= deposited;
+    const slots = isEnough ? this.takePlaces(payment, context) : undefined;
     if (slots === undefined) {
       this.office.refundHandlers.giveBack(paymentId, taken, reference, context);
       return payments.change(payment, { status: PaymentStatus.Refunded, reference });
@@ -234,10 +239,13 @@ export class PaymentHandlers {
     const holdIds = slots.map((slot) => holds.id[slot]);
     // A payment from before version 4 has no order yet.
     const orderId = payment.orderId || placement.checkOut(holdIds, nameIn(payment.recipient), context);
-    for (const slot of slots) {
-      placement.assign(slot, orderId);
-      this.sell(slot, paymentId, false, context);
-      nameGuest(this.office, slot, nameIn(payment.recipient), context);
+    if (deposited > 0) this.office.ledger.payRestByCard(payment, slots, reference, context);
+    else {
+      for (const slot of slots) {
+        placement.assign(slot, orderId);
+        this.sell(slot, paymentId, false, context);
+        nameGuest(this.office, slot, nameIn(payment.recipient), context);
+      }
     }
     const firstTicketId = holds.firstTicketId[slots[0]];
     return payments.change(payment, { status: PaymentStatus.Bought, reference, firstTicketId, orderId });

@@ -82,8 +82,8 @@ class Counter {
     return this.send("Order", { orderId });
   }
 
-  list(query: string, group: string, fields: object = {}): Amounts[] {
-    return this.send(query, fields)[group] as Amounts[];
+  list(query: string, group: string, fields: object = {}, caller = clerk): Amounts[] {
+    return this.send(query, fields, caller)[group] as Amounts[];
   }
 
   get owed(): Amounts[] {
@@ -195,7 +195,12 @@ test.each<[string, (counter: Counter, sale: Sale) => unknown, string[]]>([
     ({ host }) => [3, 4].map((days) => host.advanceTo(1_000_000 + days * DAY_US)),
     ["payment-reminder", "order-expired"],
   ],
-  ["is cancelled", (counter, { holdId }) => counter.send("ReleaseHold", { holdId }), ["order-cancelled"]],
+  ["is cancelled", (counter, { orderId }) => counter.send("CancelOrder", { orderId }), ["order-cancelled"]],
+  [
+    "gives up its seats",
+    (counter, { holdId }) => counter.send("ReleaseHold", { holdId }),
+    ["order-cancelled"],
+  ],
   ["loses its show", (counter) => counter.send("CancelShow", { showId: 7 }, operator), ["show-cancelled"]],
 ])("an order that %s is told so, and is owed its deposit until that is paid once", (_, end, emails) => {
   const counter = new Counter();
@@ -220,6 +225,45 @@ test("the rest of an expired invoice still buys its seats with the deposit", () 
   counter.host.advanceTo(5 * DAY_US);
   counter.arrive(1_600, [sale]);
   expect(counter.order(sale)).toMatchObject({ owedAmount: 0, depositAmount: 0, tickets: [{}, {}] });
+});
+
+test("a deposit in a file of transfers is in no second file, and buys no seats", () => {
+  const counter = new Counter();
+  const sale = counter.reserve();
+  counter.pay(sale, Transfer, 500);
+  counter.host.advanceTo(5 * DAY_US);
+  const file = (fileId: number): string =>
+    counter.send("FileRefund", { refundId: counter.owed[0]["refundId"], amount: 500, fileId }).message;
+  expect([file(1), file(2)]).toEqual(["RefundNoted", "UnknownPayment"]);
+  counter.arrive(2_100, [sale]);
+  expect([counter.order(sale)["tickets"], counter.owed]).toMatchObject([
+    [{}, {}],
+    [{ amount: 500, fileId: 1 }],
+  ]);
+});
+
+test("a card pays the rest after a deposit, and a cancelled show owes each its part", () => {
+  const counter = new Counter();
+  const sale = counter.reserve(false);
+  counter.pay(sale, Cash, 500);
+  const { paymentId, amount } = counter.send("RequestPayment", { holdId: sale.holdId });
+  counter.send("ReportPayment", { paymentId, outcome: PaymentOutcome.Captured, reference: "card" }, operator);
+  expect([amount, counter.bookedBy(Card), counter.bookedBy(Cash), counter.owed]).toEqual([
+    1_600,
+    1_600,
+    500,
+    [],
+  ]);
+  counter.send("CancelShow", { showId: 7 }, operator);
+  expect(counter.order(sale)).toMatchObject({ owedAmount: 2_100 });
+  expect(counter.send("RefundTickets", { ticketId: 2, ticketCount: 1 })["parts"]).toEqual([
+    { way: Cash, amount: 500 },
+    { way: Card, amount: 550 },
+  ]);
+  expect(counter.list("DuePayments", "refunds", {}, operator)).toMatchObject([
+    { amount: 1_050, reference: "card" },
+    { amount: 550, reference: "card" },
+  ]);
 });
 
 test("an overpayment is owed to the account that paid first, which an erasure removes", () => {
@@ -272,7 +316,7 @@ test("in random weeks, the receipts equal the drawer, the bank, the card payment
   for (let week = 0; week < 40; week++) {
     const counter = new Counter();
     const sales = Array.from({ length: 5 }, () => counter.reserve(random.chance(0.7)));
-    const real: Record<number, number> = { [Cash]: 0, [Card]: 0, [Transfer]: 0 };
+    const real: Record<number, number> = { [Cash]: 0, [Terminal]: 0, [Card]: 0, [Transfer]: 0 };
     for (let step = 0; step < 50; step++) {
       refundCount += Number(playStep(counter, random.pick(sales), real, random));
       const { deposits, payments } = counter.host.ticketing.office;
@@ -285,6 +329,7 @@ test("in random weeks, the receipts equal the drawer, the bank, the card payment
       const unseen = sum(counter.list("OpenTransfers", "expected"), "amount");
       expect(real).toEqual({
         [Cash]: counter.bookedBy(Cash),
+        [Terminal]: counter.bookedBy(Terminal),
         [Card]: counter.bookedBy(Card) + leaving(Card),
         [Transfer]: counter.bookedBy(Transfer) + leaving(Transfer) + counter.unassigned - unseen,
       });
@@ -309,7 +354,8 @@ function playStep(counter: Counter, sale: Sale, real: Record<number, number>, ra
   const { orderId, holdId, paymentId } = sale;
   const amount = random.pick([300, 700, 2_500, (counter.order(sale)["dueAmount"] as number) || 1]);
   const dice = random.below(100);
-  if (dice < 15) real[Cash] += counter.pay(sale, Cash, amount) === "OrderUpdated" ? amount : 0;
+  const atWindow = random.pick([Cash, Terminal]);
+  if (dice < 15) real[atWindow] += counter.pay(sale, atWindow, amount) === "OrderUpdated" ? amount : 0;
   else if (dice < 22) counter.pay(sale, Transfer, amount);
   else if (dice < 37) {
     counter.arrive(amount, [sale]);
@@ -334,9 +380,13 @@ function playStep(counter: Counter, sale: Sale, real: Record<number, number>, ra
   } else if (dice < 62) {
     real[Cash] += (counter.send("SellHold", { holdId })["amount"] as number | undefined) ?? 0;
   } else if (dice < 72) {
-    const made = counter.send("ReturnTickets", { tickets: [{ ticketId: random.between(1, 8) }] });
-    real[Cash] -= (made["cashAmount"] ?? (made["way"] === RefundWay.Cash ? made["amount"] : 0)) as number;
+    const tickets = [{ ticketId: random.between(1, 8) }];
+    const made = counter.send("ReturnTickets", { tickets });
+    for (const { way, amount: part } of (made["parts"] ?? []) as Amounts[]) {
+      if (way === Cash || way === Terminal) real[way] -= part;
+    }
   } else if (dice < 75) counter.send("CancelInvoice", { paymentId });
+  else if (dice < 76) counter.send("CancelOrder", { orderId });
   else if (dice < 77) counter.send("ReleaseHold", { holdId });
   else if (dice < 79) counter.send("ExchangeHold", { holdId, seatCount: 1 });
   else if (dice < 81) counter.send("ForgetCustomer", { mail: `${orderId}@example.org` });
@@ -345,6 +395,10 @@ function playStep(counter: Counter, sale: Sale, real: Record<number, number>, ra
   else {
     const refund = counter.owed.find(({ way }) => way !== Card);
     if (refund === undefined) return false;
+    if (dice < 89) {
+      counter.send("FileRefund", { refundId: refund["refundId"], amount: refund["amount"], fileId: 1 });
+      return false;
+    }
     const isByTransfer = random.chance(0.3);
     counter.send("PayRefund", { refundId: refund["refundId"], isByTransfer });
     real[isByTransfer ? Transfer : refund["way"]] -= refund["amount"];

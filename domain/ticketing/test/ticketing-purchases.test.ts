@@ -168,6 +168,7 @@ describe("refunds", () => {
       ticketId: 2,
       amount: 2 * seatPrice,
       ticketCount: 2,
+      parts: [],
     });
     expect(refunded.map(({ message }) => message)).toEqual(["RefundMade", "SeatsChanged", "TicketsRefunded"]);
     expect(drawing(host)).toBe("s..s........");

@@ -1,10 +1,10 @@
 import type { Context } from "../../contract/context.ts";
-import { noSection } from "../office/office-change.ts";
+import { cashIn, noSection } from "../office/office-change.ts";
 import { sortAscending } from "../holds/seat-lists.ts";
 import { type Show, noSeat } from "../halls/show.ts";
 import { type Charge, sumOf } from "../payments/ticket-charges.ts";
 import { seatsPerHoldMax, seatsPerHoldMaxAtFirst } from "../ticketing-limits.ts";
-import { RefundWay, RejectionCode, SalePhase, TicketStatus } from "../ticketing-messages.ts";
+import { encoders, RefundWay, RejectionCode, SalePhase, TicketStatus } from "../ticketing-messages.ts";
 import {
   KEPT_AMOUNTS,
   LARGER_VENUES,
@@ -38,6 +38,7 @@ export class TicketRefunds {
       | "permissions"
       | "money"
       | "hooks"
+      | "receipts"
     >,
   ) {}
 
@@ -100,6 +101,15 @@ export class TicketRefunds {
     return code;
   }
 
+  /** Answers with the refund in `change`. */
+  reply(ticketId: number, ticketCount: number, context: Context): void {
+    const { change, receipts } = this.office;
+    const refund = { amount: change.paidAmount, way: change.refundMethod, cashAmount: cashIn(change) };
+    new encoders.RefundMade()
+      .reply(context)
+      .set({ ticketId, ticketCount, ...refund, parts: receipts.refundParts() });
+  }
+
   /** Divides the refund of a ticket among its charges. */
   private partsOf(ticketId: number, { keptAmount, isFeeRefunded }: RefundTerms): Charge[] {
     const { tickets, charges } = this.office;
@@ -129,9 +139,9 @@ export class TicketRefunds {
     const code = money.payBack(show, paidBack, fee, context);
     if (code !== 0) return code;
     change.paidAmount = sumOf(paidBack);
-    // Tickets of a purchase with several methods all name the first one.
-    const [only, other] = new Set(paidBack.map((charge) => charge.way));
-    if (context.version >= ORDER_LEDGER && other === undefined) change.refundMethod = only ?? way;
+    // A reply names the method of what is not cash. Tickets of a purchase with several methods all name the first one.
+    const named = paidBack.find((charge) => charge.way !== RefundWay.Cash) ?? paidBack.at(0);
+    if (context.version >= ORDER_LEDGER) change.refundMethod = named?.way ?? way;
     change.isPaidOutside = way !== RefundWay.Account;
     this.takeBack(show, accountId, ticketIds, context);
     return 0;

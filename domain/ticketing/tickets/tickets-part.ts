@@ -19,6 +19,7 @@ import {
   holdId,
   ofOrder,
   price,
+  refundParts,
   seatText,
   sectionNumber,
   showId,
@@ -88,6 +89,7 @@ export const ticketsPart = {
             ),
           ),
         ),
+        parts: refundParts,
       },
     },
     TicketDetails: {

@@ -262,6 +262,8 @@ export interface PurchaseFieldsChanged extends JsonOf<Contract, "PurchaseFieldsC
 export interface ChangeOrder extends JsonOf<Contract, "ChangeOrder"> {}
 export interface ResendOrder extends JsonOf<Contract, "ResendOrder"> {}
 export interface PayOrder extends JsonOf<Contract, "PayOrder"> {}
+export interface CancelOrder extends JsonOf<Contract, "CancelOrder"> {}
+export interface FileRefund extends JsonOf<Contract, "FileRefund"> {}
 export interface SetRefundAccount extends JsonOf<Contract, "SetRefundAccount"> {}
 export interface Order extends JsonOf<Contract, "Order"> {}
 export interface BuyerOrders extends JsonOf<Contract, "BuyerOrders"> {}
