@@ -13,6 +13,7 @@ test("a reference is found as people and banks write it, and a mistyped one is n
   for (const text of [
     reference,
     reference.replaceAll(" ", ""),
+    reference.replace("00 17", "0\r\n0 17"),
     `class 7b, ${reference.toLowerCase()}, thanks`,
   ]) {
     expect(paymentsIn(text)).toEqual(["17"]);
@@ -343,6 +344,7 @@ test("every row is a line, or is skipped with its reason, whatever its payer is 
     "line 12: summary",
   ]);
   expect(totals.reduce((sum, { count }) => sum + count, 0)).toBe(11);
+  expect(read(file.replace(",Total", "2027-01-31,Total"))).toEqual(read(file));
   expect(read(file.replace("34.00", "39.00"))).toMatch(
     /the entries sum to 24.00, but the balance changes by 29.00/,
   );

@@ -68,7 +68,7 @@ export class Bills {
     const dated = (timeUs: number): string =>
       language.day(timeUs, this.#venue.timeZone) + this.#orderOf(invoice);
     const title = language.say("invoiceTitle", { number: invoiceNumber });
-    const isOpen = invoice.status === "requested";
+    const isOpen = invoice.status === "requested" && invoice.payBy > 0;
     const transfer = isOpen
       ? transferDetails(this.#venue, language, { paymentId, amount: dueAmount, asset })
       : undefined;
@@ -83,7 +83,7 @@ export class Bills {
         ...this.#table(this.#linesOf(holds, shows, 1), asset),
         ...(isOpen && dueAmount < amount ? balance : []),
       ],
-      foot: [...this.#stateOf(invoice), transfer?.text ?? ""],
+      foot: [...this.#stateOf(invoice, shows.get(holds[0]!.showId)!.timeZone), transfer?.text ?? ""],
       payment:
         transfer?.code === undefined
           ? undefined
@@ -185,14 +185,17 @@ export class Bills {
   }
 
   /** Asks for the money, unless the invoice is paid or cancelled. */
-  #stateOf({ status, paymentId, payBy }: ticketing.InvoiceDetails): string[] {
+  #stateOf(
+    { status, paymentId, payBy }: ticketing.InvoiceDetails,
+    timeZone = this.#venue.timeZone,
+  ): string[] {
     const language = this.#language;
     if (status !== "requested") {
       return [language.say(status === "bought" ? "invoicePaid" : "invoiceCancelled")];
     }
     const transfer = language.say("invoiceTransfer", { reference: referenceOf(paymentId) });
-    if (payBy === 0) return [transfer];
-    return [transfer, language.say("invoiceHeld", { time: language.moment(payBy, this.#venue.timeZone) })];
+    if (payBy === 0) return [language.say("invoiceExpired", { reference: referenceOf(paymentId) })];
+    return [transfer, language.say("invoiceHeld", { time: language.moment(payBy, timeZone) })];
   }
 
   #orderOf({ orderId }: Pick<Receipt, "orderId">): string {

@@ -59,9 +59,11 @@ export function paymentRoutes(app: FastifyInstance, site: Site): void {
       if (deadlines.length === 0) return reply.redirect("/cart?said=timedOut", 303);
       if (status === "failed") return reply.redirect("/cart?said=paymentFailed", 303);
       const due = held.reduce((sum, hold) => sum + (hold.status === "pending" ? hold.amount : 0), 0);
-      const reservation = { ...payment, amount: due, deadline: Math.min(...deadlines) };
+
       const visit = site.visit(request);
       const orders = await readOrders(guest.office, [payment.orderId]);
+      const amount = Math.max(0, due - (orders[0]?.depositAmount ?? 0));
+      const reservation = { ...payment, amount, deadline: Math.min(...deadlines) };
       const seats = (await reservationsIn(site, visit.language, orders)).map((one) =>
         reservedSeats(visit, one),
       );

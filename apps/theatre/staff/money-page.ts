@@ -41,8 +41,8 @@ export function moneyPage(facts: MoneyFacts): Html {
   const { assets, clock, owed, invoices, clerks, people, shows, payees, receipts, holdId, day, said } = facts;
   const { reversals } = owed;
   const titleOf = (showId: number): string => {
-    const { name = "", startsAt } = shows.get(showId) ?? {};
-    return startsAt === undefined ? name : `${name}, ${clock.text(startsAt)}`;
+    const { name = "", startsAt, timeZone } = shows.get(showId) ?? {};
+    return startsAt === undefined ? name : `${name}, ${clock.text(startsAt, timeZone)}`;
   };
   const money = (assetId: number, amount: number): string => moneyText(assets, assetId, amount);
   return html`${said !== undefined && html`<p role="status"><b>${said}</b></p>`}

@@ -17,6 +17,7 @@ import { booksForm, moneyPage } from "./money-page.ts";
 import { monthFile } from "./month-file.ts";
 import { explainErrors, sendPage, staffPages } from "@lockstep/host/features/pages/staff-pages";
 import { refundRoutes } from "./refund-routes.ts";
+import { showNames } from "../books/show-names.ts";
 
 const ERASED =
   "The guest's data has been erased. An unassigned bank transfer keeps its payer's name until you assign or dismiss it.";
@@ -134,7 +135,11 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
     const [holdId, until, recipient] = ["hold", "until", "recipient"].map((name) =>
       textOf(request.body, name),
     );
-    const payBy = clock.day(dayIn(until!)).toUs - 1;
+    // Guests read the deadline by the clock of the hall.
+    const day = dayIn(until!);
+    const { showId } = await bookkeeperOf(request).query("ticketing.hold", { holdId: holdId! });
+    const { timeZone = venue?.timeZone } = (await showNames(bookkeeperOf(request), [showId])).get(showId)!;
+    const payBy = new VenueClock(timeZone).day(day).toUs - 1;
     const wish = { holdId: holdId!, payBy, recipient: recipient!.replaceAll("\r", "") };
     const { paymentId } = await officeOf(request).command("ticketing.write-invoice", wish, once(request));
     return reply.redirect(`/staff/money/invoices/${paymentId}`, 303);

@@ -63,8 +63,8 @@ export async function monthFile(
     readonly showId: number;
     readonly issuedAtUs: number;
   }): object => {
-    const { name, startsAt } = shows.get(showId)!;
-    return { date: clock.text(issuedAtUs), show: name, showDate: startsAt && clock.text(startsAt) };
+    const { name, startsAt, timeZone } = shows.get(showId)!;
+    return { date: clock.text(issuedAtUs), show: name, showDate: startsAt && clock.text(startsAt, timeZone) };
   };
   return csvTable(COLUMNS, [
     ...receipts.map((row) => ({

@@ -6,11 +6,10 @@ import { pain001 } from "@lockstep/host/features/bank/sepa";
 import { staffPages } from "@lockstep/host/features/pages/staff-pages";
 import { type Office, officeFor, unlessInactive } from "../site/office.ts";
 import { bookkeeperOf, BOX_OFFICE } from "./money-access.ts";
-import { type Refund, refundKey, transferable } from "./refund-section.ts";
+import { type Refund, transferable } from "./refund-section.ts";
 import { FORM_ROUTE, once, textOf } from "./staff-forms.ts";
 
 interface RefundRoute {
-  readonly Querystring: { readonly refunds?: string };
   readonly Params: { readonly id: string };
   readonly Body: FormData;
 }
@@ -52,8 +51,25 @@ export function refundRoutes(
     return reply.redirect("/staff/money", 303);
   });
 
+  app.post<RefundRoute>("/staff/money/sepa-files", formFor("trade"), async (request, reply) => {
+    const books = bookkeeperOf(request);
+    const [{ refunds }, { assets }] = await Promise.all([
+      books.query("ticketing.owed-money", {}),
+      books.query("accounts.assets", {}),
+    ]);
+    const due = transferable(refunds, assets);
+    for (const { refundId, amount } of due) {
+      await officeOf(request).command("ticketing.file-refund", {
+        refundId,
+        amount,
+        fileId: due[0]!.refundId,
+      });
+    }
+    return reply.redirect("/staff/money", 303);
+  });
+
   app.get<RefundRoute>(
-    "/staff/money/refunds.xml",
+    "/staff/money/sepa-files/:id",
     pageFor({ ...BOX_OFFICE, right: "read" }),
     async (request, reply) => {
       const from = await venueAccount();
@@ -63,10 +79,14 @@ export function refundRoutes(
           "The venue has no bank account yet. An operator enters it under Theatre, Settings.",
         );
       }
-      const refunds = await refundsOf(officeOf(request), request.query.refunds?.toString());
+      const refunds = await refundsIn(officeOf(request), request.params.id);
+      const erased = refunds.find(({ iban }) => ibanIn(iban) !== iban);
+      if (erased !== undefined) {
+        throw new Problem("NOT_FOUND", `Order ${erased.orderId} no longer has an account. Enter one first.`);
+      }
       // The same refunds make the same id, so that the bank can refuse a second upload.
       const id = createHash("sha256")
-        .update(refunds.map((each) => `${refundKey(each)} ${each.iban}`).join())
+        .update(refunds.map((each) => `${each.refundId} ${each.amount} ${each.iban}`).join())
         .digest("hex")
         .slice(0, 24);
       const transfers = refunds.map(({ refundId, orderId, amount, iban, holder, name }) => ({
@@ -77,36 +97,28 @@ export function refundRoutes(
       }));
       return reply
         .type("application/xml; charset=utf-8")
-        .header("content-disposition", `attachment; filename="refunds-${id.slice(0, 8)}.xml"`)
+        .header("content-disposition", `attachment; filename="refunds-${refunds[0]!.fileId}.xml"`)
         .header("cache-control", "no-store")
         .send(pain001({ id, from, createdAt: new Date(), transfers }));
     },
   );
 
-  app.post<RefundRoute>("/staff/money/refunds", formFor("trade"), async (request, reply) => {
+  app.post<RefundRoute>("/staff/money/sepa-files/:id", formFor("trade"), async (request, reply) => {
     const office = officeOf(request);
-    for (const { refundId, amount } of await refundsOf(
-      bookkeeperOf(request),
-      textOf(request.body, "refunds"),
-    )) {
+    for (const { refundId, amount } of await refundsIn(bookkeeperOf(request), request.params.id)) {
       await office.command("ticketing.pay-refund", { refundId, amount, isByTransfer: true });
     }
     return reply.redirect("/staff/money", 303);
   });
 }
 
-/** Finds the refunds that a form names, or else all that can be transferred. @throws Problem unless each is still due */
-async function refundsOf(office: Office, keys: string | undefined): Promise<Refund[]> {
-  const [{ refunds }, { assets }] = await Promise.all([
-    office.query("ticketing.owed-money", {}),
-    office.query("accounts.assets", {}),
-  ]);
-  const due = transferable(refunds, assets);
-  const wanted = new Set(keys?.split(",") ?? due.map(refundKey));
-  const found = due.filter((refund) => wanted.has(refundKey(refund)));
-  if (wanted.size === 0) throw new Problem("NOT_FOUND", "No refund in euros with a known account is due.");
-  if (found.length < wanted.size) {
-    throw new Problem("NOT_FOUND", "Some of these refunds were paid or have changed. Check the list again.");
+/** @throws Problem NOT_FOUND */
+async function refundsIn(office: Office, fileId: string): Promise<Refund[]> {
+  const refunds = (await office.query("ticketing.owed-money", {})).refunds.filter(
+    (each) => each.fileId === fileId,
+  );
+  if (refunds.length === 0) {
+    throw new Problem("NOT_FOUND", "This file is unknown, or already recorded as paid.");
   }
-  return found;
+  return refunds;
 }

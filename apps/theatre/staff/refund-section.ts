@@ -10,15 +10,15 @@ import { staffTable } from "./staff-table.ts";
 export type Refund = ticketing.OwedMoneyList["refunds"][number];
 type Assets = accounts.AssetList["assets"];
 
-/** Identifies a refund with its amount, so that a form acts only on what the clerk has seen. */
-export const refundKey = ({ refundId, amount }: Refund): string => `${refundId}:${amount}`;
-
-/** Lists the refunds that a SEPA file can pay. */
+/** Lists the refunds that a new SEPA file can pay. */
 export function transferable(refunds: readonly Refund[], assets: Assets): Refund[] {
   const euro = assets.find(isEuro);
   return refunds.filter(
-    ({ way, isRefused, assetId, iban }) =>
-      (way === "transfer" || isRefused) && assetId === euro?.assetId && ibanIn(iban) === iban,
+    ({ way, isRefused, assetId, iban, fileId }) =>
+      fileId === undefined &&
+      (way === "transfer" || isRefused) &&
+      assetId === euro?.assetId &&
+      ibanIn(iban) === iban,
   );
 }
 
@@ -52,18 +52,19 @@ export function refundSection(
       ticketCount === 1 ? "1 ticket" : `${ticketCount} tickets`,
       titleOf(showId),
       money(assetId, amount),
-      "cash: refund the tickets on the Office screen",
+      "at the box office: refund the tickets on the Office screen, which says how to pay",
       "",
     ]),
   ];
   return html`<section>
     <h2>Refunds to pay</h2>
     ${staffTable("Refunds to pay", ["Guest", "Show", "Amount", "Payment method", "Action"], rows, "No refunds are due.")}
-    ${batchForms(transferable(owed.refunds, assets), assets)}
+    ${fileForms(owed.refunds, assets)}
   </section>`;
 }
 
-function methodOf({ way, isRefused, isUnknown, isDisputed }: Refund): string {
+function methodOf({ way, isRefused, isUnknown, isDisputed, fileId }: Refund): string {
+  if (fileId !== undefined) return `in SEPA file ${fileId}`;
   if (isDisputed) return "disputed: do not pay, the bank decides";
   if (isUnknown) return "card refund may have been paid: do not pay, ask an operator";
   return isRefused ? "card refund failed" : METHOD_LABELS[way];
@@ -97,20 +98,29 @@ function recordForm({ refundId, amount, way, isRefused }: Refund, amountText: st
   </form>`;
 }
 
-function batchForms(refunds: readonly Refund[], assets: Assets): Content {
-  if (refunds.length === 0) return false;
-  const total = moneyText(
-    assets,
-    refunds[0]!.assetId,
-    refunds.reduce((sum, { amount }) => sum + amount, 0),
-  );
-  const batch = `${refunds.length} ${refunds.length === 1 ? "transfer" : "transfers"}, ${total}`;
-  const keys = html`<input type="hidden" name="refunds" value="${refunds.map(refundKey).join()}" />`;
-  return html`<form action="/staff/money/refunds.xml">
-      ${keys}<button>Download SEPA file</button> ${batch}
-    </form>
-    <form method="post" action="/staff/money/refunds">
-      ${keys}
+/** Offers a file of the refunds that are in none, and lists the files that are not paid yet. */
+function fileForms(refunds: readonly Refund[], assets: Assets): Content {
+  const describe = (some: readonly Refund[]): string => {
+    const total = moneyText(
+      assets,
+      some[0]!.assetId,
+      some.reduce((sum, { amount }) => sum + amount, 0),
+    );
+    return `${some.length} ${some.length === 1 ? "transfer" : "transfers"}, ${total}`;
+  };
+  const files = [...new Set(refunds.flatMap(({ fileId }) => fileId ?? []))].map((fileId) => {
+    const batch = describe(refunds.filter((each) => each.fileId === fileId));
+    return html`<form method="post" action="/staff/money/sepa-files/${fileId}">
+      <a href="/staff/money/sepa-files/${fileId}">Download SEPA file ${fileId}: ${batch}</a>
       ${confirmed("Record the file as paid", `Has your bank accepted the file with ${batch}?`, html`<button>Record all</button>`)}
     </form>`;
+  });
+  const others = transferable(refunds, assets);
+  return [
+    files,
+    others.length > 0 &&
+      html`<form method="post" action="/staff/money/sepa-files">
+        <button>Create SEPA file: ${describe(others)}</button>
+      </form>`,
+  ];
 }

@@ -35,8 +35,8 @@ export class VenueClock {
     return { fromUs: begin(noonUs), toUs: begin(noonUs + DAY_US) };
   }
 
-  /** Day and time for tables: `2027-03-02 19:30`. */
-  text(timeUs: number): string {
-    return this.#zone.textAt(timeUs / 1_000);
+  /** Day and time for tables: `2027-03-02 19:30`. @param timeZone of a hall, for the beginning of its show */
+  text(timeUs: number, timeZone?: string): string {
+    return TimeZone.namedOrLocal(timeZone ?? this.#timeZone).textAt(timeUs / 1_000);
   }
 }

@@ -185,8 +185,8 @@ test("refunds go to the account of the statement, or to one that the guest enter
   expect(await enter(guest, "NL91 ABNA 0417 1643 00")).toContain("accountSaved");
   expect(await enter(guest, OF_SCHOOL)).toBe("/tickets");
 
-  const refunds = /name="refunds" value="([^"]+)"/.exec(await staff(""))![1]!;
-  const file = await staff(`/refunds.xml?refunds=${refunds}`);
+  const [path] = /\/sepa-files\/\d+/.exec(await staff("/sepa-files", {}))!;
+  const file = await staff(path);
   expect(file.match(/(?<=<(IBAN|Nm|CtrlSum)>)[^<]+/g)?.slice(2)).toEqual([
     "126.00",
     "Buhne + Co",
@@ -199,8 +199,11 @@ test("refunds go to the account of the statement, or to one that the guest enter
   expect(await client.query("ticketing.order", { orderId: known.orderId })).toMatchObject({
     owedAmount: 6_300,
   });
-  expect(await staff("/refunds", { refunds })).toContain("No refunds are due.");
-  expect(await staff(`/refunds.xml?refunds=${refunds}`)).toContain("were paid or have changed");
+  const later = await invoice();
+  await client.command("ticketing.pay-order", { orderId: later.orderId, way: "transfer", amount: 7_000 });
+  await staff(`/refund-accounts/${later.orderId}`, { iban: "NL91 ABNA 0417 1643 00", holder: "Later" });
+  expect(wordsOf(await staff(path, {}))).toContain("Create SEPA file: 1 transfer, 7.00 EUR");
+  expect(await staff(path)).toContain("already recorded as paid");
 
   const keyOfAccount = (): unknown => node.node.node.personal!.numberOf({ text: OF_SCHOOL });
   expect(keyOfAccount()).toBeDefined();

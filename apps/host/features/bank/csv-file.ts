@@ -1,4 +1,4 @@
-import { brokenBalanceIn, checkBalances, exact, type Movement } from "./balances.ts";
+import { brokenBalanceIn, checkBalances, exact, type Movement, totalOf } from "./balances.ts";
 import {
   type BankEntry,
   BankFileError,
@@ -96,6 +96,10 @@ class TableReader {
         kind: this.kindOf(each, isSigned),
       };
     });
+    if (this.endsWithTotal(amounts.at(-1)?.row, lines)) {
+      lines.pop();
+      summaries.add(amounts.pop()!.row);
+    }
     const lineOf = new Map(amounts.map(({ row }, at) => [row, lines[at]!]));
     this.checkRunningBalance(lineOf, mark);
     this.checkBalanceRows([...summaries], lines, mark);
@@ -105,6 +109,15 @@ class TableReader {
       ...others.map((row) => skip(row, summaries.has(row) ? "summary" : "noAmount")),
     ];
     return { lines, skipped };
+  }
+
+  /** True if the last row is called a total, and is the sum of the others, although it has a date. */
+  private endsWithTotal(last: Row | undefined, lines: readonly StatementLine[]): boolean {
+    const words = last === undefined ? "" : this.wordsOf(last).join();
+    return (
+      SUMMARY_ROW.exec(words)?.[0] === words &&
+      totalOf(lines.slice(0, -1).map(movementOf)) === movementOf(lines.at(-1)!)
+    );
   }
 
   private checkRunningBalance(lineOf: ReadonlyMap<Row, StatementLine>, mark: DecimalMark): void {

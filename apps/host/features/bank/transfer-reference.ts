@@ -3,8 +3,8 @@ const DIGITS = 10;
 const LONG_DIGITS = 16;
 /** The letters RF and two empty check digits, as ISO 11649 counts them. */
 const EMPTY_CHECK = "271500";
-const WRITTEN = new RegExp(String.raw`R\s?F(?:[\s.-]?\d){${2 + DIGITS}}(?!\d)`, "gi");
-const WRITTEN_LONG = new RegExp(String.raw`R\s?F(?:[\s.-]?\d){${2 + LONG_DIGITS}}(?!\d)`, "gi");
+const WRITTEN = new RegExp(String.raw`R\s?F(?:(?:\s{1,3}|[.-])?\d){${2 + DIGITS}}(?!\d)`, "gi");
+const WRITTEN_LONG = new RegExp(String.raw`R\s?F(?:(?:\s{1,3}|[.-])?\d){${2 + LONG_DIGITS}}(?!\d)`, "gi");
 
 /**
  * Makes the reference by which a bank transfer is found: `RF30 0000 0000 17`. Its check digits follow ISO 11649, so banks

@@ -49,6 +49,8 @@ export const de: typeof en = {
   billTax: "Steuer, {rate}",
   invoiceTransfer: "Bitte überweisen Sie den Betrag mit dem Verwendungszweck {reference}.",
   invoiceHeld: "Ihre Plätze sind bis {time} reserviert.",
+  invoiceExpired:
+    "Die Reservierung ist abgelaufen. Bitte fragen Sie an der Kasse nach, bevor Sie mit dem Verwendungszweck {reference} überweisen.",
   invoicePaid: "Diese Rechnung ist bezahlt.",
   invoiceCancelled: "Diese Rechnung ist storniert.",
   wayAccount: "Kundenkonto",
@@ -93,7 +95,7 @@ export const de: typeof en = {
   mailVoided:
     "Wir haben eine Rechnung für {show} storniert. Bitte überweisen Sie nichts mit ihrem Verwendungszweck.",
   mailRefundDueTitle: "Erstattung ausstehend: {show}",
-  mailRefundDue: "Aus Ihrer Bestellung für {show} steht Ihnen eine Erstattung zu.",
+  mailRefundDue: "Sie haben für {show} mehr bezahlt, als Ihre Bestellung jetzt kostet.",
   mailMovedUnpaid: "{show} wurde auf {time} verlegt. Ihre Reservierung gilt für den neuen Termin.",
   mailShowCancelled: "Leider müssen wir Ihnen mitteilen, dass {show} ausfällt.",
   mailCancelledTransfer:

@@ -47,6 +47,8 @@ export const en = {
   billTax: "Tax, {rate}",
   invoiceTransfer: "Please transfer the amount with the reference {reference}.",
   invoiceHeld: "Your seats are reserved until {time}.",
+  invoiceExpired:
+    "The reservation has expired. Please ask the box office before you transfer money with the reference {reference}.",
   invoicePaid: "This invoice is paid.",
   invoiceCancelled: "This invoice is cancelled.",
   wayAccount: "Customer account",
@@ -88,7 +90,7 @@ export const en = {
   mailVoidedTitle: "Invoice cancelled: {show}",
   mailVoided: "We have cancelled an invoice for {show}. Please do not transfer money with its reference.",
   mailRefundDueTitle: "A refund is due: {show}",
-  mailRefundDue: "We owe you money from your order for {show}.",
+  mailRefundDue: "You have paid more for {show} than your order now costs.",
   mailMovedUnpaid: "{show} has been rescheduled to {time}. Your reservation moves with it.",
   mailShowCancelled: "We are sorry to tell you that {show} has been cancelled.",
   mailCancelledTransfer:

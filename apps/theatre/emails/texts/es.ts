@@ -49,6 +49,8 @@ export const es: typeof en = {
   billTax: "IVA, {rate}",
   invoiceTransfer: "Transfiera el importe con la referencia {reference}.",
   invoiceHeld: "Sus asientos están reservados hasta el {time}.",
+  invoiceExpired:
+    "La reserva ha vencido. Consulte con la taquilla antes de transferir con el concepto {reference}.",
   invoicePaid: "Esta factura está pagada.",
   invoiceCancelled: "Esta factura está anulada.",
   wayAccount: "Cuenta de cliente",
@@ -90,7 +92,7 @@ export const es: typeof en = {
   mailVoidedTitle: "Factura anulada: {show}",
   mailVoided: "Hemos anulado una factura de {show}. No haga transferencias con su concepto.",
   mailRefundDueTitle: "Reembolso pendiente: {show}",
-  mailRefundDue: "Le debemos un reembolso de su pedido para {show}.",
+  mailRefundDue: "Ha pagado por {show} más de lo que cuesta ahora su pedido.",
   mailMovedUnpaid: "{show} se ha trasladado al {time}. Su reserva vale para la nueva fecha.",
   mailShowCancelled: "Lamentamos comunicarle que {show} se ha cancelado.",
   mailCancelledTransfer:

@@ -49,6 +49,8 @@ export const fr: typeof en = {
   billTax: "TVA, {rate}",
   invoiceTransfer: "Merci de virer le montant avec la référence {reference}.",
   invoiceHeld: "Vos places sont réservées jusqu’au {time}.",
+  invoiceExpired:
+    "La réservation a expiré. Contactez le guichet avant tout virement avec la référence {reference}.",
   invoicePaid: "Cette facture est payée.",
   invoiceCancelled: "Cette facture est annulée.",
   wayAccount: "Compte client",
@@ -92,7 +94,7 @@ export const fr: typeof en = {
   mailVoided:
     "Nous avons annulé une facture pour {show}. Merci de ne pas faire de virement avec sa référence.",
   mailRefundDueTitle: "Remboursement à venir : {show}",
-  mailRefundDue: "Nous vous devons un remboursement sur votre commande pour {show}.",
+  mailRefundDue: "Vous avez payé pour {show} plus que le montant actuel de votre commande.",
   mailMovedUnpaid: "{show} est reporté au {time}. Votre réservation vaut pour la nouvelle date.",
   mailShowCancelled: "Nous avons le regret de vous annoncer l’annulation de {show}.",
   mailCancelledTransfer:

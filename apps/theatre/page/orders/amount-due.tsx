@@ -42,10 +42,16 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
     });
   const cancel = (): void =>
     void act(async (from) => {
-      if (invoiceNumber !== undefined) {
-        await from.command("ticketing.cancel-invoice", { paymentId: paymentId! });
-      }
-      for (const { holdId } of holds) await from.command("ticketing.release-hold", { holdId });
+      await from
+        .command("ticketing.cancel-order", { orderId })
+        .catch(async (error: { readonly code?: string }) => {
+          if (error.code !== "UNSUPPORTED") throw error;
+          // Before version 5.
+          if (invoiceNumber !== undefined) {
+            await from.command("ticketing.cancel-invoice", { paymentId: paymentId! });
+          }
+          for (const { holdId } of holds) await from.command("ticketing.release-hold", { holdId });
+        });
       return "The order is cancelled, and its seats are on sale again.";
     });
   const button = (text: string, way: ticketing.PaymentWay): JSX.Element => (
@@ -83,6 +89,12 @@ export function AmountDue({ order, assetId }: AmountDueProps): JSX.Element {
         complaint={amount === undefined ? "Enter an amount, such as 80.00." : undefined}
         {...typedInto(typed)}
       />
+      {(amount ?? 0) > dueAmount && (
+        <p class="warning">
+          That is {money(amount! - dueAmount, assetId)} more than is due. For cash, give change and clear the
+          field.
+        </p>
+      )}
       <div class="button-row">
         {holds.length > 0 && button("Record cash payment", "cash")}
         {holds.length > 0 && button("Record card payment", "terminal")}

@@ -14,6 +14,7 @@ import { grouped } from "./grouped.ts";
 import { act, isBusy, type LiveTicket } from "./open-order.ts";
 import { money, ticketsText } from "./order-texts.ts";
 import { showTitle } from "./show-titles.ts";
+import { refundText } from "./refund-text.ts";
 
 interface ExchangeFormProps {
   readonly tickets: readonly LiveTicket[];
@@ -66,8 +67,12 @@ export function ExchangeForm({ tickets, assetId, onEnd }: ExchangeFormProps): JS
   const amount = money(Math.abs(due ?? 0), assetId);
   const button = (text: string, isByCard: boolean): JSX.Element => {
     const exchange = async (from: LockstepClient): Promise<string> => {
-      await from.command("ticketing.exchange-tickets", { ...wish, difference: due!, isByCard });
-      return `${ticketsText(tickets.length)} exchanged. The old tickets are no longer valid.`;
+      const { parts } = await from.command("ticketing.exchange-tickets", {
+        ...wish,
+        difference: due!,
+        isByCard,
+      });
+      return `${ticketsText(tickets.length)} exchanged. The old tickets are no longer valid. ${refundText(parts, assetId)}`.trim();
     };
     return (
       <ConfirmButton

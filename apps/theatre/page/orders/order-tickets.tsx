@@ -14,6 +14,7 @@ import { grouped } from "./grouped.ts";
 import { act, answer, isBusy, type LiveTicket, type OpenOrder, selectedIds } from "./open-order.ts";
 import { money, ticketsText } from "./order-texts.ts";
 import { placeText, showTitle, unless } from "./show-titles.ts";
+import { partsOf, type RefundParts, refundText } from "./refund-text.ts";
 
 type Row = Pick<LiveTicket, "ticketId" | "showId" | "price" | "sectionNumber" | "rowName" | "label"> & {
   readonly state: string;
@@ -24,13 +25,6 @@ interface OrderTicketsProps {
   readonly order: OpenOrder;
   readonly assetId: number | undefined;
 }
-
-const REFUND_METHODS = {
-  cash: "in cash: pay it from the drawer",
-  card: "to the card or bank account that paid",
-  terminal: "to the card: enter it at the terminal",
-  account: "to the customer's account",
-} as const;
 
 /** Tickets of an order by show, with the actions for the selected ones. */
 export function OrderTickets({ order, assetId }: OrderTicketsProps): JSX.Element {
@@ -208,22 +202,13 @@ async function refund(
   assetId: number | undefined,
 ): Promise<string> {
   const keptAmount = readFee(typedFee, assetId);
-  const sums = new Map<keyof typeof REFUND_METHODS, number>();
+  const parts: RefundParts[number][] = [];
   const take = async (some: readonly LiveTicket[]): Promise<true> => {
     const fields = { keptAmount, tickets: some.map(({ ticketId }) => ({ ticketId })) };
-    const {
-      amount,
-      way = "account",
-      cashAmount = 0,
-    } = await from.command("ticketing.return-tickets", fields);
-    sums.set(way, (sums.get(way) ?? 0) + amount - cashAmount);
-    if (cashAmount > 0) sums.set("cash", (sums.get("cash") ?? 0) + cashAmount);
+    parts.push(...partsOf(await from.command("ticketing.return-tickets", fields)));
     return true;
   };
-  const done = (): string =>
-    Array.from(sums, ([way, amount]) => `Refunded ${money(amount, assetId)} ${REFUND_METHODS[way]}.`).join(
-      " ",
-    );
+  const done = (): string => refundText(parts, assetId);
   try {
     for (const alike of grouped(
       tickets,

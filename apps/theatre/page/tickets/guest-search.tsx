@@ -28,7 +28,10 @@ export function GuestSearch(): JSX.Element {
       found.value = await Promise.all(
         lists.flatMap(({ showId, tickets }) => tickets.map((ticket) => withPresence({ ...ticket, showId }))),
       );
-      if (found.peek().length === 0) said.value = "No valid ticket for this show matches.";
+      if (found.peek().length === 0) {
+        said.value =
+          "No valid ticket for this show matches. An unpaid reservation has none yet: ask the box office.";
+      }
       if (lists.some(({ isLast }) => !isLast)) said.value = "There are more. Type more of the name.";
     } catch (error) {
       said.value = (error as Error).message;
@@ -56,6 +59,7 @@ export function GuestSearch(): JSX.Element {
                 {ticket.isInside && <b class="buy"> ✓ inside</b>}
               </span>
               <SmallButton
+                disabled={ticket.isInside === (direction.value === "in")}
                 aria-label={`${action} ${ticket.name}, ${placeText(ticket)}`}
                 onClick={() => void pass(ticket).catch((error: Error) => (said.value = error.message))}
               >

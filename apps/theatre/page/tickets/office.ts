@@ -8,6 +8,7 @@ import { moneyText } from "../box-office/purchase/money.ts";
 import type { ShowFeed } from "../box-office/show-feed.ts";
 import { type Answer, answered } from "@lockstep/web/page/session/answered.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
+import { partsOf, refundText } from "../orders/refund-text.ts";
 
 export type OfficeTicket = ticketing.ShowTicketList["tickets"][number] & {
   /** Custom fields of its purchase, such as `Membership number: 7`; empty for none. */
@@ -127,28 +128,11 @@ export async function release({ holdId }: Hold): Promise<string> {
   return "";
 }
 
-const REFUND_METHODS = {
-  cash: "in cash, from the drawer",
-  card: "to the card or bank account that paid",
-  terminal: "to the card, at the terminal",
-  account: "to the account",
-} as const;
-
 /** @returns instructions for returning the money */
 export async function refund(feed: ShowFeed, ticketId: string): Promise<string> {
-  const {
-    amount,
-    way: method,
-    cashAmount = 0,
-  } = await client.peek()!.command("ticketing.refund-tickets", { ticketId, ticketCount: 1 });
+  const made = await client.peek()!.command("ticketing.refund-tickets", { ticketId, ticketCount: 1 });
   await loadTickets(feed.show.showId);
-  const parts = [
-    [amount - cashAmount, REFUND_METHODS[method ?? "account"]],
-    [cashAmount, REFUND_METHODS.cash],
-  ] as const;
-  const paid = parts.filter(([part], at) => at === 0 || part > 0);
-  const texts = paid.map(([part, back]) => `${moneyText(feed, part)} ${back}`);
-  return `Ticket ${ticketId} was refunded: ${texts.join(", and ")}.`;
+  return `Ticket ${ticketId}: ${refundText(partsOf(made), feed.show.assetId)}`;
 }
 
 function ticketsNow(): readonly OfficeTicket[] {

@@ -66,7 +66,9 @@ async function officeFacts(from: Client): Promise<Pick<DayFacts, "money" | "atte
     ifAllowed(from.query("ticketing.open-transfers", {})),
     from.query("ticketing.mails", {}),
   ]);
-  const due = invoices.map(({ assetId, amount, dueAmount = amount }) => ({ assetId, amount: dueAmount }));
+  const due = invoices
+    .filter(({ payBy }) => payBy > 0)
+    .map(({ assetId, amount, dueAmount = amount }) => ({ assetId, amount: dueAmount }));
   const bounced = undelivered.find(({ orderId }) => orderId !== undefined);
   const counts = [
     [

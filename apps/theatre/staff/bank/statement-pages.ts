@@ -25,6 +25,8 @@ const RESULTS: Readonly<Record<TransferResult, string>> = {
 const UNSTORED =
   "skipped: the amount is in none of the venue's currencies. For CSV, enter the account currency";
 const OPEN_ROWS_MAX = 20;
+/** Enter in a field presses the first button of its form, which must not book. */
+const DEFAULT_BUTTON = html`<button name="step" value="preview" hidden></button>`;
 
 /** Shows how a statement was read and what booking it would do. @param packed the file, for the next step */
 export function previewPage(
@@ -41,16 +43,7 @@ export function previewPage(
   return html`${problem === undefined ? html`<p role="status">Read as ${formats.join(" and ")}. Nothing is booked yet.</p>` : html`<p role="alert">${problem}</p>`}
     <form method="post" action="${BANK_PATH}" enctype="multipart/form-data">
       <input type="hidden" name="statement" value="${packed}" />
-      ${
-        table !== undefined &&
-        html`<section>
-          <h2>Columns</h2>
-          ${firstRows(table)} ${mappingFields(table)}
-          <input type="hidden" name="shown" value="${mappingText(table.corrections)}" />
-          <p>Your corrections are remembered for files with these columns.</p>
-          <button class="quiet" name="step" value="preview">Update preview</button>
-        </section>`
-      }
+      ${table !== undefined && DEFAULT_BUTTON}
       ${
         problem === undefined &&
         html`${totals(statement, transfers)}
@@ -64,6 +57,16 @@ export function previewPage(
               Book ${newCount} ${newCount === 1 ? "transfer" : "transfers"}
             </button>
           </section>`
+      }
+      ${
+        table !== undefined &&
+        html`<section>
+          <h2>Columns</h2>
+          ${firstRows(table)} ${mappingFields(table)}
+          <input type="hidden" name="shown" value="${mappingText(table.corrections)}" />
+          <p>Your corrections are remembered for files with these columns.</p>
+          <button class="quiet" name="step" value="preview">Update preview</button>
+        </section>`
       }
     </form>`;
 }
@@ -104,7 +107,7 @@ function transferTable(transfers: readonly MatchedTransfer[], results: typeof RE
       transferId === undefined
         ? status === "skipped"
           ? UNSTORED
-          : results[result]
+          : `${status === "known" && result !== "known" && result !== "recorded" ? "already waiting: " : ""}${results[result]}`
         : html`<div class="beside">${results[result]} ${assignButton(transferId)}</div>`,
     ],
   );

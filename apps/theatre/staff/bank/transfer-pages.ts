@@ -72,11 +72,12 @@ export function transferPage(facts: BankFacts, transfer: Transfer, named: readon
       <p><b>${moneyText(facts.assets, assetId, openAmount)}</b> is unassigned.</p>
       ${named.map((invoice) => overpaymentForm(facts, transfer, invoice))}
     </section>
-    ${recordedSection(facts, transfer)}
+
     <section>
       <h2>Unpaid invoices</h2>
       ${staffTable("Unpaid invoices", ["Invoice", "Recipient", "Reference", "Total", "Due", "Action"], rows, "No unpaid invoices in this currency.")}
     </section>
+    ${recordedSection(facts, transfer)}
     ${
       openAmount > 0 &&
       html`<form method="post" action="${BANK_PATH}/${transferId}/dismissal">

@@ -7,11 +7,12 @@ const QUESTIONS: Readonly<Record<string, string>> = {
   "ticketing.change-show": "Reschedule, and email all guests?",
   "ticketing.correct-tax": "Correct the receipts of sold tickets too?",
   "ticketing.refund-tickets": "Refund it?",
+  "ticketing.cancel-order": "Release the seats?",
   "ticketing.cancel-invoice": "Release the seats?",
   "ticketing.exchange-tickets": "Exchange now?",
   "ticketing.pay-order": "Received ",
   "ticketing.return-tickets": "Refund, and put back on sale?",
-  "ticketing.settle-show": "Pay account ",
+  "ticketing.settle-show": "Pay the company?",
   "ticketing.withdraw-voucher": "Deactivate it?",
   "ticketing.write-to-guests": "Send it now?",
 };
@@ -31,7 +32,7 @@ const CONFIRMED_FORMS = [
   "/return",
   "/give-up",
   "/refunds/:id",
-  "/refunds",
+  "/sepa-files/:id",
   "/accounts/:id",
   "/invoices/:id",
   "/forget",
@@ -40,7 +41,7 @@ const CONFIRMED_FORMS = [
 /** The other forms. Purchases and exchanges have a page of their own that names the price. */
 const OTHER_FORMS = `/bank /invoices /hold /code /queue /release/:id /extend/:id /guests /pay /send /sign-out /offer
   /withdraw /exchange /gift /gifts/* /buy-offer /series/:seriesId /join-list /leave-list /answers
-  /drop/:id /refunds/:orderId /refund-accounts/:id`;
+  /sepa-files /drop/:id /refunds/:orderId /refund-accounts/:id`;
 
 test("every command of the web UI asks a question first, or is known to need none", () => {
   expectQuestions(new URL("../../page/", import.meta.url), QUESTIONS, WITHOUT_QUESTION);

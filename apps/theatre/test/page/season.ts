@@ -131,7 +131,7 @@ export async function setUpSeason(theatre: PageInBrowser, look: Look): Promise<v
   await page.getByRole("link", { name: "Theatre", exact: true }).click();
   await open("Settlement");
   await press("Settle show");
-  await page.getByRole("button", { name: /^Pay account/ }).click();
+  await page.getByRole("button", { name: /^Pay the company/ }).click();
   await reads(/^68\.00 EUR was paid/);
 
   await page.getByRole("link", { name: "Office", exact: true }).click();

@@ -77,7 +77,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     const row = page.getByRole("row").filter({ hasText: "Ada" }).last();
     await row.getByRole("button", { name: "Refund", exact: true }).click();
     await row.getByRole("button", { name: "Refund it?" }).click();
-    await page.getByText(/ was refunded: 65\.00 USD in cash, from the drawer\.$/).waitFor();
+    await page.getByText(/: Refunded 65\.00 USD in cash: pay it from the drawer\.$/).waitFor();
     expect(await page.getByRole("row").filter({ hasText: "refunded" }).count()).toBe(1);
   });
 

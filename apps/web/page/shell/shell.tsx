@@ -134,7 +134,7 @@ export function Shell(): JSX.Element {
   const ScreenComponent = screen && (screen.component ?? loaded.value.get(screen.name));
   return (
     <>
-      <header class="top">
+      <header class={brand.value === undefined ? "top" : "top branded"}>
         <b class="brand">
           {brand.value?.logo !== undefined && <img src={brand.value.logo} alt="" />}
           {brand.value?.name ?? applicationName}

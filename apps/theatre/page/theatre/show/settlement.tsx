@@ -20,19 +20,17 @@ export function Settlement({ feed }: { readonly feed: ShowFeed }): JSX.Element {
   const settle = (): Promise<void> =>
     act(async () => {
       const { paidAmount, settledAmount } = await client.peek()!.command("ticketing.settle-show", { showId });
-      return `${moneyText(feed, paidAmount)} was paid to account ${organiserAccountId}, ${moneyText(feed, settledAmount)} in total.`;
+      return `${moneyText(feed, paidAmount)} was paid to the company, ${moneyText(feed, settledAmount)} in total.`;
     });
   return (
     <>
-      <p>
-        Account {organiserAccountId} gets the earnings, less {commissionPpm / 10_000} % commission.
-      </p>
+      <p>The visiting company gets the earnings, less {commissionPpm / 10_000} % commission.</p>
       <ConfirmButton
         look={ActionButton}
         class="quiet"
         disabled={!isOnline.value}
         text="Settle show"
-        question={`Pay account ${organiserAccountId}?`}
+        question="Pay the company?"
         onConfirm={() => void settle()}
       />
     </>
