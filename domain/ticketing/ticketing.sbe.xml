@@ -1639,15 +1639,16 @@
     <data name="recipient" id="13" description="name and address of the school or group" type="utf8Max643"/>
   </sbe:message>
   <sbe:message name="CreditNoteList" id="803" description="Credit notes of an invoice." sinceVersion="5" blockLength="0">
-    <group name="lines" id="1" description="their lines, oldest first" dimensionType="groupSizeMax1000" blockLength="52">
+    <group name="lines" id="1" description="their lines, oldest first" dimensionType="groupSizeMax1000" blockLength="53">
       <field name="noteNumber" id="1" description="number of the credit note among those of the invoice, from 1" type="u53"/>
       <field name="issuedAt" id="2" description="date of the credit note (microseconds since 1970)" type="u53"/>
-      <field name="showId" id="3" description="the show" type="u32"/>
-      <field name="amount" id="4" description="price of the seats, with tax and booking fees (minor units)" type="u53"/>
-      <field name="placeCount" id="5" description="number of tickets" type="u32"/>
-      <field name="feeAmount" id="6" description="booking fees in the amount, which have no tax (minor units)" type="u53"/>
-      <field name="taxPpm" id="7" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
-      <field name="taxAmount" id="8" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
+      <field name="isReplacement" id="3" description="the line is charged in place of the credited ones, after an exchange or a tax correction" type="bool"/>
+      <field name="showId" id="4" description="the show" type="u32"/>
+      <field name="amount" id="5" description="price of the seats, with tax and booking fees (minor units)" type="u53"/>
+      <field name="placeCount" id="6" description="number of tickets" type="u32"/>
+      <field name="feeAmount" id="7" description="booking fees in the amount, which have no tax (minor units)" type="u53"/>
+      <field name="taxPpm" id="8" description="tax contained in the price of each ticket, relative to the net price (millionths)" type="u32"/>
+      <field name="taxAmount" id="9" description="tax contained in the amount: the sum of that of each ticket (minor units)" type="u53"/>
     </group>
   </sbe:message>
   <sbe:message name="InvoiceList" id="327" description="Unpaid invoices." sinceVersion="3" blockLength="0">

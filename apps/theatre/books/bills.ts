@@ -48,16 +48,7 @@ export class Bills {
   /** Writes an invoice, and then its credit notes. */
   async ofInvoice(invoice: ticketing.InvoiceDetails): Promise<Bill[]> {
     const language = this.#language;
-    const {
-      invoiceNumber,
-      paymentId,
-      writtenAt,
-      recipient,
-      holds,
-
-      amount,
-      dueAmount = amount,
-    } = invoice;
+    const { invoiceNumber, paymentId, writtenAt, recipient, holds, amount, dueAmount = amount } = invoice;
     const credits =
       (await unlessInactive(this.#office.query("ticketing.credit-notes", { paymentId })))?.lines ?? [];
     const asset = assetOf((await this.#office.query("accounts.assets", {})).assets, invoice.assetId);
@@ -91,10 +82,15 @@ export class Bills {
     });
     const notes = [...new Set(credits.map(({ noteNumber }) => noteNumber))].map((nth) => {
       const lines = credits.filter(({ noteNumber }) => noteNumber === nth);
+      const credited = lines.filter(({ isReplacement }) => !isReplacement);
+      const charged = lines.filter(({ isReplacement }) => isReplacement);
       return this.#bill({
         title: language.say("creditNoteTitle", { number: `${invoiceNumber}-C${nth}` }),
         head: [`${dated(lines[0]!.issuedAt)} · ${title}`, recipient],
-        rows: this.#table(this.#linesOf(lines, shows, -1), asset),
+        rows: this.#table(
+          [...this.#linesOf(credited, shows, -1), ...this.#linesOf(charged, shows, 1)],
+          asset,
+        ),
         foot: [],
       });
     });

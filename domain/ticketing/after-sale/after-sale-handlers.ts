@@ -31,6 +31,7 @@ export class AfterSaleHandlers {
       | "change"
       | "permissions"
       | "receipts"
+      | "invoiceHandlers"
       | "emailHandlers"
       | "events"
       | "checks"
@@ -200,7 +201,7 @@ export class AfterSaleHandlers {
     tickets.notePaymentMethod(ticketId, charge.way, charge.paymentId);
     events.charged(charge, show, context);
     events.paidBack(show, context);
-    receipts.changed(show, [proceeds], true, context);
+    this.office.invoiceHandlers.credit(receipts.changed(show, [proceeds], true, context), context);
     receipts.changed(show, [[charge]], false, context);
     this.hand(ticketId, charge.accountId, orderId, charge.amount, context);
     emailHandlers.newCodes([ticketId], context);

@@ -42,6 +42,7 @@ export class TicketExchange {
       | "change"
       | "permissions"
       | "receipts"
+      | "invoiceHandlers"
       | "emailHandlers"
       | "events"
       | "checks"
@@ -349,14 +350,14 @@ export class TicketExchange {
   }
 
   private publishPayment(accountId: number, from: Show, show: Show, context: Context): void {
-    const { change, events, receipts } = this.office;
+    const { change, events, receipts, invoiceHandlers } = this.office;
     const difference = change.paidAmount;
     if (context.version >= REFUND_METHODS) {
       if (difference > 0) events.charged({ ...this.source!, amount: difference }, show, context);
       if (change.paidBack.length > 0) events.paidBack(show, context);
       const [before, after] = this.forReceipts;
-      receipts.changed(from, before, true, context);
-      receipts.changed(show, after, false, context);
+      const credited = receipts.changed(from, before, true, context);
+      invoiceHandlers.credit([...credited, ...receipts.changed(show, after, false, context)], context);
       return;
     }
     change.paidAmount = Math.abs(difference);

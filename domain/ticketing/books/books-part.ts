@@ -183,6 +183,9 @@ export const booksPart = addedIn(BOOKS, {
         lines: group(creditLinesMax, "their lines, oldest first", {
           noteNumber: u53("number of the credit note among those of the invoice, from 1"),
           issuedAt: u53("date of the credit note", "microseconds since 1970"),
+          isReplacement: bool(
+            "the line is charged in place of the credited ones, after an exchange or a tax correction",
+          ),
           ...invoiceLine,
         }),
       },

@@ -1,6 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import { noSlot } from "../holds/hold-table.ts";
-import type { CreditLine, PaidPlaces, Payment } from "../payments/payment-book.ts";
+import type { CreditLine, OrderCredit, PaidPlaces, Payment } from "../payments/payment-book.ts";
 import { holdFee, holdTax } from "../prices/seat-price.ts";
 import { type Decoder, encoders, HoldStatus, PaymentStatus, RejectionCode } from "../ticketing-messages.ts";
 import { nameIn } from "../orders/order-placement.ts";
@@ -96,12 +96,19 @@ export class InvoiceHandlers {
     ledger.settleTransfers(invoice, context);
   }
 
-  /** Issues a credit note for refunded tickets, if their order has paid an invoice. */
-  credit(orderId: number, line: CreditLine, context: Context): void {
+  /** Issues a credit note to each order of the lines that has paid an invoice. */
+  credit(lines: readonly OrderCredit[], context: Context): void {
+    if (context.version < ORDER_LEDGER) return;
     const { orders, payments } = this.office;
-    const invoice = payments.get(orders.get(orderId)?.paymentId ?? 0);
-    if (invoice?.status !== PaymentStatus.Bought || invoice.invoiceNumber === 0 || line.amount === 0) return;
-    payments.change(invoice, { credits: this.withCreditNote(invoice, [line], context) });
+    const notes = new Map<number, CreditLine[]>();
+    for (const line of lines) {
+      if (line.amount > 0) notes.set(line.orderId, [...(notes.get(line.orderId) ?? []), line]);
+    }
+    for (const [orderId, note] of notes) {
+      const invoice = payments.get(orders.get(orderId)?.paymentId ?? 0);
+      if (invoice?.status !== PaymentStatus.Bought || invoice.invoiceNumber === 0) continue;
+      payments.change(invoice, { credits: this.withCreditNote(invoice, note, context) });
+    }
   }
 
   private cancelled(invoice: Payment, status: PaymentStatus, context: Context): Payment {
@@ -155,7 +162,7 @@ export class InvoiceHandlers {
     return slot !== noSlot && holds.status[slot] === HoldStatus.Pending ? holds.deadline[slot] : 0;
   }
 
-  /** An invoice never changes. Each cancellation or refund adds a credit note. @returns the lines of all of them */
+  /** An invoice never changes. Each change of its tickets adds a credit note. @returns the lines of all of them */
   private withCreditNote(
     { credits, invoiceNumber }: Payment,
     lines: readonly CreditLine[],
@@ -166,8 +173,10 @@ export class InvoiceHandlers {
     const { skippedThrough } = this.office.payments.invoiceNumbers;
     const skipped = invoiceNumber <= skippedThrough ? skippedThrough : 0;
     const noteNumber = Math.max(credits.at(-1)?.noteNumber ?? 0, skipped) + 1;
-    const added = lines.map(({ showId, placeCount, amount, feeAmount, taxPpm, taxAmount }) => {
-      return { noteNumber, issuedAt: now, showId, placeCount, amount, feeAmount, taxPpm, taxAmount };
+    const note = { noteNumber, issuedAt: now };
+    const added = lines.map((line) => {
+      const { isReplacement = false, showId, placeCount, amount, feeAmount, taxPpm, taxAmount } = line;
+      return { ...note, isReplacement, showId, placeCount, amount, feeAmount, taxPpm, taxAmount };
     });
     return [...credits, ...added];
   }

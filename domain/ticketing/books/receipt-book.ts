@@ -1,5 +1,6 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
+import type { OrderCredit } from "../payments/payment-book.ts";
 import { type Charge, divide, sumOf } from "../payments/ticket-charges.ts";
 import { divideAmong, taxIn } from "../prices/share.ts";
 import { earnedWith } from "../shows/takings.ts";
@@ -82,7 +83,7 @@ export class ReceiptBook {
         placeCount: lines.length,
         amount: totalOf(own, "amount") + feeAmount,
       };
-      this.office.invoiceHandlers.credit(orderId, { ...line, feeAmount, taxPpm, taxAmount }, context);
+      this.office.invoiceHandlers.credit([{ ...line, orderId, feeAmount, taxPpm, taxAmount }], context);
     }
     if (shares.length > 0) return;
     const [{ ticketId }] = change.refunded;
@@ -127,9 +128,15 @@ export class ReceiptBook {
    * other has the new ones. So the receipts of each show and tax rate have the same sums as its tickets.
    *
    * @param charges charges of each ticket, without booking fees
+   * @returns the same amounts as lines of credit notes
    */
-  changed(show: Show, charges: readonly (readonly Charge[])[], isRefund: boolean, context: Context): void {
-    if (context.version < BOOKS) return;
+  changed(
+    show: Show,
+    charges: readonly (readonly Charge[])[],
+    isRefund: boolean,
+    context: Context,
+  ): OrderCredit[] {
+    if (context.version < BOOKS) return [];
     const { taxPpm } = show.terms;
     const all = charges.flat();
     const tax = charges.reduce((sum, ofTicket) => sum + taxIn(sumOf(ofTicket), taxPpm), 0);
@@ -150,6 +157,17 @@ export class ReceiptBook {
         context,
       );
     }
+    const line = { showId: show.terms.id, feeAmount: 0, taxPpm, isReplacement: !isRefund };
+    return Array.from(new Set(all.map(({ orderId }) => orderId)), (orderId) => {
+      const isOwn = (charge: Charge): boolean => charge.orderId === orderId;
+      return {
+        ...line,
+        orderId,
+        placeCount: charges.filter((ofTicket) => ofTicket.some(isOwn)).length,
+        amount: sumOf(all.filter(isOwn)),
+        taxAmount: taxes.reduce((sum, part, nth) => (isOwn(all[nth]) ? sum + part : sum), 0),
+      };
+    });
   }
 
   /**

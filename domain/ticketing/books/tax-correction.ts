@@ -1,4 +1,5 @@
 import type { Context } from "../../contract/context.ts";
+import type { OrderCredit } from "../payments/payment-book.ts";
 import { type Charge, divide } from "../payments/ticket-charges.ts";
 import { earnedWith } from "../shows/takings.ts";
 import { correctedTicketsMax } from "../ticketing-limits.ts";
@@ -10,7 +11,10 @@ const million = 1_000_000;
 /** Corrects the tax rate of a show. Cold path. */
 export class TaxCorrection {
   constructor(
-    private readonly office: Pick<Office, "tickets" | "charges" | "permissions" | "receipts" | "events">,
+    private readonly office: Pick<
+      Office,
+      "tickets" | "charges" | "permissions" | "receipts" | "invoiceHandlers" | "events"
+    >,
   ) {}
 
   /**
@@ -18,7 +22,7 @@ export class TaxCorrection {
    * rate, and the receipts of the show still add up to its report.
    */
   onCorrectTax({ showId, taxPpm }: Decoder<"CorrectTax">, context: Context): void {
-    const { tickets, permissions, receipts, events } = this.office;
+    const { tickets, permissions, receipts, invoiceHandlers, events } = this.office;
     const show = permissions.findOwn(showId, context);
     if (show === undefined) return;
     if (show.phase === SalePhase.Cancelled) return context.reject(RejectionCode.ShowCancelled, showId);
@@ -29,9 +33,10 @@ export class TaxCorrection {
     }
     const earned = ticketIds.map((id) => this.earnedWith(id)).filter(({ length }) => length > 0);
     new encoders.TaxCorrected().reply(context).set({ showId, taxPpm, ticketCount: earned.length });
-    for (const charges of earned) receipts.changed(show, [charges], true, context);
+    const credited = earned.flatMap((charges) => receipts.changed(show, [charges], true, context));
     show.terms = { ...show.terms, taxPpm };
-    for (const charges of earned) receipts.changed(show, [charges], false, context);
+    const charged = earned.flatMap((charges) => receipts.changed(show, [charges], false, context));
+    invoiceHandlers.credit([...sumByOrder(credited), ...sumByOrder(charged)], context);
     events.sale(show, context);
   }
 
@@ -42,4 +47,18 @@ export class TaxCorrection {
     const { rest } = divide(charges.of(ticketId), page.fee[at]);
     return divide(rest, earnedWith(page, at)).taken;
   }
+}
+
+function sumByOrder(lines: readonly OrderCredit[]): OrderCredit[] {
+  const sums = new Map<number, OrderCredit>();
+  for (const line of lines) {
+    const { placeCount = 0, amount = 0, taxAmount = 0 } = sums.get(line.orderId) ?? {};
+    sums.set(line.orderId, {
+      ...line,
+      placeCount: placeCount + line.placeCount,
+      amount: amount + line.amount,
+      taxAmount: taxAmount + line.taxAmount,
+    });
+  }
+  return [...sums.values()];
 }

@@ -72,6 +72,7 @@ export const noPlaces: PaidPlaces = {
 const creditFields = {
   noteNumber: number,
   issuedAt: number,
+  isReplacement: flag,
   showId: number,
   placeCount: number,
   amount: number,
@@ -79,7 +80,10 @@ const creditFields = {
   taxPpm: number,
   taxAmount: number,
 };
-export type CreditLine = Omit<StateOf<typeof creditFields>, "noteNumber" | "issuedAt">;
+export type CreditLine = Omit<StateOf<typeof creditFields>, "noteNumber" | "issuedAt" | "isReplacement"> & {
+  readonly isReplacement?: boolean;
+};
+export type OrderCredit = CreditLine & { readonly orderId: number };
 
 /** Payment through a payment service, for one or more holds. */
 const storedPayments = new StoredEntity("payment", {

@@ -11,7 +11,7 @@ import {
   TicketStatus,
 } from "../ticketing-messages.ts";
 import { type BoxOfficeHost, type Caller, type Message, operator, payee } from "./ticketing-host.ts";
-import { drawn } from "./ticketing-office.ts";
+import { drawn, showTerms } from "./ticketing-office.ts";
 
 const clerk: Caller = { principalId: 20, roles: Role.Clerk };
 const { Cash, Card, Terminal, Transfer } = PaymentWay;
@@ -148,6 +148,36 @@ test("the receipts of a refund mirror those of the sale", () => {
     { amount: 100, taxAmount: 0 },
   ];
   expect(counter.receipts).toMatchObject([tickets, fees, tickets, fees]);
+});
+
+test("an invoice with its credit notes equals the order's receipts at each tax rate, after every change", () => {
+  const counter = new Counter();
+  const sale = counter.reserve();
+  counter.arrive(2_100, [sale]);
+  const prices = [1, 2].map((category) => ({ category, price: 1_200 }));
+  counter.send("CreateShow", { ...showTerms, showId: 8, taxPpm: 190_000, prices }, operator);
+  const changes = {
+    ExchangeTickets: { showId: 8, tickets: [{ ticketId: 1 }], seats: [{ seat: 0 }] },
+    CorrectTax: { showId: 7, taxPpm: 190_000 },
+    ReturnTickets: { tickets: [{ ticketId: 1 }] },
+    CancelShow: { showId: 7 },
+  };
+  for (const [nth, [name, fields]] of Object.entries(changes).entries()) {
+    counter.send(name, fields, operator);
+    const notes = counter.list("CreditNotes", "lines", { paymentId: sale.paymentId });
+    expect(notes.at(-1), name).toMatchObject({ noteNumber: nth + 1 });
+    const charged = [
+      ...counter.list("Invoice", "holds", { paymentId: sale.paymentId }),
+      ...notes.filter((line) => line["isReplacement"]),
+    ];
+    const credited = notes.filter((line) => !line["isReplacement"]);
+    expect(sum(charged, "amount") - sum(credited, "amount"), name).toBe(counter.booked(() => true));
+    for (const rate of [70_000, 190_000]) {
+      const hasRate = ({ taxPpm }: Readonly<Record<string, unknown>>): boolean => taxPpm === rate;
+      const tax = sum(charged.filter(hasRate), "taxAmount") - sum(credited.filter(hasRate), "taxAmount");
+      expect(tax, name).toBe(counter.booked(hasRate, "taxAmount"));
+    }
+  }
 });
 
 test("a refund names the method that paid that ticket", () => {

@@ -6,6 +6,32 @@ export const system: SystemSimulation = {
   scenarios: [theatreScenario, invoicesScenario],
   mutants: [
     {
+      name: "a sale that forgets what was paid too much",
+      scenario: "invoices",
+      foundBy: 2,
+      invariant: "our books equal the provider's",
+      edits: [
+        {
+          module: "/ledger/order-ledger.js",
+          from: "for (const surplus of funds)",
+          to: "for (const surplus of [])",
+        },
+      ],
+    },
+    {
+      name: "a reservation that expires without an email",
+      scenario: "invoices",
+      foundBy: 1,
+      invariant: "every guest is told",
+      edits: [
+        {
+          module: "/orders/reservation-notices.js",
+          from: "const kind = isExpired",
+          to: "if (isExpired) return; const kind = isExpired",
+        },
+      ],
+    },
+    {
       name: "a refund that trusts webhooks to tell of refunds in the dashboard",
       scenario: "theatre",
       foundBy: 5,
