@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { readAddresses } from "@lockstep/host/node/node-addresses";
-import { isNodeRunning, runningNode } from "./running-node.ts";
+import { runningNode, runningPid } from "./running-node.ts";
 
 const RESTART_MS_MAX = 120_000;
 const POLL_MS = 200;
@@ -28,7 +28,7 @@ export async function restartNode(directory: string, nodeId: number): Promise<vo
   const end = performance.now() + RESTART_MS_MAX;
   while (performance.now() < end) {
     await delay(POLL_MS);
-    if (!isNodeRunning(directory) || runningNode(directory).pid === pid) continue;
+    if ((runningPid(directory) ?? pid) === pid) continue;
     const answer = await fetch(`${url}/readyz`).catch(() => undefined); // The port is closed for a moment.
     if (answer?.ok === true) return;
   }

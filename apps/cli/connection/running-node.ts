@@ -38,10 +38,15 @@ export function runningNode(directory: string): RunningNode {
 
 /** True if a node's process on this machine uses the directory. */
 export function isNodeRunning(directory: string): boolean {
+  return runningPid(directory) !== undefined;
+}
+
+/** Returns the process that uses a node's directory; undefined if none does, or it ends during the search. */
+export function runningPid(directory: string): number | undefined {
   try {
-    return runningNode(directory).pid > 0;
+    return runningNode(directory).pid;
   } catch {
-    return false;
+    return undefined;
   }
 }
 
