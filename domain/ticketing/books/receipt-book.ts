@@ -231,7 +231,7 @@ export class ReceiptBook {
     return sum;
   }
 
-  private paymentMethodOf(way: RefundWay, paymentId: number): PaymentWay {
+  paymentMethodOf(way: RefundWay, paymentId: number): PaymentWay {
     const isByTransfer = way === RefundWay.Card && this.office.payments.isInvoice(paymentId);
     return isByTransfer ? PaymentWay.Transfer : (way as number as PaymentWay);
   }

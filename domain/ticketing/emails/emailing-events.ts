@@ -1,6 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { type EventParts, OfficeEvents } from "../office/office-events.ts";
 import type { Show } from "../halls/show.ts";
+import { sumOf } from "../payments/ticket-charges.ts";
 import { ORDER_LEDGER, ORDERS } from "../ticketing-versions.ts";
 import { RefundWay, SalePhase } from "../ticketing-messages.ts";
 import { emailRefundToContact } from "../legacy/before-orders.ts";
@@ -36,8 +37,10 @@ export class EmailingEvents extends OfficeEvents {
     super.paidBack(show, context);
     const { change, refundHandlers } = this.office;
     for (const { refundId } of change.refundsDue) refundHandlers.start(refundId, context);
+    if (context.version < ORDER_LEDGER) return;
+    this.confirmWindowRefunds(show, context);
     // A transfer takes days, and may need the guest's account. The email about a cancellation says so itself.
-    if (context.version < ORDER_LEDGER || show.phase === SalePhase.Cancelled) return;
+    if (show.phase === SalePhase.Cancelled) return;
     for (const { isForOffice, orderId, amount } of change.refundsDue) {
       const { accountId } = change.paidBack.find((charge) => charge.orderId === orderId)!;
       if (isForOffice) {
@@ -54,6 +57,19 @@ export class EmailingEvents extends OfficeEvents {
     for (const { way, accountId, orderId, amount } of change.paidBack) {
       if (way !== RefundWay.Account) continue;
       emailHandlers.note("money-back", accountId, change.show.terms.id, context, { amount, orderId });
+    }
+  }
+
+  /** Notes one email for each order and method that the clerk has paid. */
+  private confirmWindowRefunds({ terms }: Show, context: Context): void {
+    const { change, emailHandlers } = this.office;
+    for (const method of [RefundWay.Cash, RefundWay.Terminal]) {
+      const paid = change.paidBack.filter(({ way, amount }) => way === method && amount > 0);
+      const kind = method === RefundWay.Cash ? "cash-back" : "money-back";
+      for (const orderId of new Set(paid.map((charge) => charge.orderId))) {
+        const own = paid.filter((charge) => charge.orderId === orderId);
+        emailHandlers.note(kind, own[0].accountId, terms.id, context, { orderId, amount: sumOf(own) });
+      }
     }
   }
 }

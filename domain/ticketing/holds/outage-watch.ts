@@ -1,7 +1,8 @@
 import type { Context } from "../../contract/context.ts";
 import { encoders, HoldStatus } from "../ticketing-messages.ts";
-import { OUTAGES } from "../ticketing-versions.ts";
+import { OUTAGES, UNPAID_ORDER_EMAILS } from "../ticketing-versions.ts";
 import type { Office } from "../office/office.ts";
+import { reserved } from "./hold-deadlines.ts";
 
 const intervalUs = 5_000_000;
 
@@ -45,9 +46,7 @@ export class OutageWatch {
     const { holds, deadlines } = this.office;
     const awayUs = context.now - (this.dueAt - intervalUs); // The outage may have begun right after the timer was set.
     const wasAway = this.hasMissed(this.dueAt, context);
-    const longer = wasAway
-      ? holds.slotsById().filter((slot) => holds.status[slot] === HoldStatus.Pending)
-      : [];
+    const longer = wasAway ? holds.slotsById().filter((slot) => this.hasLostTime(slot, context)) : [];
     for (const slot of longer) {
       deadlines.keepUntil(slot, holds.deadline[slot] + awayUs, context);
       if (holds.placedAt[slot] !== 0) holds.placedAt[slot] += awayUs;
@@ -55,5 +54,12 @@ export class OutageWatch {
     this.dueAt = 0;
     if (holds.pendingCount > 0) this.begin(context);
     return longer;
+  }
+
+  /** A reservation keeps the deadline that its guest was told, unless that fell into the outage. */
+  private hasLostTime(slot: number, { now, version }: Context): boolean {
+    const { status, extended, deadline } = this.office.holds;
+    const isDated = version >= UNPAID_ORDER_EMAILS && extended[slot] === reserved;
+    return status[slot] === HoldStatus.Pending && (!isDated || deadline[slot] <= now + intervalUs);
   }
 }

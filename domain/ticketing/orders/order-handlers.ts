@@ -34,6 +34,7 @@ export class OrderHandlers {
       | "tickets"
       | "payments"
       | "charges"
+      | "receipts"
       | "orders"
       | "change"
       | "checks"
@@ -235,19 +236,17 @@ export class OrderHandlers {
     };
   }
 
-  /** Describes a ticket of a cancelled show that waits for its refund at the box office; nothing for any other. */
+  /** Lists the payments of a ticket of a cancelled show that waits for its refund at the box office; nothing for any other. */
   private uncollected(ticketId: number): { way: PaymentWay; amount: number; assetId: number }[] {
-    const { tickets, shows, charges } = this.office;
+    const { tickets, shows, charges, receipts } = this.office;
     const { phase, terms } = shows.get(tickets.showOf(ticketId))!;
     const isOwed = phase === SalePhase.Cancelled && tickets.statusOf(ticketId) === TicketStatus.Valid;
     if (!isOwed || !charges.isPaidAtWindow(ticketId)) return [];
-    return [
-      {
-        way: PaymentWay.Cash,
-        amount: tickets.pageOf(ticketId).price[tickets.rowOf(ticketId)],
-        assetId: terms.assetId,
-      },
-    ];
+    return charges.of(ticketId).map(({ way, paymentId, amount }) => ({
+      way: receipts.paymentMethodOf(way, paymentId),
+      amount,
+      assetId: terms.assetId,
+    }));
   }
 
   /** Finds the account of an order that the caller may read; otherwise rejects the request. */

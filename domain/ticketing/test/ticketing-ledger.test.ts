@@ -133,7 +133,16 @@ test.each(METHODS.flatMap((first) => METHODS.map((second) => [first, second])))(
     expect(counter.booked(() => true, "taxAmount")).toBe(2 * 65);
 
     counter.send("CancelShow", { showId: 7 }, operator);
+    const transferred = (first === Transfer ? 600 : 0) + (second === Transfer ? 1_500 : 0);
+    expect(counter.order(sale)).toMatchObject({
+      owedTransferAmount: transferred,
+      owedCashAmount: 2_100 - transferred,
+    });
     for (const ticketId of [1, 2]) counter.send("RefundTickets", { ticketId, ticketCount: 1 });
+    const confirmed = [...counter.host.ticketing.office.emails.due.values()].filter(({ kind }) =>
+      kind.endsWith("-back"),
+    );
+    expect(confirmed.reduce((total, { amount }) => total + amount, 0)).toBe(2_100 - transferred);
     expect(METHODS.map((way) => counter.bookedBy(way))).toEqual([0, 0, 0]);
     expect(sum(counter.list("CreditNotes", "lines", { paymentId: sale.paymentId }), "amount")).toBe(2_100);
   },

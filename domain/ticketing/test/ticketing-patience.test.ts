@@ -72,6 +72,21 @@ test("an outage of the cluster does not shorten a hold", () => {
   expect(drawing(host)).toBe("............");
 });
 
+test("an outage moves the deadline of a reservation only if it falls into the outage", () => {
+  const host = new BoxOfficeHost({ outageUs: 3_000_000 }).activate(5);
+  for (const command of chartCommands(hall)) host.send(command);
+  host.send("CreateShow", { ...showTerms, payLaterUs: dayUs });
+  const dates = [host.now + 300_000_000, host.now + dayUs];
+  const holdIds = dates.map((payBy, nth) => {
+    const [{ holdId }] = holdSeats(host, [2 * nth, 2 * nth + 1]);
+    host.send("ReserveHold", { holdId, payBy }, customer(2));
+    return holdId;
+  });
+  host.advanceTo(host.now + 600_000_000);
+  const deadlines = holdIds.map((holdId) => host.send("Hold", { holdId }, customer(2))[0]["deadline"]);
+  expect(deadlines).toEqual([dates[0] + 600_000_000, dates[1]]);
+});
+
 test("seats can be reserved for later payment, once and for as long as the show allows", () => {
   const host = drawn(["......"], { payLaterUs: 3 * dayUs });
   const [{ holdId }] = holdSeats(host, [0, 1]);
