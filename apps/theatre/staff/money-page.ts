@@ -86,17 +86,7 @@ export function moneyPage(facts: MoneyFacts): Html {
         ),
         "No unpaid invoices.",
       )}
-      <details id="invoice" ${holdId !== "" && "open"}>
-        <summary>Create an invoice</summary>
-        <form method="post" action="/staff/money/invoices">
-          <label>Hold number <input name="hold" value="${holdId}" inputmode="numeric" required /></label>
-          <label>Hold the seats until <input type="date" name="until" min="${day}" required /></label>
-          <label
-            >Name and address <textarea name="recipient" rows="4" maxlength="200" required></textarea>
-          </label>
-          <button>Create invoice</button>
-        </form>
-      </details>
+      ${invoiceForm(holdId, day)}
     </section>
     <div class="panels">
       <section>
@@ -148,10 +138,28 @@ export function moneyPage(facts: MoneyFacts): Html {
         <label
           >Email address, or the name at the box office or on an invoice <input name="guest" required
         /></label>
+        <label
+          >If a refund is still to pay
+          <select name="whenOwed">
+            <option value="keep">Keep the data</option>
+            <option value="erase">Erase it anyway</option>
+          </select></label
+        >
         ${NO_DEFAULT_BUTTON}
         ${confirmed("Erase name and address", "This cannot be undone. Invoices to this guest lose their recipient: first print those that you must keep.", html`<button>Erase permanently</button>`)}
       </form>
     </section>`;
+}
+
+function invoiceForm(holdId: string, day: string): Html {
+  if (holdId === "")
+    return html`<p class="dim">To create an invoice, find its seats on the Office screen.</p>`;
+  return html`<form id="invoice" method="post" action="/staff/money/invoices">
+    <input type="hidden" name="hold" value="${holdId}" />
+    <label>Hold the seats until <input type="date" name="until" min="${day}" required /></label>
+    <label>Name and address <textarea name="recipient" rows="4" maxlength="200" required></textarea></label>
+    <button>Create invoice</button>
+  </form>`;
 }
 
 /** Form for the books of a month. @param accountIds the accounts that take money for tickets */

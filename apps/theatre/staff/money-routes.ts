@@ -12,7 +12,7 @@ import { type Office, officeFor } from "../site/office.ts";
 import { acceptForms, FORM_ROUTE, once, textOf } from "./staff-forms.ts";
 import { VenueClock } from "./venue-clock.ts";
 import { bookkeeperOf, BOX_OFFICE, mayRead } from "./money-access.ts";
-import { moneyFacts, staffName } from "./money-facts.ts";
+import { isOwedMoney, moneyFacts, staffName } from "./money-facts.ts";
 import { booksForm, moneyPage } from "./money-page.ts";
 import { monthFile } from "./month-file.ts";
 import { explainErrors, sendPage, staffPages } from "@lockstep/host/features/pages/staff-pages";
@@ -21,6 +21,8 @@ import { showNames } from "../books/show-names.ts";
 
 const ERASED =
   "The guest's data has been erased. An unassigned bank transfer keeps its payer's name until you assign or dismiss it.";
+const STILL_OWED =
+  "Nothing was erased, because this guest is still owed a refund. Pay it first: an erasure removes the name and the bank account.";
 
 /** Issuer of a node without a site. It asks for the time zone late, since the first use of `Intl` would delay the start. */
 const UNNAMED_ISSUER: Issuer = {
@@ -150,6 +152,9 @@ export const moneyRoutes: GatewayPlugin = async (app) => {
   });
   app.post<MoneyRoute>("/staff/money/forget", form, async (request, reply) => {
     const [office, guest] = [officeOf(request), textOf(request.body, "guest")];
+    if (textOf(request.body, "whenOwed") === "keep" && (await isOwedMoney(bookkeeperOf(request), guest))) {
+      return send(request, reply, { said: STILL_OWED });
+    }
     // Only the history knows a guest whose shows have left memory, but they still have a key.
     const hasKey = app.personalData?.numberOf({ text: guest }) !== undefined;
     const count = guest.includes("@")

@@ -1,4 +1,3 @@
-import { createHash } from "node:crypto";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { type BankAccount, ibanIn } from "@lockstep/domain/contract/values/iban";
 import { Problem } from "@lockstep/gateway/problem";
@@ -84,11 +83,8 @@ export function refundRoutes(
       if (erased !== undefined) {
         throw new Problem("NOT_FOUND", `Order ${erased.orderId} no longer has an account. Enter one first.`);
       }
-      // The same refunds make the same id, so that the bank can refuse a second upload.
-      const id = createHash("sha256")
-        .update(refunds.map((each) => `${each.refundId} ${each.amount} ${each.iban}`).join())
-        .digest("hex")
-        .slice(0, 24);
+      // The id stays when a row is corrected or paid, so that the bank can refuse a second upload.
+      const id = `lockstep-refunds-${refunds[0]!.fileId}`;
       const transfers = refunds.map(({ refundId, orderId, amount, iban, holder, name }) => ({
         id: `refund-${refundId}`,
         to: { iban, holder: holder || name },

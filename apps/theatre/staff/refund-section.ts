@@ -70,11 +70,12 @@ function methodOf({ way, isRefused, isUnknown, isDisputed, fileId }: Refund): st
   return isRefused ? "card refund failed" : METHOD_LABELS[way];
 }
 
-function accountOf({ way, isRefused, orderId, name, iban, holder }: Refund): Content {
+function accountOf({ way, isRefused, orderId, name, iban, holder, fileId }: Refund): Content {
   if ((way !== "transfer" && !isRefused) || orderId === undefined) return false;
   return html` ${iban !== "" && `to ${printedIban(iban)}`}
     <details>
       <summary>${iban === "" ? "Enter the account" : "Change the account"}</summary>
+      ${fileId !== undefined && html`<p>If your bank already has the file, it pays the account in it. Do not upload the file again.</p>`}
       <form method="post" action="/staff/money/refund-accounts/${orderId}">
         <label>IBAN <input name="iban" required autocomplete="off" /></label>
         <label

@@ -199,6 +199,10 @@ test("refunds go to the account of the statement, or to one that the guest enter
   expect(await client.query("ticketing.order", { orderId: known.orderId })).toMatchObject({
     owedAmount: 6_300,
   });
+  await staff(`/refund-accounts/${asked.orderId}`, { iban: OF_VENUE, holder: "Other" });
+  expect(await staff(path)).toContain(/<MsgId>.+/.exec(file)![0]);
+  const erasure = { guest: known.mail.toUpperCase(), whenOwed: "keep" };
+  expect(await staff("/forget", erasure)).toContain("still owed a refund");
   const later = await invoice();
   await client.command("ticketing.pay-order", { orderId: later.orderId, way: "transfer", amount: 7_000 });
   await staff(`/refund-accounts/${later.orderId}`, { iban: "NL91 ABNA 0417 1643 00", holder: "Later" });
@@ -207,7 +211,7 @@ test("refunds go to the account of the statement, or to one that the guest enter
 
   const keyOfAccount = (): unknown => node.node.node.personal!.numberOf({ text: OF_SCHOOL });
   expect(keyOfAccount()).toBeDefined();
-  await client.command("ticketing.forget-customer", { mail: known.mail });
+  await staff("/forget", erasure);
   await expect.poll(keyOfAccount).toBeUndefined();
 });
 

@@ -7,7 +7,7 @@ export interface CreditTransfer {
 }
 
 export interface TransferBatch {
-  /** At most 35 letters and digits. Banks use it to notice a file that is uploaded twice. */
+  /** At most 35 characters. Banks use it to notice a file that is uploaded twice. */
   readonly id: string;
   readonly from: BankAccount;
   readonly createdAt: Date;

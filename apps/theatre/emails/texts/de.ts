@@ -95,7 +95,8 @@ export const de: typeof en = {
   mailVoided:
     "Wir haben eine Rechnung für {show} storniert. Bitte überweisen Sie nichts mit ihrem Verwendungszweck.",
   mailRefundDueTitle: "Erstattung ausstehend: {show}",
-  mailRefundDue: "Sie haben für {show} mehr bezahlt, als Ihre Bestellung jetzt kostet.",
+  mailRefundDue:
+    "Ihre Bestellung für {show} wurde geändert oder überzahlt. Sie erhalten deshalb Geld zurück.",
   mailMovedUnpaid: "{show} wurde auf {time} verlegt. Ihre Reservierung gilt für den neuen Termin.",
   mailShowCancelled: "Leider müssen wir Ihnen mitteilen, dass {show} ausfällt.",
   mailCancelledTransfer:

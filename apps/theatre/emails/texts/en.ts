@@ -90,7 +90,7 @@ export const en = {
   mailVoidedTitle: "Invoice cancelled: {show}",
   mailVoided: "We have cancelled an invoice for {show}. Please do not transfer money with its reference.",
   mailRefundDueTitle: "A refund is due: {show}",
-  mailRefundDue: "You have paid more for {show} than your order now costs.",
+  mailRefundDue: "Your order for {show} has been changed or overpaid, so we owe you a refund.",
   mailMovedUnpaid: "{show} has been rescheduled to {time}. Your reservation moves with it.",
   mailShowCancelled: "We are sorry to tell you that {show} has been cancelled.",
   mailCancelledTransfer:

@@ -92,7 +92,8 @@ export const es: typeof en = {
   mailVoidedTitle: "Factura anulada: {show}",
   mailVoided: "Hemos anulado una factura de {show}. No haga transferencias con su concepto.",
   mailRefundDueTitle: "Reembolso pendiente: {show}",
-  mailRefundDue: "Ha pagado por {show} más de lo que cuesta ahora su pedido.",
+  mailRefundDue:
+    "Su pedido para {show} se ha modificado o se ha pagado de más, por lo que le debemos un reembolso.",
   mailMovedUnpaid: "{show} se ha trasladado al {time}. Su reserva vale para la nueva fecha.",
   mailShowCancelled: "Lamentamos comunicarle que {show} se ha cancelado.",
   mailCancelledTransfer:

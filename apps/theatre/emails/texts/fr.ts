@@ -94,7 +94,8 @@ export const fr: typeof en = {
   mailVoided:
     "Nous avons annulé une facture pour {show}. Merci de ne pas faire de virement avec sa référence.",
   mailRefundDueTitle: "Remboursement à venir : {show}",
-  mailRefundDue: "Vous avez payé pour {show} plus que le montant actuel de votre commande.",
+  mailRefundDue:
+    "Votre commande pour {show} a été modifiée ou payée en trop : nous vous devons un remboursement.",
   mailMovedUnpaid: "{show} est reporté au {time}. Votre réservation vaut pour la nouvelle date.",
   mailShowCancelled: "Nous avons le regret de vous annoncer l’annulation de {show}.",
   mailCancelledTransfer:

@@ -30,7 +30,9 @@ export function ShowChoice(): JSX.Element {
   return (
     <Choice
       label="Show"
-      options={comingShows().map((show) => [show.showId, titleOf(show)] as const)}
+      options={comingShows().map(
+        (show) => [show.showId, titleOf(show) + (show.phase === "cancelled" ? " (cancelled)" : "")] as const,
+      )}
       value={selectedShowId.value}
       onChange={(showId) => (selectedShowId.value = showId)}
     />

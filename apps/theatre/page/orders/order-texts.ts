@@ -58,7 +58,7 @@ export function entryText(entry: Entry, show: string): string {
     paymentRequested: `Payment of ${amount} requested`,
     invoiced: `Invoice for ${amount} issued`,
     reserved: `${tickets} for ${show} reserved until ${dateText(deadline)}`,
-    paymentFailed: `Payment of ${amount} failed or was cancelled`,
+    paymentFailed: `Request for ${amount} ended without a payment`,
     paid: `Paid ${amount} (${method})`,
     issued: `${tickets} issued for ${show}`,
     exchanged: `${tickets} exchanged, now for ${show}`,

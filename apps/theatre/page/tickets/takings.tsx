@@ -1,4 +1,4 @@
-import { type Signal, signal } from "@preact/signals";
+import { type Signal, signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { moneyText, priceColour } from "../box-office/purchase/money.ts";
@@ -23,6 +23,16 @@ export function Takings({ feed }: { readonly feed: ShowFeed }): JSX.Element | nu
     const timer = setInterval(() => !document.hidden && load(), LOOK_MS);
     return () => clearInterval(timer);
   }, [showId, tickets.value]);
+  const bands = useSignal<Reply<"ticketing.price-bands">["bands"]>([]);
+  useEffect(() => {
+    client
+      .peek()
+      ?.query("ticketing.price-bands", { showId })
+      .then(
+        (reply) => (bands.value = reply.bands),
+        () => (bands.value = []), // Bands have no names before version 5.
+      );
+  }, [showId]);
   const now = report.value;
   if (now?.showId !== showId) return null;
   const soldCount = now.sales.reduce((sum, { ticketCount }) => sum + ticketCount, 0);
@@ -39,7 +49,8 @@ export function Takings({ feed }: { readonly feed: ShowFeed }): JSX.Element | nu
               <tr key={`${category} ${priceType}`}>
                 <td>
                   <i class="price-mark" data-status="free" data-price={priceColour(category)} />
-                  {moneyText(feed, price)} {priceName}
+                  {moneyText(feed, price)} {bands.value.find((band) => band.category === category)?.name}{" "}
+                  {priceName}
                 </td>
                 <td>{count(sale?.ticketCount ?? 0)}</td>
                 <td>{moneyText(feed, sale?.paidAmount ?? 0)}</td>

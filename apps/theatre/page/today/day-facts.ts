@@ -1,4 +1,5 @@
 import { clusterNowUs } from "@lockstep/web/page/session/cluster-clock.ts";
+import { nodes } from "@lockstep/web/page/session/nodes.ts";
 import type { client } from "@lockstep/web/page/session/session.ts";
 import { knownHalls } from "../box-office/hall/hall.ts";
 import { type ShowSummary, shows } from "../box-office/show-feed.ts";
@@ -22,6 +23,10 @@ export interface DayFacts {
 }
 
 const SHOWS_MAX = 4;
+const PAUSED: Fact = {
+  text: "Restored from a backup: emails and card refunds wait for an operator",
+  href: "/manual/backup",
+};
 
 export async function loadDayFacts(from: Client): Promise<DayFacts> {
   const nowUs = clusterNowUs();
@@ -37,11 +42,12 @@ export async function loadDayFacts(from: Client): Promise<DayFacts> {
     ),
     ifAllowed(officeFacts(from)),
   ]);
+  const isPaused = nodes.peek().some(({ report }) => report?.isPaused === true);
   return {
     isToday: today.length > 0,
     shows: withSales,
     money: office?.money,
-    attention: office?.attention ?? [],
+    attention: [...(isPaused ? [PAUSED] : []), ...(office?.attention ?? [])],
   };
 }
 

@@ -15,6 +15,8 @@ export interface NodeReport {
   readonly halted?: string;
   readonly shortage?: string;
   readonly isQuarantined: boolean;
+  /** True in a restored cluster whose effects wait for an operator. */
+  readonly isPaused?: boolean;
   /** Index up to which a majority of the nodes is known to have the same outputs as this one. */
   readonly agreedIndex: number;
   readonly appliedIndex: number;
