@@ -152,8 +152,9 @@ export function moneyPage(facts: MoneyFacts): Html {
 }
 
 function invoiceForm(holdId: string, day: string): Html {
-  if (holdId === "")
+  if (holdId === "") {
     return html`<p class="dim">To create an invoice, find its seats on the Office screen.</p>`;
+  }
   return html`<form id="invoice" method="post" action="/staff/money/invoices">
     <input type="hidden" name="hold" value="${holdId}" />
     <label>Hold the seats until <input type="date" name="until" min="${day}" required /></label>
