@@ -57,6 +57,8 @@ export class BatchFollower {
   private deliveredCommit = 0;
   private lastTrouble = "";
   private shortTries = 0;
+  /** Last batch that did not follow the one before it, and how often in a row. */
+  private broken = { index: 0, times: 0 };
 
   constructor(private readonly parts: FollowerParts) {}
 
@@ -71,12 +73,7 @@ export class BatchFollower {
     this.end = () => (isEnded = true);
     void this.match().then((last) => {
       if (isEnded) return;
-      if (last === undefined) {
-        void this.parts.world.wait(TRY_AGAIN_MS).then(() => {
-          if (!isEnded) this.restart();
-        });
-        return;
-      }
+      if (last === undefined) return this.restartLater();
       this.last = last;
       this.deliveredCommit = this.highWaterIndex = 0;
       const stop = this.parts.shared.follow(last.index + 1, async (bytes) => {
@@ -103,6 +100,15 @@ export class BatchFollower {
   restart(): void {
     this.stop();
     this.start();
+  }
+
+  private restartLater(): void {
+    this.stop();
+    let isEnded = false;
+    this.end = () => (isEnded = true);
+    void this.parts.world.wait(TRY_AGAIN_MS).then(() => {
+      if (!isEnded) this.restart();
+    });
   }
 
   /** Notes that the shared log is durable up to here, as the writer of a term reports. */
@@ -187,7 +193,7 @@ export class BatchFollower {
       return;
     }
     if (batch.previousHash !== this.last.hash) {
-      this.restart(); // The servers have lost batches that they had sent before, and others are in their place.
+      this.onBrokenChain(index);
       return;
     }
     this.highWaterIndex = Math.max(this.highWaterIndex, batch.highWaterIndex);
@@ -195,6 +201,20 @@ export class BatchFollower {
     const before = this.last;
     this.last = { index, term, hash: batch.hash };
     this.deliver(before, [{ index, term, kind, data: bytes }]);
+  }
+
+  /**
+   * The first time, the servers may have replaced batches that they had sent and lost. If the same batch does not fit
+   * again, they disagree about the one before it.
+   */
+  private onBrokenChain(index: number): void {
+    this.broken = { index, times: index === this.broken.index ? this.broken.times + 1 : 1 };
+    if (this.broken.times === 1) return this.restart();
+    if (this.broken.times === 2) {
+      const text = `the shared log's batch at index ${index} does not follow the one before it: a replica of the log has diverged`;
+      this.parts.logger.error({ index }, text);
+    }
+    this.restartLater();
   }
 
   private deliver(before: SamePlace, entries: Message["entries"]): void {

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { Batch, BatchKind, sealBatch } from "../log/batches/batch.ts";
 import { EntryKind, type Entry } from "../raft/storage.ts";
 import { createMessage, MessageType } from "../raft/message.ts";
@@ -275,6 +275,28 @@ test("a follower takes the batches that replace some that the log's servers have
   expect(own.map(({ index, term }) => `${index}@${term}`)).toEqual(["1@1", "2@1", "3@2", "4@2"]);
   expect([...committed]).toEqual(["1@1", "2@1", "3@2"]);
   follower.stop();
+});
+
+test("a node whose servers contradict each other says so once, asks rarely, and follows when they agree", async () => {
+  const { rig, log, write } = await threeNodes();
+  const nodeId = otherThan(rig, rig.leader!.nodeId);
+  await rig.runAsync(300);
+  log.cut.add(nodeId);
+  const at = log.batches.length;
+  await write();
+  const right = log.batches[at];
+  log.batches[at] = entriesOf(at + 1, 1)[at].data;
+  log.latencyMs = 1;
+  log.cut.clear();
+  const reads = vi.spyOn(log, "read");
+  await log.append(at + 2, entriesOf(at + 2, 1)[at + 1].data);
+  await rig.runAsync(1_000);
+  expect(rig.nodes.get(nodeId)!.lines.filter((line) => line.includes("has diverged"))).toHaveLength(1);
+  expect(reads.mock.calls.length).toBeLessThan(40);
+  log.batches.splice(at, Infinity, right);
+  await write();
+  await rig.runAsync(500);
+  expect(rig.node(nodeId).nodeState.appliedIndex).toBe(log.batches.length);
 });
 
 test("a batch that is lost on the way is sent again, before those behind it", async () => {

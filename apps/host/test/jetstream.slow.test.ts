@@ -125,22 +125,22 @@ test.skipIf(natsMissing !== undefined)(
   },
 );
 
-test.skipIf(natsMissing !== undefined)(
-  "a NATS server that hangs is left for another one, also while it takes no more bytes",
-  { timeout },
-  async () => {
-    const trial = await begin(await NatsServers.start(3));
-    await isOnAllServers(trial);
-    const { servers } = trial;
-    for (const number of servers.numbers) {
-      servers.signal(number, "SIGSTOP");
-      await goesOn(trial);
-      servers.signal(number, "SIGCONT");
-      await goesOn(trial);
-    }
-    expect(await problemsOf(trial)).toEqual([]);
-  },
-);
+// One hang for each set of servers: in NATS 2.9.10, a deposed leader may never catch up, and a second hang would end the quorum.
+test.skipIf(natsMissing !== undefined).for([
+  ["the writer is connected to", (servers: NatsServers) => servers.busiest()],
+  ["leads the stream", (servers: NatsServers) => servers.leaderOf("testing-log")],
+] as const)("nothing is lost when the NATS server that %s hangs", { timeout }, async ([, choose]) => {
+  const trial = await begin(await NatsServers.start(3));
+  await isOnAllServers(trial);
+  await goesOn(trial);
+  const { servers } = trial;
+  const number = await choose(servers);
+  servers.signal(number, "SIGSTOP");
+  await goesOn(trial);
+  servers.signal(number, "SIGCONT");
+  await goesOn(trial);
+  expect(await problemsOf(trial)).toEqual([]);
+});
 
 test.skipIf(natsMissing !== undefined)(
   "a log that was made while a NATS server was away is copied to it when it is there, and operators learn of both",

@@ -21,8 +21,10 @@ interface NatsServersOptions {
   readonly settings?: string;
 }
 
-interface JetStreamReport {
-  readonly account_details?: { stream_detail?: { name: string; state: { last_seq: number } }[] }[];
+interface StreamReport {
+  readonly name: string;
+  readonly state: { readonly last_seq: number };
+  readonly cluster?: { readonly leader?: string };
 }
 
 /** NATS servers with JetStream on the loopback address; three of them form a cluster. `stopProcesses` ends them. */
@@ -90,11 +92,40 @@ export class NatsServers {
     await until(async () => (await ofAll()).every(isComplete), "every NATS server has every stream");
   }
 
+  /** Finds the server that leads a stream. */
+  async leaderOf(stream: string): Promise<number> {
+    let leader: string | undefined;
+    await until(async () => {
+      leader = (await this.streamsOf(0)).find(({ name }) => name === stream)?.cluster?.leader;
+      return leader !== undefined;
+    }, `${stream} has a leader`);
+    return Number(leader!.slice(1));
+  }
+
+  /** Finds the server of the client that has sent the most bytes. */
+  async busiest(): Promise<number> {
+    const bytes = await Promise.all(
+      this.numbers.map(async (number) => {
+        const { connections } = await this.report<{ connections: { in_bytes: number }[] }>(number, "connz");
+        return Math.max(0, ...connections.map(({ in_bytes }) => in_bytes));
+      }),
+    );
+    return bytes.indexOf(Math.max(...bytes));
+  }
+
   private async lastSequencesOf(number: number): Promise<Map<string, number>> {
-    const response = await fetch(`http://127.0.0.1:${this.monitoringPortOf(number)}/jsz?streams=true`);
-    const { account_details = [] } = (await response.json()) as JetStreamReport;
-    const streams = account_details.flatMap(({ stream_detail = [] }) => stream_detail);
-    return new Map(streams.map(({ name, state }) => [name, state.last_seq]));
+    return new Map((await this.streamsOf(number)).map(({ name, state }) => [name, state.last_seq]));
+  }
+
+  private async streamsOf(number: number): Promise<StreamReport[]> {
+    type Report = { account_details?: { stream_detail?: StreamReport[] }[] };
+    const { account_details = [] } = await this.report<Report>(number, "jsz?streams=true");
+    return account_details.flatMap(({ stream_detail = [] }) => stream_detail);
+  }
+
+  private async report<Report>(number: number, path: string): Promise<Report> {
+    const response = await fetch(`http://127.0.0.1:${this.monitoringPortOf(number)}/${path}`);
+    return (await response.json()) as Report;
   }
 
   private monitoringPortOf(number: number): number {
