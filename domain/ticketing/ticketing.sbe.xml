@@ -1665,6 +1665,13 @@
       <field name="orderId" id="10" description="the order" type="idOptional" presence="optional" sinceVersion="5"/>
       <data name="recipient" id="11" description="name and address of the school or group" type="utf8Max643"/>
     </group>
+    <group name="reservations" id="2" description="unpaid orders without an invoice, the earliest deadline first" dimensionType="groupSizeMax500" blockLength="28" sinceVersion="5">
+      <field name="orderId" id="1" description="the order" type="id"/>
+      <field name="assetId" id="2" description="asset of the amount" type="u32"/>
+      <field name="dueAmount" id="3" description="amount that is still to be paid (minor units)" type="u53"/>
+      <field name="payBy" id="4" description="time until which the seats are held; 0 if they are free again (microseconds since 1970)" type="u53"/>
+      <data name="name" id="5" description="name of the customer; empty if unknown" type="utf8Max188"/>
+    </group>
   </sbe:message>
   <sbe:message name="OwedMoneyList" id="328" description="Outstanding refunds, by payment method." sinceVersion="3" blockLength="0">
     <group name="refunds" id="1" description="refunds of tickets, and deposits that are owed back" dimensionType="groupSizeMax500" blockLength="48">

@@ -33,7 +33,7 @@ export async function moneyFacts(
       delay(CATCH_UP_MS_MAX, undefined, { ref: false }),
     ]);
   }
-  const [{ assets }, owed, { invoices }, { clerks }, { accounts }] = await Promise.all([
+  const [{ assets }, owed, unpaid, { clerks }, { accounts }] = await Promise.all([
     office.query("accounts.assets", {}),
     office.query("ticketing.owed-money", {}),
     office.query("ticketing.open-invoices", {}),
@@ -55,7 +55,7 @@ export async function moneyFacts(
     const { ownerPrincipalId } = await records.query("accounts.account", { accountId });
     payeeNames.set(accountId, await staffName(records, ownerPrincipalId));
   }
-  return { assets, clock, owed, invoices, clerks, people, shows, payees, payeeNames, receipts, day };
+  return { assets, clock, owed, ...unpaid, clerks, people, shows, payees, payeeNames, receipts, day };
 }
 
 /** @param records requests of an operator, because a clerk may not read other principals */

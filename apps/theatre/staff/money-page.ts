@@ -18,6 +18,7 @@ export interface MoneyFacts {
   readonly clock: VenueClock;
   readonly owed: ticketing.OwedMoneyList;
   readonly invoices: ticketing.InvoiceList["invoices"];
+  readonly reservations?: ticketing.InvoiceList["reservations"];
   readonly clerks: ticketingHistory.ClerkCashList["clerks"];
   /** Names of the clerks, by their principals. */
   readonly people: ReadonlyMap<number, string>;
@@ -88,6 +89,7 @@ export function moneyPage(facts: MoneyFacts): Html {
       )}
       ${invoiceForm(holdId, day)}
     </section>
+    ${reservationSection(facts)}
     <div class="panels">
       <section>
         <h2>Bank transfers</h2>
@@ -149,6 +151,20 @@ export function moneyPage(facts: MoneyFacts): Html {
         ${confirmed("Erase name and address", "This cannot be undone. Invoices to this guest lose their recipient: first print those that you must keep.", html`<button>Erase permanently</button>`)}
       </form>
     </section>`;
+}
+
+function reservationSection({ reservations = [], assets, clock }: MoneyFacts): Html | false {
+  if (reservations.length === 0) return false;
+  const rows = reservations.map(({ orderId, name, assetId, dueAmount, payBy }) => [
+    html`<a href="/staff/#orders/${orderId}">${orderId}</a>`,
+    name,
+    moneyText(assets, assetId, dueAmount),
+    clock.text(payBy),
+  ]);
+  return html`<section>
+    <h2>Reservations without an invoice</h2>
+    ${staffTable("Unpaid reservations", ["Order", "For", "Due", "Seats held until"], rows)}
+  </section>`;
 }
 
 function invoiceForm(holdId: string, day: string): Html {

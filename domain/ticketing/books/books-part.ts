@@ -200,6 +200,16 @@ export const booksPart = addedIn(BOOKS, {
           orderId: since(ORDER_LEDGER, optional(id("the order"))),
           recipient,
         }),
+        reservations: since(
+          ORDER_LEDGER,
+          group(500, "unpaid orders without an invoice, the earliest deadline first", {
+            orderId: id("the order"),
+            assetId,
+            dueAmount: u53("amount that is still to be paid", "minor units"),
+            payBy: invoice.payBy,
+            name,
+          }),
+        ),
       },
     },
     OwedMoneyList: {

@@ -19,6 +19,15 @@ export interface Unpaid {
   readonly dueAmount: number;
 }
 
+/** An unpaid order without an invoice. */
+export interface Reservation {
+  readonly orderId: number;
+  readonly name: string;
+  readonly assetId: number;
+  readonly dueAmount: number;
+  readonly payBy: number;
+}
+
 /** Money that the office has received for an order. */
 type Received = Pick<Deposit, "way" | "amount" | "transferId">;
 
@@ -53,6 +62,7 @@ export class OrderLedger {
       | "invoiceHandlers"
       | "transferHandlers"
       | "emailHandlers"
+      | "reservationNotices"
     >,
   ) {}
 
@@ -66,6 +76,25 @@ export class OrderLedger {
     }
     const dueAmount = Math.max(0, this.priceOf(slots) - this.depositedBy(orderId));
     return { slots, payment: slots.length === 0 ? undefined : open, dueAmount };
+  }
+
+  /** Lists the unpaid orders that have no invoice, the earliest deadline first. */
+  reservations(context: Context): Reservation[] {
+    const { holds, orders, payments, reservationNotices } = this.office;
+    const byOrder = new Map<number, number[]>();
+    for (const holdId of holds.notes.keys()) {
+      const slot = holds.find(holdId);
+      const orderId = reservationNotices.orderOf(slot, context);
+      const { invoiceNumber = 0 } = payments.open.get(orders.get(orderId)?.paymentId ?? 0) ?? {};
+      if (orderId !== 0 && invoiceNumber === 0) byOrder.set(orderId, [...(byOrder.get(orderId) ?? []), slot]);
+    }
+    return Array.from(byOrder, ([orderId, slots]) => ({
+      orderId,
+      name: orders.get(orderId)?.name ?? "",
+      assetId: holds.showAt(slots[0]).terms.assetId,
+      dueAmount: Math.max(0, this.priceOf(slots) - this.depositedBy(orderId)),
+      payBy: Math.min(...slots.map((slot) => holds.deadline[slot])),
+    })).sort((a, b) => a.payBy - b.payBy || a.orderId - b.orderId);
   }
 
   dueOn(invoice: Payment): number {

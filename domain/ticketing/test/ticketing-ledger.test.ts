@@ -445,3 +445,15 @@ function playStep(counter: Counter, sale: Sale, real: Record<number, number>, ra
   }
   return false;
 }
+
+test("every unpaid order is listed once, as an invoice or a reservation, until it is paid or ends", () => {
+  const counter = new Counter();
+  const [invoiced, partly, paid, ended] = [true, false, false, false].map((each) => counter.reserve(each));
+  counter.pay(partly, Cash, 600);
+  counter.pay(paid, Cash, 2_100);
+  counter.send("CancelOrder", { orderId: ended.orderId });
+  expect(counter.send("OpenInvoices")).toMatchObject({
+    invoices: [{ orderId: invoiced.orderId, dueAmount: 2_100 }],
+    reservations: [{ orderId: partly.orderId, name: "School", dueAmount: 1_500 }],
+  });
+});

@@ -66,7 +66,7 @@ async function salesOf(from: Client, { showId }: ShowSummary): Promise<string> {
 }
 
 async function officeFacts(from: Client): Promise<Pick<DayFacts, "money" | "attention">> {
-  const [{ invoices }, owed, bank, { undelivered }] = await Promise.all([
+  const [{ invoices, reservations = [] }, owed, bank, { undelivered }] = await Promise.all([
     from.query("ticketing.open-invoices", {}),
     from.query("ticketing.owed-money", {}),
     ifAllowed(from.query("ticketing.open-transfers", {})),
@@ -75,6 +75,7 @@ async function officeFacts(from: Client): Promise<Pick<DayFacts, "money" | "atte
   const due = invoices
     .filter(({ payBy }) => payBy > 0)
     .map(({ assetId, amount, dueAmount = amount }) => ({ assetId, amount: dueAmount }));
+  const reserved = reservations.map(({ assetId, dueAmount }) => ({ assetId, amount: dueAmount }));
   const bounced = undelivered.find(({ orderId }) => orderId !== undefined);
   const counts = [
     [
@@ -94,6 +95,7 @@ async function officeFacts(from: Client): Promise<Pick<DayFacts, "money" | "atte
   return {
     money: [
       { text: `Due on invoices: ${totalText(due)}`, href: "#money" },
+      { text: `Due on reservations: ${totalText(reserved)}`, href: "#money" },
       {
         text: `Owed to guests: ${totalText([...owed.refunds, ...owed.accounts, ...owed.shows])}`,
         href: "#money",
