@@ -1,8 +1,7 @@
 import type { HistoryFigures } from "@lockstep/cluster/client/admin-messages";
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import { encodeDone } from "@lockstep/cluster/state-machine/system-messages";
-import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
-import type { MessageProtocol } from "@lockstep/domain/contract/protocol";
+
 import {
   type AnswerListener,
   type Caller,
@@ -13,15 +12,9 @@ import {
 } from "@lockstep/domain/contract/cluster-port";
 import type { PastEvents } from "@lockstep/gateway/events/past-events";
 import type { Application } from "../application.ts";
+import { historyGuards } from "./history-guards.ts";
 import type { HistoryQuestion, NodeHistory } from "./node-history.ts";
 import { ownPages, readPages } from "./past-pages.ts";
-
-/** Query that is asked first: a caller that it refuses gets no history either. */
-interface GuardQuery {
-  readonly asked: MessageProtocol;
-  readonly guard: MessageProtocol;
-  readonly field: string;
-}
 
 /** Commands of which a history makes rows in a millisecond, on a busy machine. */
 const COMMANDS_PER_MS = 200;
@@ -45,7 +38,7 @@ export function withHistory(
 ): ClusterPort & Pick<ClusterClient, "report" | "stages"> & PastEvents {
   const { projections = [] } = application;
   const schemaIds = new Set(projections.map(({ protocol }) => protocol.contract.schemaId));
-  const guards = guardsOf(application);
+  const guardOf = historyGuards(application);
   const remembered = rememberedBy(application);
   /** Asks the history, unless it is so far behind that it cannot answer in time. */
   const askHistory: NodeHistory["ask"] = (question, onAnswer) => {
@@ -108,7 +101,7 @@ export function withHistory(
       );
     const question = message.slice();
     const isLocal = consistency === "local";
-    const guard = guards.get(schemaId * TEMPLATES + view.getUint16(2, true));
+    const guard = guardOf(view);
     if (guard === undefined && isLocal) return ask(minPosition);
     const listenToGuard: AnswerListener = {
       onAnswer(_tag, outcome, bytes, position) {
@@ -118,13 +111,7 @@ export function withHistory(
         else ask(isLocal ? minPosition : Math.max(minPosition, position));
       },
     };
-    port.query(
-      caller,
-      guard === undefined ? READ_BARRIER : guardMessage(guard, view),
-      options,
-      listenToGuard,
-      0,
-    );
+    port.query(caller, guard ?? READ_BARRIER, options, listenToGuard, 0);
   };
   const readPast: PastEvents["readPast"] = (channel, key, after, listener) => {
     const question = { channel: channel.path, key: Number(key) };
@@ -139,24 +126,6 @@ export function withHistory(
     query,
     readPast,
   };
-}
-
-function guardsOf({ protocols, projections = [] }: Application): Map<number, GuardQuery> {
-  const found = new Map<number, GuardQuery>();
-  for (const { protocol, guards = {} } of projections) {
-    for (const [name, { query, field }] of Object.entries(guards)) {
-      const asked = protocol.named(name);
-      const [service, guardName] = query.split(".");
-      const guard = protocols.find(({ contract }) => contract.name === service)?.named(guardName);
-      if (asked === undefined || guard === undefined) {
-        throw new RangeError(
-          `${protocol.contract.name}.${name} is guarded by ${query}: there is no such query`,
-        );
-      }
-      found.set(protocol.contract.schemaId * TEMPLATES + asked.templateId, { asked, guard, field });
-    }
-  }
-  return found;
 }
 
 /** Returns the rejections after which the history is asked, by schema id x 65,536 + template id of the query. */
@@ -177,13 +146,6 @@ export function rememberedBy({ protocols, projections = [] }: Application): Map<
 export function isRejection(bytes: Uint8Array, code: number): boolean {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   return view.getUint16(2, true) === REJECTED && view.getUint16(8, true) === code;
-}
-
-function guardMessage({ asked, guard, field }: GuardQuery, view: DataView): Uint8Array {
-  const output = new MessageBuffer();
-  const fields = asked.decode(view, 0) as Readonly<Record<string, unknown>>;
-  guard.encode({ [field]: fields[field] }, output);
-  return output.message();
 }
 
 function templateOf(bytes: Uint8Array): number {

@@ -19,6 +19,9 @@ import {
   encodeVersionStep,
 } from "@lockstep/cluster/state-machine/system-messages";
 import { serviceVersionOf } from "@lockstep/host/application";
+import { historyGuards } from "@lockstep/host/history/history-guards";
+import { REJECTED_TEMPLATE_ID } from "@lockstep/domain/contract/contract";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { ScenarioError } from "../scenario-error.ts";
 import {
   type Caller,
@@ -209,6 +212,9 @@ export class MachineRun {
     const view = new DataView(message.buffer, message.byteOffset, message.byteLength);
     try {
       if (isOfHistory(this.tested, message)) {
+        const guard = historyGuards(this.tested)(view);
+        const verdict = guard && this.machine.query(viewOf(guard), 0, guard.byteLength, principalId, roles);
+        if (verdict && viewOf(verdict).getUint16(2, true) === REJECTED_TEMPLATE_ID) return verdict.slice();
         return this.history!.query(message, principalId, roles, this.nowUs).slice();
       }
       return this.machine.query(view, 0, message.byteLength, principalId, roles).slice();
