@@ -48,6 +48,7 @@
    <field name="Username" required="N"/>
    <field name="Password" required="N"/>
    <field name="PrivateTags" required="N"/>
+   <field name="ReportCustomFields" required="N"/>
    <field name="CancelOnDisconnect" required="N"/>
   </message>
   <message name="NewOrderSingle" msgtype="D" msgcat="app">
@@ -70,6 +71,7 @@
    <field name="ExpireTime" required="N"/>
    <field name="ExpireDate" required="N"/>
    <field name="SelfTradePrevention" required="N"/>
+   <field name="CustomFields" required="N"/>
    <field name="HandlInst" required="N"/>
    <field name="Text" required="N"/>
    <field name="TargetStrategy" required="N"/>
@@ -103,6 +105,7 @@
     <field name="ExpireTime" required="N"/>
     <field name="ExpireDate" required="N"/>
     <field name="SelfTradePrevention" required="N"/>
+    <field name="CustomFields" required="N"/>
     <field name="HandlInst" required="N"/>
     <field name="Text" required="N"/>
    </group>
@@ -169,6 +172,7 @@
    <field name="ExpireTime" required="N"/>
    <field name="ExpireDate" required="N"/>
    <field name="SelfTradePrevention" required="N"/>
+   <field name="CustomFields" required="N"/>
    <field name="HandlInst" required="N"/>
    <field name="Text" required="N"/>
   </message>
@@ -229,6 +233,7 @@
    <field name="ExecInst" required="N"/>
    <field name="MaxFloor" required="N"/>
    <field name="SelfTradePrevention" required="N"/>
+   <field name="CustomFields" required="N"/>
    <field name="TargetStrategy" required="N"/>
    <field name="PartCount" required="N"/>
    <field name="DurationSeconds" required="N"/>
@@ -277,6 +282,7 @@
    <field name="BidSize" required="N"/>
    <field name="OfferSize" required="N"/>
    <field name="TransactTime" required="N"/>
+   <field name="CustomFields" required="N"/>
   </message>
   <message name="QuoteStatusReport" msgtype="AI" msgcat="app">
    <field name="QuoteID" required="Y"/>
@@ -694,6 +700,8 @@
   <field number="5004" name="DurationSeconds" type="INT"/>
   <field number="5005" name="LastPartPx" type="PRICE"/>
   <field number="5006" name="PrivateTags" type="BOOLEAN"/>
+  <field number="5007" name="CustomFields" type="STRING"/>
+  <field number="5008" name="ReportCustomFields" type="BOOLEAN"/>
   <field number="8013" name="CancelOnDisconnect" type="BOOLEAN"/>
  </fields>
 </fix>

@@ -21,7 +21,7 @@ const RECENT_BYTES_MAX = 2 ** 22;
 export const FIX_RECENT_BYTES_MIN = 327_680;
 /** First byte of an entry with references to events, the letter J. Such entries can be joined. */
 const REFERENCES = 74;
-const REPORT_BYTES_MAX = 2_048;
+export const REPORT_BYTES_MAX = 2_048;
 const DAY_US = 86_400_000_000;
 /** Time by which a client's day may begin earlier or later than the cluster's. */
 const CLOCK_SKEW_US = 120_000_000;

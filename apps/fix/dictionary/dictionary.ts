@@ -1,3 +1,4 @@
+import { CUSTOM_FIELDS_BYTES_MAX } from "@lockstep/domain/contract/services/extensions/custom-field-messages";
 import { type FixMessage, NO_TAG } from "../codec/message.ts";
 import { readTime } from "../codec/fix-time.ts";
 import { Tag } from "./fields.ts";
@@ -33,6 +34,7 @@ export const Fault = {
 const LONGER: ReadonlyMap<number, number> = new Map([
   [Tag.SenderSubID, 400],
   [Tag.TargetSubID, 400],
+  [Tag.CustomFields, CUSTOM_FIELDS_BYTES_MAX],
   ...[Tag.Text, Tag.ListStatusText, Tag.Password, Tag.RawData, Tag.Signature].map(
     (tag) => [tag, Infinity] as const,
   ),

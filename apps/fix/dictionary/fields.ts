@@ -376,6 +376,8 @@ export const fields = {
   DurationSeconds: { tag: 5004, type: "INT" },
   LastPartPx: { tag: 5005, type: "PRICE" },
   PrivateTags: { tag: 5006, type: "BOOLEAN" },
+  CustomFields: { tag: 5007, type: "STRING" },
+  ReportCustomFields: { tag: 5008, type: "BOOLEAN" },
   CancelOnDisconnect: { tag: 8013, type: "BOOLEAN" },
 } as const;
 

@@ -52,6 +52,7 @@ const orderTerms = [
   "ExpireTime",
   "ExpireDate",
   "SelfTradePrevention",
+  "CustomFields",
   "HandlInst",
   "Text",
 ] as const satisfies readonly Member[];
@@ -83,6 +84,7 @@ export const messages: Readonly<Record<string, MessageDefinition>> = {
       "Username",
       "Password",
       "PrivateTags",
+      "ReportCustomFields",
       "CancelOnDisconnect",
     ],
   },
@@ -191,6 +193,7 @@ export const messages: Readonly<Record<string, MessageDefinition>> = {
       "ExecInst",
       "MaxFloor",
       "SelfTradePrevention",
+      "CustomFields",
       ...partTerms,
       "LastQty",
       "LastPx",
@@ -236,7 +239,17 @@ export const messages: Readonly<Record<string, MessageDefinition>> = {
   },
   Quote: {
     type: "S",
-    members: ["QuoteID!", "Account", "Symbol!", "BidPx", "OfferPx", "BidSize", "OfferSize", "TransactTime"],
+    members: [
+      "QuoteID!",
+      "Account",
+      "Symbol!",
+      "BidPx",
+      "OfferPx",
+      "BidSize",
+      "OfferSize",
+      "TransactTime",
+      "CustomFields",
+    ],
   },
   QuoteStatusReport: { type: "AI", members: ["QuoteID!", "Symbol!", "QuoteStatus", "TransactTime", "Text"] },
   BusinessMessageReject: {

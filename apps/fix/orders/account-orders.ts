@@ -31,7 +31,7 @@ export interface AccountOrdersOptions {
   readonly place: string;
   readonly outbox: SessionOutbox;
   readonly identities: RequestIdentities;
-  readonly hasPrivateTags: boolean;
+  readonly wantsTag: (tag: number) => boolean;
   readonly nowMs: () => number;
   readonly onFailed: (error: Error) => void;
 }
@@ -46,8 +46,7 @@ export class AccountOrders {
   readonly #queue = new RequestQueue();
 
   constructor(options: AccountOrdersOptions) {
-    const { client, accountId, events, markets, outbox, identities, hasPrivateTags, nowMs, onFailed } =
-      options;
+    const { client, accountId, events, markets, outbox, identities, wantsTag, nowMs, onFailed } = options;
     const ids = new ClientIds(client, accountId, options.place, () => reports.openOrders());
     const [lists, pending] = [new OrderLists(outbox, nowMs), new PendingRequests()];
     // No spreads: V8 gives each such copy a shape of its own, and with many sessions every access would be a search.
@@ -60,7 +59,7 @@ export class AccountOrders {
       lists,
       pending,
       outbox,
-      hasPrivateTags,
+      wantsTag,
       nowMs,
     });
     const account = { client, accountId, ids, lists, pending, reports, outbox, identities, nowMs, onFailed };

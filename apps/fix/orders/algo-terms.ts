@@ -2,7 +2,7 @@ import type { exchange, Market } from "@lockstep/trading/client";
 import type { Fields } from "../codec/message.ts";
 import { type FieldName, Tag } from "../dictionary/fields.ts";
 import { OrdType } from "../dictionary/values.ts";
-import { OrderRefusal, readLots, readSide, readTicks, UNSUPPORTED } from "./order-terms.ts";
+import { OrderRefusal, readCustomFields, readLots, readSide, readTicks, UNSUPPORTED } from "./order-terms.ts";
 
 type Twap = Omit<exchange.PlaceTwap, "accountId">;
 type Ladder = Omit<exchange.PlaceLadder, "accountId">;
@@ -23,6 +23,7 @@ export const ALGO_TERMS: ReadonlySet<number> = new Set([
   Tag.Side,
   Tag.OrdType,
   Tag.OrderQty,
+  Tag.CustomFields,
   Tag.Price,
   ...CHILD_TERMS,
 ]);
@@ -67,11 +68,13 @@ export function readAlgoTerms(message: Fields, market: Market): Twap | Ladder {
   if (message.get(Tag.OrdType) !== (priceTicks === undefined ? OrdType.Market : OrdType.Limit)) {
     throw new OrderRefusal(UNSUPPORTED, `${kind} has OrdType 2 with a Price, and 1 without`);
   }
+  const customFields = readCustomFields(message);
   const terms = {
     marketId: market.marketId,
     side: readSide(message),
     quantityLots: readLots(message, Tag.OrderQty, market)!,
     partCount: Number(message.get(Tag.PartCount)),
+    ...(customFields && { customFields }),
   };
   if (strategy !== TWAP) {
     return { ...terms, priceTicks: priceTicks!, toPriceTicks: readTicks(message, Tag.LastPartPx, market)! };

@@ -47,19 +47,19 @@ export class ReportBody {
   readonly #report: EventReport;
   readonly #accountId: number;
   readonly #id: string;
-  readonly #hasPrivateTags: boolean;
+  readonly #wantsTag: (tag: number) => boolean;
 
   /** @param id ExecID, unless the report has one of its own */
-  constructor(report: EventReport, accountId: number, id: string, hasPrivateTags: boolean) {
+  constructor(report: EventReport, accountId: number, id: string, wantsTag: (tag: number) => boolean) {
     this.#report = report;
     this.#accountId = accountId;
     this.#id = report.id ?? id;
-    this.#hasPrivateTags = hasPrivateTags;
+    this.#wantsTag = wantsTag;
   }
 
   writeTo(writer: MessageWriter, sendingMs: number): void {
     const { order, type, fields, fill, request, timeUs } = this.#report;
-    writeOrder(writer, order, request?.clientId ?? order.clientId, this.#hasPrivateTags);
+    writeOrder(writer, order, request?.clientId ?? order.clientId, this.#wantsTag);
     writer.integer(Tag.Account, this.#accountId).field(Tag.ExecID, this.#id).field(Tag.ExecType, type);
     writer.time(Tag.TransactTime, timeUs ? timeUs / 1_000 : sendingMs);
     if (request !== undefined) writer.field(Tag.OrigClOrdID, request.originalId);

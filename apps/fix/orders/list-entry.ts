@@ -5,6 +5,7 @@ import { Tag } from "../dictionary/fields.ts";
 import { BusinessRejectReason, MsgType } from "../dictionary/values.ts";
 import type { Handler, Request } from "../session/answers.ts";
 import { businessReject } from "../session/business-reject.ts";
+import { repeatsCustomFields } from "./custom-fields.ts";
 import { checkAccount, sendRefusal } from "./order-requests.ts";
 import {
   DUPLICATE,
@@ -199,6 +200,7 @@ const EXIT_TERMS: ReadonlySet<string> = new Set([
   "timeInForce",
   "clientOrderId",
   "clientOrderName",
+  "customFields",
 ] satisfies (keyof Terms)[]);
 
 /** @throws OrderRefusal if the orders are no bracket */
@@ -215,6 +217,9 @@ function bracketOf([entry, ...exits]: readonly Terms[]): Bracket {
       UNSUPPORTED,
       "behind the first order of a bracket come a limit order and a stop (OrdType 3), for the other Side and the same OrderQty",
     );
+  }
+  if (!exits.every(({ customFields }) => repeatsCustomFields(customFields, entry!.customFields))) {
+    throw new OrderRefusal(UNSUPPORTED, "all orders of a bracket have the CustomFields of the first");
   }
   if (entry!.triggerSide !== undefined || entry!.trailsFromPriceTicks !== undefined) {
     throw new OrderRefusal(

@@ -5,6 +5,7 @@ import { isPrivate, Tag } from "../dictionary/fields.ts";
 import { MsgType, OrdType } from "../dictionary/values.ts";
 import type { Request } from "../session/answers.ts";
 import { marketOf } from "../markets/market-directory.ts";
+import { decodeCustomFields, repeatsCustomFields } from "./custom-fields.ts";
 import { referenceOf } from "./order-entry.ts";
 import { checkAccount, checkIdentity, refuseChange } from "./order-requests.ts";
 import {
@@ -13,6 +14,7 @@ import {
   type OrderReference,
   OrderRefusal,
   readChanges,
+  readCustomFields,
   UNSUPPORTED,
 } from "./order-terms.ts";
 import type { PendingChange, PendingRequest } from "./pending-requests.ts";
@@ -203,6 +205,13 @@ const FIXED = [
 
 /** @throws OrderRefusal if a replacement would change more than an open order allows */
 function checkUnchanged(message: FixMessage, order: ReportedOrder): void {
+  const custom = readCustomFields(message);
+  if (custom && !repeatsCustomFields(custom, decodeCustomFields(termOf(order, Tag.CustomFields) ?? "{}"))) {
+    throw new OrderRefusal(
+      UNSUPPORTED,
+      "CustomFields cannot change: leave the tag out to keep those of the order",
+    );
+  }
   for (const name of FIXED) {
     const given = message.get(Tag[name]);
     if (given === undefined || (name === "TriggerPriceType" && given === "2")) continue;

@@ -6,6 +6,7 @@ import type { Field, Fields } from "../codec/message.ts";
 import { wholeIn } from "../codec/wire.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { OrdType } from "../dictionary/values.ts";
+import { decodeCustomFields, encodeCustomFields } from "./custom-fields.ts";
 
 /** Refusal of an order before it reaches the exchange. */
 export class OrderRefusal extends Error {
@@ -82,10 +83,20 @@ export function readTerms(message: Fields, market: Market): Terms {
   if (amount !== undefined) terms.quoteAmount = readAmount(market.quote, decimalOf(amount));
   put(terms, "visibleLots", readLots(message, Tag.MaxFloor, market));
   put(terms, "triggerSide", TRIGGER_SIDES[message.get(Tag.TriggerPriceType) ?? LAST_TRADE]);
+  put(terms, "customFields", readCustomFields(message));
   const instructions = message.get(Tag.ExecInst);
   if (instructions !== undefined) readInstructions(instructions, terms);
   if (prevention !== undefined) terms.selfTradePrevention = SELF_TRADE_PREVENTION[wholeIn(prevention)]!;
   return terms;
+}
+
+/** @throws OrderRefusal */
+export function readCustomFields(message: Fields): Terms["customFields"] {
+  const value = message.get(Tag.CustomFields);
+  if (value === undefined) return undefined;
+  const values = decodeCustomFields(value);
+  if (values !== undefined) return values;
+  throw new OrderRefusal(UNSUPPORTED, 'CustomFields takes a JSON object in UTF-8, such as {"strategyId":7}');
 }
 
 function readInstructions(instructions: string, terms: Writable<Terms>): void {
@@ -210,6 +221,7 @@ export type KnownTerms = Partial<
     | "trailsFromPriceTicks"
     | "triggerSide"
     | "selfTradePrevention"
+    | "customFields"
   >
 >;
 
@@ -234,6 +246,7 @@ export function termFields(terms: KnownTerms, market: Market, givenTimeInForce?:
   if (selfTradePrevention) {
     fields.push([Tag.SelfTradePrevention, String(SELF_TRADE_PREVENTION.indexOf(selfTradePrevention))]);
   }
+  if (terms.customFields) fields.push([Tag.CustomFields, encodeCustomFields(terms.customFields)]);
   return fields;
 }
 
@@ -247,7 +260,7 @@ export function termsBesidePrice(
   givenTimeInForce?: string,
 ): readonly Field[] {
   const { trigger, visibleLots, expiresAtUs, side, type, postOnly, selfTradePrevention } = terms;
-  if (trigger !== undefined || visibleLots || expiresAtUs) {
+  if (trigger !== undefined || visibleLots || expiresAtUs || terms.customFields) {
     return termFields({ ...terms, priceTicks: 0 }, market, givenTimeInForce);
   }
   const prevention =

@@ -7,7 +7,7 @@ import { Tag } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
 import type { Request } from "../session/answers.ts";
 import { checkAccount } from "./order-requests.ts";
-import { OrderRefusal, readLots, readTicks, UNSUPPORTED } from "./order-terms.ts";
+import { OrderRefusal, readCustomFields, readLots, readTicks, UNSUPPORTED } from "./order-terms.ts";
 import { refusalOf } from "./refusals.ts";
 import type { AccountSession } from "./account-session.ts";
 
@@ -30,6 +30,7 @@ export async function placeQuote(account: AccountSession, request: Request, mark
     market = markets.market(message.get(Tag.Symbol)!);
     const [bidPriceTicks, bidQuantityLots] = readQuoted(message, "Bid", market);
     const [offerPriceTicks, offerQuantityLots] = readQuoted(message, "Offer", market);
+    const customFields = readCustomFields(message);
     const { bidRejection, offerRejection } = await client.command(
       "exchange.place-quote",
       {
@@ -39,6 +40,7 @@ export async function placeQuote(account: AccountSession, request: Request, mark
         bidQuantityLots,
         offerPriceTicks,
         offerQuantityLots,
+        ...(customFields && { customFields }),
       },
       identities.of(message),
     );

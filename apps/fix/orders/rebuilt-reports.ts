@@ -43,7 +43,7 @@ export async function rebuildReports(
   references: readonly KeptReference[],
   source: AccountEvents,
   markets: MarketDirectory,
-  hasPrivateTags: boolean,
+  wantsTag: (tag: number) => boolean,
 ): Promise<RebuiltReport[]> {
   if (references.length === 0) return [];
   const events = await source.past(references[0]!.place, references.at(-1)!.place);
@@ -56,7 +56,7 @@ export async function rebuildReports(
     if (report === undefined) continue;
     const { order } = report;
     orders.set(order.orderId, order);
-    const body = new ReportBody(report, reference.accountId, reference.place, hasPrivateTags);
+    const body = new ReportBody(report, reference.accountId, reference.place, wantsTag);
     reports.push({ reference, orderId: order.orderId, isOpen: !isClosed(order), body });
   }
   return reports;

@@ -6,7 +6,7 @@ import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import type { MessageWriter } from "../codec/message-writer.ts";
 import { wholeIn } from "../codec/wire.ts";
-import { isPrivate, Tag } from "../dictionary/fields.ts";
+import { Tag } from "../dictionary/fields.ts";
 import { ExecType, OrdStatus } from "../dictionary/values.ts";
 import { type KnownTerms, termsBesidePrice } from "./order-terms.ts";
 
@@ -154,7 +154,7 @@ export function writeOrder(
   writer: MessageWriter,
   order: ReportedOrder,
   clientId: string | undefined,
-  hasPrivateTags: boolean,
+  wantsTag: (tag: number) => boolean,
 ): void {
   const { market, listId, priceTicks } = order;
   const { quantityGrid } = market;
@@ -170,7 +170,7 @@ export function writeOrder(
   if (priceTicks !== 0) writer.multiple(Tag.Price, market.priceGrid, priceTicks);
   if (clientId !== undefined) writer.field(Tag.ClOrdID, clientId);
   if (listId !== undefined) writer.field(Tag.ListID, listId);
-  for (const term of order.terms) if (hasPrivateTags || !isPrivate(term[0])) writer.field(term[0], term[1]);
+  for (const term of order.terms) if (wantsTag(term[0])) writer.field(term[0], term[1]);
 }
 
 /** Values of OrdStatus. */
@@ -240,6 +240,7 @@ const TERMS: ReadonlySet<number> = new Set([
   Tag.TriggerPriceType,
   Tag.SelfTradePrevention,
   Tag.CashOrderQty,
+  Tag.CustomFields,
 ]);
 
 /** Places of an average price, behind the zeros with which a small price begins. */

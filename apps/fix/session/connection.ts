@@ -10,7 +10,7 @@ import { FrameReader } from "../codec/frame-reader.ts";
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import { BEGIN_STRING, FixMessage, writeMessage } from "../codec/message.ts";
 import { faultIn } from "../dictionary/dictionary.ts";
-import { Tag } from "../dictionary/fields.ts";
+import { isPrivate, Tag } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
 import { FixSession } from "./fix-session.ts";
 import { msUntilOpening } from "./schedule.ts";
@@ -181,7 +181,7 @@ export class Connection {
       isGroup,
       logon,
       name,
-      hasPrivateTags: logon.get(Tag.PrivateTags) === undefined ? privateTags : logon.is(Tag.PrivateTags),
+      wantsTag: tagsWantedBy(logon, privateTags),
       resetTimeMs,
       drained: () => drained(socket),
       write: (text) => {
@@ -253,4 +253,12 @@ function addressToName({ key, secret, signature }: Credentials, address: string)
   const isLocal = address === "::1" || /^(::ffff:)?127\./.test(address);
   const isDirect = key === "dev" ? isLocal : secret === undefined && signature === undefined;
   return isDirect ? undefined : address;
+}
+
+/** A client rejects tags that its dictionary lacks. Custom fields are newer than the other private tags, so it asks for them apart. */
+function tagsWantedBy(logon: FixMessage, privateByDefault: boolean): (tag: number) => boolean {
+  const wantsPrivate =
+    logon.get(Tag.PrivateTags) === undefined ? privateByDefault : logon.is(Tag.PrivateTags);
+  const wantsCustom = logon.is(Tag.ReportCustomFields);
+  return (tag) => !isPrivate(tag) || (tag === Tag.CustomFields ? wantsCustom : wantsPrivate);
 }

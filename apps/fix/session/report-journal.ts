@@ -1,4 +1,6 @@
-import { FIX_RECENT_BYTES_MIN } from "@lockstep/domain/access/fix-sessions";
+import { FIX_RECENT_BYTES_MIN, REPORT_BYTES_MAX } from "@lockstep/domain/access/fix-sessions";
+import { FixMessage, writeMessage } from "../codec/message.ts";
+import { Tag } from "../dictionary/fields.ts";
 import type { Envelope, NumberedMessage } from "./envelope.ts";
 import { ReferenceWriter } from "./event-references.ts";
 import type { KeptReport } from "./session-log.ts";
@@ -83,7 +85,7 @@ export class ReportJournal {
         return;
       }
       this.#young.delete(orderId);
-      const text = typeof last === "string" ? last : this.#envelope.textOf(last);
+      const text = typeof last === "string" ? last : this.#keptTextOf(last);
       this.#addText({ number: 0, orderId, isOpen: true, text });
     }
   }
@@ -94,7 +96,7 @@ export class ReportJournal {
     const { orderId = "0", isOpen = false, isFirst = false, reference, memo = "" } = report;
     const young = this.#young.get(orderId);
     if (reference === undefined || !this.#takesReferences || (young === undefined && !isFirst)) {
-      const text = this.#envelope.textOf(message);
+      const text = this.#keptTextOf(message, memo);
       this.#young.delete(orderId);
       this.writtenBytes += text.length;
       return this.#addText({ number, orderId, isOpen, text: this.#takesReferences ? text + memo : text });
@@ -111,6 +113,17 @@ export class ReportJournal {
   take(): KeptReport[] {
     this.#recordBytes = 0;
     return [...this.#references.take(), ...this.#texts.splice(0)];
+  }
+
+  /** Long ids beside long custom fields exceed an entry of the log. Its refusal would end the session again and again. */
+  #keptTextOf(message: NumberedMessage, memo = ""): string {
+    const text = this.#envelope.textOf(message);
+    if (text.length + memo.length <= REPORT_BYTES_MAX) return text;
+    return writeMessage(
+      FixMessage.parse(text)
+        .fields.slice(2, -1)
+        .filter(([tag]) => tag !== Tag.CustomFields),
+    );
   }
 
   #addText(report: KeptReport): void {

@@ -11,7 +11,7 @@ export interface ReportStoreOptions {
   readonly envelope: Envelope;
   readonly markets: MarketDirectory;
   readonly events: ReadonlyMap<number, AccountEvents>;
-  readonly hasPrivateTags: boolean;
+  readonly wantsTag: (tag: number) => boolean;
 }
 
 /** Session as its last gateway has left it. */
@@ -77,10 +77,10 @@ export class ReportStore {
   }
 
   async #rebuild(references: readonly KeptReference[]): Promise<RebuiltReport[]> {
-    const { events, markets, hasPrivateTags } = this.#options;
+    const { events, markets, wantsTag } = this.#options;
     const rebuilding = Array.from(events, ([accountId, ofAccount]) => {
       const own = references.filter((reference) => reference.accountId === accountId);
-      return rebuildReports(own, ofAccount, markets, hasPrivateTags);
+      return rebuildReports(own, ofAccount, markets, wantsTag);
     });
     return (await Promise.all(rebuilding)).flat();
   }
