@@ -1,4 +1,5 @@
 import { type exchange, type Market, readAmount, UnitError, writeAmount } from "@lockstep/trading/client";
+import type { CustomValues } from "@lockstep/domain/contract/contract";
 import { withoutTrailingZeros } from "@lockstep/domain/contract/values/text";
 import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
 import { commissionOf } from "../account/account.ts";
@@ -126,6 +127,8 @@ export async function readNewOrder(
     terms.trigger = kind.trigger;
     Object.assign(terms, await readTrigger(exchange, parameters, market));
   }
+  const customFields = parameters.object("customFields");
+  if (customFields !== undefined) terms.customFields = customFields as CustomValues;
   const id = parameters.text("newClientOrderId");
   if (id !== undefined) {
     exchange.clientOrderIds.nameOrder(terms, id, parameters.nameOf("newClientOrderId"));
@@ -201,6 +204,7 @@ function placedOrder(terms: NewOrder["terms"], body: exchange.OrderPlaced, clien
   if (terms.trigger !== undefined) order.trigger = terms.trigger;
   if (terms.triggerPriceTicks !== undefined) order.triggerPriceTicks = terms.triggerPriceTicks;
   if (terms.visibleLots !== undefined) order.visibleLots = terms.visibleLots;
+  if (terms.customFields !== undefined) order.customFields = terms.customFields;
   if (terms.afterOrderId !== undefined) order.isPending = true;
   if (body.reason !== undefined) order.reason = body.reason;
   return order;

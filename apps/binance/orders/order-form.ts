@@ -1,4 +1,5 @@
 import { type exchange, type Market, writeAmount } from "@lockstep/trading/client";
+import type { CustomValues } from "@lockstep/domain/contract/contract";
 import { toBotOrderId } from "./order-ids.ts";
 
 /** Binance's names for the exchange's enums. */
@@ -29,6 +30,7 @@ export interface OrderTerms {
   readonly trigger?: exchange.Trigger;
   readonly triggerPriceTicks?: number;
   readonly visibleLots?: number;
+  readonly customFields?: CustomValues;
   /** Id of the list that contains the order. */
   readonly orderListId?: number;
 }
@@ -71,6 +73,8 @@ export interface OrderBody {
   expiryReason?: string;
   /** Present for orders that self-trade prevention has ended. */
   preventedQuantity?: string;
+  /** Present for orders with fields of extensions. Binance has no such member. */
+  customFields?: CustomValues;
 }
 
 export function orderBody(order: OrderAt, market: Market, symbol: string): OrderBody {
@@ -95,6 +99,7 @@ export function orderBody(order: OrderAt, market: Market, symbol: string): Order
   if (visibleLots !== undefined) body.icebergQty = market.quantity(visibleLots);
   if (reason !== undefined && body.status === "EXPIRED") body.expiryReason = expiryReasonOf(reason);
   if (reason === "selfTrade") body.preventedQuantity = market.quantity(preventedLotsOf(order));
+  if (order.customFields !== undefined) body.customFields = order.customFields;
   return body;
 }
 

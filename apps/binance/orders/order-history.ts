@@ -148,6 +148,7 @@ export async function myTrades(request: BinanceRequest): Promise<readonly object
     isBuyer: fill.side === "buy",
     isMaker: fill.liquidity === "maker",
     isBestMatch: true,
+    ...(fill.customFields && { customFields: fill.customFields }),
   }));
 }
 

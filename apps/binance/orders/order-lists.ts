@@ -239,4 +239,9 @@ const legNames = (prefix: string): ParameterNames => prefixed(prefix, { side: "s
 const pendingLegNames = (prefix: string): ParameterNames =>
   prefixed(prefix, { side: "pendingSide", quantity: "pendingQuantity" });
 
-const COMMON: ReadonlySet<string> = new Set(["symbol", "selfTradePreventionMode", "newOrderRespType"]);
+const COMMON: ReadonlySet<string> = new Set([
+  "symbol",
+  "selfTradePreventionMode",
+  "newOrderRespType",
+  "customFields",
+]);

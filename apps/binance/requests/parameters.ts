@@ -1,3 +1,4 @@
+import { parsedObject } from "@lockstep/domain/contract/values/custom-values";
 import { BinanceError, illegal, missing } from "./binance-error.ts";
 
 /** Greater times are not in milliseconds: this is the year 5138. */
@@ -89,6 +90,15 @@ export class Parameters {
       // The error below shows the expected form.
     }
     throw illegal(name, '["BTCUSD","ETHUSD"]');
+  }
+
+  /** Reads a JSON object, without checking its members. */
+  object(name: string): Readonly<Record<string, unknown>> | undefined {
+    const value = this.text(name);
+    if (value === undefined) return undefined;
+    const object = parsedObject(value);
+    if (object === undefined) throw illegal(this.nameOf(name), '{"name":"value"}');
+    return object;
   }
 
   /** @throws BinanceError for parameters that were not read: the order would differ from the client's intention */

@@ -168,6 +168,7 @@ export function executionReport(
       : { W: order.workingAtUs === undefined ? placedMs : toMs(order.workingAtUs) }),
     V: selfTradeModeOf(order),
     ...matchMembers(execution, market),
+    ...(order.customFields && { customFields: order.customFields }),
     ...(type === "EXPIRED" && order.reason !== undefined ? { eR: expiryReasonOf(order.reason) } : {}),
   };
 }
