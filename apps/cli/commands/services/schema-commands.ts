@@ -8,11 +8,11 @@ interface SchemaOptions {
   readonly types?: string;
 }
 
-/** Adds the commands that generate codecs from a project's own contracts, or from another venue's SBE schema. */
+/** Adds the commands that write schemas from a project's own contracts, or codecs from another venue's SBE schema. */
 export function addCommands(program: Command): void {
   program
     .command("generate")
-    .description("write TypeScript codecs for this project's contracts, or for an SBE schema (FIX, XML)")
+    .description("write the SBE schemas of this project's contracts, or TypeScript codecs for an SBE schema")
     .argument("[schema]", "SBE XML file; default: every …-contract.ts of this project")
     .option("--out <file>", "TypeScript file to write for the schema")
     .option("--runtime <specifier>", "module from which the generated file imports its helpers")
