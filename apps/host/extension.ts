@@ -22,6 +22,17 @@ import {
   withHooksAndFields,
   withImpliedRejections,
 } from "@lockstep/domain/contract/services/extensions/extension-numbers";
+import type { AccessRule } from "@lockstep/domain/contract/services/declaration/any-declaration";
+import {
+  openPartsOf,
+  withAccessChecks,
+  withAccessRules,
+  withCompleteAccess,
+} from "@lockstep/domain/contract/services/extensions/extension-access";
+import {
+  extensionHistory,
+  type HistoryContract,
+} from "@lockstep/domain/contract/services/extensions/extension-history";
 import { RunningExtension } from "@lockstep/domain/contract/services/extensions/running-extension";
 import type { ApiOf } from "@lockstep/domain/contract/wire/json/api-types";
 import { type Protocol, protocol } from "@lockstep/domain/contract/protocol";
@@ -48,16 +59,16 @@ export { renamedFrom, table } from "@lockstep/domain/contract/services/declarati
 export * from "@lockstep/domain/contract/fields";
 export { personOf } from "@lockstep/domain/contract/values/personal";
 
-/** Feature that `defineExtension` makes. @typeParam C its contract, and `Values` its custom fields */
-export interface Extension<C extends Contract = Contract, Values = {}> extends Feature {
+/** Feature that `defineExtension` makes. @typeParam C its contract, `Values` its custom fields, and `Lists` the API of its history */
+export interface Extension<C extends Contract = Contract, Values = {}, Lists = {}> extends Feature {
   readonly protocols: readonly Protocol<MessagesOf<C>>[];
   /** Carries the types for `ExtendedApi` of the client. No value has it. */
-  readonly types?: { readonly customFields: Values; readonly api: ApiOf<C> };
+  readonly types?: { readonly customFields: Values; readonly api: ApiOf<C> & Lists };
 }
 
 /** Members of a declaration beside its hooks. */
 const MEMBERS =
-  "name doc module version dropped roles state commands queries events timers effects channels rejections enums sets customFields".split(
+  "name doc module version dropped roles state commands queries events timers effects channels rejections enums sets customFields access history".split(
     " ",
   );
 
@@ -98,6 +109,7 @@ export function defineExtension<
   XN extends string = never,
   const X extends Messages = {},
   const XR extends Messages = {},
+  const H extends Texts = {},
 >(
   product: Feature<Hooks>,
   declaration: Behaviour<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR, EffectCall> & {
@@ -110,25 +122,41 @@ export function defineExtension<
     readonly state?: S;
     /** Fields that requests may have in `customFields`. The description of each is its label in forms. */
     readonly customFields?: F;
+    /** Who may use each command, query and channel. With this table, all that it leaves out is for operators. */
+    readonly access?: Readonly<Record<string, AccessRule>>;
+    /** Queries that list past events, each with the name of its event: `{ Payouts: "PaidOut" }`. */
+    readonly history?: H;
   } & NoInfer<HookHandlers<Hooks, CustomValuesOf<F, N>, S, E, T, TN, R, N, XN, X>>,
 ): Extension<
   DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR> & TypedContract<{ readonly name: Name }>,
-  CustomValuesOf<F, N>
+  CustomValuesOf<F, N>,
+  [keyof H] extends [never] ? {} : Pick<ApiOf<HistoryContract<Name, H, E, N>>, "queries">
 > {
   const { name, module } = declaration;
   const path = numbersPathOf(module, name);
   const known = readNumbers(path) ?? noNumbers(schemaIdFor(name));
-  const extension = withImpliedRejections(untyped(product, declaration), known);
+  const extension = withCompleteAccess(withImpliedRejections(untyped(product, declaration), known));
   const numbered = numberedAfter(extension, known, (next) =>
-    withHooksAndFields(extension, next, known.version + 1),
+    withAccessRules(extension, withHooksAndFields(extension, next, known.version + 1), known.version + 1),
   );
   const { contract, numbers } = numbered;
   const messages = new ContractMessages<Contract>(contract);
   const own = withFormerMessages(protocol(contract, messages.codecs()), extension, numbers);
+  const history = extension.history && extensionHistory(extension, numbers, messages);
   return {
     name,
     needs: [product.name],
-    services: ({ extensions }) => [new RunningExtension(extension, numbers, messages, extensions).service],
+    services({ extensions, ledger }) {
+      const checked = withAccessChecks(extension, numbers, (accountId) => ledger.ownerOf(accountId));
+      return [new RunningExtension(checked, numbers, messages, extensions).service];
+    },
+    async start({ logger }) {
+      const open = openPartsOf(extension);
+      const text = `every signed-in client may use ${open.join(", ")} of the extension ${name}: declare its access`;
+      if (open.length > 0) logger.warn({ extension: name, open }, text);
+      return {};
+    },
+    ...(history && { projections: () => [history] }),
     protocols: [own as Protocol<never>],
     effects: async () => defineEffects(contract, extension.effects ?? {}),
     ...(declaration.roles !== undefined && { roles: declaration.roles }),

@@ -24,6 +24,8 @@ export interface Projection {
    * of the same layout answer queries until the new ones are made. Default 1.
    */
   readonly layout?: number;
+  /** False if its queries only read the events of channels. Nodes then rebuild nothing when it is added or removed. */
+  readonly hasRows?: boolean;
   /** Contract of the queries, with its codecs. */
   readonly protocol: Protocol;
   /** Rules for private queries, by the query's name. */

@@ -4,6 +4,7 @@ import { fromProducts } from "../products.ts";
 import type { SystemSimulation } from "./scenario.ts";
 import { clientsScenario } from "./scenarios/clients.ts";
 import { ERASURE_MUTANTS, erasureScenario } from "./scenarios/erasure.ts";
+import { extensionsSimulation } from "./scenarios/extensions.ts";
 import { FRAMEWORK_MUTANTS } from "./scenarios/mutants.ts";
 import { servicesScenario } from "./scenarios/services.ts";
 import { secretsScenario } from "./scenarios/secrets.ts";
@@ -32,6 +33,7 @@ export async function loadSimulation(applicationUrl: string | undefined): Promis
     // Its receivers need a library that projects do not have.
     (await import("./scenarios/effects.ts")).effectsSimulation,
     { scenarios: [erasureScenario(accountsOnly)], mutants: ERASURE_MUTANTS },
+    extensionsSimulation,
     ...(await fromProducts<SystemSimulation>("testing/system/index", "system")),
   ];
   return {

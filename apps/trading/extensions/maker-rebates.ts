@@ -13,6 +13,7 @@ export const makerRebates = defineExtension(trading, {
   module: import.meta.url,
   state: { makers: table(u32("the account"), { volume: u53("notional of its maker fills") }) },
   events: { TierReached: { fields: { rebatePpm: u32("rebate of the tier", "millionths") } } },
+  access: { events: "everyone" },
 
   fee({ accountId, liquidity, notional }, { state }) {
     if (liquidity === "taker") return; // The fee stays as it is.

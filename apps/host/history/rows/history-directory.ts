@@ -68,8 +68,10 @@ export function emptyHistoryDirectory(directory: string, application: Projection
 }
 
 /** Writes a line for each projection: its name, its version and the layout of its rows. */
-export function projectionsNote({ projections = [] }: Projections): string {
-  return projections.map(({ name, version, layout = 1 }) => `${name} ${version} ${layout}\n`).join("");
+export function projectionsNote(application: Projections): string {
+  return withRows(application)
+    .map(({ name, version, layout = 1 }) => `${name} ${version} ${layout}\n`)
+    .join("");
 }
 
 /** True if the directory has rows that the application can read, even of other projection versions. */
@@ -78,9 +80,13 @@ export function hasRowsOf(directory: string, application: Projections): boolean 
 }
 
 /** Lists the projections of which a directory has no rows. */
-export function projectionsLackingIn(directory: string, { projections = [] }: Projections): Projection[] {
+export function projectionsLackingIn(directory: string, application: Projections): Projection[] {
   const there = layoutsIn(noteIn(directory) ?? "");
-  return projections.filter(({ name }) => !there.has(name));
+  return withRows(application).filter(({ name }) => !there.has(name));
+}
+
+function withRows({ projections = [] }: Projections): Projection[] {
+  return projections.filter(({ hasRows = true }) => hasRows);
 }
 
 function noteIn(directory: string): string | undefined {

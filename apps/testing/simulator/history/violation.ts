@@ -44,6 +44,7 @@ export type Invariant =
   | "a view equals a fresh query"
   | "what a client set up survives a reconnect"
   | "a principal receives only what it may ask for"
+  | "an extension serves exactly those whom its rules name"
   | "the erased are unreadable, and all others readable"
   | "a command means the same with partitions"
   | "one bad item delays nothing else"

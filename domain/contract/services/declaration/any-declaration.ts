@@ -23,6 +23,9 @@ export interface AnyDeclaration {
   readonly dropped?: readonly string[];
 }
 
+/** Who may use a request or channel beside operators: any caller, the owner of its `accountId`, or bits of `Role`. */
+export type AccessRule = "everyone" | "owner" | number;
+
 export type AnyTable = TableField<KeyField, Fields, Indexes>;
 export type AnyHandler = (fields: object, context: object) => object | Refusal | undefined;
 
@@ -44,7 +47,7 @@ interface AnyEffect extends AnyMessage {
   readonly handle?: AnyHandler;
 }
 
-interface AnyRequest extends AnyMessage {
+export interface AnyRequest extends AnyMessage {
   readonly roles?: number;
   readonly reply?: Fields;
   readonly handle: AnyHandler;

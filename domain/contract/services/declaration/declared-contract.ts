@@ -1,4 +1,5 @@
 import type {
+  ChannelDefinition,
   Contract,
   ContractDefinition,
   FieldDefinition,
@@ -45,9 +46,7 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
   const requests = { ...commands, ...queries };
   const inUse = new Set(messageFieldsOf(declaration).map(([each]) => numbers.messages[each]!.id));
   const known = [...Object.values(numbers.messages), ...numbers.former].map(({ id }) => id);
-  const channels = mapped(events, channelOf);
-  const isUsed = (channel: string): boolean =>
-    Object.entries(events).some(([of, event]) => event.channel === undefined && channels[of] === channel);
+
   const definition: ContractDefinition = {
     name,
     doc,
@@ -75,7 +74,7 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
     ),
     events: mapped(events, (event, of) => ({
       ...message(of, event.doc, event.fields),
-      channel: channels[of]!,
+      channel: channelOf(event, of),
     })),
     timers: mapped(timers, (timer, of) => ({ ...message(of, timer.doc, timer.fields), key: "its key" })),
     effects: mapped(declaration.effects ?? {}, ({ orderBy, queueMax, ...effect }, of) => {
@@ -91,19 +90,36 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
         ...(queueMax !== undefined && { queueMax }),
       };
     }),
-    channels: {
-      ...(isUsed(EVENTS) && { [EVENTS]: { doc: `All public events of ${name}.` } }),
-      ...(isUsed(INBOX) && {
-        [INBOX]: { doc: `Events of ${name} for one principal.`, key: "principalId", private: true },
-      }),
-      ...declaration.channels,
-    },
+    channels: channelsOf(declaration),
     rejections: mapped(declaration.rejections ?? {}, (text, of) => ({
       code: numbers.rejections[of]!,
       doc: text,
     })),
   };
   return completeContract(definition, []);
+}
+
+/** Lists the declared channels, and those of the events that name none. */
+export function channelsOf({
+  name,
+  events = {},
+  channels,
+}: AnyDeclaration): Record<string, ChannelDefinition> {
+  const isUsed = (channel: string): boolean =>
+    Object.entries(events).some(
+      ([of, event]) => event.channel === undefined && channelOf(event, of) === channel,
+    );
+  return {
+    ...(isUsed(EVENTS) && { [EVENTS]: { doc: `All public events of ${name}.` } }),
+    ...(isUsed(INBOX) && {
+      [INBOX]: { doc: `Events of ${name} for one principal.`, key: "principalId", private: true },
+    }),
+    ...channels,
+  };
+}
+
+export function eventsIn({ events = {} }: AnyDeclaration, channel: string): AnyEvent[] {
+  return Object.entries(events).flatMap(([of, event]) => (channelOf(event, of) === channel ? [event] : []));
 }
 
 /** @throws ContractError if a private event could reach others */

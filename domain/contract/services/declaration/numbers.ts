@@ -1,7 +1,7 @@
 import type { CustomField, FieldDefinition, Fields } from "../../contract.ts";
 import { partOf } from "../../wire/schema/field-order.ts";
 import { storedForm } from "./field-values.ts";
-import type { AnyDeclaration, AnyTable } from "./any-declaration.ts";
+import type { AccessRule, AnyDeclaration, AnyTable } from "./any-declaration.ts";
 import { messageFieldsOf } from "./declared-messages.ts";
 import { retired, storedName, withRenames } from "./renames.ts";
 
@@ -27,6 +27,11 @@ export interface Numbers {
   readonly customFields?: readonly {
     readonly since: number;
     readonly fields: readonly Omit<CustomField, "doc">[];
+  }[];
+  /** Access rules of an extension by message id, as each version that has changed them declares them. */
+  readonly access?: readonly {
+    readonly since: number;
+    readonly rules: Readonly<Record<number, AccessRule>>;
   }[];
 }
 

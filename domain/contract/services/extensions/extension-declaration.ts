@@ -1,6 +1,6 @@
 import type { CustomValues, Field, FixedText, NamedField, VariableField } from "../../contract.ts";
 import type { Flat } from "../../contract-types.ts";
-import type { AnyDeclaration, AnyHandler } from "../declaration/any-declaration.ts";
+import type { AccessRule, AnyDeclaration, AnyHandler } from "../declaration/any-declaration.ts";
 import type { CommandContext, Refusal } from "../declaration/declaration.ts";
 
 /**
@@ -72,4 +72,6 @@ export interface AnyExtension extends AnyDeclaration {
   readonly needs: Readonly<Record<string, number>>;
   readonly hooks: Readonly<Record<string, AnyHandler>>;
   readonly customFields: CustomFieldDefinitions;
+  readonly access?: Readonly<Record<string, AccessRule>>;
+  readonly history?: Readonly<Record<string, string>>;
 }

@@ -1,0 +1,94 @@
+import { defineExtension, table, u32 } from "@lockstep/host/extension";
+import { accounts, defineApplication } from "@lockstep/host/features";
+import { application as accountsOnly } from "../../application.ts";
+import { checkChannels } from "../checkers/channels.ts";
+import type { SystemSimulation } from "../scenario.ts";
+import { SystemCluster } from "../system-cluster.ts";
+import { trouble } from "../trouble.ts";
+import type { World } from "../world.ts";
+
+const INVARIANT = "an extension serves exactly those whom its rules name";
+const accountId = u32("the account");
+const count = u32("stamps on its card");
+
+const stamps = defineExtension(accounts, {
+  name: "stamps",
+  doc: "Keeps a card of stamps for each account.",
+  module: import.meta.url,
+  state: { cards: table(accountId, { count }) },
+  commands: {
+    Stamp: {
+      fields: { accountId },
+      handle(fields, { state, publish }) {
+        const card = state.cards.get(fields.accountId) ?? state.cards.set(fields.accountId, {});
+        publish("Stamped", { ...fields, count: ++card.count });
+        publish("Counted", { count: card.count });
+      },
+    },
+    Clear: {
+      fields: { accountId },
+      handle: (fields, { state }) => void state.cards.delete(fields.accountId),
+    },
+  },
+  channels: { cards: { doc: "Stamps of one account.", key: "accountId" } },
+  events: { Stamped: { channel: "cards", fields: { accountId, count } }, Counted: { fields: { count } } },
+  access: { Stamp: "owner", cards: "owner" },
+});
+const application = defineApplication({ ...accountsOnly, features: [...accountsOnly.features!, stamps] });
+
+/** Two customers try their own and each other's account while nodes fail and restart from snapshots. */
+async function play(world: World): Promise<void> {
+  const cluster = await SystemCluster.start(world, { application });
+  const customerOf = async (ownerPrincipalId: number) => {
+    const key = await cluster.addUser(ownerPrincipalId, ["trader"]);
+    const opened = await cluster.operator.command("accounts.open-account", { ownerPrincipalId });
+    return { key, own: opened.accountId as number, client: cluster.connect(key), random: world.newRandom() };
+  };
+  const customers = [await customerOf(100), await customerOf(101)];
+  const users = customers.map(({ own, client, random }) => async (): Promise<void> => {
+    const [path, target] = [random.pick(["stamps.stamp", "stamps.clear"]), random.pick(customers).own];
+    const outcome = await client.command(path, { accountId: target }).then(
+      () => "applied",
+      (error: { readonly code: string }) => error.code,
+    );
+    const wrong = path === "stamps.stamp" && target === own ? "FORBIDDEN" : "applied";
+    world.check(
+      INVARIANT,
+      outcome !== wrong,
+      () => `${path} of ${target} by the owner of ${own}: ${outcome}`,
+    );
+    world.count(`commands ${outcome}`);
+    await world.sleep(random.exponential(300));
+  });
+  await trouble([cluster], { seconds: 8, users });
+  const streams = [
+    { channel: "stamps.events" },
+    ...customers.map(({ own }) => ({ channel: "stamps.cards", key: `${own}` })),
+  ];
+  const { key, random } = customers[0]!;
+  const refused = await checkChannels(random.pick(cluster.urls), key, streams);
+  world.check(
+    INVARIANT,
+    refused === 2,
+    () => `a customer is refused ${refused} streams, and 2 are not theirs`,
+  );
+}
+
+export const extensionsSimulation: SystemSimulation = {
+  scenarios: [{ name: "extensions", play }],
+  mutants: [
+    {
+      name: "an extension's channel that is open unless it has a rule",
+      scenario: "extensions",
+      foundBy: 1,
+      invariant: INVARIANT,
+      edits: [
+        {
+          module: "/extensions/extension-access.js",
+          from: "name] ?? Role.Operator",
+          to: 'name] ?? "everyone"',
+        },
+      ],
+    },
+  ],
+};

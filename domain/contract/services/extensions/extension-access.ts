@@ -1,0 +1,148 @@
+import { Role } from "../../context.ts";
+import type { ChannelDefinition, Fields } from "../../contract.ts";
+import { ContractError } from "../../errors/contract-error.ts";
+import { pascal } from "../../wire/schema/names.ts";
+import type { AccessRule, AnyHandler, AnyRequest } from "../declaration/any-declaration.ts";
+import { type QueryContext, Refusal } from "../declaration/declaration.ts";
+import { channelsOf, eventsIn } from "../declaration/declared-contract.ts";
+import type { Numbers } from "../declaration/numbers.ts";
+import type { AnyExtension } from "./extension-declaration.ts";
+
+/*
+ * Who may use an extension's commands, queries and channels.
+ *
+ * Invariants:
+ * - A request is judged by the rules of the version that is active at its position. Closing a command therefore does not
+ *   change the answers of a replay.
+ * - A channel is as open as its snapshot query. Subscriptions, resumed ones and the history all ask that query, so none
+ *   of them has a rule of its own.
+ */
+
+type Requests = Readonly<Record<string, AnyRequest>>;
+
+const FORBIDDEN = new Refusal("Forbidden", undefined);
+
+/** Lists what every caller may use although the extension does not say so. */
+export function openPartsOf(extension: AnyExtension): string[] {
+  if (extension.access !== undefined) return [];
+  const requests = Object.entries(requestsOf(extension)).filter(([, { roles = 0 }]) => roles === 0);
+  const channels = Object.entries(channelsOf(extension)).filter(([, channel]) => channel.private !== true);
+  return [...requests, ...channels].map(([name]) => name);
+}
+
+/**
+ * Gives every request a rule, and every channel that is not for everyone a query that guards it.
+ *
+ * @throws ContractError for a rule that cannot be applied
+ */
+export function withCompleteAccess(extension: AnyExtension): AnyExtension {
+  if (extension.access === undefined) return extension;
+  checkRules(extension);
+  const access = { ...extension.access };
+  const queries = { ...extension.queries };
+  const channels = channelsOf(extension);
+  for (const [name, { roles = 0 }] of Object.entries(requestsOf(extension))) {
+    access[name] ??= roles === 0 ? Role.Operator : "everyone";
+  }
+  for (const [name, channel] of Object.entries(channels)) {
+    if (isOfPrincipal(channel)) continue;
+    const { image = `MayRead${pascal(name)}` } = channel;
+    const rule = access[channel.image ?? name] ?? Role.Operator;
+    if (rule === "everyone" && !queries[image]?.roles) continue;
+    channels[name] = { ...channel, image, private: true };
+    if (channel.image !== undefined) continue;
+    if (image in access) refuse(extension, image, image, `another name: this one guards the channel ${name}`);
+    const doc = `Succeeds if the caller may read the channel ${name}.`;
+    queries[image] = { doc, fields: keyFieldsOf(extension, name), handle: () => undefined };
+    access[image] = rule;
+  }
+  return { ...extension, access, queries, channels };
+}
+
+/** Notes changed rules as part of the next version. @returns `known` itself if they are the same */
+export function withAccessRules(extension: AnyExtension, known: Numbers, since: number): Numbers {
+  const rules: Record<number, AccessRule> = {};
+  for (const name of Object.keys(requestsOf(extension))) {
+    const rule = extension.access?.[name] ?? "everyone";
+    if (rule !== "everyone") rules[known.messages[name]!.id] = rule;
+  }
+  if (JSON.stringify(rules) === JSON.stringify(known.access?.at(-1)?.rules ?? {})) return known;
+  return { ...known, access: [...(known.access ?? []), { since, rules }] };
+}
+
+/** Puts the check of the rules in front of each handler. @param ownerOf returns 0 for an unknown account */
+export function withAccessChecks(
+  extension: AnyExtension,
+  { access, messages, former }: Numbers,
+  ownerOf: (accountId: number) => number,
+): AnyExtension {
+  if (access === undefined) return extension;
+  const checked = (name: string, handle: AnyHandler): AnyHandler => {
+    // A message gets a new id when its bytes change, and earlier rules name the earlier ids.
+    const ids = [messages[name]!, ...former.filter((each) => each.name === name)].map(({ id }) => id);
+    const byVersion = access.map(({ since, rules }) => ({
+      since,
+      rule: ids.flatMap((id) => rules[id] ?? []).at(0),
+    }));
+    return (fields, context) => {
+      const { version, principalId, roles } = context as QueryContext<{}, {}, {}>;
+      const { rule = "everyone" } = byVersion.findLast(({ since }) => since <= version) ?? {};
+      if (rule === "everyone" || (roles & Role.Operator) !== 0) return handle(fields, context);
+      const { accountId = 0 } = fields as { readonly accountId?: number };
+      const isAllowed =
+        rule === "owner" ? principalId !== 0 && ownerOf(accountId) === principalId : (roles & rule) !== 0;
+      return isAllowed ? handle(fields, context) : FORBIDDEN;
+    };
+  };
+  const allChecked = (requests: Requests = {}): Requests =>
+    Object.fromEntries(
+      Object.entries(requests).map(([name, each]) => [name, { ...each, handle: checked(name, each.handle) }]),
+    );
+  return { ...extension, commands: allChecked(extension.commands), queries: allChecked(extension.queries) };
+}
+
+/** True for a channel whose key is the only principal who may read it, beside operators. */
+export function isOfPrincipal(channel: ChannelDefinition): boolean {
+  return channel.private === true && channel.key === "principalId" && channel.image === undefined;
+}
+
+/** Returns the field that selects a stream of a channel, if it has a key. */
+export function keyFieldsOf(extension: AnyExtension, channel: string): Fields {
+  const { key } = channelsOf(extension)[channel]!;
+  if (key === undefined) return {};
+  const field = eventsIn(extension, channel)[0]?.fields?.[key];
+  if (field !== undefined) return { [key]: field };
+  throw new ContractError("BAD_CONTRACT", `${channel}.key`, key, "a field of the channel's events");
+}
+
+function checkRules(extension: AnyExtension): void {
+  const [requests, channels] = [requestsOf(extension), channelsOf(extension)];
+  const names = Object.keys({ ...requests, ...channels });
+  for (const [name, rule] of Object.entries(extension.access!)) {
+    const bad = (expected: string): never => refuse(extension, name, rule, expected);
+    const channel = channels[name];
+    if (!names.includes(name)) {
+      refuse(extension, name, name, `a command, query or channel: ${names.join(", ")}`);
+    }
+    if (rule !== "everyone" && rule !== "owner" && !(Number.isInteger(rule) && rule !== 0)) {
+      bad('"everyone", "owner", or roles such as Role.Clerk');
+    }
+    if (channel !== undefined && name in requests) bad("no name that a request and a channel share");
+    if (channel?.image !== undefined) bad(`no rule: the channel has that of its image, ${channel.image}`);
+    if (channel !== undefined && isOfPrincipal(channel)) {
+      bad("no rule: the channel is private to a principal");
+    }
+    const fields = channel === undefined ? requests[name]!.fields : keyFieldsOf(extension, name);
+    if (rule === "owner" && fields?.["accountId"]?.kind !== "u32") {
+      bad(`another rule, or a u32 accountId as ${channel === undefined ? "a field" : "the key"}`);
+    }
+  }
+}
+
+function requestsOf({ commands, queries }: AnyExtension): Requests {
+  return { ...commands, ...queries };
+}
+
+function refuse({ name }: AnyExtension, part: string, value: unknown, expected: string): never {
+  throw new ContractError("BAD_CONTRACT", `${name}.access.${part}`, value, expected);
+}
