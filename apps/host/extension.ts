@@ -38,7 +38,8 @@ import type { ApiOf } from "@lockstep/domain/contract/wire/json/api-types";
 import { type Protocol, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
 import { defineEffects, type EffectCall } from "./features/effects/effect-functions.ts";
-import type { Feature } from "./feature.ts";
+import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
+import type { Feature, NodeHooks, NodeSetup } from "./feature.ts";
 import {
   noNumbers,
   numberedAfter,
@@ -150,18 +151,38 @@ export function defineExtension<
       const checked = withAccessChecks(extension, numbers, (accountId) => ledger.ownerOf(accountId));
       return [new RunningExtension(checked, numbers, messages, extensions).service];
     },
-    async start({ logger }) {
-      const open = openPartsOf(extension);
-      const text = `every signed-in client may use ${open.join(", ")} of the extension ${name}: declare its access`;
-      if (open.length > 0) logger.warn({ extension: name, open }, text);
-      return {};
-    },
+    start: async ({ logger }) => accessWarnings(extension, numbers, logger),
     ...(history && { projections: () => [history] }),
     protocols: [own as Protocol<never>],
     effects: async () => defineEffects(contract, extension.effects ?? {}),
     ...(declaration.roles !== undefined && { roles: declaration.roles }),
     numbers: numbersMember(extension, numbered, path),
     extends: { product: product.name, contract, customFields: allCustomFields(extension, numbers), module },
+  };
+}
+
+/** Warns of parts that have no rules, and of rules that wait for their activation. */
+function accessWarnings(
+  extension: AnyExtension,
+  { schemaId, access }: Numbers,
+  logger: NodeSetup["logger"],
+): NodeHooks {
+  const { name } = extension;
+  const warn = (text: string): void => logger.warn({ extension: name }, text);
+  const open = openPartsOf(extension).join(", ");
+  if (open !== "")
+    warn(`every signed-in client may use ${open} of the extension ${name}: declare its access`);
+  const since = access?.at(-1)?.since ?? 0;
+  return {
+    onReady({ node }) {
+      const running = node.applier.machine.services.served.find(
+        ({ service }) => service.schemaId === schemaId,
+      );
+      if (running === undefined || running.version >= since) return;
+      warn(
+        `the access rules of the extension ${name} do not apply yet: run lockstep upgrade activate ${name} ${since}`,
+      );
+    },
   };
 }
 

@@ -2,6 +2,8 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { Vocabulary } from "@lockstep/test-kit/drawing/vocabulary";
+import { newMachine } from "@lockstep/test-kit/machine/machine-run";
 import { testKit } from "@lockstep/test-kit/test-kit";
 import { expect, test, vi } from "vitest";
 import type { Application } from "../application.ts";
@@ -123,6 +125,23 @@ test("a node warns of what an extension without rules leaves open", async () => 
   expect(warn.mock.calls.map(([, text]) => text)).toEqual([
     "every signed-in client may use Points, spending of the extension points: declare its access",
   ]);
+});
+
+test.each([
+  [1, 1],
+  [2, 0],
+])("a node in version %i has %i warnings of the rules of version 2", async (version, count) => {
+  const module = newModule();
+  build({}, module);
+  const application = build({ access: {} }, module);
+  const warn = vi.fn<(facts: object, text: string) => void>();
+  const hooks = await application.features!.at(-1)!.start!({ logger: { warn } } as unknown as NodeSetup);
+  const machine = newMachine(
+    { ...application, activeVersions: { points: version } },
+    new Vocabulary(application.protocols),
+  );
+  hooks.onReady!({ node: { applier: { machine } } } as never);
+  expect(warn).toHaveBeenCalledTimes(count);
 });
 
 test.each([
