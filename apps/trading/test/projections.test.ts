@@ -516,7 +516,7 @@ test("rows are what a naive recomputation from all events comes to", () =>
       for (const { accountId } of [alice, bob]) {
         const orders: { orderId: number; executedLots: number }[] = [];
         for (let cursor: string | undefined = ""; cursor !== undefined;) {
-          const page: Message<"ClosedOrderList"> = answer(alice, "ClosedOrders", {
+          const page: Message<"ClosedOrderList"> = answer(operator, "ClosedOrders", {
             accountId,
             pageSize: 7,
             ...(cursor === "" ? {} : { cursor }),
@@ -545,7 +545,7 @@ test("rows are what a naive recomputation from all events comes to", () =>
           const beginsUs = timeUs - (timeUs % lengthUs);
           naive.set(beginsUs, [...(naive.get(beginsUs) ?? []), priceTicks]);
         }
-        const { candles } = answer(alice, "Candles", { marketId, interval, pageSize: 1_000 });
+        const { candles } = answer(operator, "Candles", { marketId, interval, pageSize: 1_000 });
         expect(
           candles.map(({ beginsUs, openTicks, highTicks, lowTicks, closeTicks, tradeCount }) => [
             beginsUs,
