@@ -66,7 +66,7 @@ async function salesOf(from: Client, { showId }: ShowSummary): Promise<string> {
 }
 
 async function officeFacts(from: Client): Promise<Pick<DayFacts, "money" | "attention">> {
-  const [{ invoices, reservations = [] }, owed, bank, { undelivered }] = await Promise.all([
+  const [{ invoices, reservations }, owed, bank, { undelivered }] = await Promise.all([
     from.query("ticketing.open-invoices", {}),
     from.query("ticketing.owed-money", {}),
     ifAllowed(from.query("ticketing.open-transfers", {})),
