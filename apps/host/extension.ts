@@ -170,8 +170,9 @@ function accessWarnings(
   const { name } = extension;
   const warn = (text: string): void => logger.warn({ extension: name }, text);
   const open = openPartsOf(extension).join(", ");
-  if (open !== "")
+  if (open !== "") {
     warn(`every signed-in client may use ${open} of the extension ${name}: declare its access`);
+  }
   const since = access?.at(-1)?.since ?? 0;
   return {
     onReady({ node }) {
