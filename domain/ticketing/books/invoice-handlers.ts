@@ -131,12 +131,10 @@ export class InvoiceHandlers {
 
   onOpenInvoices(_query: Decoder<"OpenInvoices">, context: Context): void {
     const invoices = [...this.office.payments.open.values()].filter(({ invoiceNumber }) => invoiceNumber > 0);
-    this.list
-      .reply(context)
-      .set({
-        invoices: invoices.slice(0, listMax).map((each) => this.describe(each)),
-        reservations: this.office.ledger.reservations(context).slice(0, listMax),
-      });
+    this.list.reply(context).set({
+      invoices: invoices.slice(0, listMax).map((each) => this.describe(each)),
+      reservations: this.office.ledger.reservations(context).slice(0, listMax),
+    });
   }
 
   private withTax(places: PaidPlaces): PaidPlaces {
