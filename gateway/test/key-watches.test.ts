@@ -63,6 +63,7 @@ test.each([{}, { from: "1.0" }])(
 
     find.mockRestore();
     await pass(2_000);
+    await pass(1_000); // A round, on a real timer, may have come just before the look-up. The next one needs a later time.
     const rings = "from" in options ? [1, 2] : [2];
     for (const sequence of rings) expect(await client.next()).toMatchObject({ type: "event", sequence });
   },
