@@ -393,3 +393,6 @@ const STANDARD_TAG_MAX = 956;
 
 /** True for a field of a report that the standard dictionary refuses: TargetStrategy has values of the gateway's own. */
 export const isPrivate = (tag: number): boolean => tag > STANDARD_TAG_MAX || tag === Tag.TargetStrategy;
+
+/** Which private tags a report has: all, none, or those that a function accepts. */
+export type PrivateTags = boolean | ((tag: number) => boolean);

@@ -1,6 +1,6 @@
 import type { LockstepClient, Market, Markets } from "@lockstep/trading/client";
 import type { FixMessage } from "../codec/message.ts";
-import { Tag } from "../dictionary/fields.ts";
+import { type PrivateTags, Tag } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { Handler, Request } from "../session/answers.ts";
@@ -31,7 +31,7 @@ export interface AccountOrdersOptions {
   readonly place: string;
   readonly outbox: SessionOutbox;
   readonly identities: RequestIdentities;
-  readonly wantsTag: (tag: number) => boolean;
+  readonly hasPrivateTags: PrivateTags;
   readonly nowMs: () => number;
   readonly onFailed: (error: Error) => void;
 }
@@ -46,7 +46,8 @@ export class AccountOrders {
   readonly #queue = new RequestQueue();
 
   constructor(options: AccountOrdersOptions) {
-    const { client, accountId, events, markets, outbox, identities, wantsTag, nowMs, onFailed } = options;
+    const { client, accountId, events, markets, outbox, identities, hasPrivateTags, nowMs, onFailed } =
+      options;
     const ids = new ClientIds(client, accountId, options.place, () => reports.openOrders());
     const [lists, pending] = [new OrderLists(outbox, nowMs), new PendingRequests()];
     // No spreads: V8 gives each such copy a shape of its own, and with many sessions every access would be a search.
@@ -59,7 +60,7 @@ export class AccountOrders {
       lists,
       pending,
       outbox,
-      wantsTag,
+      hasPrivateTags,
       nowMs,
     });
     const account = { client, accountId, ids, lists, pending, reports, outbox, identities, nowMs, onFailed };

@@ -2,7 +2,7 @@ import { type ChannelEvent, type exchange, type Market } from "@lockstep/trading
 import { evolve, type OrderEvent as LifeEvent } from "@lockstep/domain/exchange/order-life";
 import type { Field } from "../codec/message.ts";
 import type { MessageWriter } from "../codec/message-writer.ts";
-import { Tag } from "../dictionary/fields.ts";
+import { type PrivateTags, Tag } from "../dictionary/fields.ts";
 import { ExecType } from "../dictionary/values.ts";
 import { type Changes, type KnownTerms, termFields } from "./order-terms.ts";
 import {
@@ -47,19 +47,19 @@ export class ReportBody {
   readonly #report: EventReport;
   readonly #accountId: number;
   readonly #id: string;
-  readonly #wantsTag: (tag: number) => boolean;
+  readonly #hasPrivateTags: PrivateTags;
 
   /** @param id ExecID, unless the report has one of its own */
-  constructor(report: EventReport, accountId: number, id: string, wantsTag: (tag: number) => boolean) {
+  constructor(report: EventReport, accountId: number, id: string, hasPrivateTags: PrivateTags) {
     this.#report = report;
     this.#accountId = accountId;
     this.#id = report.id ?? id;
-    this.#wantsTag = wantsTag;
+    this.#hasPrivateTags = hasPrivateTags;
   }
 
   writeTo(writer: MessageWriter, sendingMs: number): void {
     const { order, type, fields, fill, request, timeUs } = this.#report;
-    writeOrder(writer, order, request?.clientId ?? order.clientId, this.#wantsTag);
+    writeOrder(writer, order, request?.clientId ?? order.clientId, this.#hasPrivateTags);
     writer.integer(Tag.Account, this.#accountId).field(Tag.ExecID, this.#id).field(Tag.ExecType, type);
     writer.time(Tag.TransactTime, timeUs ? timeUs / 1_000 : sendingMs);
     if (request !== undefined) writer.field(Tag.OrigClOrdID, request.originalId);

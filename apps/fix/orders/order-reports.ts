@@ -2,7 +2,7 @@ import { RecentValues } from "@lockstep/trading/adapters/recent-values";
 import { type exchange, type LockstepClient, type Market, writeAmount } from "@lockstep/trading/client";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
 import { type Field, type FixMessage, writeFields } from "../codec/message.ts";
-import { Tag } from "../dictionary/fields.ts";
+import { type PrivateTags, Tag } from "../dictionary/fields.ts";
 import { ExecType, MsgType } from "../dictionary/values.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { SessionOutbox } from "../session/outbox.ts";
@@ -45,7 +45,7 @@ export interface OrderReportsOptions {
   readonly lists: OrderLists;
   readonly pending: PendingRequests;
   readonly outbox: SessionOutbox;
-  readonly wantsTag: (tag: number) => boolean;
+  readonly hasPrivateTags: PrivateTags;
   /** Returns the log's time, in milliseconds since 1970. */
   readonly nowMs: () => number;
 }
@@ -164,8 +164,8 @@ export class OrderReports {
     type: string = ExecType.OrderStatus,
     id = "0",
   ): void {
-    const { accountId, wantsTag, outbox } = this.#options;
-    const body = new ReportBody({ order, type, fields }, accountId, id, wantsTag);
+    const { accountId, hasPrivateTags, outbox } = this.#options;
+    const body = new ReportBody({ order, type, fields }, accountId, id, hasPrivateTags);
     outbox.sendBody(MsgType.ExecutionReport, body, {});
   }
 
@@ -177,7 +177,7 @@ export class OrderReports {
    * @param note set if the report follows from the event at the place `id`, and from this
    */
   send(report: EventReport, id: string, isFollowed = true, note?: string): void {
-    const { accountId, wantsTag, ids, lists, outbox } = this.#options;
+    const { accountId, hasPrivateTags, ids, lists, outbox } = this.#options;
     const { order, request, type } = report;
     const { orderId, bustedLots = 0 } = order;
     const clientId = request?.clientId ?? order.clientId;
@@ -186,7 +186,7 @@ export class OrderReports {
       isFollowed && request === undefined && (type === ExecType.Trade || type === ExecType.Canceled);
     if (clientId !== undefined && !isNoted) ids.noteReported(clientId, orderId);
     if (isFollowed || bustedLots > 0) this.#remember(order);
-    outbox.sendBody(MsgType.ExecutionReport, new ReportBody(report, accountId, id, wantsTag), {
+    outbox.sendBody(MsgType.ExecutionReport, new ReportBody(report, accountId, id, hasPrivateTags), {
       orderId: keyOf(orderId),
       isOpen: bustedLots > 0 || (isFollowed && !isClosed(order)),
       isFirst: type === ExecType.New,

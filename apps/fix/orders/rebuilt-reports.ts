@@ -1,3 +1,4 @@
+import type { PrivateTags } from "../dictionary/fields.ts";
 import { isClosed } from "@lockstep/domain/exchange/order-life";
 import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { KeptReference } from "../session/event-references.ts";
@@ -43,7 +44,7 @@ export async function rebuildReports(
   references: readonly KeptReference[],
   source: AccountEvents,
   markets: MarketDirectory,
-  wantsTag: (tag: number) => boolean,
+  hasPrivateTags: PrivateTags,
 ): Promise<RebuiltReport[]> {
   if (references.length === 0) return [];
   const events = await source.past(references[0]!.place, references.at(-1)!.place);
@@ -56,7 +57,7 @@ export async function rebuildReports(
     if (report === undefined) continue;
     const { order } = report;
     orders.set(order.orderId, order);
-    const body = new ReportBody(report, reference.accountId, reference.place, wantsTag);
+    const body = new ReportBody(report, reference.accountId, reference.place, hasPrivateTags);
     reports.push({ reference, orderId: order.orderId, isOpen: !isClosed(order), body });
   }
   return reports;

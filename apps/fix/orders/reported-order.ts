@@ -6,7 +6,7 @@ import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
 import type { MessageWriter } from "../codec/message-writer.ts";
 import { wholeIn } from "../codec/wire.ts";
-import { Tag } from "../dictionary/fields.ts";
+import { isPrivate, type PrivateTags, Tag } from "../dictionary/fields.ts";
 import { ExecType, OrdStatus } from "../dictionary/values.ts";
 import { type KnownTerms, termsBesidePrice } from "./order-terms.ts";
 
@@ -154,7 +154,7 @@ export function writeOrder(
   writer: MessageWriter,
   order: ReportedOrder,
   clientId: string | undefined,
-  wantsTag: (tag: number) => boolean,
+  hasPrivateTags: PrivateTags,
 ): void {
   const { market, listId, priceTicks } = order;
   const { quantityGrid } = market;
@@ -170,7 +170,12 @@ export function writeOrder(
   if (priceTicks !== 0) writer.multiple(Tag.Price, market.priceGrid, priceTicks);
   if (clientId !== undefined) writer.field(Tag.ClOrdID, clientId);
   if (listId !== undefined) writer.field(Tag.ListID, listId);
-  for (const term of order.terms) if (wantsTag(term[0])) writer.field(term[0], term[1]);
+  for (const term of order.terms) {
+    const tag = term[0];
+    const isSent =
+      !isPrivate(tag) || (typeof hasPrivateTags === "function" ? hasPrivateTags(tag) : hasPrivateTags);
+    if (isSent) writer.field(tag, term[1]);
+  }
 }
 
 /** Values of OrdStatus. */

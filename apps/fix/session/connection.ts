@@ -10,7 +10,7 @@ import { FrameReader } from "../codec/frame-reader.ts";
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import { BEGIN_STRING, FixMessage, writeMessage } from "../codec/message.ts";
 import { faultIn } from "../dictionary/dictionary.ts";
-import { isPrivate, Tag } from "../dictionary/fields.ts";
+import { Tag } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
 import { FixSession } from "./fix-session.ts";
 import { msUntilOpening } from "./schedule.ts";
@@ -181,7 +181,7 @@ export class Connection {
       isGroup,
       logon,
       name,
-      wantsTag: tagsWantedBy(logon, privateTags),
+      hasPrivateTags: tagsWantedBy(logon, privateTags),
       resetTimeMs,
       drained: () => drained(socket),
       write: (text) => {
@@ -260,5 +260,5 @@ function tagsWantedBy(logon: FixMessage, privateByDefault: boolean): (tag: numbe
   const wantsPrivate =
     logon.get(Tag.PrivateTags) === undefined ? privateByDefault : logon.is(Tag.PrivateTags);
   const wantsCustom = logon.is(Tag.ReportCustomFields);
-  return (tag) => !isPrivate(tag) || (tag === Tag.CustomFields ? wantsCustom : wantsPrivate);
+  return (tag) => (tag === Tag.CustomFields ? wantsCustom : wantsPrivate);
 }

@@ -1,6 +1,6 @@
 import { type LockstepClient, type Market, Markets } from "@lockstep/trading/client";
 import { FixMessage } from "../codec/message.ts";
-import { Tag } from "../dictionary/fields.ts";
+import { type PrivateTags, Tag } from "../dictionary/fields.ts";
 import { BusinessRejectReason, MsgType } from "../dictionary/values.ts";
 import { MarketDirectory } from "../markets/market-directory.ts";
 import { MarketRequests } from "../markets/market-requests.ts";
@@ -25,8 +25,8 @@ export interface FixSessionOptions extends SessionAccounts {
   /** The Logon that began the connection. */
   readonly logon: FixMessage;
   readonly name: string;
-  /** True for the tags that reports may have: a client asks for those that FIX 4.4 lacks. */
-  readonly wantsTag: (tag: number) => boolean;
+  /** Fields that reports may have although FIX 4.4 lacks them. */
+  readonly hasPrivateTags: PrivateTags;
   /** Time of the daily reset, in milliseconds after midnight UTC; undefined for none. */
   readonly resetTimeMs: number | undefined;
   readonly write: (text: string) => void;
@@ -83,7 +83,7 @@ export class FixSession {
 
   private constructor(options: FixSessionOptions, beginning: Beginning) {
     const { directory, markets, envelope, store, earlier, reports, streams } = beginning;
-    const { client, accountIds, log, logon, name, write, drained, wantsTag } = options;
+    const { client, accountIds, log, logon, name, write, drained, hasPrivateTags } = options;
     const [clientId, gateway] = [logon.get(Tag.SenderCompID)!, logon.get(Tag.TargetCompID)!];
     const [nowMs, onFailed] = [(): number => log.nowMs(), this.#fail];
     const heartbeatMs = Number(logon.get(Tag.HeartBtInt)) * 1_000;
@@ -113,7 +113,7 @@ export class FixSession {
     );
     this.#day = dayOf(log.beganMs, options.resetTimeMs);
     const identities = new RequestIdentities(encodeURI(name), log, this.#day.beganMs);
-    const shared = { client, markets: directory, outbox, identities, nowMs, onFailed, wantsTag };
+    const shared = { client, markets: directory, outbox, identities, nowMs, onFailed, hasPrivateTags };
     this.#accounts = accountIds.map((accountId, at) => {
       // The log has an account's first place before the client has the answer to its Logon.
       outbox.notePlace(accountId, streams[at]!.place);
@@ -139,7 +139,7 @@ export class FixSession {
 
   /** Reads the session from the log, and subscribes to its accounts. @throws Error that names an obstacle */
   static async open(options: FixSessionOptions): Promise<FixSession> {
-    const { client, accountIds, log, logon, wantsTag } = options;
+    const { client, accountIds, log, logon, hasPrivateTags } = options;
     let onFailed!: (error: Error) => void;
     const failure = new Promise<Error>((resolve) => (onFailed = resolve));
     const directory = new MarketDirectory(client);
@@ -155,7 +155,7 @@ export class FixSession {
       ...(subId === undefined ? [] : [[Tag.TargetSubID, subId] as const]),
     ]);
     const events = new Map(accountIds.map((accountId, at) => [accountId, streams[at]!.events]));
-    const store = new ReportStore({ log, envelope, markets: directory, events, wantsTag });
+    const store = new ReportStore({ log, envelope, markets: directory, events, hasPrivateTags });
     const earlier = await store.earlier();
     const reports = earlier.messages
       .filter(({ orderId }) => orderId !== "0")

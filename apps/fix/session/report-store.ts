@@ -1,3 +1,4 @@
+import type { PrivateTags } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
 import type { MarketDirectory } from "../markets/market-directory.ts";
 import type { AccountEvents } from "../orders/account-events.ts";
@@ -11,7 +12,7 @@ export interface ReportStoreOptions {
   readonly envelope: Envelope;
   readonly markets: MarketDirectory;
   readonly events: ReadonlyMap<number, AccountEvents>;
-  readonly wantsTag: (tag: number) => boolean;
+  readonly hasPrivateTags: PrivateTags;
 }
 
 /** Session as its last gateway has left it. */
@@ -77,10 +78,10 @@ export class ReportStore {
   }
 
   async #rebuild(references: readonly KeptReference[]): Promise<RebuiltReport[]> {
-    const { events, markets, wantsTag } = this.#options;
+    const { events, markets, hasPrivateTags } = this.#options;
     const rebuilding = Array.from(events, ([accountId, ofAccount]) => {
       const own = references.filter((reference) => reference.accountId === accountId);
-      return rebuildReports(own, ofAccount, markets, wantsTag);
+      return rebuildReports(own, ofAccount, markets, hasPrivateTags);
     });
     return (await Promise.all(rebuilding)).flat();
   }

@@ -49,7 +49,7 @@ test("an order's price is read back from its report in any market, also if no de
     fc.property(size, size, fc.nat(12), fc.nat(12), ticks, (lotSize, tickSize, base, quote, priceTicks) => {
       const odd = new Market({ ...terms, lotSize, tickSize }, asset("A", base), asset("B", quote));
       const writer = new MessageWriter();
-      writeOrder(writer, { ...order("1"), market: odd, priceTicks }, "id", () => true);
+      writeOrder(writer, { ...order("1"), market: odd, priceTicks }, "id", false);
       expect(orderInReport(FixMessage.parse(writer.text()), odd).priceTicks).toBe(priceTicks);
     }),
     { seed: 1, numRuns: 500 },
