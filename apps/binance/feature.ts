@@ -1,7 +1,7 @@
 import { defineFeature, type Feature } from "@lockstep/host/feature";
 
 /** The API of Binance Spot v3 in front of the exchange, so that existing bots trade here unmodified. */
-export const binance: Feature = defineFeature({
+export const binance: Feature<unknown, never> = defineFeature({
   name: "binance",
   needs: ["trading", "access"],
   async plugins() {

@@ -11,7 +11,7 @@ const gateway: GatewayPlugin = async (app) => {
 };
 
 /** A FIX 4.4 gateway in front of the exchange, in each node (`--fix-port`) or in a process of its own. */
-export const fix: Feature = defineFeature({
+export const fix: Feature<unknown, never> = defineFeature({
   name: "fix",
   needs: ["trading", "access"],
   options: fixOptions,

@@ -213,7 +213,7 @@ export function fingerprintsOf(application: Application): ContractFingerprint[] 
 /**
  * Module that gives another thread the application's services. Threads run compiled code, even when tests run sources.
  */
-export function servicesModuleOf({ module }: Application): ServicesModule {
+export function servicesModuleOf({ module }: Pick<Application, "module">): ServicesModule {
   const url = module.endsWith(".ts")
     ? new URL(`dist/${fileOf(module).replace(/ts$/, "js")}`, module).href
     : module;

@@ -35,7 +35,7 @@ import {
 } from "@lockstep/domain/contract/services/extensions/extension-history";
 import { RunningExtension } from "@lockstep/domain/contract/services/extensions/running-extension";
 import type { ApiOf } from "@lockstep/domain/contract/wire/json/api-types";
-import { type Protocol, protocol } from "@lockstep/domain/contract/protocol";
+import { type MessageTypes, type Protocol, protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
 import { defineEffects, type EffectCall } from "./features/effects/effect-functions.ts";
 import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
@@ -60,8 +60,13 @@ export { renamedFrom, table } from "@lockstep/domain/contract/services/declarati
 export * from "@lockstep/domain/contract/fields";
 export { personOf } from "@lockstep/domain/contract/values/personal";
 
-/** Feature that `defineExtension` makes. @typeParam C its contract, `Values` its custom fields, and `Lists` the API of its history */
-export interface Extension<C extends Contract = Contract, Values = {}, Lists = {}> extends Feature {
+/** Feature that `defineExtension` makes. @typeParam C its contract, `Values` its custom fields, `Lists` the API of its history, and `ListTypes` its messages */
+export interface Extension<
+  C extends Contract = Contract,
+  Values = {},
+  Lists = {},
+  ListTypes extends MessageTypes = never,
+> extends Feature<unknown, MessagesOf<C> | ListTypes> {
   readonly protocols: readonly Protocol<MessagesOf<C>>[];
   /** Carries the types for `ExtendedApi` of the client. No value has it. */
   readonly types?: { readonly customFields: Values; readonly api: ApiOf<C> & Lists };
@@ -131,7 +136,8 @@ export function defineExtension<
 ): Extension<
   DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR> & TypedContract<{ readonly name: Name }>,
   CustomValuesOf<F, N>,
-  [keyof H] extends [never] ? {} : Pick<ApiOf<HistoryContract<Name, H, E, N>>, "queries">
+  [keyof H] extends [never] ? {} : Pick<ApiOf<HistoryContract<Name, H, E, N>>, "queries">,
+  [keyof H] extends [never] ? never : MessagesOf<HistoryContract<Name, H, E, N>>
 > {
   const { name, module } = declaration;
   const path = numbersPathOf(module, name);

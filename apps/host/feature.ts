@@ -12,11 +12,10 @@ import type { Additions } from "@lockstep/domain/contract/services/extensions/ex
 import type { Extensible } from "@lockstep/domain/contract/services/extensions/extension-declaration";
 import { Extensions } from "@lockstep/domain/contract/services/extensions/extensions";
 import type { Projection } from "@lockstep/domain/contract/projection";
-import type { Protocol } from "@lockstep/domain/contract/protocol";
+import type { MessageTypes, Protocol } from "@lockstep/domain/contract/protocol";
 import type { Roles } from "@lockstep/domain/contract/roles";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { sharedPlugin } from "@lockstep/gateway/shared-plugin";
-import { pagePlugin } from "@lockstep/web/page-plugin";
 import type { FastifyInstance } from "fastify";
 import type { Command } from "commander";
 import type { Application, FirstStepsAt, StateQuery } from "./application.ts";
@@ -25,6 +24,8 @@ import { joinedRoles, withRoleNames } from "./node/application-roles.ts";
 import { checkSchemaIds, extendedProtocol } from "./node/extended-protocols.ts";
 import type { EffectsLoader } from "./features/effects/effect-functions.ts";
 import type { Mailer } from "./features/sign-in/email-routes.ts";
+import type { FeatureMessages } from "./feature-messages.ts";
+import { webUi } from "./node/web-ui.ts";
 import type { Unit, WordingUnit } from "./node/forms/units.ts";
 import type { NodeOption } from "./node/options/node-option.ts";
 import type { LocalClusterOptions, NodeOptions } from "./node/options/options.ts";
@@ -33,7 +34,7 @@ import type { LocalClusterOptions, NodeOptions } from "./node/options/options.ts
  * Everything that a business or an adapter adds to an application, as one value. Routes and commands are loaded when
  * they are needed: the CLI and the threads for history and snapshots import the application, too.
  */
-export interface Feature<Hooks = unknown> {
+export interface Feature<Hooks = unknown, Types extends MessageTypes = MessageTypes> {
   readonly name: string;
   /** Names of the features that the application must list before this one. */
   readonly needs?: readonly string[];
@@ -43,6 +44,8 @@ export interface Feature<Hooks = unknown> {
   readonly services?: (shared: SharedState) => readonly Service[];
   /** Contracts of the services, with their codecs. */
   readonly protocols?: readonly Protocol[];
+  /** Carries the message types of its services and projections, for `testKit`; `never` for none. No value has it. */
+  readonly messageTypes?: Types;
   /** Hooks that extensions of it may have. */
   readonly extensible?: Extensible<Hooks>;
   /** Set by `defineExtension`: the additions to the product's contracts, and the file with the extension's numbers. */
@@ -68,7 +71,7 @@ export interface Feature<Hooks = unknown> {
   readonly siteName?: (directory: string) => Promise<string>;
   /** Asks the cluster for the present name, if staff can change it. */
   readonly currentSiteName?: (app: FastifyInstance, directory: string) => Promise<string>;
-  /** Name of the folder in `apps` whose `page/screens.ts` has its screens for the web UI. */
+  /** Name of the folder in `apps` whose `page/screens.ts` has a product's prebuilt screens. Applications add theirs with `ui`. */
   readonly screens?: string;
   /** Commands in the CLI. */
   readonly commands?: CommandGroup;
@@ -143,16 +146,24 @@ export interface CommandModule {
   readonly load: () => Promise<{ addCommands(program: Command, cluster: never): void }>;
 }
 
-export function defineFeature<Hooks = unknown>(feature: Feature<Hooks>): Feature<Hooks> {
+export function defineFeature<Hooks = unknown>(
+  feature: Feature<Hooks> & { readonly protocols?: never; readonly projections?: never },
+): Feature<Hooks, never>;
+export function defineFeature<Hooks = unknown, Types extends MessageTypes = MessageTypes>(
+  feature: Feature<Hooks, Types>,
+): Feature<Hooks, Types>;
+export function defineFeature(feature: Feature): Feature {
   return feature;
 }
 
-export interface ApplicationDefinition extends Pick<
+export interface ApplicationDefinition<Features extends readonly Feature[] = readonly Feature[]> extends Pick<
   Application,
   "name" | "description" | "module" | "version" | "dataDirectory" | "startCommand" | "roles"
 > {
   /** The order is part of the stored data: services and projections follow it. Add new features at the end. */
-  readonly features: readonly Feature[];
+  readonly features: Features;
+  /** Files that add screens and panels with `lockstep/ui`, relative to the module: `"./loyalty-ui.tsx"`. */
+  readonly ui?: readonly string[];
 }
 
 /**
@@ -167,6 +178,9 @@ export interface ApplicationDefinition extends Pick<
  *
  * @throws RangeError if a feature is listed twice, or before one that it needs
  */
+export function defineApplication<const Features extends readonly Feature[]>(
+  definition: ApplicationDefinition<Features>,
+): Application<FeatureMessages<Features[number]>>;
 export function defineApplication(definition: ApplicationDefinition): Application {
   const { features } = definition;
   checkOrder(definition);
@@ -184,7 +198,7 @@ export function defineApplication(definition: ApplicationDefinition): Applicatio
   );
   const roles = joinedRoles([...features, definition]);
   const routes = all("plugins").map(loaded);
-  const screens = all("screens");
+  const hasScreens = all("screens").length + (definition.ui?.length ?? 0) > 0;
   const withSite = features.find(({ site }) => site !== undefined);
   const mailer = all("mailer").at(0);
   const firstSteps = all("firstSteps").at(0);
@@ -210,11 +224,11 @@ export function defineApplication(definition: ApplicationDefinition): Applicatio
       all("labelOf")
         .map((labelOf) => labelOf(entity))
         .find((label) => label !== undefined),
-    plugins: [...routes, ...(screens.length > 0 ? [pagePlugin(screens)] : [])],
+    plugins: [...routes, ...(hasScreens ? webUi(definition) : [])],
     ...(withSite && {
       site: (directory) => [
         ...routes,
-        pagePlugin(screens, { path: "/staff", firstFeature: withSite.screens }),
+        ...webUi(definition, { path: "/staff", firstFeature: withSite.screens }),
         loaded(async () => [await withSite.site!(directory)]),
       ],
     }),

@@ -3,7 +3,13 @@ import { protocol } from "@lockstep/domain/contract/protocol";
 import { ticketingStatementLines } from "@lockstep/domain/ticketing/payments/statement-lines";
 import { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 import { ticketingHistory } from "@lockstep/domain/ticketing/ticketing-history";
-import { ticketingCodecs, ticketingService } from "@lockstep/domain/ticketing/ticketing-messages";
+import type { StatementMessages } from "@lockstep/domain/accounts/statement/statement-messages";
+import type { TicketingHistoryMessages } from "@lockstep/domain/ticketing/ticketing-history-messages";
+import {
+  ticketingCodecs,
+  type TicketingMessages,
+  ticketingService,
+} from "@lockstep/domain/ticketing/ticketing-messages";
 import { Ticketing } from "@lockstep/domain/ticketing/ticketing-service";
 import { defineFeature, type Feature } from "@lockstep/host/feature";
 import { theatreDemo } from "./demo/demo.ts";
@@ -15,7 +21,10 @@ import { type TheatreHooks, theatreHooks } from "@lockstep/domain/ticketing/exte
 import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
 
 /** The ticket office: halls, shows, tickets, payments and a public site. */
-export const theatre: Feature<TheatreHooks> = defineFeature({
+export const theatre: Feature<
+  TheatreHooks,
+  TicketingMessages | TicketingHistoryMessages | StatementMessages
+> = defineFeature({
   name: "theatre",
   needs: ["accounts", "email"],
   roles: { Customer: Role.Trader, Clerk: Role.Clerk, Usher: Role.Usher, Organiser: Role.Organiser },

@@ -2,3 +2,6 @@
 export { ticketingContract } from "@lockstep/domain/ticketing/ticketing-contract";
 export * from "@lockstep/domain/ticketing/ticketing-messages";
 export { theatre } from "./feature.ts";
+
+// Adds its requests to the types of `lockstep/ui`.
+export type {} from "./client/theatre-api.ts";

@@ -1,13 +1,16 @@
 import { entitiesWithId, idFrom, type Subject } from "@lockstep/cluster/time-travel/subject";
+import type { StatementMessages } from "@lockstep/domain/accounts/statement/statement-messages";
 import { Role } from "@lockstep/domain/contract/context";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
-import { exchangeCodecs } from "@lockstep/domain/exchange/exchange-messages";
+import type { ExchangeHistoryMessages } from "@lockstep/domain/exchange/exchange-history-messages";
+import { exchangeCodecs, type ExchangeMessages } from "@lockstep/domain/exchange/exchange-messages";
 import { createExchange } from "@lockstep/domain/exchange/exchange-service";
 import { exchangeExtensible, type ExchangeHooks } from "@lockstep/domain/exchange/extensions/exchange-hooks";
 import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statement-lines";
 import { positions } from "@lockstep/domain/exchange/positions/positions";
+import type { PositionsMessages } from "@lockstep/domain/exchange/positions/positions-messages";
 import { defineFeature, type Feature } from "@lockstep/host/feature";
 import { booksReport } from "./books-report.ts";
 import { checkedCoreMemory } from "./core/checked-core.ts";
@@ -29,7 +32,10 @@ const orderSubject: Subject = {
 };
 
 /** The exchange: markets, orders, trades and positions. */
-export const trading: Feature<ExchangeHooks> = defineFeature({
+export const trading: Feature<
+  ExchangeHooks,
+  ExchangeMessages | ExchangeHistoryMessages | PositionsMessages | StatementMessages
+> = defineFeature({
   name: "trading",
   needs: ["accounts"],
   roles: { Trader: Role.Trader, MarketMaker: Role.MarketMaker },

@@ -4,3 +4,6 @@ export { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 export * from "@lockstep/domain/exchange/exchange-messages";
 export { fix } from "@lockstep/fix/feature";
 export { trading } from "./feature.ts";
+
+// Adds its requests to the types of `lockstep/ui`.
+export type {} from "./client/trading-api.ts";

@@ -19,6 +19,13 @@ export function contractPage(application: ShownApplication): GatewayPlugin {
   };
 }
 
+/** Describes only these contracts, for the generated forms among an application's other screens. */
+export function extensionsRoute(contracts: readonly Contract[]): GatewayPlugin {
+  return contractRoute({ name: "extensions", contracts }, (service) =>
+    contracts.some(({ name }) => name === service),
+  );
+}
+
 /** An application, as far as its page shows it. */
 interface ShownApplication {
   readonly name: string;
@@ -31,16 +38,23 @@ type Schema = Readonly<Record<string, unknown>>;
 
 /**
  * `GET /v1/contract`: lists the commands, queries and channels of the application, with the JSON Schema of their
- * fields as people write them: an amount with a point has the place of its minor units.
+ * fields as people write them: an amount with a point has the place of its minor units. The queries that only guard
+ * a channel are left out.
  */
-function contractRoute({ contracts }: ShownApplication): GatewayPlugin {
+function contractRoute(
+  { contracts }: ShownApplication,
+  isShown: (service: string) => boolean = () => true,
+): GatewayPlugin {
   return async (app) => {
     const { catalog } = app.cluster;
     const forms = app.fieldForms;
     const placeOf = (service: string): number => contracts.findIndex(({ name }) => name === service);
     const contract = {
-      services: catalog.services.toSorted((one, other) => placeOf(one.name) - placeOf(other.name)),
+      services: catalog.services
+        .filter(({ name }) => isShown(name))
+        .toSorted((one, other) => placeOf(one.name) - placeOf(other.name)),
       requests: catalog.requests
+        .filter(({ service, name }) => isShown(service) && !name.startsWith("may-read-"))
         .toSorted((one, other) => placeOf(one.service) - placeOf(other.service))
         .map(({ kind, service, name, doc, schema, fields }) => ({
           kind,
@@ -50,10 +64,12 @@ function contractRoute({ contracts }: ShownApplication): GatewayPlugin {
           schema: forms === undefined ? schema : readableSchema(schema, fields, forms),
           option: forms?.describe(fields, "request").find(({ field }) => field === undefined)?.name,
         })),
-      channels: catalog.channelPaths.map((path) => {
-        const { doc, key, isPrivate } = catalog.channel(path)!;
-        return { path, doc, key, isPrivate };
-      }),
+      channels: catalog.channelPaths
+        .filter((path) => isShown(path.split(".")[0]))
+        .map((path) => {
+          const { doc, key, isPrivate } = catalog.channel(path)!;
+          return { path, doc, key, isPrivate };
+        }),
       eventPlaces: Object.fromEntries(
         contracts.flatMap(({ events }) =>
           Object.entries(events).map(([name, { fields }]) => [kebab(name), placesOf(fields)]),

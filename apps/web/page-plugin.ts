@@ -1,6 +1,7 @@
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import type { FastifyReply } from "fastify";
 import { builtPage, readBuiltFile, readEntries, withScreens } from "./page-assets.ts";
+import { UiFiles } from "./ui-files.ts";
 import { UNLISTED_ROUTE } from "./unlisted-route.ts";
 
 declare module "fastify" {
@@ -27,6 +28,10 @@ export interface PageOptions {
   readonly firstFeature?: string | undefined;
   /** Like `firstFeature`, by the name of a screen. */
   readonly firstScreen?: string;
+  /** Paths of the application's own compiled screens. */
+  readonly ui?: readonly string[];
+  /** Adds the screen with generated forms, which needs `extensionsRoute`. */
+  readonly hasExtensions?: boolean;
 }
 
 /**
@@ -37,7 +42,14 @@ export interface PageOptions {
  */
 export function pagePlugin(
   content: PageContent,
-  { title = "Lockstep", path = "", firstFeature, firstScreen }: PageOptions = {},
+  {
+    title = "Lockstep",
+    path = "",
+    firstFeature,
+    firstScreen,
+    ui = [],
+    hasExtensions = false,
+  }: PageOptions = {},
 ): GatewayPlugin {
   const attributes = Object.entries({ "first-feature": firstFeature, "first-screen": firstScreen })
     .map(([name, value]) => (value === undefined ? "" : `data-${name}="${value}" `))
@@ -46,12 +58,14 @@ export function pagePlugin(
     // Threads that import this module without serving do not load the plugin.
     const { default: fastifyStatic } = await import("@fastify/static");
     await app.register(fastifyStatic, { root: builtPage, serve: false, preCompressed: true });
+    const uiFiles = new UiFiles(ui);
+    await app.register(uiFiles.routes);
     const page: GatewayPlugin = async (at) => {
       at.get("/", UNLISTED_ROUTE, async (request, reply) => {
         const nodeUrls = (await app.isInternal(request)) ? app.nodeUrls?.() : undefined;
-        reply.header("content-security-policy", contentSecurityPolicy(nodeUrls ?? []));
+        const { html, scriptSources = [] } = await readPage(content, uiFiles, hasExtensions);
+        reply.header("content-security-policy", contentSecurityPolicy(nodeUrls ?? [], scriptSources));
         reply.type("text/html; charset=utf-8").header("cache-control", "no-cache");
-        const html = await pageHtml(content);
         if (html === undefined) return reply.send(NOT_BUILT);
         variesWithEncoding(reply); // A proxy may compress the page.
         const titled = html.replace("<title>Lockstep</title>", `<title>${title}</title>`);
@@ -71,19 +85,27 @@ export function pagePlugin(
   };
 }
 
-/** @returns undefined until the page is built, with the screens of all these features */
-async function pageHtml(content: PageContent): Promise<string | undefined> {
+/** @returns no HTML until the page is built, with the screens of all these features */
+async function readPage(
+  content: PageContent,
+  uiFiles: UiFiles,
+  hasExtensions: boolean,
+): Promise<{ readonly html?: string | undefined; readonly scriptSources?: readonly string[] }> {
   const file = content === "contract" ? "contract.html" : "index.html";
   const html = (await readBuiltFile(file))?.toString();
-  if (html === undefined || content === "contract") return html;
-  const { screens } = (await readEntries()) ?? {};
-  if (screens === undefined) return undefined;
+  if (html === undefined || content === "contract") return { html };
+  const built = await readEntries();
+  if (built?.scripts["ui"] === undefined) return {}; // `npm start` may still be replacing an earlier release's page.
+  const { screens, scripts } = built;
   const names = content === "exchange" ? Object.keys(screens) : content;
-  if (!names.every((name) => Object.hasOwn(screens, name))) return undefined;
-  return withScreens(
-    html,
-    names.map((name) => screens[name]!),
-  );
+  if (!names.every((name) => Object.hasOwn(screens, name))) return {};
+  const { entries, head, scriptSources } = uiFiles.additions(built);
+  const all = [
+    ...names.map((name) => screens[name]),
+    ...(hasExtensions ? [scripts["extensions"]] : []),
+    ...entries,
+  ];
+  return { html: withScreens(html, all).replace("<script ", (first) => head + first), scriptSources };
 }
 
 /**
@@ -96,11 +118,11 @@ function variesWithEncoding(reply: FastifyReply): void {
 }
 
 /** Returns a policy that allows scripts from this node, and data from any node of the cluster. */
-function contentSecurityPolicy(nodeUrls: readonly string[]): string {
+function contentSecurityPolicy(nodeUrls: readonly string[], scriptSources: readonly string[]): string {
   const nodes = nodeUrls.flatMap((url) => [url, url.replace(/^http/, "ws")]);
   return [
     "default-src 'none'",
-    "script-src 'self'",
+    ["script-src 'self'", ...scriptSources].join(" "),
     "style-src 'self' 'unsafe-inline'", // Charts set the styles of their elements.
     "img-src 'self' data:",
     `connect-src ${["'self'", ...nodes].join(" ")}`,

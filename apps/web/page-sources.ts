@@ -19,9 +19,10 @@ export function screenEntries(): Record<string, string> {
   return entries((folder, file) => (/^screens\.tsx?$/.test(file) ? basename(dirname(folder)) : undefined));
 }
 
-/** Finds the scripts of pages that nodes write themselves, `page/NAME.entry.ts`. @returns paths by `NAME` */
+/** Finds the scripts that nodes add to pages: `page/NAME.entry.ts`, and the UI kit. @returns paths by `NAME` */
 export function scriptEntries(): Record<string, string> {
-  return entries((_folder, file) => /^(.+)\.entry\.tsx?$/.exec(file)?.[1]);
+  const found = entries((_folder, file) => /^(.+)\.entry\.tsx?$/.exec(file)?.[1]);
+  return { ...found, ui: join(packageFolder, "ui/bundle.ts") };
 }
 
 function entries(nameOf: (folder: string, file: string) => string | undefined): Record<string, string> {

@@ -9,7 +9,7 @@ const client = fileURLToPath(new URL("../../gateway/client", import.meta.url));
 /** True for modules of the framework, except those that start a page, that only the contracts' page has, or later parts. */
 const isOfShell = (id: string): boolean =>
   (id.startsWith(client) && !/(index|http-client|no-answer)\.ts$/.test(id)) ||
-  (id.startsWith(page) && !/^.(index|contract)\b/.test(id.slice(page.length)));
+  (id.startsWith(page) && !/^.(index|contract)\b|\.entry\.ts$|confirm-button/.test(id.slice(page.length)));
 
 /** Adds the screens of all features to the page in development, as a node does for those of its application. */
 const allScreens: Plugin = {
@@ -43,6 +43,7 @@ const config: UserConfig = defineConfig({
     rolldownOptions: {
       // Otherwise the first load would have all that the index of a client exports.
       treeshake: { moduleSideEffects: (id) => !/\/(gateway|apps\/[^/]+)\/client\//.test(id) },
+      preserveEntrySignatures: "allow-extension", // Projects import the exports of the UI kit.
       input: {
         index: `${page}/index.html`,
         contract: `${page}/contract.html`,

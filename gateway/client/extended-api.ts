@@ -1,6 +1,6 @@
 import type { Api } from "./api.ts";
 
-interface TypedExtension {
+export interface TypedExtension {
   readonly types?: { readonly customFields: object; readonly api: Api };
 }
 

@@ -16,7 +16,7 @@ const TSC_OPTIONS = "--noEmit --strict --ignoreConfig --target es2023 --module n
   " ",
 );
 /** Parts whose modules can be imported without starting a program. */
-const LIBRARY = /^(domain|gateway|host|test-kit|web)\/(?!.*(main|worker|thread|process)$)/;
+const LIBRARY = /^(domain|gateway|host|test-kit|web)\/(?!ui\/|.*(main|worker|thread|process)$)/;
 
 const folder = new WorkFolder();
 afterAll(() => folder.remove());

@@ -1,11 +1,11 @@
 import { accessContract } from "@lockstep/domain/access/access-contract";
-import { accessCodecs, accessService } from "@lockstep/domain/access/access-messages";
+import { accessCodecs, type AccessMessages, accessService } from "@lockstep/domain/access/access-messages";
 import { Access } from "@lockstep/domain/access/access-service";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { defineFeature, type Feature } from "../feature.ts";
 
 /** Principals, API keys and sign-in. Without it, an application has only the development key. */
-export const access: Feature = defineFeature({
+export const access: Feature<unknown, AccessMessages> = defineFeature({
   name: "access",
   services({ principals }) {
     const service = new Access();

@@ -1,6 +1,6 @@
 import { idFrom, type Subject } from "@lockstep/cluster/time-travel/subject";
 import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
-import { accountsCodecs } from "@lockstep/domain/accounts/accounts-messages";
+import { accountsCodecs, type AccountsMessages } from "@lockstep/domain/accounts/accounts-messages";
 import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
 import { ASSETS_MAX } from "@lockstep/domain/accounts/ledger";
 import { protocol } from "@lockstep/domain/contract/protocol";
@@ -21,7 +21,7 @@ const accountSubject: Subject = {
 };
 
 /** Assets, accounts and their balances, in the ledger that other features share. */
-export const accounts: Feature = defineFeature({
+export const accounts: Feature<unknown, AccountsMessages> = defineFeature({
   name: "accounts",
   services: ({ ledger, extensions }) => [createAccounts(ledger, extensions)],
   protocols: [protocol(accountsContract, accountsCodecs)],

@@ -54,7 +54,8 @@ test("a list has one kind of event for one key, newest first and in pages", () =
     for (const each of [1, 2, 3, 4, 5, 6]) {
       given(owner, "Earn", { accountId: 1 + (each % 2), points: each, shop: each > 2 ? "north" : "süd" });
     }
-    const page = (name: string, query: object): Page => answer(operator, name, query) as unknown as Page;
+    const page = (name: "Earnings" | "News" | "Sales" | "Thanks", query: object): Page =>
+      answer(operator, name, query) as unknown as Page;
     const first = page("Earnings", { accountId: 1, pageSize: 2 });
     const second = page("Earnings", { accountId: 1, cursor: first.cursor });
     const pages = [first, second, page("Sales", { shop: "süd" })];

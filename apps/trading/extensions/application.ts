@@ -10,4 +10,5 @@ export const application = defineApplication({
   description: "An exchange with three extensions.",
   module: import.meta.url,
   features: [accounts, email, trading, access, binance, fix, dailyLimit, makerRebates, strategyId],
+  ui: ["./daily-limit-ui.tsx"],
 });

@@ -1,7 +1,7 @@
 import { defineFeature, type Feature } from "../../feature.ts";
 
 /** Sends emails, such as sign-in codes, through the server of `--mail`, or keeps them in an outbox for operators. */
-export const email: Feature = defineFeature({
+export const email: Feature<unknown, never> = defineFeature({
   name: "email",
   mailer: async (options, siteName = "Lockstep") =>
     (await import("./open-mailer.ts")).openMailer(options, siteName),

@@ -13,7 +13,7 @@ import type { Source } from "./source.ts";
 const HISTORY = "history";
 /** Editors write a file in several steps. */
 const SETTLED_MS = 50;
-const SOURCE_FILE = /\.m?ts$/;
+const SOURCE_FILE = /\.(m?ts|tsx)$/;
 /** Options that keep the log complete, so that each build can answer all commands. */
 const NO_SNAPSHOTS = ["--snapshot-commands", "0", "--snapshot-bytes", "0", "--snapshot-minutes", "0"];
 
@@ -43,6 +43,9 @@ export class DevLoop {
   /** Watchers by folder. */
   private readonly watchers = new Map<string, FSWatcher>();
   private settling: NodeJS.Timeout | undefined;
+  /** Counts the saves of files other than screens, and those that the node has. Only a difference needs a new node. */
+  private serverSaves = 0;
+  private adoptedSaves = 0;
   private question = new AbortController();
   private work: Promise<void> = Promise.resolve();
 
@@ -77,6 +80,7 @@ export class DevLoop {
     const onChange = (_event: string, file: string | null): void => {
       if (file === null || !SOURCE_FILE.test(file)) return;
       clearTimeout(this.settling);
+      if (!file.endsWith(".tsx")) this.serverSaves++;
       this.settling = setTimeout(() => this.changed(), SETTLED_MS);
     };
     for (const folder of this.source.folders) {
@@ -100,6 +104,10 @@ export class DevLoop {
     if (signal.aborted) return; // The source has changed again.
     const startedMs = performance.now();
     this.watch();
+    if (this.serverSaves === this.adoptedSaves && this.node !== undefined) {
+      return print((await source.compile()) || "The screens are compiled; open pages reload.");
+    }
+    const saves = this.serverSaves;
     const [errors] = await Promise.all([
       source.compile(),
       this.node === undefined ? undefined : this.request(this.node, { record: recording }),
@@ -136,6 +144,7 @@ export class DevLoop {
       }
     }
     await this.adopt(next);
+    this.adoptedSaves = saves;
   }
 
   /** Lets a process with the compiled code run the node. It answers the whole log again. */

@@ -46,7 +46,10 @@ export class ApiReporter {
         }
       } else if (statement.type === "ExportNamedDeclaration") {
         const found = statement.specifiers.find(({ exported }) => nameOf(exported) === name);
-        if (found !== undefined) return this.#declarationOf(from, nameOf(found.local));
+        if (found === undefined) continue;
+        return from === ""
+          ? `from ${statement.source.value}`
+          : this.#declarationOf(from, nameOf(found.local));
       } else {
         const found = statement.specifiers.find(({ local }) => local.name === name);
         if (found?.type === "ImportNamespaceSpecifier") return this.#namespace(name, from);

@@ -5,7 +5,7 @@ import { aliasSources } from "./alias-sources.ts";
 import { type Alias, planAliases, unexportedPlaces } from "./aliases.ts";
 import { entryPointsOf } from "./entry-points.ts";
 import { movedModules } from "./moved-modules.ts";
-import { modulesOf, numbersFilesOf, type Part, partsOf, SCOPE } from "./parts.ts";
+import { modulesOf, numbersFilesOf, type Part, partsOf, SCOPE, sourceOf } from "./parts.ts";
 import { releasedSurface } from "./releases.ts";
 import { sampleSources } from "./sample-sources.ts";
 import { type Exports, importedModule, readSurface, relativeImport } from "./surface.ts";
@@ -16,6 +16,8 @@ import { type Exports, importedModule, readSurface, relativeImport } from "./sur
  */
 const output = join(repositoryRoot, "dist");
 const PUBLIC = "public";
+/** The code of the UI kit is in the built page. */
+const BROWSER_ONLY = `throw new Error("lockstep/ui runs in browsers: list the file in the application's ui instead of importing it");\n`;
 const { name } = JSON.parse(readFileSync(join(repositoryRoot, "package.json"), "utf8")) as { name: string };
 const ownImports = (text: string): string => text.replaceAll(SCOPE, `${name}/`);
 
@@ -43,13 +45,17 @@ function copyCompiled(part: Part): void {
     const [compiled, to] = [join(part.folder, "dist", path), join(output, module)];
     const read = (extension: string): string =>
       ownImports(withRelativeImports(module, readFileSync(compiled + extension, "utf8")));
+    write(`${to}.d.ts`, read(".d.ts"));
+    if (module.startsWith("web/ui/")) {
+      write(`${to}.js`, BROWSER_ONLY);
+      continue;
+    }
     const added = unexported
       .filter((place) => place.module === module)
       .map(({ name }) => `export { ${name} };\n`);
     const end = `${added.join("")}//# sourceMappingURL=${basename(to)}.js.map`;
     write(`${to}.js`, read(".js").replace(/\/\/# sourceMappingURL=\S+\s*$/, end));
-    write(`${to}.d.ts`, read(".d.ts"));
-    write(`${to}.js.map`, sourceMap(`${compiled}.js.map`, join(part.folder, `${path}.ts`)));
+    write(`${to}.js.map`, sourceMap(`${compiled}.js.map`, sourceOf(part, path)));
   }
 }
 

@@ -13,7 +13,7 @@ const PARTITIONS = "apps/partitions";
 
 /** Sources that only a clone uses, those of the web UI, which are in its bundle, and the core's AssemblyScript. */
 const OF_CLONE =
-  /^page\/|(^|\/)(dist|node_modules|test|assembly|example|starter|fork|packaging|fuzz|torture|plays|processes|ticker)\/|^pack\.ts$|(vite\.config|build-page|page-build|page-sources|manual-build|markdown)\.ts$/;
+  /^page\/|(^|\/)(dist|node_modules|test|assembly|example|starter|fork|packaging|fuzz|torture|plays|processes|ticker)\/|^(pack|ui\/bundle)\.ts$|(vite\.config|build-page|page-build|page-sources|manual-build|markdown)\.ts$/;
 
 /** A package of the clone that becomes a part of the published package. */
 export interface Part {
@@ -48,9 +48,15 @@ export function partsOf(root: string): Part[] {
 
 /** Lists the modules that a part publishes, as paths in its folder without `.ts`. */
 export function modulesOf(part: Part): string[] {
-  return publishedIn(part, ".ts")
-    .map((path) => path.slice(0, -".ts".length))
+  return [...publishedIn(part, ".ts"), ...publishedIn(part, ".tsx")]
+    .map((path) => path.replace(/\.tsx?$/, ""))
     .sort();
+}
+
+/** Returns the source file of one of these modules. */
+export function sourceOf({ folder }: Part, module: string): string {
+  const path = join(folder, `${module}.ts`);
+  return existsSync(path) ? path : `${path}x`;
 }
 
 /** Lists the numbers files of the services and extensions that a part publishes, as paths in its folder. */

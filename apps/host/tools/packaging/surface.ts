@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { join, posix } from "node:path";
+import { posix } from "node:path";
 import { parseSync } from "oxc-parser";
-import { modulesOf, partsOf, SCOPE } from "./parts.ts";
+import { modulesOf, partsOf, SCOPE, sourceOf } from "./parts.ts";
 
 /** A name that is a type as well as a value counts as a value. */
 export type ExportKind = "value" | "type";
@@ -15,7 +15,7 @@ export type Surface = ReadonlyMap<string, Exports>;
 export function sourcesOf(root: string): Map<string, string> {
   return new Map(
     partsOf(root).flatMap((part) =>
-      modulesOf(part).map((path) => [`${part.name}/${path}`, join(part.folder, `${path}.ts`)] as const),
+      modulesOf(part).map((path) => [`${part.name}/${path}`, sourceOf(part, path)] as const),
     ),
   );
 }
@@ -50,10 +50,13 @@ export function readSurface(root: string): Surface {
 /** Returns the module that an import in another one names. */
 export function importedModule(importer: string, specifier: string): string {
   if (specifier.startsWith(SCOPE)) {
-    return specifier.slice(SCOPE.length).replace(/^([\w-]+\/)?client$/, "$&/index");
+    return specifier
+      .slice(SCOPE.length)
+      .replace("/declarations/", "/")
+      .replace(/^([\w-]+\/)?client$/, "$&/index");
   }
   if (!specifier.startsWith(".")) return "";
-  return posix.join(posix.dirname(importer), specifier).replace(/\.[jt]s$/, "");
+  return posix.join(posix.dirname(importer), specifier).replace(/\.[jt]sx?$/, "");
 }
 
 /** Returns the specifier by which one compiled module imports another. */

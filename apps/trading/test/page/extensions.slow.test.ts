@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
 
 test.skipIf(!hasBrowser)(
-  "the order form sends a custom field, and shows an extension's rejection",
+  "the order form sends a custom field, and shows a rejection; an added panel and a generated form change the limit",
   async () => {
     const exchange = await PageInBrowser.start("apps/trading/dist/extensions/main.js", ["--nodes", "1"]);
     onTestFinished(async () => {
@@ -26,5 +26,22 @@ test.skipIf(!hasBrowser)(
     await page.getByRole("button", { name: "Save CSV" }).click();
     const table = Buffer.concat(await (await (await saved).createReadStream()).toArray()).toString();
     expect(table).toMatch(/,customFields\.strategyId\r\n.*,7\r\n/);
+
+    const panel = page.getByRole("group", { name: "Daily limit" });
+    expect(await panel.count()).toBe(0);
+    await page.getByRole("link", { name: "Markets" }).click();
+    await panel.getByLabel("Limit per account").fill("many");
+    await panel.getByRole("button", { name: "Save" }).click();
+    await panel.locator(".complaint").waitFor();
+    await panel.getByLabel("Limit per account").fill("500.00");
+    await page.keyboard.press("Enter");
+    await panel.getByText("Save: done.").waitFor();
+
+    await page.getByRole("link", { name: "Extensions" }).click();
+    const generated = page.getByRole("form", { name: "Set daily limit" });
+    await generated.getByLabel("Limit").fill("70000");
+    await generated.getByRole("button").click();
+    await generated.getByText("Done.").waitFor();
+    expect(await page.getByRole("button", { name: "Place order" }).count()).toBe(0);
   },
 );

@@ -1,11 +1,18 @@
 import type { JSX } from "preact";
-import { contract, type ContractRequest, selected, wordsOf } from "./contract.ts";
-import { EventLog } from "./event-log.tsx";
+import { useEffect } from "preact/hooks";
+import { contract, type ContractRequest, loadContract, selected, wordsOf } from "./contract.ts";
+import { EventLog, followEvents } from "./event-log.tsx";
 import { RequestForm } from "./request-form.tsx";
 import "./contract.css";
 
+export async function loadContractScreen(): Promise<typeof ContractScreen> {
+  await loadContract();
+  return ContractScreen;
+}
+
 /** Screen with all commands and queries of an application, from its contracts. */
 export function ContractScreen(): JSX.Element {
+  useEffect(followEvents, []);
   const { services = [], requests = [] } = contract.value ?? {};
   return (
     <main class="contract">

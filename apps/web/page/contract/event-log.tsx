@@ -25,9 +25,12 @@ const EVENTS_KEPT = 200;
 const events: Signal<readonly SeenEvent[]> = signal([]);
 const keys: Signal<Readonly<Record<string, string>>> = signal({});
 const listened: Signal<readonly string[]> = signal([]);
+let isFollowing = false;
 
-/** Subscribes to every channel with a single stream; of the others, to the requested streams. */
+/** From its first call on, subscribes to every channel with a single stream; of the others, to the requested streams. */
 export function followEvents(): void {
+  if (isFollowing) return;
+  isFollowing = true;
   effect(() => {
     const channels = contract.value?.channels ?? [];
     if (client.value === undefined) return undefined;

@@ -11,6 +11,8 @@ export interface Screen {
   readonly order: number;
   /** Roles that can use the screen; one of them is enough. Absent: it is open to all. */
   readonly roles?: readonly string[];
+  /** True if the staff of another feature see it, too. */
+  readonly isForStaff?: boolean;
   /** Roles for which the page opens on this screen, and not on the first one that they can use. */
   readonly homeOf?: readonly string[];
   /** Component of a screen in the first bundle; others are loaded when they are opened. */
@@ -33,6 +35,8 @@ export interface PageFeature {
    * @returns a function that publishes the data; it is called when the assets are known
    */
   readonly loadReferenceData?: (client: LockstepClient) => Promise<() => void>;
+  /** Shown below every screen. */
+  readonly Footer?: ComponentType;
   /** Controls for the settings menu. */
   readonly Settings?: ComponentType;
   /** Loads the feature's view for the time machine, which the page has if any feature lists `timeMachineScreen`. */

@@ -21,7 +21,9 @@ const applicationName = document.title;
 const allScreens: Signal<readonly Screen[]> = signal([]);
 /** Screens of the shell and of the features that the user sees. */
 const screens: ReadonlySignal<readonly Screen[]> = computed(() =>
-  allScreens.value.filter((screen) => workplace.value?.screens.includes(screen) ?? true),
+  allScreens.value.filter(
+    (screen) => screen.isForStaff === true || (workplace.value?.screens.includes(screen) ?? true),
+  ),
 );
 /** Name of the screen in the address. */
 const wantedName: Signal<string> = signal("");
@@ -98,7 +100,7 @@ function loadOtherScreens(): void {
 }
 
 /** True if the principal's roles allow the screen: the cluster would refuse its requests otherwise. */
-function isOpenToUs({ roles: wanted }: Screen): boolean {
+export function isOpenToUs({ roles: wanted }: Pick<Screen, "roles">): boolean {
   return (
     wanted === undefined || roles.value === undefined || wanted.some((role) => roles.value!.includes(role))
   );
@@ -145,6 +147,7 @@ export function Shell(): JSX.Element {
       </header>
       <ConnectionNotice />
       {clientState.value === "refused" ? <SignIn /> : ScreenComponent ? <ScreenComponent /> : <main />}
+      {clientState.value !== "refused" && features.map(({ name, Footer }) => Footer && <Footer key={name} />)}
     </>
   );
 }
