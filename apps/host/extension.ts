@@ -39,7 +39,7 @@ import { type MessageTypes, type Protocol, protocol } from "@lockstep/domain/con
 import type { Roles } from "@lockstep/domain/contract/roles";
 import { defineEffects, type EffectCall } from "./features/effects/effect-functions.ts";
 import type { Numbers } from "@lockstep/domain/contract/services/declaration/numbers";
-import type { Feature, NodeHooks, NodeSetup } from "./feature.ts";
+import type { Feature, NodeHooks, NodeSetup, PartitionRouting } from "./feature.ts";
 import {
   noNumbers,
   numberedAfter,
@@ -74,7 +74,7 @@ export interface Extension<
 
 /** Members of a declaration beside its hooks. */
 const MEMBERS =
-  "name doc module version dropped roles state commands queries events timers effects channels rejections enums sets customFields access history".split(
+  "name doc module version dropped roles state commands queries events timers effects channels rejections enums sets customFields partitions access history".split(
     " ",
   );
 
@@ -124,6 +124,8 @@ export function defineExtension<
     readonly module: string;
     /** Roles that its requests name, from `defineRoles`. */
     readonly roles?: Roles;
+    /** Where its requests go with `--partitions`, unless they name a market, show or order. */
+    readonly partitions?: NoInfer<PartitionRouting<CN | QN>>;
     /** Values, and tables by key. */
     readonly state?: S;
     /** Fields that requests may have in `customFields`. The description of each is its label in forms. */
@@ -162,6 +164,7 @@ export function defineExtension<
     protocols: [own as Protocol<never>],
     effects: async () => defineEffects(contract, extension.effects ?? {}),
     ...(declaration.roles !== undefined && { roles: declaration.roles }),
+    ...(declaration.partitions !== undefined && { partitions: declaration.partitions }),
     numbers: numbersMember(extension, numbered, path),
     extends: { product: product.name, contract, customFields: allCustomFields(extension, numbers), module },
   };

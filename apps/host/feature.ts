@@ -51,6 +51,8 @@ export interface Feature<Hooks = unknown, Types extends MessageTypes = MessageTy
   /** Set by `defineExtension`: the additions to the product's contracts, and the file with the extension's numbers. */
   readonly extends?: Additions;
   readonly numbers?: Application["numbers"];
+  /** Set by `defineExtension`: where its requests go with partitions. */
+  readonly partitions?: PartitionRouting;
   /** Lists the projections that its events go into. All features share the `statement` of accounts. */
   readonly projections?: (shared: { readonly statement: Projection }) => readonly Projection[];
   /** Writes the lines of that statement for its own events. */
@@ -90,6 +92,14 @@ export interface Feature<Hooks = unknown, Types extends MessageTypes = MessageTy
   /** Explains an entity with a cryptic key. */
   readonly labelOf?: (entity: Entity) => string | undefined;
 }
+
+/**
+ * Rules for the requests of an extension that name no market, show or order: the `first` partition; `all`, with the first
+ * one's reply; or all, with the `sum` of their replies. `"first"` alone is for all requests and channels.
+ */
+export type PartitionRouting<Request extends string = string> =
+  | "first"
+  | { readonly [Name in Request]?: "first" | "all" | "sum" };
 
 /** What is known of a node before it runs. */
 export interface NodeSetup {

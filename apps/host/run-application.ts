@@ -9,6 +9,7 @@ import type { NetworkCommand } from "./node/local-cluster/node-control.ts";
 import { type Ready, readyText } from "./node/local-cluster/ready.ts";
 import { reopenLogOnSignals, type Running, stopOnSignals } from "./node/local-cluster/signals.ts";
 import { type NodeOptions, parseOptions } from "./node/options/options.ts";
+import { startPartitioned } from "./node/partitioned-start.ts";
 import { startError } from "./node/start-error.ts";
 import { checkLostData } from "./node/versions/lost-data.ts";
 import { keepNumbers } from "./node/versions/numbers-file.ts";
@@ -22,6 +23,7 @@ export async function runApplication(defined: Application): Promise<void> {
   let running: Running | undefined;
   reopenLogOnSignals(() => running);
   try {
+    if (await startPartitioned(defined)) return;
     const application = await withCore(await withImpliedFeatures(defined), chosenCore());
     const parsed = parseOptions(application, process.argv);
     // First: numbers for an undeclared rename would stay in the file.

@@ -2,7 +2,6 @@ import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
 import type { ClientChannel } from "@lockstep/domain/contract/service";
 import type { ClusterPort } from "@lockstep/domain/contract/cluster-port";
-import { application as exchange } from "@lockstep/exchange/application";
 import {
   livelyMarkets,
   makerAccountId,
@@ -13,6 +12,7 @@ import {
 import { ClusterChannel } from "@lockstep/host/cluster-channel";
 import { DEVELOPER } from "@lockstep/host/node/developer";
 import { application } from "./application.ts";
+import { whole } from "./whole-application.ts";
 
 const TIMEOUT_MS = 10_000;
 const PURSES_MS = 60_000;
@@ -25,7 +25,7 @@ const { Deposit } = accountsContract.commands;
  * everywhere.
  */
 export async function fillWithDemo(port: ClusterPort, partitions: readonly ClusterPort[]): Promise<void> {
-  const { demo } = exchange;
+  const { demo } = whole;
   const [, ...others] = partitions.map((each) => channelTo(each));
   const all = channelTo(port);
   const channel: ClientChannel = {

@@ -1,5 +1,4 @@
 import type { SecretBox } from "@lockstep/gateway/access/secret-box";
-import { application as exchange } from "@lockstep/exchange/application";
 import { accessKeySource } from "@lockstep/gateway/access/access-keys";
 import { createGateway, type Gateway } from "@lockstep/gateway/gateway";
 import { createLogger } from "@lockstep/gateway/logger";
@@ -10,8 +9,10 @@ import { readableFormsOf } from "@lockstep/host/node/forms/readable-forms";
 import type { LinkOption } from "@lockstep/host/node/options/links";
 import { application } from "./application.ts";
 import { exchangeRules } from "./exchange-rules.ts";
+import { withExtensionRules } from "./extension-rules.ts";
 import { PartitionClient } from "./partition-client.ts";
 import { Register } from "./register.ts";
+import { whole } from "./whole-application.ts";
 import type { GatewayPlugin } from "@lockstep/gateway/gateway-plugin";
 import { NO_EFFECTS } from "@lockstep/host/features/effects/node-effects";
 import { addWorkers } from "@lockstep/host/node/node-plugin";
@@ -49,7 +50,7 @@ export async function startPartitionGateway(options: PartitionGatewayOptions): P
   const clients = links.map((link) => new PartitionClient(link));
   const register = new Register(clients);
   const protocols = allProtocolsOf(application);
-  const port = new PartitionedPort(clients, protocols, exchangeRules(register));
+  const port = new PartitionedPort(clients, protocols, withExtensionRules(exchangeRules(register), whole));
   await register.found();
   const gateway = await createGateway({
     protocols,
@@ -61,8 +62,8 @@ export async function startPartitionGateway(options: PartitionGatewayOptions): P
     forward: true,
     corsOrigins: allowOrigin,
     logger: createLogger(logLevel),
-    forms: readableFormsOf(exchange.units),
-    plugins: [partitionRoutes(clients, secretBox, exchange.plugins ?? [])],
+    forms: readableFormsOf(whole.units),
+    plugins: [partitionRoutes(clients, secretBox, whole.plugins ?? [])],
   });
   return {
     gateway,

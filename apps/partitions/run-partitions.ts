@@ -1,7 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { runPrograms } from "@lockstep/host/features/demo/demo-program";
-import { application as exchange } from "@lockstep/exchange/application";
 import { openSecretBox } from "@lockstep/host/node/files/key-file";
 import { checkPlaces } from "@lockstep/host/node/local-cluster/local-ports";
 import type { Running } from "@lockstep/host/node/local-cluster/signals";
@@ -11,6 +10,7 @@ import { startLocalPartitions } from "./local-partitions.ts";
 import type { PartitionsOptions } from "./options.ts";
 import { linkName } from "./partition-links.ts";
 import { startPartitionGateway } from "./partition-gateway.ts";
+import { whole } from "./whole-application.ts";
 
 /** Starts the partitions, unless they run elsewhere, and the gateway in front of them; prints its address. */
 export async function runPartitions(options: PartitionsOptions): Promise<Running> {
@@ -18,7 +18,7 @@ export async function runPartitions(options: PartitionsOptions): Promise<Running
   const isLocal = options.link.length === 0;
   const isLoopback = host === "localhost" || host === "::1" || host.startsWith("127.");
   const developmentKey = production || !isLoopback ? undefined : "dev";
-  await checkPlaces(exchange, join(data, linkName(1)), [["--port", [{ host, port: ports.gateway }]]]);
+  await checkPlaces(whole, join(data, linkName(1)), [["--port", [{ host, port: ports.gateway }]]]);
   console.log(
     `Lockstep is starting ${count} partitions; in a few seconds it is at http://${host}:${ports.gateway}/`,
   );
@@ -54,7 +54,7 @@ export async function runPartitions(options: PartitionsOptions): Promise<Running
 }
 
 function startTraders(url: string): void {
-  if (exchange.demo !== undefined) runPrograms(exchange.demo, { urls: [url], key: "dev" });
+  if (whole.demo !== undefined) runPrograms(whole.demo, { urls: [url], key: "dev" });
 }
 
 function readyText(url: string, count: number, key: string | undefined, data: string | undefined): string {

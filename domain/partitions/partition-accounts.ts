@@ -2,11 +2,12 @@ import { accountsService, type Decoder, RejectionCode } from "../accounts/accoun
 import { AccountsOffice } from "../accounts/accounts-service.ts";
 import type { Ledger } from "../accounts/ledger.ts";
 import type { Context, Service } from "../contract/context.ts";
+import type { Extensions } from "../contract/services/extensions/extensions.ts";
 import type { Partitions } from "./partitions.ts";
 
 /** Creates the accounts service of a partition. */
-export function partitionAccounts(ledger: Ledger, partitions: Partitions): Service {
-  return accountsService(new PartitionAccounts(ledger, partitions));
+export function partitionAccounts(ledger: Ledger, partitions: Partitions, extensions?: Extensions): Service {
+  return accountsService(new PartitionAccounts(ledger, partitions, extensions));
 }
 
 /**
@@ -16,8 +17,8 @@ export function partitionAccounts(ledger: Ledger, partitions: Partitions): Servi
 class PartitionAccounts extends AccountsOffice {
   private readonly partitions: Partitions;
 
-  constructor(ledger: Ledger, partitions: Partitions) {
-    super(ledger);
+  constructor(ledger: Ledger, partitions: Partitions, extensions?: Extensions) {
+    super(ledger, extensions);
     this.partitions = partitions;
   }
 
