@@ -6,7 +6,7 @@ import {
   partitionOfTicket as ticket,
 } from "@lockstep/domain/ticketing/ticketing-partition";
 import { anyOfAll, largest, newestRowsOfAll, pageOfAll, rowsOfAll } from "@lockstep/gateway/partitions/joins";
-import { sums, sumsBy, withSums } from "@lockstep/gateway/partitions/joins";
+import { lastRowsById, pageById, rowsById, sums, sumsBy, withSums } from "@lockstep/gateway/partitions/joins";
 import { newestOfAll } from "@lockstep/gateway/partitions/newest-of-all";
 import type {
   Fields,
@@ -72,12 +72,12 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
     joins: {
       "accounts.balances": sumsBy("assetId", "balances"),
       "accounts.conservation": sumsBy("assetId", "assets"),
-      "exchange.markets": rowsOfAll("markets"),
+      "exchange.markets": rowsById("markets", "marketId"),
       "exchange.open-orders": rowsOfAll("orders"),
       "exchange.account-terms": anyOfAll,
-      "exchange.positions": pageOfAll("positions"),
-      "exchange.tickers": rowsOfAll("tickers"),
-      "exchange.former-markets": rowsOfAll("markets"),
+      "exchange.positions": pageById("positions", "marketId"),
+      "exchange.tickers": rowsById("tickers", "marketId"),
+      "exchange.former-markets": lastRowsById("markets", "marketId"),
       "exchange.worked-orders": newestRowsOfAll("orders", "beganAtUs"),
       "ticketing.halls": pageOfAll("halls"),
       "ticketing.takings": withSums(sumsBy("organiserAccountId", "organisers"), "showCount"),
@@ -98,6 +98,8 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
     },
     ways: {
       "accounts.create-asset": copied(register),
+      "accounts.retire-asset": inNone("no partition knows whether the others still use the asset"),
+      "accounts.list-holders": ofOneLog,
       "accounts.open-account": copied(register),
       "accounts.suspend-account": inAll(anyOfAll),
       "accounts.statement": newestOfAll({
@@ -107,7 +109,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
         without: ["balance"],
       }),
       "exchange.create-market": whereFewest,
-      "exchange.markets": inAllAsLastKnown(rowsOfAll("markets")),
+      "exchange.markets": marketsOfAll(),
       "exchange.order": byClientOrderId,
       "exchange.cancel-order": byClientOrderId,
       "exchange.amend-order": byClientOrderId,
@@ -172,6 +174,17 @@ function copied(register: Pick<Register, "copy">): Way {
     const answer = await request.send(1);
     await Promise.race([register.copy().catch(() => undefined), waitFor()]);
     return answer;
+  };
+}
+
+/** Lists the markets. Only the whole list is the same for every request, and can stand in for a silent partition. */
+function marketsOfAll(): Way {
+  const whole = inAllAsLastKnown(rowsById("markets", "marketId"));
+  return (request) => {
+    const { afterId, pageSize } = request.fields as { afterId?: number; pageSize?: number };
+    return ((afterId ?? pageSize) === undefined ? whole : inAll(rowsById("markets", "marketId", pageSize)))(
+      request,
+    );
   };
 }
 

@@ -28,9 +28,13 @@ export const theatre: Feature<
   name: "theatre",
   needs: ["accounts", "email"],
   roles: { Customer: Role.Trader, Clerk: Role.Clerk, Usher: Role.Usher, Organiser: Role.Organiser },
-  services: ({ ledger, extensions }) => [
-    ticketingService(new Ticketing(ledger, ticketingLimits, extensions)),
-  ],
+  services({ ledger, extensions }) {
+    const ticketing = new Ticketing(ledger, ticketingLimits, extensions);
+    ledger.keepAssets((id) =>
+      [...ticketing.catalogue.shows.values()].some(({ terms }) => terms.assetId === id),
+    );
+    return [ticketingService(ticketing)];
+  },
   extensible: theatreHooks,
   protocols: [withKnownZones(protocol(ticketingContract, ticketingCodecs))],
   projections: ({ statement }) => [statement, ticketingHistory],

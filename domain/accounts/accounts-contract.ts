@@ -7,13 +7,15 @@ import {
   enumeration,
   group,
   i53,
+  laterFields,
   optional,
   since,
   u32,
   u53,
   u8,
 } from "../contract/fields.ts";
-import { PAY_OUTS, WITHDRAWAL_LIMITS } from "./accounts-versions.ts";
+import { assetsMax, HOLDERS_PAGE_MAX } from "./accounts-limits.ts";
+import { MANY_ASSETS, PAY_OUTS, WITHDRAWAL_LIMITS } from "./accounts-versions.ts";
 import { funding } from "./funding/funding-definitions.ts";
 import { accountsRejections } from "./accounts-rejections.ts";
 
@@ -25,6 +27,11 @@ const withdrawalLimit = optional(
   u53("daily limit for each account; absent: no limit", "minor units of the asset"),
 );
 const held = u53("the held balance, reserved for orders and holds", "minor units of the asset");
+export const assetFields = {
+  assetId,
+  code: ascii(12, "code, such as USD"),
+  decimals: u8("decimal places in the display of amounts"),
+};
 
 export const accountsContract = defineContract({
   name: "accounts",
@@ -107,6 +114,14 @@ export const accountsContract = defineContract({
       fields: { accountId, assetId, amount },
     },
     ...funding.commands,
+    RetireAsset: {
+      id: 14,
+      since: MANY_ASSETS,
+      doc: "Removes an asset that no account holds and no market or show uses. Its code is free again; its id is never reused.",
+      roles: Role.Operator,
+      reply: "AssetRetired",
+      fields: { assetId },
+    },
   },
   queries: {
     Balances: {
@@ -115,7 +130,15 @@ export const accountsContract = defineContract({
       reply: "BalanceList",
       fields: { accountId },
     },
-    Assets: { id: 21, doc: "Lists all assets.", reply: "AssetList", fields: {} },
+    Assets: {
+      id: 21,
+      doc: "Lists all assets, or a page of them.",
+      reply: "AssetList",
+      fields: laterFields(MANY_ASSETS, {
+        afterId: u32("lists the assets after the one with this id"),
+        pageSize: u32("most assets in the reply; absent for all"),
+      }),
+    },
     Account: {
       id: 22,
       doc: "Returns the owner of an account.",
@@ -149,6 +172,18 @@ export const accountsContract = defineContract({
       fields: {},
     },
     ...funding.queries,
+    ListHolders: {
+      id: 28,
+      since: MANY_ASSETS,
+      doc: "Lists the accounts that have a balance of an asset. Continue while the reply has a cursor, even after an empty page.",
+      roles: Role.Operator,
+      reply: "HolderList",
+      fields: {
+        assetId,
+        cursor: optional(u32("cursor of the previous page; absent for the first page")),
+        pageSize: optional(u32("most accounts on the page, from 1 to 1,000; absent for 1,000")),
+      },
+    },
   },
   replies: {
     AssetCreated: { id: 40, doc: "The asset exists.", fields: { assetId } },
@@ -166,17 +201,13 @@ export const accountsContract = defineContract({
     BalanceList: {
       id: 44,
       doc: "Balances by asset.",
-      fields: { accountId, balances: group(256, "balances, by asset id", { assetId, free, held }) },
+      fields: { accountId, balances: group(assetsMax, "balances, by asset id", { assetId, free, held }) },
     },
     AssetList: {
       id: 45,
       doc: "All assets.",
       fields: {
-        assets: group(256, "assets, by id", {
-          assetId,
-          code: ascii(12, "code, such as USD"),
-          decimals: u8("decimal places in the display of amounts"),
-        }),
+        assets: group(assetsMax, "assets, by id", assetFields),
       },
     },
     AccountState: {
@@ -215,13 +246,13 @@ export const accountsContract = defineContract({
       id: 51,
       since: WITHDRAWAL_LIMITS,
       doc: "Withdrawal limits.",
-      fields: { limits: group(256, "limits, by asset id", { assetId, amount }) },
+      fields: { limits: group(assetsMax, "limits, by asset id", { assetId, amount }) },
     },
     ConservationReport: {
       id: 48,
       doc: "Net deposits and balances of each asset.",
       fields: {
-        assets: group(256, "assets, by id", {
+        assets: group(assetsMax, "assets, by id", {
           assetId,
           deposited: i53("deposits less withdrawals", "minor units of the asset"),
           free: u53("free in all accounts", "minor units of the asset"),
@@ -230,13 +261,24 @@ export const accountsContract = defineContract({
       },
     },
     ...funding.replies,
+    AssetRetired: { id: 55, since: MANY_ASSETS, doc: "The asset no longer exists.", fields: { assetId } },
+    HolderList: {
+      id: 56,
+      since: MANY_ASSETS,
+      doc: "Page of the accounts that have a balance of an asset.",
+      fields: {
+        assetId,
+        cursor: optional(u32("cursor for the next page; absent on the last page")),
+        holders: group(HOLDERS_PAGE_MAX, "accounts, by id", { accountId, free, held }),
+      },
+    },
   },
   timers: {
     WithdrawalDayEnds: {
       id: 80,
       since: WITHDRAWAL_LIMITS,
       doc: "An account's daily withdrawal limit resets.",
-      key: "the account's id times 256, plus the asset's",
+      key: "a number made of the ids of the account and the asset",
       fields: {},
     },
   },
@@ -262,6 +304,13 @@ export const accountsContract = defineContract({
       fields: { principalId: u32("the clerk"), accountId, assetId, amount },
     },
     ...funding.events,
+    AssetRemoved: {
+      id: 63,
+      since: MANY_ASSETS,
+      doc: "An operator has retired an asset.",
+      channel: "assets",
+      fields: assetFields,
+    },
   },
   channels: {
     balances: {
@@ -272,6 +321,7 @@ export const accountsContract = defineContract({
     },
     payOuts: { doc: "Cash that a clerk has paid out.", key: "principalId", private: true },
     ...funding.channels,
+    assets: { doc: "Retired assets." },
   },
   effects: funding.effects,
   rejections: {
@@ -289,5 +339,10 @@ export const accountsContract = defineContract({
     },
     LedgerFull: { code: 103, doc: "The ledger has no room for another account or asset." },
     ...funding.rejections,
+    AssetHasHolders: { code: 115, doc: "Accounts still have [{value:amount}|a balance of the asset]." },
+    AssetInUse: {
+      code: 116,
+      doc: "A market, a show or another service still uses [asset {value}|the asset].",
+    },
   },
 });

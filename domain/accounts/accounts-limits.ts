@@ -1,5 +1,7 @@
 import type { Context } from "../contract/context.ts";
-import { SPARSE_BALANCES } from "./accounts-versions.ts";
+import { MANY_ASSETS } from "./accounts-versions.ts";
+import { ACCOUNT_IDS_END } from "./balances/balance-key.ts";
+import { hasDenseRoom } from "./legacy/dense-ledger.ts";
 import { DAY_US } from "../contract/values/wall-clock.ts";
 
 /** Bounds of deposits and withdrawals. They decide which commands are rejected, so only tests use others. */
@@ -19,33 +21,16 @@ export const fundingLimits: FundingLimits = {
   openWithdrawalsMax: 25_000,
 };
 
-/** Most assets, including the unused id 0. */
-export const assetsMax = 256;
-/**
- * Upper bound of the number of accounts times the number of assets, each rounded up to a power of two. It
- * allows 67 million accounts with three assets. Only accounts with money take memory for their balances.
- */
-const balancesMax = 2 ** 28;
-
-// Before version 2, the balances of all accounts were in memory.
-const accountsMaxAtFirst = 2 ** 20;
-const balancesMaxAtFirst = 2 ** 24;
+/** Most assets at a time, including the unused id 0. One reply can list them all. */
+export const assetsMax = 65_001;
+/** Most accounts on a page of `ListHolders`. */
+export const HOLDERS_PAGE_MAX = 1_000;
 
 /**
  * True if the ledger has room for these numbers of accounts and assets, including the external account and
  * asset 0.
  */
 export function hasRoom(accounts: number, assets: number, { version }: Pick<Context, "version">): boolean {
-  if (assets > assetsMax || (version < SPARSE_BALANCES && accounts > accountsMaxAtFirst)) return false;
-  const balances = powerOfTwo(accounts, 64) * powerOfTwo(assets, 4);
-  return balances <= (version < SPARSE_BALANCES ? balancesMaxAtFirst : balancesMax);
-}
-
-/** Calculates the most accounts, including the external one, that fit beside this number of assets. */
-export function accountsMaxWith(assets: number): number {
-  return balancesMax / powerOfTwo(assets, 4);
-}
-
-function powerOfTwo(count: number, first: number): number {
-  return Math.max(first, 1 << (32 - Math.clz32(count - 1)));
+  if (version < MANY_ASSETS) return hasDenseRoom(accounts, assets, version);
+  return accounts <= ACCOUNT_IDS_END && assets <= assetsMax;
 }

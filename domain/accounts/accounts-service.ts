@@ -19,7 +19,14 @@ import {
 import { Extensions } from "../contract/services/extensions/extensions.ts";
 import type { Hook } from "../contract/services/extensions/hook.ts";
 import type { Withdrawal } from "./accounts-hooks.ts";
-import { accountsMaxWith, assetsMax, type FundingLimits, fundingLimits, hasRoom } from "./accounts-limits.ts";
+import {
+  assetsMax,
+  type FundingLimits,
+  fundingLimits,
+  hasRoom,
+  HOLDERS_PAGE_MAX,
+} from "./accounts-limits.ts";
+import { ACCOUNT_IDS_END, ASSET_IDS_END } from "./balances/balance-key.ts";
 import { Funding, type FundingCopy } from "./funding/funding.ts";
 import type { Ledger, LedgerCopy } from "./ledger.ts";
 import { Movements } from "./movements.ts";
@@ -37,6 +44,11 @@ const DECIMALS_MAX = 12;
 const SKIPPED_AMONG = 2 ** 20;
 /** Most accounts in one reply. */
 const LISTED_ACCOUNTS_MAX = 1_000;
+/**
+ * Range of account ids that a page of holders covers. It bounds the work on balances that have fallen to zero, which
+ * cannot be counted instead: a node that began with a snapshot has none.
+ */
+const HOLDERS_RANGE = 2 ** 18;
 
 /** Creates the accounts service over a ledger that other services share. */
 export function createAccounts(ledger: Ledger, extensions?: Extensions): Service {
@@ -75,14 +87,27 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     }
     const taken = this.ledger.assetOf(code);
     if (taken !== 0) return context.reject(RejectionCode.AssetCodeTaken, taken);
-    const { accountsCount, assetsCount } = this.ledger;
-    if (!hasRoom(accountsCount, assetsCount + 1, context)) return context.reject(RejectionCode.LedgerFull);
+    if (!this.hasRoomFor(0, 1, context) || this.ledger.assetsCount === ASSET_IDS_END) {
+      return context.reject(RejectionCode.LedgerFull);
+    }
     new encoders.AssetCreated().reply(context).assetId = this.ledger.createAsset({ code, decimals });
   }
 
+  onRetireAsset({ assetId }: Decoder<"RetireAsset">, context: Context): void {
+    const { ledger } = this;
+    if (!ledger.hasAsset(assetId)) return context.reject(RejectionCode.UnknownAsset, assetId);
+    if (ledger.isAssetUsed(assetId)) return context.reject(RejectionCode.AssetInUse, assetId);
+    const total = -ledger.freeOf(EXTERNAL_ACCOUNT, assetId);
+    if (total > 0) return context.reject(RejectionCode.AssetHasHolders, total);
+    const asset = ledger.assetAt(assetId);
+    ledger.retireAsset(assetId);
+    this.handledBy[0].forget(assetId);
+    new encoders.AssetRetired().reply(context).assetId = assetId;
+    new encoders.AssetRemoved().publish(context).set({ assetId, ...asset });
+  }
+
   onOpenAccount(command: Decoder<"OpenAccount">, context: Context): void {
-    const { accountsCount, assetsCount } = this.ledger;
-    if (!hasRoom(accountsCount + 1, assetsCount, context)) return context.reject(RejectionCode.LedgerFull);
+    if (!this.hasRoomFor(1, 0, context)) return context.reject(RejectionCode.LedgerFull);
     const accountId = this.ledger.openAccount(command.ownerPrincipalId);
     new encoders.AccountOpened().reply(context).accountId = accountId;
   }
@@ -93,10 +118,10 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
 
   /** Skips account ids, so that a deposit for an account of the lost time reaches no other customer. */
   onRestored(context: Context): void {
-    const { accountsCount, assetsCount, isCopy } = this.ledger;
+    const { accountsCount, isCopy } = this.ledger;
     if (isCopy) return;
     let count = skippedIds(context, Math.max(SKIPPED_AMONG, 16 * accountsCount));
-    while (count > 0 && !hasRoom(accountsCount + 2 * count, assetsCount, context)) count >>= 1;
+    while (count > 0 && !this.hasRoomFor(2 * count, 0, context)) count >>= 1;
     this.ledger.skipAccounts(count);
   }
 
@@ -162,19 +187,44 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
   onBalances(query: Decoder<"Balances">, context: Context): void {
     const { accountId } = query;
     if (!this.movements.mayAct(accountId, context)) return;
-    const balances = this.assetIds().map((assetId) => {
+    const balances = this.ledger.assetsOf(accountId).map((assetId) => {
       return {
         assetId,
         free: this.ledger.freeOf(accountId, assetId),
         held: this.ledger.heldOf(accountId, assetId),
       };
     });
-    const present = balances.filter(({ free, held }) => free !== 0 || held !== 0);
-    new encoders.BalanceList().reply(context).set({ accountId, balances: present });
+    new encoders.BalanceList().reply(context).set({ accountId, balances });
   }
 
-  onAssets(_query: Decoder<"Assets">, context: Context): void {
-    const assets = this.assetIds().map((assetId) => ({ assetId, ...this.ledger.assetAt(assetId) }));
+  onListHolders(query: Decoder<"ListHolders">, context: Context): void {
+    const { ledger } = this;
+    const { assetId, cursor = 0, pageSize = HOLDERS_PAGE_MAX } = query.toObject();
+    if (!ledger.hasAsset(assetId)) return context.reject(RejectionCode.UnknownAsset, assetId);
+    const countMax = Math.max(1, Math.min(pageSize, HOLDERS_PAGE_MAX));
+    const holders: { accountId: number; free: number; held: number }[] = [];
+    let next = cursor + HOLDERS_RANGE;
+    for (const accountId of ledger.holdersOf(assetId, Math.max(1, cursor), next)) {
+      if (holders.length === countMax) {
+        next = accountId;
+        break;
+      }
+      holders.push({
+        accountId,
+        free: ledger.freeOf(accountId, assetId),
+        held: ledger.heldOf(accountId, assetId),
+      });
+    }
+    const isLast = next >= ledger.accountsCount;
+    new encoders.HolderList().reply(context).set({ assetId, cursor: isLast ? undefined : next, holders });
+  }
+
+  onAssets(query: Decoder<"Assets">, context: Context): void {
+    const { afterId = 0, pageSize } = query.toObject();
+    const assetIds = this.ledger.assetIds().filter((assetId) => assetId > afterId);
+    const assets = assetIds
+      .slice(0, pageSize)
+      .map((assetId) => ({ assetId, ...this.ledger.assetAt(assetId) }));
     new encoders.AssetList().reply(context).set({ assets });
   }
 
@@ -202,13 +252,13 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
 
   onConservation(_query: Decoder<"Conservation">, context: Context): void {
     const { assets } = new encoders.ConservationReport().reply(context);
-    for (let assetId = 1; assetId < this.ledger.assetsCount; assetId++) {
+    for (const assetId of this.ledger.assetIds()) {
       const asset = assets.add();
       asset.assetId = assetId;
       asset.deposited = 0 - this.ledger.freeOf(EXTERNAL_ACCOUNT, assetId);
       let free = 0;
       let held = 0;
-      for (let accountId = 1; accountId < this.ledger.accountsCount; accountId++) {
+      for (const accountId of this.ledger.holdersOf(assetId)) {
         free += this.ledger.freeOf(accountId, assetId);
         held += this.ledger.heldOf(accountId, assetId);
       }
@@ -247,16 +297,16 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
   }
 
   bounds(): readonly Bound[] {
-    const { accountsCount, assetsCount } = this.ledger;
+    const { accountsCount, liveAssetsCount } = this.ledger;
     return [
-      { name: "accounts", count: accountsCount - 1, max: accountsMaxWith(assetsCount) - 1 },
-      { name: "assets", count: assetsCount - 1, max: assetsMax - 1 },
+      { name: "accounts", count: accountsCount - 1, max: ACCOUNT_IDS_END - 1 },
+      { name: "assets", count: liveAssetsCount, max: assetsMax - 1 },
       ...this.handledBy[1].bounds(),
     ];
   }
 
-  private assetIds(): number[] {
-    return Array.from({ length: this.ledger.assetsCount - 1 }, (_, at) => at + 1);
+  private hasRoomFor(accounts: number, assets: number, context: Context): boolean {
+    return hasRoom(this.ledger.accountsCount + accounts, this.ledger.liveAssetsCount + 1 + assets, context);
   }
 
   private confirm(accountId: number, assetId: number, context: Context): void {

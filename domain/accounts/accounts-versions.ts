@@ -12,3 +12,5 @@ export const WITHDRAWAL_LIMITS = 3;
 export const FUNDING = 4;
 /** Deposit references have a time, and old ones make room for new ones. */
 export const FORGOTTEN_REFERENCES = 5;
+/** There may be more than 255 assets, whatever the number of accounts, and operators retire them. */
+export const MANY_ASSETS = 5;

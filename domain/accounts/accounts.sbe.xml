@@ -28,9 +28,9 @@
     </composite>
     <type name="u32Optional" primitiveType="uint32" presence="optional"/>
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
-    <composite name="groupSizeMax256">
+    <composite name="groupSizeMax65001">
       <type name="blockLength" primitiveType="uint16"/>
-      <type name="numInGroup" primitiveType="uint16" maxValue="256"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="65001"/>
     </composite>
     <composite name="groupSizeMax1000">
       <type name="blockLength" primitiveType="uint16"/>
@@ -84,6 +84,8 @@
       <validValue name="PaymentNotAbandoned" description="The payout of this withdrawal may still be retried. Abandon its effect first.">113</validValue>
       <validValue name="OwnWithdrawal" description="You cannot approve a withdrawal that you requested.">114</validValue>
       <validValue name="TooManyDeposits" description="The limit of {value} deposit references in 45 days is reached.">112</validValue>
+      <validValue name="AssetHasHolders" description="Accounts still have {value:amount}.">115</validValue>
+      <validValue name="AssetInUse" description="A market, a show or another service still uses asset {value}.">116</validValue>
     </enum>
   </types>
   <sbe:message name="CreateAsset" id="1" description="Adds an asset, such as a currency or a share." blockLength="13">
@@ -147,10 +149,16 @@
     <field name="status" id="2" description="completed, failed or returned" type="WithdrawalStatus"/>
     <data name="note" id="3" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
   </sbe:message>
+  <sbe:message name="RetireAsset" id="14" description="Removes an asset that no account holds and no market or show uses. Its code is free again; its id is never reused." sinceVersion="5" blockLength="4">
+    <field name="assetId" id="1" description="the asset" type="u32"/>
+  </sbe:message>
   <sbe:message name="Balances" id="20" description="Lists the balances of an account that are not zero." blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
   </sbe:message>
-  <sbe:message name="Assets" id="21" description="Lists all assets." blockLength="0"/>
+  <sbe:message name="Assets" id="21" description="Lists all assets, or a page of them." blockLength="8">
+    <field name="afterId" id="1" description="lists the assets after the one with this id" type="u32Optional" presence="optional" sinceVersion="5"/>
+    <field name="pageSize" id="2" description="most assets in the reply; absent for all" type="u32Optional" presence="optional" sinceVersion="5"/>
+  </sbe:message>
   <sbe:message name="Account" id="22" description="Returns the owner of an account." blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
   </sbe:message>
@@ -165,6 +173,11 @@
   </sbe:message>
   <sbe:message name="WaitingWithdrawals" id="27" description="Lists the withdrawals that wait for an operator, oldest first: for an approval, or because their outcome is unknown." sinceVersion="4" blockLength="8">
     <field name="afterWithdrawalId" id="1" description="lists withdrawals after this one; absent for the first page" type="idOptional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="ListHolders" id="28" description="Lists the accounts that have a balance of an asset. Continue while the reply has a cursor, even after an empty page." sinceVersion="5" blockLength="12">
+    <field name="assetId" id="1" description="the asset" type="u32"/>
+    <field name="cursor" id="2" description="cursor of the previous page; absent for the first page" type="u32Optional" presence="optional"/>
+    <field name="pageSize" id="3" description="most accounts on the page, from 1 to 1,000; absent for 1,000" type="u32Optional" presence="optional"/>
   </sbe:message>
   <sbe:message name="AssetCreated" id="40" description="The asset exists." blockLength="4">
     <field name="assetId" id="1" description="the asset" type="u32"/>
@@ -184,14 +197,14 @@
   </sbe:message>
   <sbe:message name="BalanceList" id="44" description="Balances by asset." blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
-    <group name="balances" id="2" description="balances, by asset id" dimensionType="groupSizeMax256" blockLength="20">
+    <group name="balances" id="2" description="balances, by asset id" dimensionType="groupSizeMax65001" blockLength="20">
       <field name="assetId" id="1" description="the asset" type="u32"/>
       <field name="free" id="2" description="the free balance, which the account may spend or hold (minor units of the asset)" type="u53"/>
       <field name="held" id="3" description="the held balance, reserved for orders and holds (minor units of the asset)" type="u53"/>
     </group>
   </sbe:message>
   <sbe:message name="AssetList" id="45" description="All assets." blockLength="0">
-    <group name="assets" id="1" description="assets, by id" dimensionType="groupSizeMax256" blockLength="17">
+    <group name="assets" id="1" description="assets, by id" dimensionType="groupSizeMax65001" blockLength="17">
       <field name="assetId" id="1" description="the asset" type="u32"/>
       <field name="code" id="2" description="code, such as USD" type="ascii12"/>
       <field name="decimals" id="3" description="decimal places in the display of amounts" type="u8"/>
@@ -219,13 +232,13 @@
     <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
   </sbe:message>
   <sbe:message name="WithdrawalLimitList" id="51" description="Withdrawal limits." sinceVersion="3" blockLength="0">
-    <group name="limits" id="1" description="limits, by asset id" dimensionType="groupSizeMax256" blockLength="12">
+    <group name="limits" id="1" description="limits, by asset id" dimensionType="groupSizeMax65001" blockLength="12">
       <field name="assetId" id="1" description="the asset" type="u32"/>
       <field name="amount" id="2" description="more than zero (minor units of the asset)" type="u53"/>
     </group>
   </sbe:message>
   <sbe:message name="ConservationReport" id="48" description="Net deposits and balances of each asset." blockLength="0">
-    <group name="assets" id="1" description="assets, by id" dimensionType="groupSizeMax256" blockLength="28">
+    <group name="assets" id="1" description="assets, by id" dimensionType="groupSizeMax65001" blockLength="28">
       <field name="assetId" id="1" description="the asset" type="u32"/>
       <field name="deposited" id="2" description="deposits less withdrawals (minor units of the asset)" type="i53"/>
       <field name="free" id="3" description="free in all accounts (minor units of the asset)" type="u53"/>
@@ -261,6 +274,18 @@
       <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
     </group>
   </sbe:message>
+  <sbe:message name="AssetRetired" id="55" description="The asset no longer exists." sinceVersion="5" blockLength="4">
+    <field name="assetId" id="1" description="the asset" type="u32"/>
+  </sbe:message>
+  <sbe:message name="HolderList" id="56" description="Page of the accounts that have a balance of an asset." sinceVersion="5" blockLength="8">
+    <field name="assetId" id="1" description="the asset" type="u32"/>
+    <field name="cursor" id="2" description="cursor for the next page; absent on the last page" type="u32Optional" presence="optional"/>
+    <group name="holders" id="3" description="accounts, by id" dimensionType="groupSizeMax1000" blockLength="20">
+      <field name="accountId" id="1" description="the account" type="u32"/>
+      <field name="free" id="2" description="the free balance, which the account may spend or hold (minor units of the asset)" type="u53"/>
+      <field name="held" id="3" description="the held balance, reserved for orders and holds (minor units of the asset)" type="u53"/>
+    </group>
+  </sbe:message>
   <sbe:message name="BalanceChanged" id="60" description="A deposit, withdrawal or transfer changed a balance. Trades and fees are in the events of the orders." blockLength="33">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="assetId" id="2" description="the asset" type="u32"/>
@@ -285,6 +310,11 @@
     <field name="requestedAtUs" id="7" description="time of the request, in microseconds since 1970" type="u53"/>
     <data name="destination" id="8" description="destination bank account or address, in the provider's format" type="utf8Max200"/>
     <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
+  </sbe:message>
+  <sbe:message name="AssetRemoved" id="63" description="An operator has retired an asset." sinceVersion="5" blockLength="17">
+    <field name="assetId" id="1" description="the asset" type="u32"/>
+    <field name="code" id="2" description="code, such as USD" type="ascii12"/>
+    <field name="decimals" id="3" description="decimal places in the display of amounts" type="u8"/>
   </sbe:message>
   <sbe:message name="Rejected" id="65535" description="The service rejected the request. Nothing has changed." blockLength="16">
     <field name="code" id="1" description="reason, one of RejectionCode" type="u16"/>

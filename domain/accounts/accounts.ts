@@ -34,6 +34,11 @@ export interface Accounts {
 
   hasAccount(accountId: number): boolean;
   hasAsset(assetId: number): boolean;
+  /**
+   * Protects assets from `RetireAsset`. A service that stores the id of an asset calls this once, in its constructor.
+   * @param isUsed must depend only on the service's state
+   */
+  keepAssets?(isUsed: (assetId: number) => boolean): void;
   /** Returns the principal that owns the account; 0 for an unknown account. */
   ownerOf(accountId: number): number;
   isSuspended(accountId: number): boolean;

@@ -1,17 +1,18 @@
 import { type ArrayCopier, Role, type StateReader, type StateWriter } from "../contract/context.ts";
-import { bytesOf, floatsOf, heap, type Memory, signed, unsigned } from "../contract/memory.ts";
+import { bytesOf, heap, type Memory, signed } from "../contract/memory.ts";
 import { key, number, type StateOf, StoredEntity, text } from "../contract/services/state/stored-entity.ts";
 import { AMOUNT_MAX, type Accounts, AccountsRejection, EXTERNAL_ACCOUNT } from "./accounts.ts";
 import { invariant } from "../contract/values/invariant.ts";
 import { NumberList } from "./number-list.ts";
-import { ASSETS_MAX, OwedMoney } from "./owed-money.ts";
+import { MANY_ASSETS } from "./accounts-versions.ts";
+import { accountInKey, assetInKey, balanceKey } from "./balances/balance-key.ts";
+import { BalanceTable } from "./balances/balance-table.ts";
+import { OwedMoney } from "./owed-money.ts";
 
 export { ASSETS_MAX } from "./owed-money.ts";
 
 /** Number of accounts that the first arrays have room for. */
 const CAPACITY = 64;
-/** Smallest number of rows of balances, as a power of two. */
-const ROW_BITS_MIN = 6;
 const SUSPENDED = 1;
 /** Flag of an id that a restore has skipped: there is no such account. */
 const SKIPPED = 2;
@@ -27,24 +28,19 @@ const { AmountOutOfRange, InsufficientFunds, InsufficientHold, NotOwner, Unknown
 const assetFields = { code: text, decimals: number };
 export type Asset = StateOf<typeof assetFields>;
 const storedAssets = new StoredEntity("asset", { assetId: key, ...assetFields });
+const storedCounters = new StoredEntity("ledger", { nextAssetId: number });
 
 export interface LedgerCopy {
-  readonly assets: readonly (Asset | undefined)[];
+  readonly assets: readonly (readonly [assetId: number, asset: Asset])[];
+  readonly nextAssetId: number;
   readonly owners: Uint32Array;
   readonly flags: Uint8Array;
-  readonly rows: Uint32Array;
-  readonly rowBits: number;
-  readonly balances: Float64Array;
+  readonly balances: Int32Array;
 }
 
 /**
- * Accounts in the memory of this process. Each account with money has a row in the table of each asset. The
- * row has the free and the held balance side by side, at (asset << rowBits | row) * 2. All accounts without
- * money share row 0, which has only zeros. The balances of one asset lie together, so that those of a common
- * currency stay in the cache.
- *
- * When no row is free, the ledger lays out the rows anew (rare) and takes the rows of empty accounts back. So
- * memory follows the number of accounts with money.
+ * Accounts in the memory of this process. The id of a retired asset is never used again, so an id in an old event
+ * cannot come to mean another asset.
  *
  * Invariants (`violations` checks them): the balances of each asset sum to zero, only the external account's
  * balance is negative, and the external account holds nothing.
@@ -53,23 +49,19 @@ export class Ledger implements Accounts {
   readonly owed: OwedMoney = new OwedMoney();
   /** True if another partition opens the accounts, and this ledger copies them. */
   isCopy = false;
-  /** Assets by id; ids begin at 1. */
-  private readonly assets: (Asset | undefined)[] = [undefined];
-  /** Owning principal of each account. The arrays of flags and rows have the same index. */
+  /** Assets in the order of their ids, which begin at 1. */
+  private assets = new Map<number, Asset>();
+  private readonly assetIdsByCode = new Map<string, number>();
+  private nextAssetId = 1;
+  private readonly assetUsers: ((assetId: number) => boolean)[] = [];
+  /** Owning principal of each account. The array of flags has the same index. */
   private readonly owners = new NumberList();
   private flags: Uint8Array = new Uint8Array(CAPACITY);
-  private rows: Uint32Array;
-  private balances: Float64Array;
-  private counters: Int32Array;
-  private rowsUsed = 1;
+  private readonly balances = new BalanceTable();
   private ownMemory: Memory = heap;
 
   constructor() {
-    this.rows = new Uint32Array(CAPACITY);
-    this.balances = new Float64Array(4 << (ROW_BITS_MIN + 1));
-    this.counters = new Int32Array(2);
-    this.rowBits = ROW_BITS_MIN;
-    this.giveRow(this.openAccount(0)); // The external account always has a row.
+    this.openAccount(0); // The external account.
   }
 
   get memory(): Memory {
@@ -78,20 +70,11 @@ export class Ledger implements Accounts {
 
   /** Moves the accounts to memory in which a compiled service can read and change them itself. */
   moveTo(memory: Memory): void {
-    const { balances, counters, flags, rows } = this;
+    const { flags } = this;
     this.ownMemory = memory;
     this.owners.moveTo(memory, "owners");
     this.flags = bytesOf(memory.ints(flags.length >> 2, "accountFlags", signed(flags)));
-    this.rows = unsigned(memory.ints(rows.length, "rows", signed(rows)));
-    this.balances = floatsOf(memory.ints(2 * balances.length, "balances", signed(balances)));
-    this.counters = memory.ints(2, "ledger", counters);
-  }
-
-  private get rowBits(): number {
-    return this.counters[0];
-  }
-  private set rowBits(bits: number) {
-    this.counters[0] = bits;
+    this.balances.moveTo(memory);
   }
 
   /** Number of accounts, including the external one. All account ids are below it. */
@@ -99,16 +82,21 @@ export class Ledger implements Accounts {
     return this.owners.count;
   }
 
-  /** Number of assets, including the unused id 0. All asset ids are below it. */
+  /** Number of assets, including retired ones and the unused id 0. All asset ids are below it. */
   get assetsCount(): number {
-    return this.assets.length;
+    return this.nextAssetId;
+  }
+
+  /** Number of assets that exist now. */
+  get liveAssetsCount(): number {
+    return this.assets.size;
   }
 
   hold(accountId: number, assetId: number, amount: number): number {
     const at = this.indexOf(accountId, assetId);
     if (at < 0) return -at;
     if (!(amount >= 0 && amount <= amountMax)) return AmountOutOfRange;
-    const balances = this.balances;
+    const balances = this.balances.amounts;
     if (balances[at] < amount) return InsufficientFunds;
     balances[at] -= amount;
     balances[at + 1] += amount;
@@ -119,7 +107,7 @@ export class Ledger implements Accounts {
     const at = this.indexOf(accountId, assetId);
     if (at < 0) return -at;
     if (!(amount >= 0 && amount <= amountMax)) return AmountOutOfRange;
-    const balances = this.balances;
+    const balances = this.balances.amounts;
     if (balances[at + 1] < amount) return InsufficientHold;
     balances[at + 1] -= amount;
     balances[at] += amount;
@@ -129,48 +117,38 @@ export class Ledger implements Accounts {
   settle(fromAccountId: number, toAccountId: number, assetId: number, amount: number): number {
     const from = this.indexOf(fromAccountId, assetId);
     if (from < 0) return -from;
-    const to = this.indexOf(toAccountId, assetId);
-    if (to < 0) return -to;
+    if (!(toAccountId >= 0 && toAccountId < this.owners.count)) return UnknownAccount;
     if (!(amount >= 0 && amount <= amountMax)) return AmountOutOfRange;
-    const balances = this.balances;
+    const balances = this.balances.amounts;
     if (balances[from + 1] < amount) return InsufficientHold;
-    if (this.isRowMissing(to, amount)) {
-      this.giveRow(toAccountId);
-      return this.settle(fromAccountId, toAccountId, assetId, amount);
-    }
     balances[from + 1] -= amount;
-    balances[to] += amount;
+    this.addFree(toAccountId, assetId, amount);
     return 0;
   }
 
   transfer(fromAccountId: number, toAccountId: number, assetId: number, amount: number): number {
     const from = this.indexOf(fromAccountId, assetId);
     if (from < 0) return -from;
-    const to = this.indexOf(toAccountId, assetId);
-    if (to < 0) return -to;
+    if (!(toAccountId >= 0 && toAccountId < this.owners.count)) return UnknownAccount;
     if (!(amount >= 0 && amount <= amountMax)) return AmountOutOfRange;
-    const balances = this.balances;
+    const balances = this.balances.amounts;
     if (fromAccountId === externalAccount) {
       // This check bounds the total of the asset, so no other balance needs a bound.
       if (balances[from] - amount < -amountMax) return AmountOutOfRange;
     } else if (balances[from] < amount) return InsufficientFunds;
-    if (this.isRowMissing(to, amount)) {
-      this.giveRow(toAccountId);
-      return this.transfer(fromAccountId, toAccountId, assetId, amount);
-    }
-    balances[from] -= amount;
-    balances[to] += amount;
+    this.addFree(fromAccountId, assetId, -amount);
+    this.addFree(toAccountId, assetId, amount);
     return 0;
   }
 
   freeOf(accountId: number, assetId: number): number {
     const at = this.indexOf(accountId, assetId);
-    return at < 0 ? 0 : this.balances[at];
+    return at < 0 ? 0 : this.balances.amounts[at];
   }
 
   heldOf(accountId: number, assetId: number): number {
     const at = this.indexOf(accountId, assetId);
-    return at < 0 ? 0 : this.balances[at + 1];
+    return at < 0 ? 0 : this.balances.amounts[at + 1];
   }
 
   hasAccount(accountId: number): boolean {
@@ -178,7 +156,7 @@ export class Ledger implements Accounts {
   }
 
   hasAsset(assetId: number): boolean {
-    return assetId > 0 && assetId < this.assets.length;
+    return this.assets.has(assetId);
   }
 
   ownerOf(accountId: number): number {
@@ -208,10 +186,9 @@ export class Ledger implements Accounts {
   /** Opens an account. @returns its id */
   openAccount(ownerPrincipalId: number): number {
     const accountId = this.owners.push(ownerPrincipalId);
-    const { flags, rows } = this;
-    if (accountId === rows.length) {
+    const { flags } = this;
+    if (accountId === flags.length) {
       this.flags = bytesOf(this.memory.ints(accountId >> 1, "accountFlags", signed(flags)));
-      this.rows = unsigned(this.memory.ints(2 * accountId, "rows", signed(rows)));
     }
     return accountId;
   }
@@ -231,31 +208,64 @@ export class Ledger implements Accounts {
 
   /** Adds an asset. @returns its id */
   createAsset(asset: Asset): number {
-    if (this.assets.length << (this.rowBits + 1) === this.balances.length) this.addTables();
-    return this.assets.push(asset) - 1;
+    const assetId = this.nextAssetId++;
+    this.assets.set(assetId, asset);
+    this.assetIdsByCode.set(asset.code, assetId);
+    return assetId;
+  }
+
+  keepAssets(isUsed: (assetId: number) => boolean): void {
+    this.assetUsers.push(isUsed);
+  }
+
+  /** True if a service needs the asset; see `keepAssets`. */
+  isAssetUsed(assetId: number): boolean {
+    return this.assetUsers.some((isUsed) => isUsed(assetId));
+  }
+
+  /** Removes an asset of which no account has a balance. */
+  retireAsset(assetId: number): void {
+    invariant(this.freeOf(externalAccount, assetId) === 0);
+    this.assetIdsByCode.delete(this.assetAt(assetId).code);
+    this.assets.delete(assetId);
+    this.balances.forget(assetId);
+  }
+
+  /** Lists the ids of all assets, in order. */
+  assetIds(): number[] {
+    return [...this.assets.keys()];
+  }
+
+  /** Lists the assets of which an account has a balance, by id. */
+  assetsOf(accountId: number): number[] {
+    return this.balances.assetsOf(accountId);
+  }
+
+  /** Iterates over the accounts from `first` on and below `end` that have a balance of an asset, by id. */
+  holdersOf(assetId: number, first = 1, end: number = this.accountsCount): Iterable<number> {
+    return this.balances.holdersOf(assetId, first, end);
   }
 
   assetAt(assetId: number): Asset {
-    const asset = this.assets[assetId];
+    const asset = this.assets.get(assetId);
     invariant(asset !== undefined);
     return asset;
   }
 
   /** Finds the asset with this code. @returns its id, or 0 */
   assetOf(code: string): number {
-    const found = this.assets.findIndex((asset) => asset?.code === code);
-    return found < 0 ? 0 : found;
+    return this.assetIdsByCode.get(code) ?? 0;
   }
 
   /** Lists the broken invariants; for tests. Cold path. */
   violations(): string[] {
     const found: string[] = [];
-    for (let assetId = 1; assetId < this.assets.length; assetId++) {
+    for (const assetId of this.assets.keys()) {
       let sum = this.freeOf(externalAccount, assetId); // Begins with the negative balance, so that partial sums stay exact.
       if (this.heldOf(externalAccount, assetId) !== 0) {
         found.push(`asset ${assetId}: external money is held`);
       }
-      for (let accountId = 1; accountId < this.accountsCount; accountId++) {
+      for (const accountId of this.holdersOf(assetId)) {
         const free = this.freeOf(accountId, assetId);
         const held = this.heldOf(accountId, assetId);
         if (!isBalance(free)) found.push(`account ${accountId}: ${free} free of asset ${assetId}`);
@@ -270,20 +280,19 @@ export class Ledger implements Accounts {
   takeSnapshot(writer: StateWriter, version: number): void {
     const { only } = writer;
     if (only?.kind === "account") return this.writeOne(only.id, writer);
-    const assets = this.assets.flatMap((asset, assetId) =>
-      asset === undefined ? [] : [{ assetId, ...asset }],
-    );
+    const assets = Array.from(this.assets, ([assetId, asset]) => ({ assetId, ...asset }));
     storedAssets.write(writer, version, assets);
+    if (version >= MANY_ASSETS) storedCounters.write(writer, version, [{ nextAssetId: this.nextAssetId }]);
     const { accountsCount } = this;
     for (let accountId = 1; accountId < accountsCount; accountId++) this.writeAccount(accountId, writer);
-    for (let accountId = 0; accountId < accountsCount; accountId++) this.writeBalances(accountId, writer);
+    for (const key of this.balances.keys()) this.writeBalance(key, writer);
   }
 
   /** Writes one account to a snapshot. */
   private writeOne(accountId: number, writer: StateWriter): void {
     if (accountId >= this.accountsCount) return;
     if (accountId > 0) this.writeAccount(accountId, writer);
-    this.writeBalances(accountId, writer);
+    for (const assetId of this.assetsOf(accountId)) this.writeBalance(balanceKey(accountId, assetId), writer);
   }
 
   private writeAccount(accountId: number, writer: StateWriter): void {
@@ -292,50 +301,54 @@ export class Ledger implements Accounts {
     writer.number("flags", this.flags[accountId]);
   }
 
-  private writeBalances(accountId: number, writer: StateWriter): void {
-    if (this.rows[accountId] === 0) return;
-    for (let assetId = 1; assetId < this.assets.length; assetId++) {
-      const at = this.indexOf(accountId, assetId);
-      if (this.balances[at] === 0 && this.balances[at + 1] === 0) continue;
-      writer.entity("balance", accountId * ASSETS_MAX + assetId);
-      writer.number("free", this.balances[at]);
-      writer.number("held", this.balances[at + 1]);
-    }
+  private writeBalance(key: number, writer: StateWriter): void {
+    const at = this.balances.find(accountInKey(key), assetInKey(key));
+    writer.entity("balance", key);
+    writer.number("free", this.balances.amounts[at]);
+    writer.number("held", this.balances.amounts[at + 1]);
   }
 
   loadSnapshot(reader: StateReader, version: number): void {
-    for (const { code, decimals } of storedAssets.read(reader, version)) this.createAsset({ code, decimals });
+    for (const { assetId, ...asset } of storedAssets.read(reader, version)) {
+      this.nextAssetId = assetId;
+      this.createAsset(asset);
+    }
+    for (const { nextAssetId } of storedCounters.read(reader, version)) this.nextAssetId = nextAssetId;
     while (reader.entity("account") !== undefined) {
       const accountId = this.openAccount(reader.number("ownerPrincipalId"));
       this.flags[accountId] = reader.number("flags");
     }
     for (let key = reader.entity("balance"); key !== undefined; key = reader.entity("balance")) {
-      const accountId = Math.floor(key / ASSETS_MAX);
-      invariant(accountId < this.accountsCount);
-      if (this.rows[accountId] === 0) this.giveRow(accountId);
-      const at = this.indexOf(accountId, key % ASSETS_MAX);
-      this.balances[at] = reader.number("free");
-      this.balances[at + 1] = reader.number("held");
+      invariant(accountInKey(key) < this.accountsCount && this.hasAsset(assetInKey(key)));
+      const at = this.balances.open(accountInKey(key), assetInKey(key));
+      this.balances.amounts[at] = reader.number("free");
+      this.balances.amounts[at + 1] = reader.number("held");
     }
   }
 
   copyState(copy: ArrayCopier): LedgerCopy {
-    const { assets, rowBits, owners, flags, rows, balances, accountsCount } = this;
+    const { assets, nextAssetId, owners, flags, balances, accountsCount } = this;
     return {
       assets: [...assets],
+      nextAssetId,
       owners: owners.copyState(copy),
       flags: copy(flags, accountsCount),
-      rows: copy(rows, accountsCount),
-      rowBits,
-      balances: copy(balances, assets.length << (rowBits + 1)),
+      balances: balances.copyState(copy),
     };
   }
 
   /** Takes over a copied state, so that a new ledger can write its snapshot. Cold path. */
   adoptState({ assets, owners, ...fields }: LedgerCopy): void {
-    this.assets.splice(0, Infinity, ...assets);
+    this.assets = new Map(assets);
+    this.nextAssetId = fields.nextAssetId;
     this.owners.adoptState(owners);
-    Object.assign(this, fields);
+    this.flags = fields.flags;
+    this.balances.adoptState(fields.balances);
+  }
+
+  /** Makes room for a balance that compiled code is about to raise. */
+  giveRow(accountId: number, assetId = 0): void {
+    if (this.hasAsset(assetId)) this.balances.open(accountId, assetId);
   }
 
   /**
@@ -343,57 +356,14 @@ export class Ledger implements Accounts {
    */
   private indexOf(accountId: number, assetId: number): number {
     if (!(accountId >= 0 && accountId < this.owners.count)) return -UnknownAccount;
-    if (!(assetId > 0 && assetId < this.assets.length)) return -UnknownAsset;
-    return ((assetId << this.rowBits) | this.rows[accountId]) << 1;
+    if (!this.assets.has(assetId)) return -UnknownAsset;
+    return this.balances.find(accountId, assetId);
   }
 
-  /** True if the account needs a row of its own to receive the amount. */
-  private isRowMissing(index: number, amount: number): boolean {
-    return amount > 0 && ((index >> 1) & ((1 << this.rowBits) - 1)) === 0;
-  }
-
-  /** Assigns a row to an account without one. */
-  giveRow(accountId: number): void {
-    if (this.rowsUsed === 1 << this.rowBits) this.arrangeRows();
-    this.rows[accountId] = this.rowsUsed++;
-  }
-
-  /** Doubles the room for assets. */
-  private addTables(): void {
-    this.balances = floatsOf(this.memory.ints(4 * this.balances.length, "balances", signed(this.balances)));
-  }
-
-  /** Lays out the rows anew, so that at most half of them are in use. Only accounts with money keep a row. */
-  private arrangeRows(): void {
-    const { rows, balances, accountsCount, rowBits } = this;
-    const kept: number[] = [0];
-    for (let accountId = 0; accountId < accountsCount; accountId++) {
-      if (rows[accountId] === 0) continue;
-      const isKept = accountId === externalAccount || !this.isEmpty(rows[accountId]);
-      rows[accountId] = isKept ? kept.push(rows[accountId]) - 1 : 0;
-    }
-    this.rowBits = ROW_BITS_MIN;
-    while (1 << this.rowBits < 2 * kept.length) this.rowBits++;
-    const tables = balances.length >> (rowBits + 1);
-    const arranged = floatsOf(this.memory.ints(tables << (this.rowBits + 2), "balances"));
-    for (let asset = 0; asset < tables; asset++) {
-      for (let row = 1; row < kept.length; row++) {
-        const from = ((asset << rowBits) | kept[row]) << 1;
-        const to = ((asset << this.rowBits) | row) << 1;
-        arranged[to] = balances[from];
-        arranged[to + 1] = balances[from + 1];
-      }
-    }
-    this.balances = arranged;
-    this.rowsUsed = kept.length;
-  }
-
-  private isEmpty(row: number): boolean {
-    const { balances, rowBits } = this;
-    for (let at = row << 1; at < balances.length; at += 2 << rowBits) {
-      if (balances[at] !== 0 || balances[at + 1] !== 0) return false;
-    }
-    return true;
+  private addFree(accountId: number, assetId: number, amount: number): void {
+    if (amount === 0) return;
+    const at = this.balances.open(accountId, assetId);
+    this.balances.amounts[at] += amount;
   }
 }
 

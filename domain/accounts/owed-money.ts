@@ -1,4 +1,6 @@
-/** Most assets. */
+import { balanceKey } from "./balances/balance-key.ts";
+
+/** Factor at which `OwedMoney.all` splits a key. */
 export const ASSETS_MAX = 256;
 
 interface Owed {
@@ -15,7 +17,7 @@ export class OwedMoney {
   private readonly amounts = new Map<number, number>();
 
   of(accountId: number, assetId: number): number {
-    return this.amounts.get(accountId * ASSETS_MAX + assetId) ?? 0;
+    return this.amounts.get(balanceKey(accountId, assetId)) ?? 0;
   }
 
   add(accountId: number, assetId: number, amount: number): void {
@@ -27,6 +29,7 @@ export class OwedMoney {
     this.set(accountId, assetId, Math.max(0, this.of(accountId, assetId) - amount));
   }
 
+  /** Lists the amounts for a snapshot, as `add` takes them back. The ids are the halves of a `balanceKey`. */
   all(): Owed[] {
     return Array.from(this.amounts, ([key, amount]) => {
       return { accountId: Math.floor(key / ASSETS_MAX), assetId: key % ASSETS_MAX, amount };
@@ -34,7 +37,7 @@ export class OwedMoney {
   }
 
   private set(accountId: number, assetId: number, amount: number): void {
-    const key = accountId * ASSETS_MAX + assetId;
+    const key = balanceKey(accountId, assetId);
     if (amount === 0) this.amounts.delete(key);
     else this.amounts.set(key, amount);
   }

@@ -1,24 +1,18 @@
 import { DAY_US } from "../contract/values/wall-clock.ts";
 import type { Context, StateReader, StateWriter } from "../contract/context.ts";
-import {
-  key,
-  number,
-  ownerKey,
-  StoredEntity,
-  type StoredIn,
-} from "../contract/services/state/stored-entity.ts";
+import { key, number, StoredEntity, type StoredIn } from "../contract/services/state/stored-entity.ts";
 import { type Decoder, encoders, RejectionCode } from "./accounts-messages.ts";
 import { WITHDRAWAL_LIMITS } from "./accounts-versions.ts";
 import type { Ledger } from "./ledger.ts";
-import { ASSETS_MAX } from "./owed-money.ts";
+import { balanceKey } from "./balances/balance-key.ts";
 
 const limits = new StoredEntity("withdrawalLimit", { assetId: key, amount: number });
 type Limit = Readonly<StoredIn<typeof limits>>;
 
 /** Withdrawals of an asset from an account on the present day of UTC. */
 const days = new StoredEntity("withdrawals", {
-  accountId: ownerKey(ASSETS_MAX),
-  assetId: key,
+  /** `balanceKey` of the account and the asset. */
+  place: key,
   /** Amount that left the account without an approval. */
   amount: number,
   approvedAmount: number,
@@ -98,6 +92,11 @@ export class WithdrawalLimits {
     this.setDay(isWithin ? { ...day, amount: day.amount + amount } : { ...day, approvedAmount: 0 }, context);
   }
 
+  /** Removes the limit of a retired asset. */
+  forget(assetId: number): void {
+    this.limits.delete(assetId);
+  }
+
   write(writer: StateWriter, version: number): void {
     if (version < WITHDRAWAL_LIMITS || writer.only !== undefined) return;
     limits.write(writer, version, this.limits.values());
@@ -115,7 +114,7 @@ export class WithdrawalLimits {
 
   adoptState(copied: WithdrawalsCopy): void {
     for (const limit of copied.limits) this.limits.set(limit.assetId, limit);
-    for (const day of copied.days) this.days.set(placeOf(day), day);
+    for (const day of copied.days) this.days.set(day.place, day);
   }
 
   private restOf({ accountId, assetId }: Withdrawal): number {
@@ -124,12 +123,12 @@ export class WithdrawalLimits {
   }
 
   private dayOf(accountId: number, assetId: number): Day {
-    const none = { accountId, assetId, amount: 0, approvedAmount: 0, approvedBy: 0 };
-    return this.days.get(placeOf(none)) ?? none;
+    const place = balanceKey(accountId, assetId);
+    return this.days.get(place) ?? { place, amount: 0, approvedAmount: 0, approvedBy: 0 };
   }
 
   private setDay(day: Day, context: Context): void {
-    const place = placeOf(day);
+    const { place } = day;
     if (!this.days.has(place)) {
       this.dayEnds.schedule(context, (Math.floor(context.now / DAY_US) + 1) * DAY_US, place);
     }
@@ -137,12 +136,8 @@ export class WithdrawalLimits {
   }
 }
 
-type Withdrawal = Pick<Day, "accountId" | "assetId" | "amount">;
+type Withdrawal = Readonly<Record<"accountId" | "assetId" | "amount", number>>;
 
 function isApproved({ approvedAmount, approvedBy }: Day, amount: number, { principalId }: Context): boolean {
   return amount <= approvedAmount && approvedBy !== principalId;
-}
-
-function placeOf({ accountId, assetId }: Pick<Day, "accountId" | "assetId">): number {
-  return accountId * ASSETS_MAX + assetId;
 }

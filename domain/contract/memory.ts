@@ -7,6 +7,8 @@ export interface Memory {
    * @param before shorter array that the new one replaces, and whose content it gets
    */
   ints(length: number, name?: string, before?: Int32Array): Int32Array;
+  /** Returns an array that is no longer used, to memory without a garbage collector. */
+  give?(array: Int32Array): void;
 }
 
 export const heap: Memory = {

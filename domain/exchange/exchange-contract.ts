@@ -21,7 +21,7 @@ import {
 export const exchangeContract = defineContract({
   name: "exchange",
   schemaId: 2,
-  version: 4,
+  version: 5,
   doc: "Markets with a central limit order book and price-time priority.",
   enums: exchangeEnums,
   commands: { ...exchangeCommands, ...algoOrderCommands },

@@ -1,3 +1,4 @@
+import { assetFields } from "../accounts/accounts-contract.ts";
 import { accountsRejections } from "../accounts/accounts-rejections.ts";
 import { defineContract } from "../contract/define-contract.ts";
 import {
@@ -84,7 +85,7 @@ export const exchangeHistoryContract = defineContract({
   name: "exchange-history",
   partOf: "exchange",
   schemaId: 12,
-  version: 4,
+  version: 5,
   doc: "History of the exchange: trades, fills, orders, candles and tickers.",
   enums: {
     ...exchangeContract.enums,
@@ -160,14 +161,17 @@ export const exchangeHistoryContract = defineContract({
       id: 4,
       doc: "Prices and volume of each market in the last 24 hours, to the minute.",
       reply: "TickerList",
-      fields: { marketId: optional(u32("only this market; absent for all")) },
+      fields: {
+        marketId: optional(u32("only this market; absent for the first 1,000 that are not delisted")),
+        afterId: since(5, optional(u32("lists the markets after the one with this id"))),
+      },
     },
     FormerMarkets: {
       id: 7,
       since: 3,
-      doc: "Delisted markets, with the units of their trades.",
+      doc: "The last 1,000 delisted markets by id, with the units of their trades.",
       reply: "FormerMarketList",
-      fields: {},
+      fields: laterFields(5, { beforeId: u32("lists the markets before the one with this id") }),
     },
     OrderTerms: {
       id: 8,
@@ -386,6 +390,10 @@ export const exchangeHistoryContract = defineContract({
           lotSize: marketFields.lotSize,
           tickSize: marketFields.tickSize,
         }),
+        retiredAssets: since(
+          5,
+          group(2 * PAGE_ROWS_MAX, "assets of these markets that no longer exist", assetFields),
+        ),
       },
     },
     OrderTermsList: {

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="exchange-history" id="12" version="4" description="History of the exchange: trades, fills, orders, candles and tickers." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="exchange-history" id="12" version="5" description="History of the exchange: trades, fills, orders, candles and tickers." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -30,6 +30,12 @@
       <validValue name="True">1</validValue>
     </enum>
     <type name="ascii16" primitiveType="char" length="16" characterEncoding="US-ASCII"/>
+    <composite name="groupSizeMax2000">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="2000"/>
+    </composite>
+    <type name="ascii12" primitiveType="char" length="12" characterEncoding="US-ASCII"/>
+    <type name="u8" primitiveType="uint8" maxValue="255"/>
     <type name="u16" primitiveType="uint16" maxValue="65535"/>
     <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <enum name="Side" encodingType="uint8">
@@ -182,10 +188,13 @@
     <field name="fromUs" id="6" description="earliest beginning of a candle, inclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
     <field name="toUs" id="7" description="latest beginning of a candle, exclusive (microseconds since 1970)" type="u53Optional" presence="optional"/>
   </sbe:message>
-  <sbe:message name="Tickers" id="4" description="Prices and volume of each market in the last 24 hours, to the minute." blockLength="4">
-    <field name="marketId" id="1" description="only this market; absent for all" type="u32Optional" presence="optional"/>
+  <sbe:message name="Tickers" id="4" description="Prices and volume of each market in the last 24 hours, to the minute." blockLength="8">
+    <field name="marketId" id="1" description="only this market; absent for the first 1,000 that are not delisted" type="u32Optional" presence="optional"/>
+    <field name="afterId" id="2" description="lists the markets after the one with this id" type="u32Optional" presence="optional" sinceVersion="5"/>
   </sbe:message>
-  <sbe:message name="FormerMarkets" id="7" description="Delisted markets, with the units of their trades." sinceVersion="3" blockLength="0"/>
+  <sbe:message name="FormerMarkets" id="7" description="The last 1,000 delisted markets by id, with the units of their trades." sinceVersion="3" blockLength="4">
+    <field name="beforeId" id="1" description="lists the markets before the one with this id" type="u32Optional" presence="optional" sinceVersion="5"/>
+  </sbe:message>
   <sbe:message name="OrderTerms" id="8" description="Price and quantity of an order as it was placed, and after each amendment, newest first." sinceVersion="3" blockLength="62">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="orderId" id="2" description="exchange's id of the order" type="id"/>
@@ -351,6 +360,11 @@
       <field name="quoteAssetId" id="4" description="asset in which prices are paid" type="u32"/>
       <field name="lotSize" id="5" description="size of one lot (minor units of the base asset)" type="u53"/>
       <field name="tickSize" id="6" description="amount that one tick adds to the price of one lot (minor units of the quote asset)" type="u53"/>
+    </group>
+    <group name="retiredAssets" id="2" description="assets of these markets that no longer exist" dimensionType="groupSizeMax2000" blockLength="17" sinceVersion="5">
+      <field name="assetId" id="1" description="the asset" type="u32"/>
+      <field name="code" id="2" description="code, such as USD" type="ascii12"/>
+      <field name="decimals" id="3" description="decimal places in the display of amounts" type="u8"/>
     </group>
   </sbe:message>
   <sbe:message name="OrderTermsList" id="49" description="Page of an order's terms over time." sinceVersion="3" blockLength="52">

@@ -1,3 +1,5 @@
+import { accountsContract } from "../accounts/accounts-contract.ts";
+import { decoders as accountsDecoders } from "../accounts/accounts-messages.ts";
 import type { Context } from "../contract/context.ts";
 import { findPlace } from "../contract/values/find-place.ts";
 import { limitOf, PAGE_ROWS_MAX, readPage, tellGap } from "../contract/history-page.ts";
@@ -78,7 +80,10 @@ export const exchangeHistory: Projection = {
           rows.history.added(market);
         }),
         on(exchangeContract, decoders.MarketRulesChanged, (market, at) => rows.rulesChanged(market, at)),
-        on(exchangeContract, decoders.MarketDelisted, (market) => rows.history.delisted(market)),
+        on(exchangeContract, decoders.MarketDelisted, (market) => rows.delisted(market)),
+        on(accountsContract, accountsDecoders.AssetRemoved, ({ assetId, code, decimals }) =>
+          rows.retiredAssets.set([assetId], { code, decimals }),
+        ),
         onFill((fill, at) => rows.filled(fill, at)),
         on(exchangeContract, decoders.FillBusted, (fill, at) => rows.busted(fill, at)),
         on(exchangeContract, decoders.TopOfBookChanged, (book) => rows.topOfBookChanged(book)),
@@ -284,24 +289,30 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
     return "rejected";
   }
 
-  onFormerMarkets(_query: ExchangeHistoryDecoder<"FormerMarkets">, context: Context): void {
-    const reply = new exchangeHistoryEncoders.FormerMarketList().reply(context);
-    let count = 0;
-    for (const market of this.rows.history.former()) {
-      if (count++ < PAGE_ROWS_MAX) Object.assign(reply.markets.add(), market);
-    }
+  onFormerMarkets(query: ExchangeHistoryDecoder<"FormerMarkets">, context: Context): void {
+    const markets = this.rows.history.former(query.toObject().beforeId);
+    const assetIds = new Set(markets.flatMap(({ baseAssetId, quoteAssetId }) => [baseAssetId, quoteAssetId]));
+    const retiredAssets = [...assetIds].flatMap((assetId) => {
+      const asset = this.rows.retiredAssets.get([assetId]);
+      return asset === undefined ? [] : [{ assetId, ...asset }];
+    });
+    new exchangeHistoryEncoders.FormerMarketList().reply(context).set({ markets, retiredAssets });
   }
 
   onTickers(query: ExchangeHistoryDecoder<"Tickers">, context: Context): void {
     if (query.hasMarketId && !this.isMarket(query.marketId, context)) return;
-    const { candles, markets } = this.rows;
+    const { candles, formerMarkets, history } = this.rows;
+    const isFormer = query.hasMarketId && formerMarkets.get([query.marketId]) !== undefined;
+    const markets = isFormer ? formerMarkets : this.rows.markets;
     const [from, to] = query.hasMarketId
       ? [query.marketId, query.marketId + 1]
-      : [0, Number.MAX_SAFE_INTEGER];
+      : [query.hasAfterId ? query.afterId + 1 : 0, Number.MAX_SAFE_INTEGER];
     const reply = new exchangeHistoryEncoders.TickerList().reply(context);
     const units = this.presentUnits();
     for (const { key, value: market } of markets.range({ from: [from], to: [to] })) {
       const marketId = key[0] as number;
+      if (reply.tickers.count === PAGE_ROWS_MAX) break;
+      if (!query.hasMarketId && history.get(marketId)?.isGone === true) continue; // Earlier builds left it here.
       const day = candles.dayBefore(marketId, context.now);
       const before = candles.closeBefore(marketId, context.now - DAY_US);
       const ofDay = {

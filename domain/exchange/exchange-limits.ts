@@ -3,13 +3,13 @@
  * on every node, and changing one needs a new version of the service. Tests use smaller ones.
  */
 export interface ExchangeLimits {
-  /** Markets: as many as one reply can list. */
+  /** Markets at a time: as many as one reply can list. */
   readonly marketsMax: number;
   /** Open orders: an order id has 24 bits for the slot of its order. */
   readonly ordersMax: number;
   /**
    * Open orders that expire. Each has a timer, and a cluster without room for another timer accepts no
-   * command.
+   * command. A market may have a timer too, so each one beyond `FIRST_MARKETS` counts as such an order.
    */
   readonly datedOrdersMax: number;
   /** Open orders with custom fields. */
@@ -23,7 +23,7 @@ export interface ExchangeLimits {
   readonly triggeredMax: number;
   /** Orders of a market whose trigger price follows the last price. Every trade visits all of them. */
   readonly trailingOrdersMax: number;
-  /** Pages with orders in one book: a page has 1,024 ticks and takes 32 KiB. */
+  /** Pages with orders in one book: a page has 1,024 ticks and takes up to 32 KiB. */
   readonly pagesMax: number;
   /** Pages that one account may open with orders far from all others, in all books together. */
   readonly pagesOfAccountMax: number;
@@ -73,7 +73,7 @@ export interface ExchangeLimits {
 }
 
 export const exchangeLimits: ExchangeLimits = {
-  marketsMax: 1_000,
+  marketsMax: 65_000,
   ordersMax: 2 ** 24 - 1,
   datedOrdersMax: 900_000,
   customOrdersMax: 1_000_000,
@@ -97,3 +97,6 @@ export const exchangeLimits: ExchangeLimits = {
 
 /** Price levels of each side in a snapshot of a book. */
 export const BOOK_LEVELS_MAX = 20_000;
+
+/** Markets for whose timers a cluster always has room; before version 5, all that an exchange may ever have. */
+export const FIRST_MARKETS = 1_000;

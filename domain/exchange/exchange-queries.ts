@@ -137,9 +137,11 @@ export class ExchangeQueries {
     reply.offerQuantityLots = market.topOfferQuantity;
   }
 
-  onMarkets(_query: Decoder<"Markets">, context: Context): void {
+  onMarkets(query: Decoder<"Markets">, context: Context): void {
+    const { afterId = 0, pageSize } = query.toObject();
+    const listed = this.trading.markets.all().filter(({ id }) => id > afterId);
     const { markets } = new encoders.MarketList().reply(context);
-    for (const market of this.trading.markets.all()) {
+    for (const market of listed.slice(0, pageSize)) {
       const entry = markets.add();
       entry.marketId = market.id;
       Object.assign(entry, toldRules(market.rules));

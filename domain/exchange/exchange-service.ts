@@ -6,13 +6,13 @@ import type { Lifecycle } from "../contract/service.ts";
 import { type Decoder, encoders, exchangeService, RejectionCode } from "./exchange-messages.ts";
 import { AccountAgreements } from "./commands/account-agreements.ts";
 import { Connections } from "./commands/connections.ts";
-import { STANDING_PRICE } from "./exchange-versions.ts";
+import { MANY_MARKETS, STANDING_PRICE } from "./exchange-versions.ts";
 import { Core } from "./core/core.ts";
 import type { CoreMemory } from "./core/core-memory.ts";
 import { exchangeContract } from "./exchange-contract.ts";
 import { exchangeLayouts } from "./output/message-layout.ts";
 import { violations } from "./exchange-invariants.ts";
-import { type ExchangeLimits, exchangeLimits } from "./exchange-limits.ts";
+import { type ExchangeLimits, exchangeLimits, FIRST_MARKETS } from "./exchange-limits.ts";
 import { ExchangeQueries } from "./exchange-queries.ts";
 import {
   adoptExchange,
@@ -108,8 +108,14 @@ export class Exchange implements Lifecycle {
     }
     const taken = markets.withSymbol(rules.symbol);
     if (taken !== undefined) return context.reject(RejectionCode.SymbolTaken, taken.id);
-    if (markets.isFull) return context.reject(RejectionCode.TooManyMarkets, markets.max);
-    const market = markets.open(markets.nextId, rules);
+    if (context.version < MANY_MARKETS && markets.nextId > markets.max) {
+      return context.reject(RejectionCode.TooManyMarkets, markets.max);
+    }
+    const id = markets.freeId();
+    if (id === 0 || (markets.count >= FIRST_MARKETS && !this.trading.rules.hasRoomForTimer())) {
+      return context.reject(RejectionCode.TooManyMarkets, markets.count);
+    }
+    const market = markets.open(id, rules);
     this.marketCreated.reply(context).marketId = market.id;
     this.publishMarket(market, context);
   }
@@ -138,7 +144,7 @@ export class Exchange implements Lifecycle {
   bounds(): readonly Bound[] {
     const { limits, markets, orders, algoOrders, hooks } = this.trading;
     return [
-      { name: "markets", count: markets.nextId - 1, max: markets.max },
+      { name: "markets", count: markets.count, max: limits.marketsMax },
       { name: "open orders", count: orders.pool.used, max: limits.ordersMax },
       { name: "open orders that expire", count: orders.datedCount, max: limits.datedOrdersMax },
       {

@@ -61,3 +61,6 @@ export const ORDINARY_LIFETIMES = 4;
 export const KNOWN_PARENTS = 4;
 /** `SelfTradePrevented` counts the hidden lots of a resting iceberg among those that stay open. */
 export const WHOLE_REMAINDERS = 4;
+
+/** There may be more than 1,000 markets, delisted ones do not count, and a mass cancel visits only those of its orders. */
+export const MANY_MARKETS = 5;

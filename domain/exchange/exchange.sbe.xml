@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="exchange" id="2" version="4" description="Markets with a central limit order book and price-time priority." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="exchange" id="2" version="5" description="Markets with a central limit order book and price-time priority." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -51,6 +51,10 @@
     <composite name="groupSizeMax20000">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="20000"/>
+    </composite>
+    <composite name="groupSizeMax65000">
+      <type name="blockLength" primitiveType="uint16"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="65000"/>
     </composite>
     <composite name="groupSizeMax100">
       <type name="blockLength" primitiveType="uint16"/>
@@ -450,7 +454,10 @@
   <sbe:message name="TopOfBook" id="23" description="Best bid and best offer of a market." blockLength="4">
     <field name="marketId" id="1" description="the market" type="u32"/>
   </sbe:message>
-  <sbe:message name="Markets" id="24" description="All markets." blockLength="0"/>
+  <sbe:message name="Markets" id="24" description="All markets, or a page of them." blockLength="8">
+    <field name="afterId" id="1" description="lists the markets after the one with this id" type="u32Optional" presence="optional" sinceVersion="5"/>
+    <field name="pageSize" id="2" description="most markets in the reply; absent for all" type="u32Optional" presence="optional" sinceVersion="5"/>
+  </sbe:message>
   <sbe:message name="Market" id="25" description="Rules and state of a market." blockLength="4">
     <field name="marketId" id="1" description="the market" type="u32"/>
   </sbe:message>
@@ -649,7 +656,7 @@
     <field name="offerQuantityLots" id="6" description="quantity at the best offer (lots)" type="u53"/>
   </sbe:message>
   <sbe:message name="MarketList" id="49" description="All markets." blockLength="0">
-    <group name="markets" id="1" description="markets, by id" dimensionType="groupSizeMax1000" blockLength="113">
+    <group name="markets" id="1" description="markets, by id" dimensionType="groupSizeMax65000" blockLength="113">
       <field name="marketId" id="1" description="the market" type="u32"/>
       <field name="symbol" id="2" description="unique name of the market, such as AAPL-USD" type="ascii16"/>
       <field name="baseAssetId" id="3" description="asset that is traded" type="u32"/>

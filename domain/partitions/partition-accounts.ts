@@ -27,6 +27,11 @@ class PartitionAccounts extends AccountsOffice {
     super.onCreateAsset(command, context);
   }
 
+  /** No log knows whether another one has balances of the asset, or money on its way. */
+  override onRetireAsset(_command: Decoder<"RetireAsset">, context: Context): void {
+    context.reject(RejectionCode.Unsupported);
+  }
+
   override onOpenAccount(command: Decoder<"OpenAccount">, context: Context): void {
     if (this.partitions.partition > 1) return context.reject(RejectionCode.Unsupported);
     super.onOpenAccount(command, context);

@@ -29,7 +29,7 @@ const register = { firstAssetId, firstAccountId, assets, accounts };
 export const partitionsContract = defineContract({
   name: "partitions",
   schemaId: 5,
-  version: 1,
+  version: 2,
   doc: "Partitions: several logs that share the markets and shows, and transfers of money between them.",
   calls: [{ contract: accountsContract, commands: ["Deposit", "Withdraw"] }],
   enums: {

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="partitions" id="5" version="1" description="Partitions: several logs that share the markets and shows, and transfers of money between them." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="partitions" id="5" version="2" description="Partitions: several logs that share the markets and shows, and transfers of money between them." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>

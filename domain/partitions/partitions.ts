@@ -1,5 +1,7 @@
 import { AccountsBinding, type Decoder as AccountsDecoder } from "../accounts/accounts-messages.ts";
-import { accountsMaxWith, assetsMax } from "../accounts/accounts-limits.ts";
+import { assetsMax } from "../accounts/accounts-limits.ts";
+import { ACCOUNT_IDS_END } from "../accounts/balances/balance-key.ts";
+import { accountsMaxWith, DENSE_ASSETS_MAX } from "../accounts/legacy/dense-ledger.ts";
 import { AMOUNT_MAX, EXTERNAL_ACCOUNT } from "../accounts/accounts.ts";
 import type { Ledger } from "../accounts/ledger.ts";
 import { type Context, Role, type StateReader, type StateWriter } from "../contract/context.ts";
@@ -18,6 +20,9 @@ import { Transfers } from "./transfers.ts";
 
 /** Most accounts on one page of the register. */
 const PAGE_ACCOUNTS_MAX = 1_000;
+const PAGE_ASSETS_MAX = 256;
+/** Version from which a partition copies more than 255 assets. */
+const MANY_ASSETS = 2;
 
 /**
  * Makes the log one of several partitions. The service gives new entities numbers that no other partition
@@ -61,8 +66,11 @@ export class Partitions implements PartitionsHandlers {
     if (firstAccountId > ledger.accountsCount) return context.reject(RejectionCode.RegisterGap, ledger.accountsCount); // prettier-ignore
     // The first partition stays within these limits, so gateways never copy more.
     const assetsEnd = Math.max(ledger.assetsCount, firstAssetId + assets.length);
-    if (assetsEnd > assetsMax) return context.reject(RejectionCode.UnknownAsset, assetsMax);
-    const accountsMax = accountsMaxWith(assetsEnd);
+    const [endMax, accountsMax] =
+      context.version < MANY_ASSETS
+        ? [DENSE_ASSETS_MAX, accountsMaxWith(assetsEnd)]
+        : [assetsMax, ACCOUNT_IDS_END];
+    if (assetsEnd > endMax) return context.reject(RejectionCode.UnknownAsset, endMax);
     if (firstAccountId + accounts.length > accountsMax) return context.reject(RejectionCode.UnknownAccount, accountsMax); // prettier-ignore
     for (const asset of assets.slice(ledger.assetsCount - firstAssetId)) ledger.createAsset(asset);
     for (const { ownerPrincipalId, isSuspended } of accounts.slice(ledger.accountsCount - firstAccountId)) {
@@ -150,11 +158,12 @@ export class Partitions implements PartitionsHandlers {
     const { firstAccountId } = query;
     const firstAssetId = Math.max(1, query.firstAssetId); // No asset has id 0.
     const { assetsCount, accountsCount } = ledger;
+    const endAssetId = Math.min(assetsCount, firstAssetId + PAGE_ASSETS_MAX);
     const endAccountId = Math.min(accountsCount, firstAccountId + PAGE_ACCOUNTS_MAX);
     new encoders.RegisterPage().reply(context).set({
       firstAssetId,
       firstAccountId,
-      assets: idsBetween(firstAssetId, assetsCount).map((assetId) => ledger.assetAt(assetId)),
+      assets: idsBetween(firstAssetId, endAssetId).map((assetId) => ledger.assetAt(assetId)),
       accounts: idsBetween(firstAccountId, endAccountId).map((accountId) => ({
         ownerPrincipalId: ledger.ownerOf(accountId),
         isSuspended: ledger.isSuspended(accountId) || !ledger.hasAccount(accountId), // A restore skips ids.

@@ -19,6 +19,23 @@ export function rowsOfAll(...lists: readonly string[]): Join {
   };
 }
 
+/** Joins the rows of all partitions in the order of an id, up to a limit and as far as a reply has room. */
+export function rowsById(list: string, id: string, limit: number = Infinity): Join {
+  return (replies, message) => {
+    const rows = replies.flatMap((reply) => rowsIn(reply, list));
+    const inOrder = rows.toSorted((one, other) => Number(one[id]) - Number(other[id]));
+    return { ...headOf(replies), [list]: inOrder.slice(0, Math.min(limit, rowsMaxOf(message, list))) };
+  };
+}
+
+/** Joins the rows with the highest ids, as far as a reply has room. */
+export function lastRowsById(list: string, id: string): Join {
+  return (replies, message) => {
+    const newest = newestRowsOfAll(list, id)(replies, message);
+    return { ...newest, [list]: rowsIn(newest, list).toReversed() };
+  };
+}
+
 /** Joins the rows of all partitions, the newest first. */
 export function newestRowsOfAll(list: string, time: string): Join {
   return (replies, message) => {
@@ -79,6 +96,18 @@ export function pageOfAll(list: string): Join {
     }
     const [first] = replies;
     return { ...first, ...("isLast" in first ? { isLast } : {}), [list]: rows.slice(0, rowsMax) };
+  };
+}
+
+/** Makes a page of rows whose cursor is the id of the next row. It ends where the page of any partition does. */
+export function pageById(list: string, id: string): Join {
+  return (replies, message) => {
+    const rows = replies.flatMap((reply) => rowsIn(reply, list));
+    rows.sort((one, other) => Number(one[id]) - Number(other[id]));
+    const ends = [rows[rowsMaxOf(message, list)]?.[id], ...replies.map((reply) => reply["cursor"])];
+    const end = Math.min(...ends.map((each) => Number(each ?? Infinity)));
+    const page = { ...headOf(replies), [list]: rows.filter((row) => Number(row[id]) < end) };
+    return end === Infinity ? page : { ...page, cursor: String(end) };
   };
 }
 

@@ -39,7 +39,7 @@ const TABLE: readonly Row[] = [
     roles: ["operator"],
     requests: {
       accounts: `create-asset open-account suspend-account set-withdrawal-limit approve-withdrawal
-        approve-withdrawal-request`,
+        approve-withdrawal-request retire-asset`,
       access: "create-principal revoke-api-key revoke-all-api-keys end-browser-sessions",
     },
   },
@@ -57,7 +57,7 @@ const TABLE: readonly Row[] = [
     },
   },
   { right: "read", roles: ["operator", "viewer"], requests: { accounts: "conservation" } },
-  { right: "read", roles: ["operator"], requests: { accounts: "waiting-withdrawals" } },
+  { right: "read", roles: ["operator"], requests: { accounts: "waiting-withdrawals list-holders" } },
   {
     right: "read",
     roles: ["operator"], // Others read what is about themselves.

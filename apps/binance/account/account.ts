@@ -3,6 +3,7 @@ import { Role } from "@lockstep/domain/contract/context";
 import { wantedSymbols } from "../markets/wanted-symbols.ts";
 import type { BinanceRequest } from "../requests/binance-request.ts";
 import { orderLimitsOf } from "../requests/usage.ts";
+import { isListed } from "../markets/symbols.ts";
 
 /** Formats a market's fees with all the members that Binance has for its kinds of fees. */
 export function commissionOf({ terms }: Market): Record<string, object> {
@@ -39,8 +40,10 @@ export async function account(request: BinanceRequest): Promise<object> {
     exchange.query(caller, "accounts.account", { accountId }),
   ]);
   // Fees belong to markets, so an account shows the highest of them.
-  const makerPpm = Math.max(0, ...all.map(({ terms }) => terms.makerFeePpm));
-  const takerPpm = Math.max(0, ...all.map(({ terms }) => terms.takerFeePpm));
+  const listed = all.filter(isListed);
+  const makerPpm = listed.reduce((ppm, { terms }) => Math.max(ppm, terms.makerFeePpm), 0);
+  const takerPpm = listed.reduce((ppm, { terms }) => Math.max(ppm, terms.takerFeePpm), 0);
+  const byAsset = new Map(balances.map((balance) => [balance.assetId, balance]));
   const { limits } = caller;
   const canTrade = !suspended && ((limits ?? caller).roles & TRADERS) !== 0 && limits?.may("trade") !== false;
   return {
@@ -59,7 +62,7 @@ export async function account(request: BinanceRequest): Promise<object> {
     accountType: "SPOT",
     balances: assets
       .map((asset) => {
-        const { free = 0, held = 0 } = balances.find(({ assetId }) => assetId === asset.assetId) ?? {};
+        const { free = 0, held = 0 } = byAsset.get(asset.assetId) ?? {};
         const isZero = free === 0 && held === 0;
         return { asset, isZero, free: writeAmount(asset, free), locked: writeAmount(asset, held) };
       })

@@ -47,9 +47,21 @@ export class FormerMarkets {
 
   async #read(added: exchange.MarketAdded): Promise<Market> {
     const { assets } = await this.#exchange.markets();
-    const assetOf = (id: number): Market["base"] => assets.find(({ assetId }) => assetId === id)!;
+    const page = { beforeId: added.marketId + 1 };
+    const assetOf = async (id: number): Promise<Market["base"]> => {
+      const isMeant = ({ assetId }: Market["base"]): boolean => assetId === id;
+      const asset =
+        assets.find(isMeant) ??
+        (await this.#exchange.query(ANONYMOUS, "exchange.former-markets", page)).retiredAssets?.find(isMeant);
+      if (asset === undefined) throw new BinanceError(-1121, "Invalid symbol.");
+      return asset;
+    };
     const terms = { ...added, tickSize: await this.#tickSizeOf(added.marketId) };
-    return new Market(terms as MarketTerms, assetOf(added.baseAssetId), assetOf(added.quoteAssetId));
+    return new Market(
+      terms as MarketTerms,
+      await assetOf(added.baseAssetId),
+      await assetOf(added.quoteAssetId),
+    );
   }
 
   /** Derives the tick size from the amounts of some trades, because an amount is price times quantity. */

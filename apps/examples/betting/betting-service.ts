@@ -64,6 +64,7 @@ export class Betting implements BettingHandlers {
 
   constructor(accounts: Accounts) {
     this.accounts = accounts;
+    accounts.keepAssets?.((id) => [...this.markets.values()].some(({ assetId }) => assetId === id));
   }
 
   onCreateMarket(command: Decoder<"CreateMarket">, context: Context): void {

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { limits } from "@lockstep/cluster/limits";
-import { exchangeLimits } from "@lockstep/domain/exchange/exchange-limits";
+import { exchangeLimits, FIRST_MARKETS } from "@lockstep/domain/exchange/exchange-limits";
 import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
 import type { Application } from "@lockstep/host/application";
 import { withImpliedFeatures } from "@lockstep/host/node-features";
@@ -82,7 +82,7 @@ test("a theatre begins on the page of its organisers", () => {
 });
 
 test("exchange and ticket office leave room for a timer: without it not even a cancel would be taken", () => {
-  const { datedOrdersMax, marketsMax } = exchangeLimits;
+  const { datedOrdersMax } = exchangeLimits;
   const { holdsMax, showsMax } = ticketingLimits;
-  expect(datedOrdersMax + marketsMax + holdsMax + showsMax).toBeLessThan(limits.timersMax);
+  expect(datedOrdersMax + FIRST_MARKETS + holdsMax + showsMax).toBeLessThan(limits.timersMax);
 });

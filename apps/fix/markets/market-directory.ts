@@ -1,7 +1,11 @@
-import { type LockstepClient, Market, Markets, type MarketTerms } from "@lockstep/trading/client";
+import { type LockstepClient, type Market, Markets } from "@lockstep/trading/client";
+import { formerMarketsOf } from "@lockstep/trading/client/market-lists";
 import type { Fields } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { unlessUnanswered } from "../orders/refusals.ts";
+
+/** Rows of a full page of delisted markets. */
+const PAGE_ROWS = 1_000;
 
 const bySymbol = new WeakMap<Markets, ReadonlyMap<string, Market>>();
 
@@ -74,13 +78,16 @@ export class MarketDirectory {
     return [...this.#byId.values()].filter((market) => market.symbol === symbol);
   }
 
-  async #loadFormer(): Promise<void> {
-    const listed = await this.all();
-    const former = await this.#client.query("exchange.former-markets", {}).catch(unlessUnanswered);
-    for (const terms of former?.markets ?? []) {
-      if (this.#byId.has(terms.marketId) || terms.tickSize === 0) continue;
-      const [base, quote] = [listed.asset(terms.baseAssetId), listed.asset(terms.quoteAssetId)];
-      this.#byId.set(terms.marketId, new Market(terms as MarketTerms, base, quote));
+  async #loadFormer(page: { readonly beforeId?: number } = {}): Promise<void> {
+    const { assets } = await this.all();
+    const former = await this.#client.query("exchange.former-markets", page).catch(unlessUnanswered);
+    for (const market of formerMarketsOf(former ?? {}, assets)) {
+      if (!this.#byId.has(market.marketId) && market.terms.tickSize > 0) {
+        this.#byId.set(market.marketId, market);
+      }
+    }
+    if (former?.markets.length === PAGE_ROWS) {
+      await this.#loadFormer({ beforeId: former.markets[0]!.marketId });
     }
   }
 

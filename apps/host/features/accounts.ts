@@ -2,11 +2,9 @@ import { idFrom, type Subject } from "@lockstep/cluster/time-travel/subject";
 import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
 import { accountsCodecs, type AccountsMessages } from "@lockstep/domain/accounts/accounts-messages";
 import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
-import { ASSETS_MAX } from "@lockstep/domain/accounts/ledger";
+import { accountInKey, assetInKey } from "@lockstep/domain/accounts/balances/balance-key";
 import { protocol } from "@lockstep/domain/contract/protocol";
 import { defineFeature, type Feature } from "../feature.ts";
-
-const accountOf = (balanceKey: number): number => Math.floor(balanceKey / ASSETS_MAX);
 
 const accountSubject: Subject = {
   name: "account",
@@ -15,7 +13,7 @@ const accountSubject: Subject = {
   entities(text) {
     const id = idFrom(text);
     const isWanted = (_service: string, kind: string, key: number): boolean =>
-      kind === "account" ? key === id : kind === "balance" && accountOf(key) === id;
+      kind === "account" ? key === id : kind === "balance" && accountInKey(key) === id;
     return { services: ["accounts"], only: { kind: "account", id }, isWanted, isOf: () => true };
   },
 };
@@ -29,5 +27,5 @@ export const accounts: Feature<unknown, AccountsMessages> = defineFeature({
   subjects: [accountSubject],
   // The key of a balance combines two numbers.
   labelOf: ({ kind, key }) =>
-    kind === "balance" ? `account ${accountOf(key)}, asset ${key % ASSETS_MAX}` : undefined,
+    kind === "balance" ? `account ${accountInKey(key)}, asset ${assetInKey(key)}` : undefined,
 });

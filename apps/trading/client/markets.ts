@@ -1,6 +1,7 @@
 import { type Asset, Assets, type LockstepApi, type Requester } from "@lockstep/gateway/client";
 import { findNamed } from "@lockstep/gateway/client/units/names";
-import { Market } from "./market.ts";
+import type { Market } from "./market.ts";
+import { marketsOf } from "./market-lists.ts";
 
 /** All markets and assets of an exchange, by symbol, code or id. */
 export class Markets {
@@ -14,11 +15,7 @@ export class Markets {
       client.query("exchange.markets", {}),
       client.query("accounts.assets", {}),
     ]);
-    const assetOf = (id: number): Asset => assets.find(({ assetId }) => assetId === id)!;
-    const all = markets.map((terms) => {
-      return new Market(terms, assetOf(terms.baseAssetId), assetOf(terms.quoteAssetId));
-    });
-    return new Markets(all, assets);
+    return new Markets(marketsOf(markets, assets), assets);
   }
 
   /**

@@ -4,6 +4,7 @@ import { ruleFields } from "@lockstep/domain/exchange/markets/market-rules";
 import { amountForm } from "@lockstep/host/node/forms/amounts";
 import type { Conversion, Unit } from "@lockstep/host/node/forms/units";
 import { assetOf, moneyText } from "@lockstep/host/node/forms/asset-unit";
+import { findById } from "@lockstep/gateway/client/units/names";
 import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
 import { Market, type MarketTerms } from "../client/market.ts";
 import type { exchange, exchangeHistory } from "../client/trading-api.ts";
@@ -55,7 +56,7 @@ export const marketUnit: Unit<Market> = {
         const markets = await data.markets();
         return {
           idOf: ({ marketId }) => marketId,
-          withId: (id) => markets.all.find(({ marketId }) => marketId === id),
+          withId: (id) => findById(markets.all, id, (market) => [market.marketId, market.symbol]),
           named: (name) => markets.market(name),
         };
       },

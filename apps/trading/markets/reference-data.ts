@@ -1,10 +1,11 @@
 import { RejectedError } from "@lockstep/gateway/problem";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { ReadOptions } from "@lockstep/gateway/requests/requests";
+import { assetListOf } from "@lockstep/host/node/forms/asset-unit";
+import { GrowingList } from "@lockstep/host/node/forms/growing-list";
 import { CachedList } from "@lockstep/host/node/forms/cached-list";
 import { type Asset, type exchangeHistory, Market, Markets, type MarketTerms } from "../client/index.ts";
-
-type FormerMarket = exchangeHistory.FormerMarketList["markets"][number];
+import { formerMarketsOf } from "../client/market-lists.ts";
 
 const LOCAL: ReadOptions = { consistency: "local" };
 
@@ -12,16 +13,25 @@ const LOCAL: ReadOptions = { consistency: "local" };
 export class ReferenceData {
   readonly #cluster: GatewayCluster;
   readonly #cache: CachedList<Markets>;
+  readonly #assets: GrowingList<Asset>;
+  readonly #markets: GrowingList<MarketTerms>;
   /** Ids of delisted markets. */
   #goneIds: ReadonlySet<number> = new Set();
 
   constructor(cluster: GatewayCluster) {
     this.#cluster = cluster;
     this.#cache = new CachedList(cluster, () => this.#load());
+    this.#assets = assetListOf(cluster);
+    this.#markets = new GrowingList<MarketTerms>(
+      async (page) =>
+        (await cluster.query(ANONYMOUS, "exchange.markets", page, LOCAL)).body["markets"] as never,
+      ({ marketId, symbol }) => [marketId, symbol],
+    );
   }
 
   /**
-   * Returns all markets, at most a second old, followed by delisted ones, because accounts have traded there.
+   * Returns all markets, followed by the last delisted ones, because accounts have traded there. See `CachedList` and
+   * `GrowingList` for their age.
    *
    * @param has false for a list that lacks what the caller looks for: it may be newer than the list, which is loaded again
    */
@@ -31,13 +41,12 @@ export class ReferenceData {
   }
 
   async #load(): Promise<Markets> {
-    const query = async (path: string, fields: object): Promise<never> =>
-      (await this.#cluster.query(ANONYMOUS, path, fields, LOCAL)).body as never;
+    const query = async (path: string): Promise<never> =>
+      (path === "accounts.assets"
+        ? { assets: await this.#assets.load() }
+        : { markets: await this.#markets.load() }) as never;
     const [live, former] = await Promise.all([Markets.load({ query }), this.#former()]);
-    const assetOf = (id: number): Market["base"] => live.assets.find(({ assetId }) => assetId === id)!;
-    const gone = former.map(
-      (terms) => new Market(terms as MarketTerms, assetOf(terms.baseAssetId), assetOf(terms.quoteAssetId)),
-    );
+    const gone = formerMarketsOf(former, live.assets);
     this.#goneIds = new Set(gone.map(({ marketId }) => marketId));
     return {
       all: [...live.all, ...gone],
@@ -46,18 +55,20 @@ export class ReferenceData {
       market(name) {
         const isMeant = ({ marketId, symbol }: Market): boolean =>
           symbol === String(name).toUpperCase() || String(marketId) === String(name);
-        const isLive = live.all.some(isMeant);
-        return (isLive ? undefined : gone.findLast(isMeant)) ?? live.market(name);
+        const former = gone.findLast(isMeant);
+        return former === undefined || live.all.some(isMeant) ? live.market(name) : former;
       },
     };
   }
 
-  /** Returns the delisted markets; none if the node has no history. */
-  async #former(): Promise<readonly FormerMarket[]> {
+  /** Returns the last delisted markets; none if the node has no history. */
+  async #former(
+    page: exchangeHistory.FormerMarkets = {},
+  ): Promise<Partial<exchangeHistory.FormerMarketList>> {
     const { body } = await this.#cluster
-      .query(ANONYMOUS, "exchange.former-markets", {}, LOCAL)
-      .catch(() => ({ body: { markets: [] } }));
-    return body["markets"] as unknown as readonly FormerMarket[];
+      .query(ANONYMOUS, "exchange.former-markets", page, LOCAL)
+      .catch(() => ({ body: {} }));
+    return body;
   }
 
   /**
@@ -65,6 +76,20 @@ export class ReferenceData {
    * @throws RejectedError UNKNOWN_MARKET
    */
   async market(name: string | number): Promise<Market> {
+    try {
+      return await this.#listed(name);
+    } catch (error) {
+      // The list has only the last delisted markets. Earlier ones are found by their ids.
+      const id = Number(name);
+      if (!(error instanceof RejectedError && Number.isInteger(id))) throw error;
+      const [former, { assets }] = await Promise.all([this.#former({ beforeId: id + 1 }), this.markets()]);
+      const market = formerMarketsOf(former, assets).at(-1);
+      if (market?.marketId !== id) throw error;
+      return market;
+    }
+  }
+
+  async #listed(name: string | number): Promise<Market> {
     const search = (markets: Markets): Market => markets.market(name);
     const listed = await this.#cache.find("market", name, search);
     const isGone = this.#goneIds.has(listed.marketId);

@@ -7,6 +7,9 @@ export interface Market extends MarketTerms {
   readonly units: MarketUnits;
 }
 
+/** Most markets that a list shows, and whose state the page loads in advance. The search finds the others. */
+export const SHOWN_MARKETS_MAX = 200;
+
 export const markets: Signal<readonly Market[]> = signal([]);
 
 /** Loads the markets with the page's reference data. @returns a function that publishes them once the assets are known */
@@ -14,8 +17,9 @@ export async function loadMarkets(client: LockstepClient): Promise<() => void> {
   const list = await client.query("exchange.markets", {});
   return () => {
     const byId = assets.peek();
-    markets.value = list.markets.map((market) => {
-      const [base, quote] = [byId.get(market.baseAssetId)!, byId.get(market.quoteAssetId)!];
+    markets.value = list.markets.flatMap((market) => {
+      const [base, quote] = [byId.get(market.baseAssetId), byId.get(market.quoteAssetId)];
+      if (base === undefined || quote === undefined) return []; // It came or went between the two queries.
       return { ...market, units: new MarketUnits(market, base, quote) };
     });
   };

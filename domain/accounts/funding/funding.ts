@@ -226,7 +226,7 @@ export class Funding {
   ): boolean {
     const code = this.ledger.transfer(EXTERNAL_ACCOUNT, accountId, assetId, amount);
     if (code === 0) this.movements.publish(accountId, assetId, amount, BalanceReason.Deposit, context);
-    else context.reject(code, amount);
+    else context.reject(code, code === RejectionCode.UnknownAsset ? assetId : amount);
     return code === 0;
   }
 

@@ -1,4 +1,5 @@
 import type { History, Table } from "../../contract/projection.ts";
+import { assetsMax } from "../accounts-limits.ts";
 import { AccountRecords, RecordList } from "./account-records.ts";
 
 /** Row with all assets of an account. Busy accounts change many assets between two commits. */
@@ -16,6 +17,8 @@ export interface BalanceRow {
 class OpenAccount extends RecordList {
   isWhole: boolean;
   early: BalanceRow["early"];
+  /** Number of records at which zeros are dropped next. */
+  recordsMax = RECORDS_KEPT;
 
   constructor(accountId: number, { isWhole, early }: BalanceRow) {
     super(accountId);
@@ -26,6 +29,8 @@ class OpenAccount extends RecordList {
 
 /** Numbers of a record: asset id and total. */
 const WIDTH = 2;
+/** Records of an account from which zeros are dropped, so that its row does not list every asset that it ever had. */
+const RECORDS_KEPT = 256;
 
 /** Balances of accounts, as far as the events show them. Hot path of the history's thread. */
 export class BalanceRows {
@@ -95,10 +100,24 @@ export class BalanceRows {
 
   private enter(account: OpenAccount, at: number, assetId: number, total: number): void {
     const { records } = this;
+    if (at < 0 && account.ids.length >= account.recordsMax) this.dropZeros(account);
     const place = at >= 0 ? at : records.append(account, assetId);
     records.numbers[place + 1] = total;
     if (account.early?.assetId === assetId) account.early = undefined;
     records.noteChange(account);
+  }
+
+  private dropZeros(account: OpenAccount): void {
+    const { records } = this;
+    const { assetIds, totals } = this.makeRow(account);
+    records.clear(account);
+    for (const [place, assetId] of assetIds.entries()) {
+      if (totals[place] === 0) continue;
+      const at = records.append(account, assetId);
+      records.numbers[at + 1] = totals[place]!;
+    }
+    // `ClosingBalances` has room for `assetsMax` of them.
+    account.recordsMax = Math.min(assetsMax, RECORDS_KEPT + 2 * account.ids.length);
   }
 
   /** Reads an account's row into the memory. */

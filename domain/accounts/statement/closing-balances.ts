@@ -2,6 +2,7 @@ import { MessageBuffer } from "../../contract/message-buffer.ts";
 import type { EventTime, History, OwnList } from "../../contract/projection.ts";
 import { IdMap } from "../../contract/values/id-map.ts";
 import { HOUR_US } from "../../contract/values/wall-clock.ts";
+import { assetsMax } from "../accounts-limits.ts";
 import type { BalanceRow, BalanceRows } from "./balance-rows.ts";
 import { decoders, encoders } from "./statement-messages.ts";
 
@@ -46,8 +47,8 @@ export class ClosingBalances {
     }
     const { isWhole, assetIds, totals } = balances.rowOf(accountId);
     const message = this.encoder.claim(this.buffer);
-    message.isWhole = isWhole;
-    for (const [place, assetId] of assetIds.entries()) {
+    message.isWhole = isWhole && assetIds.length <= assetsMax;
+    for (const [place, assetId] of assetIds.slice(0, assetsMax).entries()) {
       message.balances.add().set({ assetId, total: totals[place] });
     }
     this.list.append(accountId, this.buffer, at);

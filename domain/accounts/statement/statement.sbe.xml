@@ -21,9 +21,9 @@
       <validValue name="False">0</validValue>
       <validValue name="True">1</validValue>
     </enum>
-    <composite name="groupSizeMax256">
+    <composite name="groupSizeMax65001">
       <type name="blockLength" primitiveType="uint16"/>
-      <type name="numInGroup" primitiveType="uint16" maxValue="256"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="65001"/>
     </composite>
     <type name="u16" primitiveType="uint16" maxValue="65535"/>
     <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
@@ -83,7 +83,7 @@
   </sbe:message>
   <sbe:message name="ClosingBalances" id="42" description="Balances of an account from before its first change in an hour, as the history stores them." blockLength="1">
     <field name="isWhole" id="1" description="false if the balances of other assets are unknown" type="bool"/>
-    <group name="balances" id="2" description="balances" dimensionType="groupSizeMax256" blockLength="12">
+    <group name="balances" id="2" description="balances" dimensionType="groupSizeMax65001" blockLength="12">
       <field name="assetId" id="1" description="the asset" type="u32"/>
       <field name="total" id="2" description="free and held balance (minor units of the asset)" type="u53"/>
     </group>

@@ -79,3 +79,13 @@ test("balances after unknown changes are unknown until an event has the whole ba
   expect(balances.add(1, 2, 5)).toBe(75);
   expect(open(new Map(), 1).add(1, 2, 5)).toBeUndefined();
 });
+
+test("the row of an account does not grow with assets that it no longer has", () => {
+  const balances = open(new Map());
+  balances.add(1, 1, 7);
+  for (let assetId = 2; assetId < 2_000; assetId++) {
+    for (const change of [5, -5]) balances.add(1, assetId, change);
+  }
+  expect(balances.rowOf(1).assetIds.length).toBeLessThan(300);
+  expect([balances.add(1, 1, 1), balances.add(1, 2, 1)]).toEqual([8, 1]);
+});

@@ -35,7 +35,9 @@ export class AccountAgreements {
     const { markets, orders, terms } = this.trading;
     const { pool } = orders;
     const highest = new Map(
-      markets.all().map(({ id, rules }) => [id, terms.highestFeePpm(accountId, rules)] as const),
+      this.trading
+        .marketsOf(accountId)
+        .map(({ id, rules }) => [id, terms.highestFeePpm(accountId, rules)] as const),
     );
     terms.set(accountId, agreed);
     for (let slot = orders.firstOpenOf(accountId); slot !== 0; slot = pool.accountNext(slot)) {

@@ -91,6 +91,7 @@ export class MarketOperations {
     phases.forget(marketId, context);
     trades.forget(marketId);
     trades.setOlderPrice(marketId, 0);
+    this.trading.balances.forget(marketId);
     markets.delist(marketId);
     new encoders.MarketDelisted().publish(context).set({ marketId, tickSize: market.rules.tickSize });
   }

@@ -25,6 +25,7 @@ import type { OrderPool } from "../orders/order-pool.ts";
 import { allowChanges } from "../trading/phase-rules.ts";
 import type { Trading } from "../trading/trading.ts";
 import {
+  MANY_MARKETS,
   CHANGED_TRIGGERS,
   FILLS_IN_ANSWERS,
   PAST_ORDERS_KNOWN,
@@ -79,6 +80,7 @@ export class OrderChanges {
       return context.reject(RejectionCode.UnknownMarket, message.marketId);
     }
     const marketId = message.hasMarketId ? message.marketId : 0;
+    const touched = this.marketsToFinish(accountId, context);
     algoOrders.endAll(accountId, marketId, context);
     const orderCount = this.cancelOf(
       accountId,
@@ -88,7 +90,7 @@ export class OrderChanges {
       context,
     );
     this.cancelAllConfirmed.reply(context).set({ accountId, orderCount });
-    for (const market of markets.all()) this.trading.finish(market, context);
+    for (const market of touched) this.trading.finish(market, context);
   }
 
   /** Suspends an account, and cancels its open orders. Cold. */
@@ -107,13 +109,18 @@ export class OrderChanges {
    */
   endAll(accountId: number, reason: CancelReason, context: Context, keepsProtection = false): number {
     const { orders, algoOrders } = this.trading;
+    const touched = this.marketsToFinish(accountId, context);
     algoOrders.endAll(accountId, 0, context);
     const { pool } = orders;
     const protects = (slot: number): boolean => hasTerms(pool.flags(slot)) && pool.terms.protects(slot);
     const isMeant = (slot: number): boolean => !keepsProtection || !protects(slot);
     const count = this.cancelOf(accountId, 0, isMeant, reason, context);
-    for (const market of this.trading.markets.all()) this.trading.finish(market, context);
+    for (const market of touched) this.trading.finish(market, context);
     return count;
+  }
+
+  private marketsToFinish(accountId: number, { version }: Context): Market[] {
+    return version < MANY_MARKETS ? this.trading.markets.all() : this.trading.marketsOf(accountId);
   }
 
   /**

@@ -38,6 +38,7 @@ function rareCalls(trading: Trading, core: RunningCore): RareFunctions {
   const bookOf = (marketId: number): Market["book"] => markets.find(marketId)!.book;
   return {
     openPage: (marketId, price) => void bookOf(marketId).ladder.openPage(price),
+    openBlock: (marketId, price) => bookOf(marketId).ladder.openBlock(price),
     holdPage: (slot) => orders.holdPage(slot),
     closePage: (marketId, price) => bookOf(marketId).ladder.closePage(price),
     nextPrice: (marketId, side, price) => bookOf(marketId).behind(side, price),
@@ -45,7 +46,7 @@ function rareCalls(trading: Trading, core: RunningCore): RareFunctions {
       const { pool } = orders;
       orders.leavePage(slot, bookOf(pool.market(slot)).firstInPageOf(pool.price(slot)));
     },
-    giveRow: (accountId) => (accounts as Ledger).giveRow(accountId),
+    giveRow: (accountId, assetId) => (accounts as Ledger).giveRow(accountId, assetId),
     rememberClosed: (slot) => orders.close(slot, core.context),
     checksumOf: (marketId) => bookChecksum(bookOf(marketId)),
     forgetExpiry: (slot) => matching.forgetExpiry(slot, core.context),

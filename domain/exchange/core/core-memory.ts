@@ -18,7 +18,6 @@ const names = [
   "markets",
   "trades",
   "olderPrices",
-  "rows",
   "balances",
   "owners",
   "accountFlags",
@@ -147,7 +146,7 @@ export class CoreMemory implements Memory {
     return address;
   }
 
-  private give(array: Int32Array): void {
+  give(array: Int32Array): void {
     if (array.buffer !== this.memory.buffer) return;
     array.fill(0);
     const { byteLength, byteOffset } = array;

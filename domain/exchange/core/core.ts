@@ -163,7 +163,7 @@ export class Core implements CompiledPart, RunningCore {
     const { batch, memory } = this;
     if (batch.length > this.copy.byteLength) this.copy = memory.ints(batch.length, "batch", this.copy);
     bytesOf(this.copy).set(batch);
-    this.turn[READ_UNTIL] = this.trading.markets.nextId > CACHED_MARKETS_MAX ? 0 : -1;
+    this.turn[READ_UNTIL] = this.trading.markets.count >= CACHED_MARKETS_MAX ? 0 : -1;
     this.turn[BATCH_END] = this.copy.byteOffset + batch.length;
     this.isCopied = true;
   }

@@ -1,3 +1,4 @@
+import type { Asset } from "../../accounts/ledger.ts";
 import { KnownIds } from "../../contract/wire/json/known-ids.ts";
 import type { EventTime, History, Table } from "../../contract/projection.ts";
 import { SECOND_US } from "../../contract/values/wall-clock.ts";
@@ -21,6 +22,9 @@ export interface MarketRow {
 export class ExchangeRows {
   readonly candles: Candles;
   readonly markets: Table<MarketRow>;
+  /** Last rows of delisted markets, apart from the others so that a list of tickers need not read them. */
+  readonly formerMarkets: Table<MarketRow>;
+  readonly retiredAssets: Table<Asset>;
   readonly knownMarkets: KnownIds;
   readonly standing: StandingTrades;
   readonly history: MarketHistory;
@@ -28,6 +32,8 @@ export class ExchangeRows {
   constructor(history: History) {
     this.candles = new Candles(history);
     this.markets = history.table("markets");
+    this.formerMarkets = history.table("former-markets");
+    this.retiredAssets = history.table("retired-assets");
     this.knownMarkets = new KnownIds(history, "known-markets");
     this.standing = new StandingTrades(history);
     this.history = new MarketHistory(history);
@@ -49,6 +55,15 @@ export class ExchangeRows {
     if (before === undefined || after?.formerUnits === before.formerUnits) return;
     const row = this.markets.get([marketId]);
     if (row !== undefined) this.markets.set([marketId], recount(row, before, after!));
+  }
+
+  delisted(market: Decoder<"MarketDelisted">): void {
+    this.history.delisted(market);
+    const key = [market.marketId];
+    const row = this.markets.get(key);
+    if (row === undefined) return;
+    this.formerMarkets.set(key, row);
+    this.markets.delete(key);
   }
 
   /** Removes a busted trade. Both of its sides have an event; only the buyer's counts. */

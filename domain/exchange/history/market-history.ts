@@ -1,3 +1,4 @@
+import { PAGE_ROWS_MAX } from "../../contract/history-page.ts";
 import type { History, Table } from "../../contract/projection.ts";
 import { IdMap } from "../../contract/values/id-map.ts";
 import type { Decoder } from "../exchange-messages.ts";
@@ -11,6 +12,8 @@ export interface MarketTermsRow extends UnitHistory {
   readonly quoteAssetId: number;
   readonly isGone: boolean;
 }
+
+type FormerMarket = Omit<MarketTermsRow, "isGone" | "formerUnits"> & { readonly marketId: number };
 
 /** Markets as they were opened and changed, including delisted ones, because accounts have traded there. */
 export class MarketHistory {
@@ -68,9 +71,14 @@ export class MarketHistory {
     }
   }
 
-  /** Lists the delisted markets, by id. For queries only. */
-  *former(): Iterable<Omit<MarketTermsRow, "isGone" | "formerUnits"> & { readonly marketId: number }> {
-    for (const { isGone, formerUnits: _formerUnits, ...market } of this.all()) if (isGone) yield market;
+  /** Lists the last delisted markets before an id, by id. For queries only. */
+  former(beforeId: number = Number.MAX_SAFE_INTEGER): FormerMarket[] {
+    const markets: FormerMarket[] = [];
+    for (const { key, value } of this.table.range({ from: [0], to: [beforeId], isReverse: true })) {
+      const { isGone, formerUnits: _formerUnits, ...terms } = value;
+      if (isGone && markets.push({ marketId: key[0] as number, ...terms }) === PAGE_ROWS_MAX) break;
+    }
+    return markets.reverse();
   }
 
   private change(marketId: number, change: Partial<MarketTermsRow>): void {

@@ -58,6 +58,7 @@ const HAS_TRIGGERS = 41;
 const HAS_LIMITS = 42;
 const LOWEST_TRADE = 43;
 const HIGHEST_TRADE = 44;
+const ID = 45;
 
 /** A market: its rules, its book and its counters. */
 export class Market {
@@ -107,11 +108,12 @@ export class Market {
     this.id = id;
     this.rules = rules;
     this.bandRestsUs = limits.bandRestsUs;
-    this.ints = memory.ints;
-    this.floats = memory.floats;
-    this.row = memory.rowOf(id);
+    const row = memory.take(id);
+    this.ints = row.ints;
+    this.floats = row.floats;
+    this.row = row.at;
     this.floatRow = this.row >> 1;
-    memory.clear(id);
+    this.ints[this.row + ID] = id;
     this.ints[this.row + TOP_BID] = noBid;
     this.ints[this.row + TOP_OFFER] = noOffer;
     this.ints[this.row + TOP_TOUCHED] = 1;

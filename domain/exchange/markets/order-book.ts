@@ -51,8 +51,9 @@ export class OrderBook {
     this.pool = pool;
     this.pagesMax = pagesMax;
     this.memory = memory;
-    this.ints = memory.ints;
-    this.row = memory.rowOf(marketId);
+    const row = memory.take(marketId);
+    this.ints = row.ints;
+    this.row = row.at;
     this.ladder = new PriceLadder(pagesMax, memory.pages, ({ byteOffset, length }) => {
       this.ints[this.row + DIRECTORY] = byteOffset;
       this.ints[this.row + DIRECTORY_LENGTH] = length;
@@ -104,7 +105,14 @@ export class OrderBook {
   /** Ends the gathering, after which no bid meets an offer. Cold. */
   endCall(): void {
     if (this.bestOffer !== noOffer) this.offers!.moveTo(this.ladder, this.bestOffer);
+    this.offers?.release();
     this.offers = undefined;
+  }
+
+  /** Returns the memory of an empty book that is no longer used. */
+  release(): void {
+    this.ladder.release();
+    this.offers?.release();
   }
 
   /** Puts an order behind the others of its price. The caller has checked `hasRoomAt`. */

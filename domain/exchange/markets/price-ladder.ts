@@ -10,10 +10,9 @@ const noOffer = 0x7fff_ffff;
 const noBid = 0;
 
 const PAGE_BITS = 10;
-const PAGE_MASK = (1 << PAGE_BITS) - 1;
 
 // Layout of a page's bits; see LevelPages.
-const BITS_SHIFT = 6;
+const BITS_SHIFT = 7;
 const WORDS = 32;
 const COUNT = 33;
 
@@ -88,13 +87,13 @@ export class PriceLadder {
 
   /** @returns the level of a price that has orders; undefined behaviour for other prices: use `find` */
   levelOf(price: number): number {
-    return (this.pageOf(price >>> PAGE_BITS) << PAGE_BITS) | (price & PAGE_MASK);
+    return this.pages.levelOf(this.pageOf(price >>> PAGE_BITS), price);
   }
 
   /** @returns the level of a price, empty or not; -1 if no page has it */
   find(price: number): number {
     const page = this.pageOf(price >>> PAGE_BITS);
-    return page < 0 ? -1 : (page << PAGE_BITS) | (price & PAGE_MASK);
+    return page < 0 ? -1 : this.pages.levelOf(page, price);
   }
 
   /** True if a level at this price can be opened; false only if the book has reached its bound of pages. */
@@ -153,13 +152,14 @@ export class PriceLadder {
     const number = price >>> PAGE_BITS;
     let page = this.pageOf(number);
     if (page < 0) page = this.openPage(price);
+    this.pages.openBlock(page, price);
     const { bits } = this.pages;
     const at = page << BITS_SHIFT;
     const word = (price >>> 5) & 31;
     bits[at + word] |= 1 << (price & 31);
     bits[at + WORDS] |= 1 << word;
     bits[at + COUNT]++;
-    return (page << PAGE_BITS) | (price & PAGE_MASK);
+    return this.pages.levelOf(page, price);
   }
 
   /** Marks a level as empty; its record must be all zero. */
@@ -267,6 +267,16 @@ export class PriceLadder {
     this.pageBits[number >>> 5] &= ~(1 << (number & 31));
     this.pagesCount--;
     this.pages.give(page);
+  }
+
+  /** Takes memory for the level of a price whose page is in use. For the core. */
+  openBlock(price: number): void {
+    this.pages.openBlock(this.pageOf(price >>> PAGE_BITS), price);
+  }
+
+  /** Returns the memory of an empty ladder that is no longer used. */
+  release(): void {
+    this.pages.memory.give?.(this.directory);
   }
 
   private resizeDirectory(number: number): void {

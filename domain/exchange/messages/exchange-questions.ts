@@ -1,6 +1,7 @@
 import type { QueryDefinition } from "../../contract/contract.ts";
 import { Role } from "../../contract/context.ts";
-import { EXTENSIONS } from "../exchange-versions.ts";
+import { laterFields, u32 } from "../../contract/fields.ts";
+import { EXTENSIONS, MANY_MARKETS } from "../exchange-versions.ts";
 import { orderTerms } from "./exchange-commands.ts";
 import { accountId, laterConditions, marketId, orderReference } from "./exchange-fields.ts";
 
@@ -24,7 +25,15 @@ export const exchangeQueries = {
     reply: "TopOfBookState",
     fields: { marketId },
   },
-  Markets: { id: 24, doc: "All markets.", reply: "MarketList", fields: {} },
+  Markets: {
+    id: 24,
+    doc: "All markets, or a page of them.",
+    reply: "MarketList",
+    fields: laterFields(MANY_MARKETS, {
+      afterId: u32("lists the markets after the one with this id"),
+      pageSize: u32("most markets in the reply; absent for all"),
+    }),
+  },
   Market: { id: 25, doc: "Rules and state of a market.", reply: "MarketState", fields: { marketId } },
   TradingHours: {
     id: 26,

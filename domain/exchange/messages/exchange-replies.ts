@@ -2,7 +2,7 @@ import type { MessageDefinition } from "../../contract/contract.ts";
 import { bool, enumOf, group, id, optional, since, u16, u32, u53 } from "../../contract/fields.ts";
 import { customFieldList } from "../../contract/services/extensions/custom-field-messages.ts";
 import { EXTENSIONS } from "../exchange-versions.ts";
-import { BOOK_LEVELS_MAX } from "../exchange-limits.ts";
+import { BOOK_LEVELS_MAX, exchangeLimits } from "../exchange-limits.ts";
 import {
   accountId,
   accountTerms,
@@ -136,7 +136,13 @@ export const exchangeReplies = {
   MarketList: {
     id: 49,
     doc: "All markets.",
-    fields: { markets: group(1_000, "markets, by id", { marketId, ...marketFields, ...laterMarketFields }) },
+    fields: {
+      markets: group(exchangeLimits.marketsMax, "markets, by id", {
+        marketId,
+        ...marketFields,
+        ...laterMarketFields,
+      }),
+    },
   },
   MarketState: {
     id: 50,

@@ -6,6 +6,11 @@ import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
  */
 const DETAILED = 1 << 21;
 const FLAGS_MASK = DETAILED - 1;
+/**
+ * Stands in those ten bits for this market id and all higher ones. They are in the last word of the details, whether
+ * or not the order has others: the first 64 bytes have no room.
+ */
+const HIGH_MARKET = 1_023;
 
 // V8 folds a module's own constants into its code, but loads exported and imported ones each time.
 const ID_FACTOR = 1 << 24;
@@ -80,7 +85,8 @@ export abstract class OrderFields {
     ints[word + 2] = price;
     ints[word + 3] = quantity;
     ints[word + 4] = account;
-    ints[word + 5] = flags | (market << 22);
+    ints[word + 5] = flags | (Math.min(market, HIGH_MARKET) << 22);
+    if (market >= HIGH_MARKET) this.detailInts[word + 15] = market;
     ints[word + 7] = quantity;
     floats[float + 5] = clientOrderId;
     floats[float + 6] = held;
@@ -128,7 +134,8 @@ export abstract class OrderFields {
   }
   /** Returns the market id; 0 for a free slot. */
   market(slot: number): number {
-    return this.ints[(slot << 4) + 5] >>> 22;
+    const market = this.ints[(slot << 4) + 5] >>> 22;
+    return market === HIGH_MARKET ? this.detailInts[(slot << 4) + 15] : market;
   }
   generation(slot: number): number {
     return this.ints[(slot << 4) + 6];
@@ -315,6 +322,7 @@ export abstract class OrderFields {
     ints[word + 9] = fromInts[fromWord + 9];
     floats[float + 5] = fromFloats[fromFloat + 5];
     floats[float + 7] = fromFloats[fromFloat + 7];
+    if (flags >>> 22 === HIGH_MARKET) this.detailInts[word + 15] = from.market(source);
     if ((flags & DETAILED) !== 0) this.copyDetails(slot, from, source);
   }
 

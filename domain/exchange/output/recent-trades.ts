@@ -2,6 +2,7 @@ import type { ArrayCopier } from "../../contract/context.ts";
 import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
 import { number, type StateOf } from "../../contract/services/state/stored-entity.ts";
 import type { Market } from "../markets/market.ts";
+import { MARKET_SLOTS, marketSlotOf } from "../markets/market-memory.ts";
 import type { OrderPool } from "../orders/order-pool.ts";
 
 const twoTo32 = 4_294_967_296;
@@ -30,9 +31,6 @@ export interface RecentTradesCopy {
   readonly olderPrices: Int32Array;
 }
 
-/** Upper bound of market ids, exclusive. */
-const MARKETS_END = 1_024;
-
 // Indices in `counters`.
 const OF_ORDER = 0;
 const NEXT = 1;
@@ -48,7 +46,7 @@ export class RecentTrades {
   private ints: Int32Array;
   /** View of `ints` as floats. */
   private floats: Float64Array;
-  /** Price of the last trade that was replaced, in ticks, by market. */
+  /** Price of the last trade that was replaced, in ticks, by the market's slot. */
   private olderPrices: Int32Array;
   private readonly pool: OrderPool;
   private readonly max: number;
@@ -58,7 +56,7 @@ export class RecentTrades {
     this.max = max;
     this.ints = memory.ints(max << 4, "trades");
     this.floats = floatsOf(this.ints);
-    this.olderPrices = memory.ints(MARKETS_END, "olderPrices");
+    this.olderPrices = memory.ints(MARKET_SLOTS, "olderPrices");
     this.counters = memory.ints(4, "tradeCounters");
     this.counters[MAX] = max;
   }
@@ -101,7 +99,7 @@ export class RecentTrades {
     const { ints, floats } = this;
     const word = this.next << 4;
     const float = this.next << 3;
-    if (this.isFull) this.olderPrices[ints[word]] = ints[word + 1];
+    if (this.isFull) this.olderPrices[marketSlotOf(ints[word])] = ints[word + 1];
     this.next++;
     this.ofOrder++;
     ints[word] = marketId;
@@ -196,10 +194,10 @@ export class RecentTrades {
 
   /** Returns the price of the last replaced trade of a market, in ticks; 0 if there is none. */
   olderPriceOf(marketId: number): number {
-    return this.olderPrices[marketId];
+    return this.olderPrices[marketSlotOf(marketId)];
   }
   setOlderPrice(marketId: number, priceTicks: number): void {
-    this.olderPrices[marketId] = priceTicks;
+    this.olderPrices[marketSlotOf(marketId)] = priceTicks;
   }
 
   /** Removes a trade, or all trades of a market. Cold. */
@@ -227,7 +225,7 @@ export class RecentTrades {
 
   copyState(copy: ArrayCopier): RecentTradesCopy {
     const { isFull, next } = this;
-    const olderPrices = copy(this.olderPrices, MARKETS_END);
+    const olderPrices = copy(this.olderPrices, MARKET_SLOTS);
     return { ints: copy(this.ints, this.count << 4), next, isFull, olderPrices };
   }
   adoptState({ ints, next, isFull, olderPrices }: RecentTradesCopy): void {

@@ -29,9 +29,12 @@ const layouts = new Map<
 
 /** Reads a record of an array as the core does. */
 function recordIn(memory: CoreMemory, record: string, array: string, index: number, bytes: number): Fields {
+  return recordAt(memory, record, addressOf(memory, array) + index * bytes);
+}
+
+function recordAt(memory: CoreMemory, record: string, begin: number): Fields {
   const words = new Int32Array(memory.memory.buffer);
-  const [places, fields] = [layouts.get("Places")!, layouts.get(record)!];
-  const begin = words[places.find(({ name }) => name === array)!.at >> 2]! + index * bytes;
+  const fields = layouts.get(record)!;
   const floats = floatsOf(words);
   return Object.fromEntries(
     fields.map(({ name, at, size }) => [
@@ -92,12 +95,16 @@ test("each record of the core has the fields of the classes of the exchange, at 
     notional: 4 * 1_010 * 5,
     firstNotional: 0,
     expiresAt: 0,
+    unused: 0,
+    market: 0,
   });
   const market = trading.markets.find(MARKET)!;
   const { book } = market;
-  const row = recordIn(memory, "Market", "markets", MARKET, 256);
+  const addresses = new Int32Array(memory.memory.buffer, addressOf(memory, "markets"), MARKET + 1);
+  const row = recordAt(memory, "Market", addresses[MARKET]!);
   expect(row).toEqual({
     ...row, // Words of the core and the directory have no other reader.
+    id: MARKET,
     bestBid: 990,
     bestOffer: 1_010,
     ordersCount: book.ordersCount,
@@ -178,8 +185,10 @@ test("each record of the core has the fields of the classes of the exchange, at 
     sequence: records.sequence(record),
   });
   const assetId = market.rules.baseAssetId;
-  const rows = recordIn(memory, "Balance", "balances", rowOf(memory, assetId, alice.accountId), 16);
-  expect(rows).toEqual({
+  const cells = Array.from({ length: 256 }, (_, cell) => recordIn(memory, "Balance", "balances", cell, 24));
+  expect(cells).toContainEqual({
+    account: alice.accountId,
+    asset: assetId,
     free: ledger.freeOf(alice.accountId, assetId),
     held: ledger.heldOf(alice.accountId, assetId),
   });
@@ -195,13 +204,6 @@ test("each record of the core has the fields of the classes of the exchange, at 
   });
 });
 
-/** Address of the ledger's counters, of which the first is the size of a table as a power of two. */
-const LEDGER = 504;
-
-/** Index of a balance in the table of its asset. */
-function rowOf({ memory }: CoreMemory, assetId: number, accountId: number): number {
-  const words = new Int32Array(memory.buffer);
-  const at = (array: string): number =>
-    words[layouts.get("Places")!.find(({ name }) => name === array)!.at >> 2]! >> 2;
-  return (assetId << words[LEDGER >> 2]!) | words[at("rows") + accountId]!;
+function addressOf({ memory }: CoreMemory, array: string): number {
+  return new Int32Array(memory.buffer)[layouts.get("Places")!.find(({ name }) => name === array)!.at >> 2]!;
 }

@@ -24,6 +24,10 @@ export class BalanceEvents {
     for (const { id, tradeId } of this.trading.markets.all()) this.toldTradeIds.set(id, tradeId);
   }
 
+  forget(marketId: number): void {
+    this.toldTradeIds.delete(marketId);
+  }
+
   /** Publishes the balances of the accounts in the market's new trades, at the end of a command. */
   tellTraders(market: Market, context: Context): void {
     const { trades } = this.trading;

@@ -2,7 +2,7 @@ import type { Accounts } from "../../accounts/accounts.ts";
 import type { Context } from "../../contract/context.ts";
 import { mayAdd } from "../../contract/values/shares.ts";
 import type { AccountTerms } from "../orders/account-terms.ts";
-import type { ExchangeLimits } from "../exchange-limits.ts";
+import { type ExchangeLimits, FIRST_MARKETS } from "../exchange-limits.ts";
 import {
   type Decoder,
   MarketPhase,
@@ -58,7 +58,13 @@ export class OrderRules {
   private readonly accounts: Accounts;
   readonly terms: AccountTerms;
 
-  constructor(orders: Orders, limits: ExchangeLimits, accounts: Accounts, terms: AccountTerms) {
+  constructor(
+    orders: Orders,
+    limits: ExchangeLimits,
+    accounts: Accounts,
+    terms: AccountTerms,
+    private readonly markets: { readonly count: number } = { count: 0 },
+  ) {
     this.orders = orders;
     this.limits = limits;
     this.accounts = accounts;
@@ -191,8 +197,14 @@ export class OrderRules {
 
   /** True if the exchange has room for one more order that expires. */
   allowDated(refusals: Refusals): boolean {
-    if (this.orders.datedCount < this.limits.datedOrdersMax) return true;
-    return refuse(refusals, RejectionCode.BookFull, 0);
+    return this.hasRoomForTimer() || refuse(refusals, RejectionCode.BookFull, 0);
+  }
+
+  /** See `ExchangeLimits.datedOrdersMax`. */
+  hasRoomForTimer(): boolean {
+    return (
+      this.orders.datedCount + Math.max(0, this.markets.count - FIRST_MARKETS) < this.limits.datedOrdersMax
+    );
   }
 
   /**

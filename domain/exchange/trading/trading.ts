@@ -57,8 +57,9 @@ export class Trading {
     this.hooks = new OrderHooks(extensions, pool, limits.customOrdersMax);
     this.algoOrders = new AlgoOrders(pool, limits.workedOrdersMax);
     this.markets = new Markets(limits, pool, memory);
+    accounts.keepAssets?.((assetId) => this.markets.usesAsset(assetId));
     this.trades = new RecentTrades(pool, limits.tradesMax, memory);
-    this.rules = new OrderRules(this.orders, limits, accounts, this.terms);
+    this.rules = new OrderRules(this.orders, limits, accounts, this.terms, this.markets);
     this.settlement = new Settlement(accounts, pool, this.terms);
     this.events = new OrderEvents(pool, this.hooks.customFields);
     this.matching = new Matching(
@@ -80,6 +81,16 @@ export class Trading {
       (market, context) => this.phases.interrupt(market, context),
     );
     this.triggered = new TriggeredOrders(this);
+  }
+
+  /** Lists the markets in which an account has open orders, by id. */
+  marketsOf(accountId: number): Market[] {
+    const { pool } = this.orders;
+    const ids = new Set<number>();
+    for (let slot = this.orders.firstOpenOf(accountId); slot !== 0; slot = pool.accountNext(slot)) {
+      ids.add(pool.market(slot));
+    }
+    return [...ids].sort((one, other) => one - other).map((id) => this.markets.find(id)!);
   }
 
   /**

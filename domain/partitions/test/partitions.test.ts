@@ -18,7 +18,7 @@ function opened(): Scenario {
 const assetsNamed = (count: number): object[] =>
   Array.from({ length: count }, (_, nth) => ({ code: `A${nth}`, decimals: 2 }));
 
-test("a register with the maximum number of assets is copied and read in one page", () => {
+test("a register with 255 assets is copied and read in one page", () => {
   const scenario = opened();
   const copied = { firstAssetId: 1, firstAccountId: 1, assets: assetsNamed(255), accounts: [] };
   scenario.when("CopyRegister", copied).replies("PartitionState", { nextAssetId: 256 });
@@ -27,9 +27,31 @@ test("a register with the maximum number of assets is copied and read in one pag
   expect(reply!["assets"]).toHaveLength(255);
 });
 
-test("a register with more than the maximum number of assets is refused as a whole", () => {
+test("version 1 refuses a register with more than 255 assets as a whole", () => {
   const scenario = opened();
   const copied = { firstAssetId: 1, firstAccountId: 1, assets: assetsNamed(256), accounts: [] };
   scenario.when("CopyRegister", copied).isRejected("UnknownAsset", 256);
   scenario.ask("Partition", {}).replies("PartitionState", { nextAssetId: 1 });
+});
+
+test("a larger register is copied and read in pages", () => {
+  const scenario = opened();
+  scenario.activate(2);
+  const assets = assetsNamed(300);
+  scenario.when("CopyRegister", {
+    firstAssetId: 1,
+    firstAccountId: 1,
+    assets: assets.slice(0, 256),
+    accounts: [],
+  });
+  scenario.when("CopyRegister", {
+    firstAssetId: 257,
+    firstAccountId: 1,
+    assets: assets.slice(256),
+    accounts: [],
+  });
+  const pages = [1, 257].map(
+    (firstAssetId) => scenario.ask("Register", { firstAssetId, firstAccountId: 1 }).reply!,
+  );
+  expect(pages.flatMap((page) => page["assets"])).toEqual(assets);
 });

@@ -22,6 +22,7 @@ export interface RequestWithdrawal extends JsonOf<Contract, "RequestWithdrawal">
 export interface ApproveWithdrawalRequest extends JsonOf<Contract, "ApproveWithdrawalRequest"> {}
 export interface CancelWithdrawal extends JsonOf<Contract, "CancelWithdrawal"> {}
 export interface ResolveWithdrawal extends JsonOf<Contract, "ResolveWithdrawal"> {}
+export interface RetireAsset extends JsonOf<Contract, "RetireAsset"> {}
 
 export interface Balances extends JsonOf<Contract, "Balances"> {}
 export interface Assets extends JsonOf<Contract, "Assets"> {}
@@ -31,6 +32,7 @@ export interface Conservation extends JsonOf<Contract, "Conservation"> {}
 export interface WithdrawalLimits extends JsonOf<Contract, "WithdrawalLimits"> {}
 export interface Withdrawals extends JsonOf<Contract, "Withdrawals"> {}
 export interface WaitingWithdrawals extends JsonOf<Contract, "WaitingWithdrawals"> {}
+export interface ListHolders extends JsonOf<Contract, "ListHolders"> {}
 
 export interface AssetCreated extends JsonOf<Contract, "AssetCreated"> {}
 export interface AccountOpened extends JsonOf<Contract, "AccountOpened"> {}
@@ -47,7 +49,10 @@ export interface ConservationReport extends JsonOf<Contract, "ConservationReport
 export interface DepositCredited extends JsonOf<Contract, "DepositCredited"> {}
 export interface WithdrawalState extends JsonOf<Contract, "WithdrawalState"> {}
 export interface WithdrawalList extends JsonOf<Contract, "WithdrawalList"> {}
+export interface AssetRetired extends JsonOf<Contract, "AssetRetired"> {}
+export interface HolderList extends JsonOf<Contract, "HolderList"> {}
 
 export interface BalanceChanged extends JsonOf<Contract, "BalanceChanged"> {}
 export interface PaidOut extends JsonOf<Contract, "PaidOut"> {}
 export interface WithdrawalChanged extends JsonOf<Contract, "WithdrawalChanged"> {}
+export interface AssetRemoved extends JsonOf<Contract, "AssetRemoved"> {}

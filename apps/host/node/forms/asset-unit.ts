@@ -1,8 +1,10 @@
 import { type Asset, Assets, writeAmount } from "@lockstep/gateway/client";
-import { ANONYMOUS } from "@lockstep/gateway/requests/gateway-cluster";
+import { findById } from "@lockstep/gateway/client/units/names";
+import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
 import { amountForm } from "./amounts.ts";
 import { CachedList } from "./cached-list.ts";
+import { GrowingList } from "./growing-list.ts";
 import type { Conversion, Unit } from "./units.ts";
 
 const LIST = "accounts.assets";
@@ -16,7 +18,15 @@ const code: Conversion<Asset> = {
 /** Looks up an asset for the sentence of a rejection. */
 export function assetOf({ lookUp }: RejectedRequest, id: number | undefined): Asset | undefined {
   if (id === undefined || Number.isNaN(id)) return undefined;
-  return lookUp<{ assets: readonly Asset[] }>(LIST, {}, id)?.assets.find(({ assetId }) => assetId === id);
+  const page = id > 255 ? { afterId: id - 1, pageSize: 1 } : {}; // Versions without pages have no higher id.
+  return lookUp<{ assets: readonly Asset[] }>(LIST, page, id)?.assets.find(({ assetId }) => assetId === id);
+}
+
+/** Makes the list of the assets that the gateway's node knows. */
+export function assetListOf(cluster: GatewayCluster): GrowingList<Asset> {
+  const query = async (page: object): Promise<readonly Asset[]> =>
+    (await cluster.query(ANONYMOUS, LIST, page, { consistency: "local" })).body["assets"] as never;
+  return new GrowingList(query, (asset) => [asset.assetId, asset.code]);
 }
 
 /** Writes `12.50 USD`. */
@@ -42,10 +52,8 @@ export const assetUnit: Unit<Asset> = {
       : moneyText(assetOf(rejected, Number(fields["assetId"])), minorUnits);
   },
   open(cluster) {
-    const cache = new CachedList(cluster, async () => {
-      const { body } = await cluster.query(ANONYMOUS, LIST, {}, { consistency: "local" });
-      return new Assets(body["assets"] as unknown as readonly Asset[]);
-    });
+    const rows = assetListOf(cluster);
+    const cache = new CachedList(cluster, async () => new Assets(await rows.load()));
     return {
       named: (name) => cache.find("asset", name, (assets) => assets.asset(name)),
       async list() {
@@ -53,7 +61,7 @@ export const assetUnit: Unit<Asset> = {
         return {
           usual: assets.all.length === 1 ? assets.all[0] : undefined,
           idOf: ({ assetId }) => assetId,
-          withId: (id) => assets.all.find(({ assetId }) => assetId === id),
+          withId: (id) => findById(assets.all, id, (asset) => [asset.assetId, asset.code]),
           named: (name) => assets.asset(name),
         };
       },

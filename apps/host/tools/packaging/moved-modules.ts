@@ -427,6 +427,7 @@ export const movedModules: Moves = {
   "domain/history/{statement-line, statement-messages}": "domain/accounts/statement/*",
   "domain/history/*": "domain/exchange/positions/*",
   "domain/access/hex": "domain/contract/values/hex",
+  "domain/accounts/accounts-limits#{accountsMaxWith}": "domain/accounts/legacy/dense-ledger",
   "domain/accounts/invariant": "domain/contract/values/invariant",
   "domain/history/statement#statement": value(
     "<<domain/accounts/statement/statement#statementOf>>([<<domain/exchange/history/statement-lines#exchangeStatementLines>>, <<domain/ticketing/payments/statement-lines#ticketingStatementLines>>])",

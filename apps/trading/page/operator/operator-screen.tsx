@@ -5,7 +5,7 @@ import { Change, lastPriceText, phases, tickers } from "../trade/market/market-l
 import { later } from "@lockstep/web/page/controls/later.tsx";
 import { PHASE_TEXTS } from "../trade/market/market-day.ts";
 import { selectedMarketId } from "../trade/market/market-feed.ts";
-import { type Market, markets } from "../markets.ts";
+import { type Market, markets, SHOWN_MARKETS_MAX } from "../markets.ts";
 import { isOnline } from "@lockstep/web/page/session/session.ts";
 import { act, loadMarket, managedId } from "./managed-market.ts";
 import { answer } from "@lockstep/web/page/operator/operate.ts";
@@ -44,9 +44,11 @@ export function OperatorScreen(): JSX.Element {
         <table>
           <ColumnHeads names={["Market", "Phase", "Last", "Change", "Volume"]} spoken={["Actions"]} />
           <tbody>
-            {all.map((each) => (
-              <MarketRow key={each.marketId} market={each} isManaged={each === market} />
-            ))}
+            {all
+              .filter((each, at) => at < SHOWN_MARKETS_MAX || each === market)
+              .map((each) => (
+                <MarketRow key={each.marketId} market={each} isManaged={each === market} />
+              ))}
           </tbody>
         </table>
         <p role="status" class={`empty ${answer.value?.isRefusal === true ? "complaint" : ""}`}>

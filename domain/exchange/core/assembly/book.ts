@@ -1,5 +1,5 @@
 // Books: lists of orders at each price, in pages of 1,024 ticks; see level-pages.ts.
-import { closePage, nextPrice } from "./exchange";
+import { closePage, nextPrice, openBlock } from "./exchange";
 import { orderAt, places, slotOf } from "./memory";
 import { isBuy, marketOf } from "./orders";
 import { Level, Market, Order } from "./records";
@@ -28,6 +28,10 @@ class PageBits {
   @inline ticks(word: i32): i32 {
     return load<i32>(changetype<usize>(this) + (word << 2));
   }
+  /** Block with the 32 levels of a word; 0, whose levels stay empty, if it has none. */
+  @inline block(word: i32): i32 {
+    return load<i32>(changetype<usize>(this) + (word << 2), 256);
+  }
   @inline setTicks(word: i32, bits: i32): void {
     store<i32>(changetype<usize>(this) + (word << 2), bits);
   }
@@ -43,12 +47,16 @@ function pageOf(market: Market, price: i32): i32 {
 }
 
 function bitsOf(page: i32): PageBits {
-  return changetype<PageBits>(places.levelBits + (page << 8));
+  return changetype<PageBits>(places.levelBits + (page << 9));
+}
+
+function blockOf(market: Market, price: i32): i32 {
+  return bitsOf(pageOf(market, price)).block((price >>> 5) & 31);
 }
 
 /** Returns the level of a price whose page is in use. */
 export function levelAt(market: Market, price: i32): Level {
-  return changetype<Level>(places.levels + (((pageOf(market, price) << 10) | (price & 1_023)) << 5));
+  return changetype<Level>(places.levels + (((blockOf(market, price) << 5) | (price & 31)) << 5));
 }
 
 /** Begins to fetch a level from memory: the processor does not wait for a write, as it does for a read. */
@@ -64,6 +72,7 @@ export function hasPageAt(market: Market, price: i32): bool {
 /** Puts an order behind the others of its price. The page of the price is in use. */
 export function addToBook(order: Order, market: Market): void {
   const price = order.price;
+  if (blockOf(market, price) == 0) openBlock(marketOf(order), price);
   const level = levelAt(market, price);
   const slot = slotOf(order);
   const last = level.last;

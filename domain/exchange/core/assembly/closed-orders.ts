@@ -1,6 +1,6 @@
 // Copies of closed orders that had a client order id, as `ClosedOrders` and `Orders` keep them.
 import { closedCounters, detailsOf, nextSequence, placedAt, places, slotOf, turn } from "./memory";
-import { copyDetails, hasTerms, isDetailed } from "./orders";
+import { copyDetails, hasHighMarket, hasTerms, isDetailed } from "./orders";
 import { ClosedOrder, ClosedRing, Details, Order } from "./records";
 
 function recordAt(number: i32): ClosedOrder {
@@ -47,9 +47,9 @@ export function remember(order: Order): bool {
   const number = ring.first + ((ring.oldest + ring.count - 1) & last);
   store<u16>(places.closedHashes + (number << 1), hashOf(<i64>order.clientOrderId));
   copyOrder(order, recordAt(number));
-  if (isDetailed(order)) {
-    copyDetails(detailsOf(order), changetype<Details>(places.closedDetails + (number << 6)));
-  }
+  const details = changetype<Details>(places.closedDetails + (number << 6));
+  if (isDetailed(order)) copyDetails(detailsOf(order), details);
+  if (hasHighMarket(order)) details.market = detailsOf(order).market;
   return true;
 }
 

@@ -8,7 +8,7 @@ import { needFor, notionalOf } from "./fees";
 import { BEFORE_ORDER, isHooked } from "./hooks";
 import { meetsPlainOnly, trade } from "./matching";
 import { accountAt, isMarket, marketAt, setPlacedAt, slotOf, turn } from "./memory";
-import { flagsOf, hasSlot, takeSlot } from "./orders";
+import { hasSlot, setFlags, takeSlot } from "./orders";
 import { Command, Market } from "./records";
 import {
   allowsLimitOrder,
@@ -108,7 +108,7 @@ function enter(message: PlaceOrder, market: Market, price: i32, limit: i32, noti
   order.price = price;
   order.remaining = quantity;
   order.account = account;
-  order.flags = flagsOf(message);
+  setFlags(order, message);
   order.quantity = quantity;
   order.clientOrderId = <f64>clientOrderId;
   order.held = need;

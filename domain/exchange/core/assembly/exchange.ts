@@ -12,8 +12,10 @@ export declare function nextPrice(market: i32, side: i32, price: i32): i32;
 export declare function leavePage(slot: i32): void;
 /** Cancels the timer of an order that expires. */
 export declare function forgetExpiry(slot: i32): void;
-/** Gives an account its row in the tables of balances. */
-export declare function giveRow(account: i32): void;
+/** Gives a balance its cell, which may move all others. */
+export declare function giveRow(account: i32, asset: i32): void;
+/** Takes memory for the levels around a price whose page is in use, which may move all other levels. */
+export declare function openBlock(marketId: i32, price: i32): void;
 /** Remembers a closed order that has a client order id, and frees its slot. */
 export declare function rememberClosed(slot: i32): void;
 /** Computes the checksum of a book. */

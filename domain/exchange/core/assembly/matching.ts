@@ -25,7 +25,17 @@ import {
 import { chargeFee, feeOf, isRoundedUp, needOf, notionalOf } from "./fees";
 import { AFTER_CLOSE, AFTER_TRADE, isHooked } from "./hooks";
 import { CancelReason, Liquidity, OrderStatus } from "./core-messages";
-import { detailsOf, incoming, orderAt, places, slotOf, tradeAt, tradeCounters, turn } from "./memory";
+import {
+  detailsOf,
+  incoming,
+  marketSlotOf,
+  orderAt,
+  places,
+  slotOf,
+  tradeAt,
+  tradeCounters,
+  turn,
+} from "./memory";
 import {
   addDetails,
   copyDetails,
@@ -189,7 +199,7 @@ function noteTrade(
     counters.isFull = 1;
   }
   const trade = tradeAt(counters.next);
-  if (counters.isFull != 0) store<i32>(places.olderPrices + (trade.market << 2), trade.price);
+  if (counters.isFull != 0) store<i32>(places.olderPrices + (marketSlotOf(trade.market) << 2), trade.price);
   counters.next++;
   counters.ofOrder++;
   trade.market = marketId;

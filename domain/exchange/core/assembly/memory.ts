@@ -68,16 +68,19 @@ export function setPlacedAt(order: Order, time: f64): void {
   store<f64>(places.times + (slotOf(order) << 3), time);
 }
 
-/** Upper bound of market ids, exclusive. */
-const MARKETS_END: u32 = 1_024;
+/** Returns the slot of a market; see market-memory.ts. */
+export function marketSlotOf(id: i32): i32 {
+  return id & 0xffff;
+}
 
-/** True if there may be a market with this id, which may be any number. */
+/** True if there is a market with this id, which may be any number. */
 export function isMarket(id: i32): bool {
-  return <u32>id < MARKETS_END;
+  const market = marketAt(id);
+  return changetype<usize>(market) != 0 && market.id == id;
 }
 
 export function marketAt(id: i32): Market {
-  return changetype<Market>(places.markets + (id << 8));
+  return changetype<Market>(load<i32>(places.markets + (marketSlotOf(id) << 2)));
 }
 
 /** True if the account, whose id may be any number, exists and has memory for its orders. Its first order adds that. */
@@ -99,14 +102,16 @@ export function accountAt(id: i32): Account {
   return changetype<Account>(places.accounts + (id << 5));
 }
 
-/** Row of an account in the tables of balances; 0 for an account that never had money. */
-export function rowOf(account: i32): i32 {
-  return load<i32>(places.rows + (account << 2));
-}
-
+/** Finds a balance as `BalanceTable` does. @returns an unused cell, which must stay zero, if it has none */
 export function balanceOf(account: i32, asset: i32): Balance {
-  const row = (asset << load<i32>(LEDGER)) | rowOf(account);
-  return changetype<Balance>(places.balances + (row << 4));
+  const shift = load<i32>(LEDGER);
+  const hash = asset * <i32>0x9e3779b1;
+  let cell = (hash >>> shift) + account;
+  while (true) {
+    const balance = changetype<Balance>(places.balances + (cell & (-1 >>> shift)) * 24);
+    if ((balance.asset == asset && balance.account == account) || balance.asset == 0) return balance;
+    cell += (((hash ^ account) * <i32>0x85ebca6b) >>> shift) | 1;
+  }
 }
 
 export function pool(): PoolCounters {

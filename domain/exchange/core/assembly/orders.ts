@@ -1,5 +1,5 @@
 // Orders and their lists.
-import { accountAt, nextSequence, orderAt, places, pool, slotOf, turn } from "./memory";
+import { accountAt, detailsOf, nextSequence, orderAt, places, pool, slotOf, turn } from "./memory";
 import { PlaceOrder } from "./core-messages";
 import { Details, Order } from "./records";
 
@@ -10,6 +10,8 @@ const HOLDS_PAGE = 1 << 17;
 const HAS_TERMS = 1 << 19;
 const DETAILED = 1 << 21;
 const MARKET_SHIFT = 22;
+/** Stands in the flags for this market id and all higher ones, which are in the details. */
+const HIGH_MARKET = 1_023;
 
 export function isBuy(order: Order): bool {
   return (order.flags & 1) == 0;
@@ -20,12 +22,13 @@ export function isRestingKind(flags: i32): bool {
   return ((flags >> 4) & 7) == 0;
 }
 
-/** Packs the flags of a new order. */
-export function flagsOf(message: PlaceOrder): i32 {
+/** Writes the flags and the market of a new order. */
+export function setFlags(order: Order, message: PlaceOrder): void {
   const kind = message.side | (message.type << 1) | (message.timeInForce << 4);
-  return (
-    kind | (message.selfTradePrevention << 7) | (message.postOnly << 10) | (message.marketId << MARKET_SHIFT)
-  );
+  const market = min(message.marketId, HIGH_MARKET);
+  order.flags =
+    kind | (message.selfTradePrevention << 7) | (message.postOnly << 10) | (market << MARKET_SHIFT);
+  if (market == HIGH_MARKET) detailsOf(order).market = message.marketId;
 }
 
 /** True if the order is a stop, an iceberg or linked, or has other later terms. */
@@ -33,8 +36,12 @@ export function hasTerms(order: Order): bool {
   return (order.flags & HAS_TERMS) != 0;
 }
 
+export function hasHighMarket(order: Order): bool {
+  return order.flags >>> MARKET_SHIFT == HIGH_MARKET;
+}
+
 export function marketOf(order: Order): i32 {
-  return order.flags >>> MARKET_SHIFT;
+  return hasHighMarket(order) ? detailsOf(order).market : order.flags >>> MARKET_SHIFT;
 }
 
 export function statusOf(order: Order): i32 {
@@ -85,8 +92,9 @@ export function addDetails(order: Order, details: Details): void {
   details.expiresAt = 0;
 }
 
+/** Copies all details but the market. */
 export function copyDetails(from: Details, to: Details): void {
-  for (let at = 0; at < 64; at += 8) {
+  for (let at = 0; at < 56; at += 8) {
     store<i64>(changetype<usize>(to) + at, load<i64>(changetype<usize>(from) + at));
   }
 }

@@ -66,6 +66,7 @@ function readForCancelling(message: CancelOrder): i32 {
   const slot = isIndexed ? homeCellOf(account, message.clientOrderId).slot : slotIn(message.orderId);
   if (slot >= pool().slots) return 0;
   const order = orderAt(slot);
+  if (marketOf(order) == 0) return 0;
   const market = marketAt(marketOf(order));
   if (market.isPlain == 0 || hasTerms(order) || !isNearOthers(market, order.price)) return 0;
   let words = levelAt(market, order.price).first ^ readBalance(account, market, isBuy(order));

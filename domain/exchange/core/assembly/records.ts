@@ -33,6 +33,9 @@ export class Details {
   notional: f64;
   firstNotional: f64;
   expiresAt: f64;
+  unused: i32;
+  /** Market id that is too large for the flags. It is set even if the order has no other details. */
+  market: i32;
 }
 
 /** Place of an order in the index of client order ids; slot 0 for none. `ClientOrderIds` */
@@ -141,6 +144,7 @@ export class Market {
   hasLimits: i32;
   lowestTrade: i32;
   highestTrade: i32;
+  id: i32;
 }
 
 /** `AccountTerms` */
@@ -164,11 +168,14 @@ export class Account {
   highestClientOrderId: f64;
 }
 
-/** Balance of an account in one asset. `Ledger` */
+/** Balance of an account in one asset. `BalanceTable` */
 @unmanaged
 export class Balance {
   free: f64;
   held: f64;
+  account: i32;
+  /** 0 in an unused cell. */
+  asset: i32;
 }
 
 /** `RecentTrades` */
@@ -285,10 +292,10 @@ export class Places {
   accounts: i32;
   levels: i32;
   levelBits: i32;
+  /** Address of the market in each slot; 0 for none. `MarketMemory` */
   markets: i32;
   trades: i32;
   olderPrices: i32;
-  rows: i32;
   balances: i32;
   owners: i32;
   /** A byte for each account, which is not 0 if it is suspended. */

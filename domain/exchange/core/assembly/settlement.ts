@@ -1,7 +1,7 @@
 // Payments and holds, as `Settlement` in TypeScript makes them.
 import { giveRow } from "./exchange";
 import { AMOUNT_MAX } from "./fees";
-import { balanceOf, rowOf } from "./memory";
+import { balanceOf } from "./memory";
 import { isBuy } from "./orders";
 import { Market, Order } from "./records";
 
@@ -27,11 +27,15 @@ export function settle(
 
 /** Pays from the held balance of an account to the free balance of another one. */
 function pay(from: i32, to: i32, asset: i32, amount: f64): void {
-  if (rowOf(to) == 0 && amount > 0) giveRow(to);
   const payer = balanceOf(from, asset);
   if (payer.held < amount) unreachable(); // A bug: the process ends, and a replay finds it.
   payer.held -= amount;
-  balanceOf(to, asset).free += amount;
+  let payee = balanceOf(to, asset);
+  if (payee.asset == 0 && amount > 0) {
+    giveRow(to, asset);
+    payee = balanceOf(to, asset);
+  }
+  payee.free += amount;
 }
 
 /** Holds an amount of the asset that an order pays with. @returns false if the account has less */

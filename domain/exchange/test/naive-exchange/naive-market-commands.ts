@@ -21,8 +21,9 @@ export class NaiveMarketCommands extends NaivePhases {
     this.accountOf(rules.feeAccountId);
     const taken = this.markets.find((market) => !market.isGone && market.rules.symbol === rules.symbol);
     if (taken !== undefined) throw new Refusal("SymbolTaken", taken.id);
-    if (this.markets.length === this.limits.marketsMax) {
-      throw new Refusal("TooManyMarkets", this.markets.length);
+    const { length } = this.markets.filter(({ isGone }) => !isGone || this.version < 5);
+    if (length === this.limits.marketsMax) {
+      throw new Refusal("TooManyMarkets", length);
     }
     this.markets.push(newMarket(this.markets.length + 1, rules));
     return { marketId: this.markets.length };

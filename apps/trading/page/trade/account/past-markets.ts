@@ -1,4 +1,4 @@
-import type { exchangeHistory, MarketTerms } from "../../../client/index.ts";
+import type { Asset, exchangeHistory, MarketTerms } from "../../../client/index.ts";
 import { type Signal, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { keepTrying } from "@lockstep/web/page/session/keep-trying.ts";
@@ -15,7 +15,12 @@ export interface PastMarket extends Terms {
   readonly units: MarketUnits;
 }
 
+/** Rows of a full page of delisted markets. */
+const PAGE_ROWS = 1_000;
+
 const delisted: Signal<readonly PastMarket[]> = signal([]);
+const retired = new Map<number, Asset>();
+const assetOf = (id: number): Asset | undefined => assets.peek().get(id) ?? retired.get(id);
 
 /** Returns a function that finds the markets of rows, and loads the delisted markets if a row needs one. */
 export function usePastMarkets(
@@ -28,8 +33,20 @@ export function usePastMarkets(
   useEffect(() => {
     if (missingId === undefined || from === undefined) return;
     void keepTrying(from, async () => {
-      const { markets: former } = await from.query("exchange.former-markets", {});
-      delisted.value = former.filter(({ tickSize }) => tickSize > 0).map(withUnits);
+      let list = await from.query("exchange.former-markets", {});
+      if (list.markets.length === PAGE_ROWS && missingId < list.markets[0]!.marketId) {
+        list = await from.query("exchange.former-markets", { beforeId: missingId + 1 });
+      }
+      for (const asset of list.retiredAssets ?? []) retired.set(asset.assetId, asset);
+      const known = new Set(delisted.peek().map(({ marketId }) => marketId));
+      const added = list.markets.filter(
+        (each) =>
+          !known.has(each.marketId) &&
+          each.tickSize > 0 &&
+          assetOf(each.baseAssetId) &&
+          assetOf(each.quoteAssetId),
+      );
+      delisted.value = [...delisted.peek(), ...added.map(withUnits)];
     });
   }, [missingId, from]);
   return find;
@@ -50,6 +67,6 @@ export function fillTexts(
 }
 
 function withUnits(terms: Terms): PastMarket {
-  const [base, quote] = [terms.baseAssetId, terms.quoteAssetId].map((id) => assets.peek().get(id)!);
+  const [base, quote] = [terms.baseAssetId, terms.quoteAssetId].map(assetOf);
   return { ...terms, units: new MarketUnits(terms as MarketTerms, base!, quote!) };
 }

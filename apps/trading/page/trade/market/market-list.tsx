@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { later } from "@lockstep/web/page/controls/later.tsx";
 import { keepTrying } from "@lockstep/web/page/session/keep-trying.ts";
 import { loadReferenceData } from "@lockstep/web/page/session/reference-data.ts";
-import { type Market, markets } from "../../markets.ts";
+import { type Market, markets, SHOWN_MARKETS_MAX } from "../../markets.ts";
 import type { Reply } from "@lockstep/web/page/session/reply.ts";
 import { client } from "@lockstep/web/page/session/session.ts";
 import { feed, selectedMarketId, tradeFrame } from "./market-feed.ts";
@@ -28,7 +28,17 @@ export function followMarkets(): void {
   effect(() => {
     const from = client.value;
     if (from === undefined) return undefined;
-    const reload = (): void => void keepTrying(from, () => loadReferenceData(from));
+    // One load serves all events that arrive during the one before it.
+    let loading: Promise<unknown> = Promise.resolve();
+    let isDue = false;
+    const reload = (): void => {
+      if (isDue) return;
+      isDue = true;
+      loading = loading.then(() => {
+        isDue = false;
+        return keepTrying(from, () => loadReferenceData(from));
+      });
+    };
     const reloadWithPhases = async (): Promise<void> => {
       await loadReferenceData(from);
       await loadPhases(from);
@@ -65,7 +75,10 @@ function notePhase(marketId: number, phase: exchange.MarketPhase): void {
 
 async function loadPhases(from: LockstepClient): Promise<exchange.MarketState[]> {
   const states = await Promise.all(
-    markets.peek().map(({ marketId }) => from.query("exchange.market", { marketId })),
+    markets
+      .peek()
+      .slice(0, SHOWN_MARKETS_MAX)
+      .map(({ marketId }) => from.query("exchange.market", { marketId })),
   );
   for (const { marketId, phase } of states) notePhase(marketId, phase);
   return states;
@@ -74,7 +87,13 @@ async function loadPhases(from: LockstepClient): Promise<exchange.MarketState[]>
 async function loadTickers(from: LockstepClient): Promise<void> {
   const list = await from.query("exchange.tickers", {}, { consistency: "local" }).catch(() => undefined);
   if (list === undefined) return;
-  tickers.value = new Map(list.tickers.map((ticker) => [ticker.marketId, ticker]));
+  // The list ends after 1,000 markets.
+  const marketId = selectedMarketId.peek();
+  const isCut = list.tickers.length === 1_000 && marketId > list.tickers.at(-1)!.marketId;
+  const own = isCut ? await from.query("exchange.tickers", { marketId }).catch(() => undefined) : undefined;
+  tickers.value = new Map(
+    [...list.tickers, ...(own?.tickers ?? [])].map((ticker) => [ticker.marketId, ticker]),
+  );
   leaveQuietMarket();
 }
 
@@ -109,6 +128,13 @@ export function selectMarket(marketId: number): void {
 function openMarket(marketId: number): void {
   selectedMarketId.value = marketId;
   draft.clear();
+  const from = client.peek();
+  if (from === undefined || phases.peek().has(marketId) || markets.peek().length <= SHOWN_MARKETS_MAX) return;
+  // A market that was delisted a moment ago has no phase.
+  void from.query("exchange.market", { marketId }).then(
+    ({ phase }) => notePhase(marketId, phase),
+    () => undefined,
+  );
 }
 
 const parts = import("./market-search.tsx");
@@ -127,6 +153,7 @@ export function MarketList(): JSX.Element {
         {markets.value
           .filter(({ symbol }) => symbol.includes(wanted))
           .toSorted(byActivity)
+          .slice(0, SHOWN_MARKETS_MAX)
           .map((market) => (
             <li key={market.marketId}>
               <button
