@@ -50,6 +50,10 @@ describe("the theatre fork", () => {
   test("is made, starts, and merges a later release, as its page says", async () => {
     const page = "docs/getting-started/fork.md";
     const [reader, forking, merging] = await readerOf(page, "Merge a later release", "my-venue");
+    // The trading fork has shown that a fresh clone installs its packages. This page would do so twice more.
+    await folder.seedInstallations(
+      `test ! -f package-lock.json || for at in . * apps/*; do test ! -d "${repositoryRoot}/$at/node_modules" || cp -a "${repositoryRoot}/$at/node_modules" "$at"; done; rm -rf node_modules/.*cache`,
+    );
     await reader.follow(forking);
     await expectToServe("shows", "on sale");
     await reader.stop();

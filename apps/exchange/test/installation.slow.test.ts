@@ -26,9 +26,9 @@ const write = (path: string, text: string): void => writeFileSync(join(folder.di
 let packed: string;
 beforeAll(async () => {
   const client = await folder.pack("@lockstep/client");
-  packed = await folder.pack();
-  write("package.json", '{ "type": "module" }');
-  await folder.run("npm", "install", "@types/node@20.19.43", client, packed);
+  packed = await folder.install();
+  await folder.run("npm", "pkg", "set", "type=module");
+  await folder.run("npm", "install", "@types/node@20.19.43", client);
   mkdirSync(join(folder.directory, "alone"));
   write("alone/package.json", '{ "type": "module" }');
   await folder.runIn("alone", "npm", "install", `.${client}`);

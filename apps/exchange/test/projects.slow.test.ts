@@ -11,20 +11,9 @@ const KEY = { "x-lockstep-key": "dev" };
 const folder = new WorkFolder();
 afterAll(() => folder.remove());
 
-/** Resolving and unpacking a project's packages takes half a minute, so each further `npm install` begins with these. */
-async function shareInstallationOf(project: string): Promise<void> {
-  const npm = (await folder.run("sh", "-c", "command -v npm")).trim();
-  const [from, bin] = [join(folder.directory, project), join(folder.directory, "bin")];
-  const copy = `cp -al '${from}/node_modules' . && cp '${from}/package-lock.json' .`;
-  const script = `#!/bin/sh\ntest -d node_modules || { ${copy}; }\nexec '${npm}' "$@"\n`;
-  mkdirSync(bin);
-  writeFileSync(join(bin, "npm"), script, { mode: 0o755 });
-  folder.env["PATH"] = `${bin}:${folder.env["PATH"]}`;
-}
-
 let transcript: string;
 beforeAll(async () => {
-  const packed = await folder.pack();
+  const packed = await folder.install();
   const reader = await PageRunner.in(folder);
   const page = readFileSync("docs/getting-started/first-service.md", "utf8");
   try {
@@ -34,10 +23,11 @@ beforeAll(async () => {
   }
   transcript = reader.transcript;
   await folder.run("npm", "install", "--save-dev", packed); // The page has made it a dependency.
-  await shareInstallationOf("counter");
+  const first = join(folder.directory, "counter");
+  await folder.seedInstallations(`cp -al '${first}/node_modules' . && cp '${first}/package-lock.json' .`);
 });
 
-test("the page on the first service works as printed, in an empty folder", () => {
+test("the page on the first service works as printed", () => {
   expect(transcript).toMatch(/Tests .*2 passed/);
 });
 

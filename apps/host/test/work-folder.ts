@@ -1,6 +1,14 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -47,26 +55,42 @@ export class WorkFolder {
   }
 
   /**
-   * Packs the clone, or one of its workspaces, into the folder. A run packs each once, and its tests take turns,
-   * because packing writes into the clone.
+   * Packs the clone, or one of its workspaces, into the folder. A run packs each once.
    * @returns the path of the package, relative to the folder
    */
   async pack(...workspace: readonly string[]): Promise<string> {
-    const shared = join(tmpdir(), "packages");
-    const [turn, packed] = [join(shared, "turn"), join(shared, workspace[0] ?? "lockstep")];
-    mkdirSync(packed, { recursive: true });
-    while (mkdirSync(turn, { recursive: true }) === undefined) await setTimeout(100);
-    try {
-      if (readdirSync(packed).length === 0) {
-        const args = ["pack", ...workspace.flatMap((name) => ["-w", name]), "--pack-destination", packed];
-        await promisify(execFile)("npm", args, { cwd: repositoryRoot, env: this.env, maxBuffer: 2 ** 26 });
-      }
-      const [name] = readdirSync(packed);
-      copyFileSync(join(packed, name!), join(this.directory, name!));
-      return `./${name}`;
-    } finally {
-      rmSync(turn, { recursive: true });
-    }
+    const packed = await sharedFolder(`packed-${workspace[0] ?? "lockstep"}`, (to) => {
+      const args = ["pack", ...workspace.flatMap((name) => ["-w", name]), "--pack-destination", to];
+      return promisify(execFile)("npm", args, { cwd: repositoryRoot, env: this.env, maxBuffer: 2 ** 26 });
+    });
+    const [name] = readdirSync(packed);
+    copyFileSync(join(packed, name!), join(this.directory, name!));
+    return `./${name}`;
+  }
+
+  /**
+   * Installs the packed clone. That takes most of a minute, so a run does it once, in an empty folder, and links the files.
+   * @returns the path of the package, relative to the folder
+   */
+  async install(): Promise<string> {
+    const packed = await this.pack();
+    const installed = await sharedFolder("installed", (to) =>
+      this.run("sh", "-c", `cp ${packed} '${to}' && cd '${to}' && npm init -y && npm install ${packed}`),
+    );
+    // npm writes its own files in place, so those must not be links.
+    const link = `cp -al '${installed}/node_modules' . && rm node_modules/.package-lock.json`;
+    await this.run("sh", "-c", `${link} && cp '${installed}'/package*.json .`);
+    return packed;
+  }
+
+  /** From now on, npm first runs this shell line wherever it finds no `node_modules`. A copy is ten times as fast as an installation. */
+  async seedInstallations(copy: string): Promise<void> {
+    const npm = (await this.run("sh", "-c", "command -v npm")).trim();
+    const bin = join(this.directory, "bin");
+    const script = `#!/bin/sh\ntest -d node_modules || { ${copy}; }\nexec '${npm}' "$@"\n`;
+    mkdirSync(bin);
+    writeFileSync(join(bin, "npm"), script, { mode: 0o755 });
+    this.env["PATH"] = `${bin}:${this.env["PATH"]}`;
   }
 
   /**
@@ -104,5 +128,20 @@ export class WorkFolder {
   async remove(): Promise<void> {
     await this.stopNodes();
     rmSync(this.directory, { recursive: true, force: true });
+  }
+}
+
+/** Returns a folder that a run fills once. Its tests take turns, because packing writes into the clone. */
+async function sharedFolder(name: string, fill: (folder: string) => Promise<unknown>): Promise<string> {
+  const shared = join(tmpdir(), "packages");
+  const [turn, folder] = [join(shared, "turn"), join(shared, name)];
+  mkdirSync(folder, { recursive: true });
+  while (mkdirSync(turn, { recursive: true }) === undefined) await setTimeout(100);
+  try {
+    if (!existsSync(`${folder}.done`)) await fill(folder);
+    writeFileSync(`${folder}.done`, "");
+    return folder;
+  } finally {
+    rmSync(turn, { recursive: true });
   }
 }
