@@ -1,6 +1,7 @@
 import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
-import { OutputBuffer, RECORD_HEADER_BYTES, RecordStamp } from "./tables/outputs.ts";
-import { type HandlerFailure, MachineContext } from "./services/service-context.ts";
+import { RECORD_HEADER_BYTES } from "./tables/outputs.ts";
+import { LocalRequests } from "./services/local-requests.ts";
+import { type HandlerFailure, type MachineContext, queryContext } from "./services/service-context.ts";
 import type { StateMachine } from "./state-machine.ts";
 import { ReplyCountError } from "./state-machine-halt.ts";
 import { encodeRejected, schemaIdOf } from "./system-messages.ts";
@@ -15,8 +16,6 @@ export type QueriedState = Pick<
 export class QueryRunner {
   private readonly machine: QueriedState;
   private readonly onError: ((error: unknown) => void) | undefined;
-  private readonly stamp = new RecordStamp();
-  private readonly replies: OutputBuffer = new OutputBuffer(this.stamp);
   private readonly context: MachineContext;
 
   constructor(
@@ -27,23 +26,14 @@ export class QueryRunner {
   ) {
     this.machine = machine;
     this.onError = onError;
-    const events = new OutputBuffer(this.stamp);
-    events.closed = true;
-    const { timers, ids } = machine;
-    this.context = new MachineContext({
-      replies: this.replies,
-      events,
-      stamp: this.stamp,
-      timers,
-      ids,
-      seed,
-      readOnly: true,
-      onHandlerError,
-    });
+    const { timers, ids, services } = machine;
+    this.context = queryContext({ timers, ids, seed, onHandlerError });
+    this.context.local = new LocalRequests(this.context, services);
   }
 
   query(view: DataView, offset: number, length: number, principalId: number, roles: number): Uint8Array {
-    const { machine, context, replies } = this;
+    const { machine, context } = this;
+    const { replies } = context;
     if (machine.halt !== undefined) return rejected(SystemRejection.HALTED, machine.halt.position);
     const schemaId = schemaIdOf(view, offset);
     const served = machine.services.bySchemaId[schemaId];
@@ -54,7 +44,7 @@ export class QueryRunner {
     context.roles = roles;
     context.enter(served);
     context.randomCalls = 0;
-    this.stamp.at(machine.appliedPosition);
+    replies.stamp.at(machine.appliedPosition);
     replies.clear();
     const { service } = served;
     try {

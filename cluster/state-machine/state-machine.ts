@@ -18,6 +18,7 @@ import { ExactlyOnce, type ExactlyOnceLimits, IN_ORDER } from "./exactly-once.ts
 import type { IdempotencyTable } from "./tables/idempotency.ts";
 import { limits as defaultLimits } from "../limits.ts";
 import { Outputs, RECORD_HEADER_BYTES, RecordStamp } from "./tables/outputs.ts";
+import { LocalRequests } from "./services/local-requests.ts";
 import { ServiceCalls } from "./services/service-calls.ts";
 import { type HandlerFailure, type IdCounter, MachineContext } from "./services/service-context.ts";
 import { type ServedService, ServiceTable } from "./services/service-table.ts";
@@ -97,6 +98,7 @@ export class StateMachine {
   private readonly stamp = new RecordStamp();
   private readonly context: MachineContext;
   private readonly calls: ServiceCalls;
+  private readonly local: LocalRequests;
   /** Service of which compiled code executes a part of the commands. */
   private readonly compiled: ServedService | undefined;
   /** Service whose version switches on the principals' shares of the tables. */
@@ -151,6 +153,7 @@ export class StateMachine {
       reject: (code, value) => this.reject(code, value),
     });
     context.calls = this.calls;
+    context.local = this.local = new LocalRequests(context, services, this.limits.timersMax);
     context.effects = this.effects;
     context.keys = this.keys;
     const linkCommands = new LinkCommands(links, this.calls);
@@ -344,6 +347,7 @@ export class StateMachine {
       this.applyRun(view, offset);
       offset += view.getUint32(offset, true);
     }
+    assert(!this.local.hasWork);
     this.appliedPosition = context.position;
     this.stoppedWithinBatch = context.position < batch.firstPosition + batch.count - 1;
     assert(this.stoppedWithinBatch || offset === length);
@@ -400,6 +404,7 @@ export class StateMachine {
     this.context.sessionId = session.id;
     while (replies.records < recordsEnd) {
       const end = this.runCompiled(view, offset, recordsEnd - replies.records);
+      if (this.local.hasWork) this.local.finish();
       offset = end === offset ? this.applyCommand(view, offset) : end;
     }
     session.lastCorrelationId += fresh;
@@ -454,6 +459,7 @@ export class StateMachine {
       const isSkipped = this.skipping && this.skips.hasCommand(this.context.position);
       if (isSkipped) this.systemCommands.skip(view, offset);
       else this.systemCommands.apply(view, offset);
+      if (this.local.hasWork) this.local.finish();
       offset += view.getUint16(offset, true) * 8;
     }
   }
@@ -516,6 +522,7 @@ export class StateMachine {
       if (!isRejected) this.keys.accept(view, offset, length);
     }
     if (this.calls.count > 0) this.calls.run();
+    if (this.local.hasWork) this.local.finish();
     return true;
   }
 
@@ -539,7 +546,9 @@ export class StateMachine {
     context.roles = 0;
     replies.closed = true; // A timer has no caller to reply to.
     this.firing = true;
-    while (stamp.step < this.limits.timerStepsMax && timers.take(context.now)) {
+    // Extensions may send commands only early in a position, which must not depend on the number of due timers.
+    const stepsMax = this.limits.timerStepsMax / (this.services.hasActors ? 6 : 1);
+    while (stamp.step < stepsMax && timers.take(context.now)) {
       const { takenSchemaId, takenKind, takenKey } = timers;
       const isSkipped =
         this.skipping && this.skips.hasTimer(context.position, takenSchemaId, takenKind, takenKey);
@@ -549,6 +558,7 @@ export class StateMachine {
       context.enter(served);
       served.service.onTimer(takenKind, takenKey, timers.takenPayload, context);
       if (this.calls.count > 0) this.calls.run();
+      if (this.local.hasWork) this.local.finish();
     }
     this.firing = false;
     this.isLate = timers.nextDeadline <= context.now;

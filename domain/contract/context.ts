@@ -30,6 +30,8 @@ export interface Context {
   readonly timers: Output;
   /** Queues of effects; absent where none can start, as in queries and backtests. Use an effect's `start(context, …)`. */
   readonly effects?: EffectQueues | undefined;
+  /** Services of this state machine, for the requests of extensions. */
+  readonly local?: LocalServices | undefined;
 
   /**
    * Refuses the command: its one reply is a rejection.
@@ -93,6 +95,24 @@ export interface Context {
   fail?(): void;
   /** @throws RangeError unless so many events and timers, and a reply and an event of these lengths, fit into the outputs */
   checkRoom?(events: number, timers: number, replyBytes: number, eventBytes: number): void;
+}
+
+/** Lets a handler use other services of its state machine at once. An answer is valid until the next request. */
+export interface LocalServices {
+  /** 0 in a command or timer, 1 in what it has deferred, 2 in what that has deferred, and so on. */
+  readonly depth: number;
+  /** Returns the active version of a service; 0 if there is no such service. */
+  versionOf(schemaId: number): number;
+  /** True if the position has used fewer steps, and the cluster has room for timers. */
+  hasRoom(stepsMax: number): boolean;
+  /** @throws RangeError for a malformed message */
+  query(message: DataView, caller: Caller): DataView;
+  /** Executes a command of a service that is not in the middle of one. @throws RangeError for a malformed message */
+  execute(message: DataView, caller: Caller): DataView;
+  /** Returns a function that discards all events after this call. */
+  markEvents(): () => void;
+  /** Runs `act` when the present command or timer has ended: at its position, and for its caller. */
+  defer(act: (context: Context) => void): void;
 }
 
 /**
@@ -291,6 +311,8 @@ export interface OptionalService {
   readonly needs: Readonly<Record<string, number>>;
   /** Follows the active version, from the log or from a snapshot. With 0 the service is removed, and drops its state. */
   switchTo(version: number): void;
+  /** True if the active version sends requests to other services. */
+  readonly acts?: boolean;
 }
 
 /** Limit on the number of entities that a service, or the cluster itself, keeps. Beyond it, commands are rejected. */

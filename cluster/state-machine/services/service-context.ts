@@ -5,10 +5,10 @@ import { assert } from "../../assert.ts";
 import { limits } from "../../limits.ts";
 import { scramble } from "../tables/digest.ts";
 import {
-  type OutputBuffer,
+  OutputBuffer,
   RECORD_BYTES_MAX,
   RECORD_HEADER_BYTES,
-  type RecordStamp,
+  RecordStamp,
   STEPS_MAX,
 } from "../tables/outputs.ts";
 import type { ServiceCalls } from "./service-calls.ts";
@@ -49,6 +49,7 @@ export class MachineContext implements Context {
   effects: Context["effects"] = undefined;
   /** `undefined` in queries and backtests, which erase nothing. */
   keys: KeyTable | undefined;
+  local: Context["local"] = undefined;
   private servedSchemaId = 0;
   /** Number of calls of `random` at this position. */
   randomCalls = 0;
@@ -61,7 +62,7 @@ export class MachineContext implements Context {
   private readonly seedLow: number;
   private readonly seedHigh: number;
 
-  constructor(options: MachineContextOptions) {
+  constructor(private readonly options: MachineContextOptions) {
     this.replies = options.replies;
     this.clientReplies = options.replies;
     this.events = options.events;
@@ -86,6 +87,11 @@ export class MachineContext implements Context {
   set schemaId(schemaId: number) {
     this.servedSchemaId = schemaId;
     this.events.schemas |= 1 << schemaId; // A shift is modulo 32.
+  }
+
+  /** Makes a context for queries of the same state. */
+  forQueries(): MachineContext {
+    return queryContext(this.options);
   }
 
   /** Prepares the context for the next handler, which is this service's. */
@@ -188,6 +194,16 @@ export class MachineContext implements Context {
   private scrambled(seed: number, call: number): number {
     return scramble(scramble(scramble(seed ^ this.stamp.positionLow) + this.stamp.positionHigh) ^ call);
   }
+}
+
+/** Makes a context that has an output of its own, and refuses to change anything. */
+export function queryContext(
+  options: Pick<MachineContextOptions, "timers" | "ids" | "seed" | "onHandlerError">,
+): MachineContext {
+  const stamp = new RecordStamp();
+  const events = new OutputBuffer(stamp);
+  events.closed = true;
+  return new MachineContext({ ...options, replies: new OutputBuffer(stamp), events, stamp, readOnly: true });
 }
 
 function checkLimit(what: string, count: number, max: number): void {

@@ -33,6 +33,8 @@ export class ServiceTable {
   served: readonly ServedService[];
   /** Running services by schema id. Dense in memory as long as ids are small. Hot path. */
   readonly bySchemaId: (ServedService | undefined)[];
+  /** True if a running extension sends requests to other services. */
+  hasActors = false;
   /** Schema ids of removed services that the build no longer has. */
   private readonly gone = new Set<number>();
 
@@ -93,6 +95,7 @@ export class ServiceTable {
     this.bySchemaId[schemaId] = served.isRunning ? served : undefined;
     this.served = this.all.filter(({ isRunning }) => isRunning);
     served.service.optional?.switchTo(served.isRunning ? version : 0);
+    this.hasActors = this.served.some(({ service }) => service.optional?.acts === true);
   }
 
   /**

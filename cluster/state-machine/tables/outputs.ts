@@ -166,6 +166,19 @@ export class OutputBuffer implements CompiledOutput {
     return from;
   }
 
+  /** Returns a function that discards the records after this call. No other buffer may take a step in between. */
+  mark(): () => void {
+    const { end, records, stamp } = this;
+    const { step } = stamp;
+    return () => {
+      assert(stamp.step - step === this.records - records);
+      this.bytes.fill(0, end, this.end);
+      this.end = this.messageEnd = end;
+      this.records = records;
+      stamp.step = step;
+    };
+  }
+
   lend(bytes: number): number {
     assert(!this.closed);
     if (this.end + bytes > this.roomEnd) this.grow(this.end + bytes);

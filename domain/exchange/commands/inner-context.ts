@@ -48,6 +48,9 @@ export class InnerContext implements Context {
   get effects(): Context["effects"] {
     return this.outer.effects;
   }
+  get local(): Context["local"] {
+    return this.outer.local;
+  }
   get timers(): Output {
     return this.outer.timers;
   }
