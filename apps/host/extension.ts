@@ -33,6 +33,15 @@ import {
   extensionHistory,
   type HistoryContract,
 } from "@lockstep/domain/contract/services/extensions/extension-history";
+import { ACTOR_NAME_MAX } from "@lockstep/domain/contract/services/extensions/extensions";
+import {
+  type Acting,
+  type AnyRequests,
+  type Asking,
+  type PathOf,
+  productRequests,
+  withUses,
+} from "@lockstep/domain/contract/services/extensions/product-requests";
 import { RunningExtension } from "@lockstep/domain/contract/services/extensions/running-extension";
 import type { ApiOf } from "@lockstep/domain/contract/wire/json/api-types";
 import { type MessageTypes, type Protocol, protocol } from "@lockstep/domain/contract/protocol";
@@ -74,7 +83,7 @@ export interface Extension<
 
 /** Members of a declaration beside its hooks. */
 const MEMBERS =
-  "name doc module version dropped roles state commands queries events timers effects channels rejections enums sets customFields partitions access history".split(
+  "name doc module version dropped roles state commands queries events timers effects channels rejections enums sets customFields partitions access history uses".split(
     " ",
   );
 
@@ -116,9 +125,30 @@ export function defineExtension<
   const X extends Messages = {},
   const XR extends Messages = {},
   const H extends Texts = {},
+  Api extends AnyRequests = AnyRequests,
+  const U extends PathOf<Api> = never,
 >(
-  product: Feature<Hooks>,
-  declaration: Behaviour<S, CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR, EffectCall> & {
+  product: Feature<Hooks, MessageTypes, Api>,
+  declaration: Behaviour<
+    S,
+    CN,
+    C,
+    CR,
+    QN,
+    Q,
+    QR,
+    E,
+    TN,
+    T,
+    R,
+    N,
+    XN,
+    X,
+    XR,
+    EffectCall,
+    NoInfer<Asking<Api, U>>,
+    NoInfer<Acting<Api, U>>
+  > & {
     readonly name: Name;
     /** `import.meta.url` of the module. */
     readonly module: string;
@@ -134,7 +164,11 @@ export function defineExtension<
     readonly access?: Readonly<Record<string, AccessRule>>;
     /** Queries that list past events, each with the name of its event: `{ Payouts: "PaidOut" }`. */
     readonly history?: H;
-  } & NoInfer<HookHandlers<Hooks, CustomValuesOf<F, N>, S, E, T, TN, R, N, XN, X>>,
+    /** Commands and queries of the product that its handlers may send, with an operator's rights: `"accounts.transfer"`. */
+    readonly uses?: readonly U[];
+  } & NoInfer<
+      HookHandlers<Hooks, CustomValuesOf<F, N>, S, E, T, TN, R, N, XN, X, Asking<Api, U>, Acting<Api, U>>
+    >,
 ): Extension<
   DeclaredContract<CN, C, CR, QN, Q, QR, E, TN, T, R, N, XN, X, XR> & TypedContract<{ readonly name: Name }>,
   CustomValuesOf<F, N>,
@@ -145,8 +179,13 @@ export function defineExtension<
   const path = numbersPathOf(module, name);
   const known = readNumbers(path) ?? noNumbers(schemaIdFor(name));
   const extension = withCompleteAccess(withImpliedRejections(untyped(product, declaration), known));
+  const since = known.version + 1;
   const numbered = numberedAfter(extension, known, (next) =>
-    withAccessRules(extension, withHooksAndFields(extension, next, known.version + 1), known.version + 1),
+    withUses(
+      declaration.uses ?? [],
+      withAccessRules(extension, withHooksAndFields(extension, next, since), since),
+      since,
+    ),
   );
   const { contract, numbers } = numbered;
   const messages = new ContractMessages<Contract>(contract);
@@ -198,9 +237,9 @@ function accessWarnings(
 
 function untyped(
   { name: product, extensible }: Feature<unknown>,
-  declaration: { readonly name: string },
+  declaration: { readonly name: string; readonly uses?: readonly string[] },
 ): AnyExtension {
-  const { name } = declaration;
+  const { name, uses = [] } = declaration;
   const hooks = Object.entries(declaration).filter(([member]) => !MEMBERS.includes(member));
   if (extensible === undefined && (hooks.length > 0 || "customFields" in declaration)) {
     throw new RangeError(`${name} cannot extend ${product}, which has no hooks or custom fields`);
@@ -211,12 +250,25 @@ function untyped(
       `${name}: ${product} has no hook ${unknown[0]}; its hooks are ${extensible!.hooks.join(", ")}`,
     );
   }
+  if (uses.length > 0 && name.length > ACTOR_NAME_MAX) {
+    throw new RangeError(
+      `${name}: the name of an extension with uses has at most ${ACTOR_NAME_MAX} characters`,
+    );
+  }
+  const requests = productRequests(name, uses, extensible?.requests);
+  const used = [...requests.values()];
   return {
     state: {},
     customFields: {},
+    ...(uses.length > 0 && { access: {} }), // It has an operator's rights, so nothing is open by default.
     ...declaration,
     product,
-    needs: extensible?.needs ?? {},
+    requests,
+    movesMoney: used.some(({ definition }) => definition.movesMoney),
+    needs: {
+      ...extensible?.needs,
+      ...Object.fromEntries(used.map((each) => [each.protocol.contract.name, each.since])),
+    },
     hooks: Object.fromEntries(hooks),
   } as unknown as AnyExtension;
 }

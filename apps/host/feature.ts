@@ -10,6 +10,7 @@ import type { ClusterPort } from "@lockstep/domain/contract/cluster-port";
 import type { Service } from "@lockstep/domain/contract/context";
 import type { Additions } from "@lockstep/domain/contract/services/extensions/extended-contract";
 import type { Extensible } from "@lockstep/domain/contract/services/extensions/extension-declaration";
+import type { AnyRequests } from "@lockstep/domain/contract/services/extensions/product-requests";
 import { Extensions } from "@lockstep/domain/contract/services/extensions/extensions";
 import type { Projection } from "@lockstep/domain/contract/projection";
 import type { MessageTypes, Protocol } from "@lockstep/domain/contract/protocol";
@@ -34,7 +35,11 @@ import type { LocalClusterOptions, NodeOptions } from "./node/options/options.ts
  * Everything that a business or an adapter adds to an application, as one value. Routes and commands are loaded when
  * they are needed: the CLI and the threads for history and snapshots import the application, too.
  */
-export interface Feature<Hooks = unknown, Types extends MessageTypes = MessageTypes> {
+export interface Feature<
+  Hooks = unknown,
+  Types extends MessageTypes = MessageTypes,
+  Api extends AnyRequests = AnyRequests,
+> {
   readonly name: string;
   /** Names of the features that the application must list before this one. */
   readonly needs?: readonly string[];
@@ -46,8 +51,8 @@ export interface Feature<Hooks = unknown, Types extends MessageTypes = MessageTy
   readonly protocols?: readonly Protocol[];
   /** Carries the message types of its services and projections, for `testKit`; `never` for none. No value has it. */
   readonly messageTypes?: Types;
-  /** Hooks that extensions of it may have. */
-  readonly extensible?: Extensible<Hooks>;
+  /** Hooks that extensions of it may have, and requests that they may use. */
+  readonly extensible?: Extensible<Hooks, Api>;
   /** Set by `defineExtension`: the additions to the product's contracts, and the file with the extension's numbers. */
   readonly extends?: Additions;
   readonly numbers?: Application["numbers"];
@@ -159,9 +164,11 @@ export interface CommandModule {
 export function defineFeature<Hooks = unknown>(
   feature: Feature<Hooks> & { readonly protocols?: never; readonly projections?: never },
 ): Feature<Hooks, never>;
-export function defineFeature<Hooks = unknown, Types extends MessageTypes = MessageTypes>(
-  feature: Feature<Hooks, Types>,
-): Feature<Hooks, Types>;
+export function defineFeature<
+  Hooks = unknown,
+  Types extends MessageTypes = MessageTypes,
+  Api extends AnyRequests = AnyRequests,
+>(feature: Feature<Hooks, Types, Api>): Feature<Hooks, Types, Api>;
 export function defineFeature(feature: Feature): Feature {
   return feature;
 }

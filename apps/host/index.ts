@@ -5,6 +5,7 @@ import type { runApplication as run } from "./run-application.ts";
 // Services in one file, and extensions.
 export * from "./service.ts";
 export { defineExtension, type Extension } from "./extension.ts";
+export type { Acting, Asking } from "@lockstep/domain/contract/services/extensions/product-requests";
 export { defineEffects, EffectThrottled } from "./features/effects/effect-functions.ts";
 export type {
   CommandContext,

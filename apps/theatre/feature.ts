@@ -17,13 +17,18 @@ import { withKnownZones } from "./hall-zones.ts";
 import { paymentOptions } from "./payments/payment-options.ts";
 import { showWording } from "./show-wording.ts";
 import { seatSubject } from "./seat-subject.ts";
-import { type TheatreHooks, theatreHooks } from "@lockstep/domain/ticketing/extensions/theatre-hooks";
+import {
+  type TheatreHooks,
+  theatreHooks,
+  type TheatreRequests,
+} from "@lockstep/domain/ticketing/extensions/theatre-hooks";
 import { ticketingLimits } from "@lockstep/domain/ticketing/ticketing-limits";
 
 /** The ticket office: halls, shows, tickets, payments and a public site. */
 export const theatre: Feature<
   TheatreHooks,
-  TicketingMessages | TicketingHistoryMessages | StatementMessages
+  TicketingMessages | TicketingHistoryMessages | StatementMessages,
+  TheatreRequests
 > = defineFeature({
   name: "theatre",
   needs: ["accounts", "email"],

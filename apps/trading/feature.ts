@@ -7,7 +7,11 @@ import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
 import type { ExchangeHistoryMessages } from "@lockstep/domain/exchange/exchange-history-messages";
 import { exchangeCodecs, type ExchangeMessages } from "@lockstep/domain/exchange/exchange-messages";
 import { createExchange } from "@lockstep/domain/exchange/exchange-service";
-import { exchangeExtensible, type ExchangeHooks } from "@lockstep/domain/exchange/extensions/exchange-hooks";
+import {
+  exchangeExtensible,
+  type ExchangeHooks,
+  type ExchangeRequests,
+} from "@lockstep/domain/exchange/extensions/exchange-hooks";
 import { exchangeStatementLines } from "@lockstep/domain/exchange/history/statement-lines";
 import { positions } from "@lockstep/domain/exchange/positions/positions";
 import type { PositionsMessages } from "@lockstep/domain/exchange/positions/positions-messages";
@@ -34,7 +38,8 @@ const orderSubject: Subject = {
 /** The exchange: markets, orders, trades and positions. */
 export const trading: Feature<
   ExchangeHooks,
-  ExchangeMessages | ExchangeHistoryMessages | PositionsMessages | StatementMessages
+  ExchangeMessages | ExchangeHistoryMessages | PositionsMessages | StatementMessages,
+  ExchangeRequests
 > = defineFeature({
   name: "trading",
   needs: ["accounts"],

@@ -2,6 +2,7 @@
 export { binance } from "@lockstep/binance/feature";
 export { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 export * from "@lockstep/domain/exchange/exchange-messages";
+export type { ExchangeRequests } from "@lockstep/domain/exchange/extensions/exchange-hooks";
 export { fix } from "@lockstep/fix/feature";
 export { trading } from "./feature.ts";
 

@@ -15,7 +15,8 @@ import {
   u8,
 } from "../contract/fields.ts";
 import { assetsMax, HOLDERS_PAGE_MAX } from "./accounts-limits.ts";
-import { MANY_ASSETS, PAY_OUTS, WITHDRAWAL_LIMITS } from "./accounts-versions.ts";
+import { custody, extensionName } from "./custody/custody-definitions.ts";
+import { ACTING_EXTENSIONS, MANY_ASSETS, PAY_OUTS, WITHDRAWAL_LIMITS } from "./accounts-versions.ts";
 import { funding } from "./funding/funding-definitions.ts";
 import { accountsRejections } from "./accounts-rejections.ts";
 
@@ -44,6 +45,7 @@ export const accountsContract = defineContract({
       Withdrawal: [1, "money left the cluster"],
       TransferIn: [2, "money came from another account"],
       TransferOut: [3, "money went to another account"],
+      Hold: [4, "an extension or operator held or released money; the amount is 0"],
     }),
     ...funding.enums,
   },
@@ -52,6 +54,7 @@ export const accountsContract = defineContract({
       id: 1,
       doc: "Adds an asset, such as a currency or a share.",
       roles: Role.Operator,
+      reversible: true,
       reply: "AssetCreated",
       fields: {
         code: ascii(12, "unique code, such as USD"),
@@ -62,6 +65,7 @@ export const accountsContract = defineContract({
       id: 2,
       doc: "Opens an empty account.",
       roles: Role.Operator,
+      reversible: true,
       reply: "AccountOpened",
       fields: { ownerPrincipalId: u32("the principal that owns the account") },
     },
@@ -86,6 +90,7 @@ export const accountsContract = defineContract({
       doc: "Moves free money to another account.",
       roles: Role.Trader | Role.MarketMaker | Role.Operator,
       movesMoney: true,
+      reversible: true,
       reply: "BalanceMoved",
       fields: { accountId, assetId, amount, toAccountId: u32("the account that receives the money") },
     },
@@ -114,6 +119,7 @@ export const accountsContract = defineContract({
       fields: { accountId, assetId, amount },
     },
     ...funding.commands,
+    ...custody.commands,
     RetireAsset: {
       id: 14,
       since: MANY_ASSETS,
@@ -172,6 +178,7 @@ export const accountsContract = defineContract({
       fields: {},
     },
     ...funding.queries,
+    ...custody.queries,
     ListHolders: {
       id: 28,
       since: MANY_ASSETS,
@@ -261,6 +268,7 @@ export const accountsContract = defineContract({
       },
     },
     ...funding.replies,
+    ...custody.replies,
     AssetRetired: { id: 55, since: MANY_ASSETS, doc: "The asset no longer exists.", fields: { assetId } },
     HolderList: {
       id: 56,
@@ -294,6 +302,7 @@ export const accountsContract = defineContract({
         amount,
         free,
         held,
+        extension: since(ACTING_EXTENSIONS, extensionName("the extension that has caused it")),
       },
     },
     PaidOut: {
@@ -339,6 +348,7 @@ export const accountsContract = defineContract({
     },
     LedgerFull: { code: 103, doc: "The ledger has no room for another account or asset." },
     ...funding.rejections,
+    ...custody.rejections,
     AssetHasHolders: { code: 115, doc: "Accounts still have [{value:amount}|a balance of the asset]." },
     AssetInUse: {
       code: 116,

@@ -18,7 +18,8 @@ import {
 } from "./accounts-messages.ts";
 import { Extensions } from "../contract/services/extensions/extensions.ts";
 import type { Hook } from "../contract/services/extensions/hook.ts";
-import type { Withdrawal } from "./accounts-hooks.ts";
+import type { Transfer, Withdrawal } from "./accounts-hooks.ts";
+import { Custody, type CustodyCopy } from "./custody/custody.ts";
 import {
   assetsMax,
   type FundingLimits,
@@ -31,6 +32,7 @@ import { Funding, type FundingCopy } from "./funding/funding.ts";
 import type { Ledger, LedgerCopy } from "./ledger.ts";
 import { Movements } from "./movements.ts";
 import { FORGOTTEN_REFERENCES, MORE_DECIMALS, PAY_OUTS } from "./accounts-versions.ts";
+import { invariant } from "../contract/values/invariant.ts";
 import { skippedIds } from "../contract/values/restored-ids.ts";
 import { WithdrawalLimits, type WithdrawalsCopy } from "./withdrawal-limits.ts";
 
@@ -59,14 +61,18 @@ interface OfficeCopy {
   readonly ledger: LedgerCopy;
   readonly withdrawals: WithdrawalsCopy;
   readonly funding: FundingCopy;
+  readonly custody: CustodyCopy;
 }
 
 /** Handles the commands and queries of the accounts contract. */
-export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLimits | keyof Funding> {
-  readonly handledBy: readonly [WithdrawalLimits, Funding];
-  private readonly balanceMoved = new encoders.BalanceMoved();
+export class AccountsOffice implements Omit<
+  AccountsHandlers,
+  keyof WithdrawalLimits | keyof Funding | keyof Custody
+> {
+  readonly handledBy: readonly [WithdrawalLimits, Funding, Custody];
   private readonly movements: Movements;
   private readonly beforeWithdrawal: Hook<Withdrawal>;
+  private readonly beforeTransfer: Hook<Transfer>;
 
   constructor(
     private readonly ledger: Ledger,
@@ -74,9 +80,14 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     tableLimits: FundingLimits = fundingLimits,
   ) {
     this.beforeWithdrawal = extensions.hook("beforeWithdrawal");
-    this.movements = new Movements(ledger);
+    this.beforeTransfer = extensions.hook("beforeTransfer");
+    this.movements = new Movements(ledger, extensions);
     const limits = new WithdrawalLimits(ledger);
-    this.handledBy = [limits, new Funding(ledger, this.movements, limits, extensions, tableLimits)];
+    this.handledBy = [
+      limits,
+      new Funding(ledger, this.movements, limits, extensions, tableLimits),
+      new Custody(ledger, this.movements, extensions),
+    ];
   }
 
   onCreateAsset(command: Decoder<"CreateAsset">, context: Context): void {
@@ -90,7 +101,16 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     if (!this.hasRoomFor(0, 1, context) || this.ledger.assetsCount === ASSET_IDS_END) {
       return context.reject(RejectionCode.LedgerFull);
     }
-    new encoders.AssetCreated().reply(context).assetId = this.ledger.createAsset({ code, decimals });
+    const assetId = this.ledger.createAsset({ code, decimals });
+    new encoders.AssetCreated().reply(context).assetId = assetId;
+    const { actor } = this.extensions;
+    if (actor === undefined) return;
+    const { issuers } = this.handledBy[2];
+    issuers.set(assetId, actor.name);
+    actor.undos?.push(() => {
+      issuers.delete(assetId);
+      this.ledger.undoCreateAsset();
+    });
   }
 
   onRetireAsset({ assetId }: Decoder<"RetireAsset">, context: Context): void {
@@ -102,6 +122,7 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     const asset = ledger.assetAt(assetId);
     ledger.retireAsset(assetId);
     this.handledBy[0].forget(assetId);
+    this.handledBy[2].issuers.delete(assetId);
     new encoders.AssetRetired().reply(context).assetId = assetId;
     new encoders.AssetRemoved().publish(context).set({ assetId, ...asset });
   }
@@ -109,6 +130,7 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
   onOpenAccount(command: Decoder<"OpenAccount">, context: Context): void {
     if (!this.hasRoomFor(1, 0, context)) return context.reject(RejectionCode.LedgerFull);
     const accountId = this.ledger.openAccount(command.ownerPrincipalId);
+    this.extensions.actor?.undos?.push(() => this.ledger.undoOpenAccount());
     new encoders.AccountOpened().reply(context).accountId = accountId;
   }
 
@@ -130,7 +152,7 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     if (!this.movements.mayMove(accountId, assetId, amount, context)) return;
     const code = this.ledger.transfer(EXTERNAL_ACCOUNT, accountId, assetId, amount);
     if (code !== 0) return context.reject(code, amount);
-    this.confirm(accountId, assetId, context);
+    this.movements.confirm(accountId, assetId, context);
     this.movements.publish(accountId, assetId, amount, BalanceReason.Deposit, context);
   }
 
@@ -155,7 +177,7 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     this.extensions.keep(context);
     owed.take(accountId, assetId, amount);
     limits.note(command, context);
-    this.confirm(accountId, assetId, context);
+    this.movements.confirm(accountId, assetId, context);
     this.movements.publish(accountId, assetId, amount, BalanceReason.Withdrawal, context);
     if (amount > owedAmount || context.version < PAY_OUTS) return;
     const { principalId } = context;
@@ -170,9 +192,14 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
     if (!this.ledger.hasAccount(toAccountId)) {
       return context.reject(RejectionCode.UnknownAccount, toAccountId);
     }
-    const code = this.ledger.transfer(accountId, toAccountId, assetId, amount);
-    if (code !== 0) return context.reject(code, this.ledger.freeOf(accountId, assetId));
-    this.confirm(accountId, assetId, context);
+    const freeAmount = this.ledger.freeOf(accountId, assetId);
+    if (amount > freeAmount) return context.reject(RejectionCode.InsufficientFunds, freeAmount);
+    if (this.beforeTransfer.isUsed) {
+      if (!this.beforeTransfer.ask({ accountId, assetId, amount, freeAmount, toAccountId }, context)) return;
+      this.extensions.keep(context);
+    }
+    invariant(this.movements.transfer(accountId, toAccountId, assetId, amount) === 0);
+    this.movements.confirm(accountId, assetId, context);
     this.movements.publish(accountId, assetId, amount, BalanceReason.TransferOut, context);
     this.movements.publish(toAccountId, assetId, amount, BalanceReason.TransferIn, context);
   }
@@ -278,22 +305,28 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
   }
 
   copyState(copy: ArrayCopier): OfficeCopy {
-    const [limits, funding] = this.handledBy;
+    const [limits, funding, custody] = this.handledBy;
     return {
       ledger: this.ledger.copyState(copy),
       withdrawals: limits.copyState(),
       funding: funding.copyState(copy),
+      custody: custody.copyState(),
     };
   }
 
-  adoptState({ ledger, withdrawals, funding }: OfficeCopy): void {
+  adoptState({ ledger, withdrawals, funding, custody }: OfficeCopy): void {
     this.ledger.adoptState(ledger);
     this.handledBy[0].adoptState(withdrawals);
     this.handledBy[1].adoptState(funding);
+    this.handledBy[2].adoptState(custody);
   }
 
   violations(): string[] {
-    return [...this.ledger.violations(), ...this.handledBy[1].violations()];
+    return [
+      ...this.ledger.violations(),
+      ...this.handledBy[1].violations(),
+      ...this.handledBy[2].violations(),
+    ];
   }
 
   bounds(): readonly Bound[] {
@@ -307,13 +340,5 @@ export class AccountsOffice implements Omit<AccountsHandlers, keyof WithdrawalLi
 
   private hasRoomFor(accounts: number, assets: number, context: Context): boolean {
     return hasRoom(this.ledger.accountsCount + accounts, this.ledger.liveAssetsCount + 1 + assets, context);
-  }
-
-  private confirm(accountId: number, assetId: number, context: Context): void {
-    const reply = this.balanceMoved.reply(context);
-    reply.accountId = accountId;
-    reply.assetId = assetId;
-    reply.free = this.ledger.freeOf(accountId, assetId);
-    reply.held = this.ledger.heldOf(accountId, assetId);
   }
 }

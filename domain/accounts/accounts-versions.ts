@@ -14,3 +14,5 @@ export const FUNDING = 4;
 export const FORGOTTEN_REFERENCES = 5;
 /** There may be more than 255 assets, whatever the number of accounts, and operators retire them. */
 export const MANY_ASSETS = 5;
+/** Extensions send requests to their product, hold money and issue assets. */
+export const ACTING_EXTENSIONS = 5;

@@ -193,6 +193,11 @@ export class Ledger implements Accounts {
     return accountId;
   }
 
+  /** Removes the account that was opened last, which is empty. */
+  undoOpenAccount(): void {
+    this.owners.pop();
+  }
+
   /** Leaves the next ids without accounts for good. */
   skipAccounts(count: number): void {
     for (let left = count; left > 0; left--) {
@@ -212,6 +217,13 @@ export class Ledger implements Accounts {
     this.assets.set(assetId, asset);
     this.assetIdsByCode.set(asset.code, assetId);
     return assetId;
+  }
+
+  /** Removes the asset that was created last. Its zero balances keep their cells, for the next asset with this id. */
+  undoCreateAsset(): void {
+    const assetId = --this.nextAssetId;
+    this.assetIdsByCode.delete(this.assetAt(assetId).code);
+    this.assets.delete(assetId);
   }
 
   keepAssets(isUsed: (assetId: number) => boolean): void {

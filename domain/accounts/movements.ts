@@ -1,12 +1,18 @@
 import type { Context } from "../contract/context.ts";
+import type { Extensions } from "../contract/services/extensions/extensions.ts";
+import { invariant } from "../contract/values/invariant.ts";
 import { type BalanceReason, encoders, RejectionCode } from "./accounts-messages.ts";
 import type { Ledger } from "./ledger.ts";
 
 /** Checks and publishes the movements of money that commands of the accounts service ask for. */
 export class Movements {
   private readonly balanceChanged = new encoders.BalanceChanged();
+  private readonly balanceMoved = new encoders.BalanceMoved();
 
-  constructor(private readonly ledger: Ledger) {}
+  constructor(
+    private readonly ledger: Ledger,
+    private readonly extensions?: Extensions,
+  ) {}
 
   /** Rejects the command unless the caller may act for the account. */
   mayAct(accountId: number, context: Context): boolean {
@@ -24,6 +30,23 @@ export class Movements {
     return false;
   }
 
+  /** Moves free money as `Ledger.transfer` does, so that an extension can undo it. */
+  transfer(from: number, to: number, assetId: number, amount: number): number {
+    const { ledger } = this;
+    const code = ledger.transfer(from, to, assetId, amount);
+    if (code === 0)
+      this.extensions?.actor?.undos?.push(() => invariant(ledger.transfer(to, from, assetId, amount) === 0));
+    return code;
+  }
+
+  confirm(accountId: number, assetId: number, context: Context): void {
+    const reply = this.balanceMoved.reply(context);
+    reply.accountId = accountId;
+    reply.assetId = assetId;
+    reply.free = this.ledger.freeOf(accountId, assetId);
+    reply.held = this.ledger.heldOf(accountId, assetId);
+  }
+
   publish(accountId: number, assetId: number, amount: number, reason: BalanceReason, context: Context): void {
     const event = this.balanceChanged.publish(context);
     event.accountId = accountId;
@@ -32,5 +55,7 @@ export class Movements {
     event.amount = amount;
     event.free = this.ledger.freeOf(accountId, assetId);
     event.held = this.ledger.heldOf(accountId, assetId);
+    const actor = this.extensions?.actor;
+    if (actor !== undefined) event.extension = actor.name;
   }
 }

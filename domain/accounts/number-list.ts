@@ -37,6 +37,11 @@ export class NumberList {
     return index;
   }
 
+  pop(): void {
+    const index = --this.count;
+    this.last[this.placeOf(this.numbers[index])] = this.before[index];
+  }
+
   /**
    * Finds the last index of a number, or the last one before `end`, which must be an index of the same
    * number.

@@ -97,6 +97,8 @@ export interface CommandDefinition extends MessageDefinition {
    * are full, if need be without keeping its idempotency key.
    */
   readonly reducesRisk?: true;
+  /** True if an extension may `send` it: its handler notes how to undo it, and sets no timer and starts no effect. */
+  readonly reversible?: true;
   /** Effects that the command may start. While the queue of one is full, it is rejected with `Overloaded`. */
   readonly starts?: readonly string[];
   /** Names of the replies that confirm the command. */

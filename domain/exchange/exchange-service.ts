@@ -115,7 +115,12 @@ export class Exchange implements Lifecycle {
     if (id === 0 || (markets.count >= FIRST_MARKETS && !this.trading.rules.hasRoomForTimer())) {
       return context.reject(RejectionCode.TooManyMarkets, markets.count);
     }
+    const { nextId } = markets;
     const market = markets.open(id, rules);
+    this.trading.hooks.extensions.actor?.undos?.push(() => {
+      markets.delist(id);
+      markets.nextId = nextId;
+    });
     this.marketCreated.reply(context).marketId = market.id;
     this.publishMarket(market, context);
   }

@@ -127,7 +127,7 @@ export class UserStream {
     const isOut = body.reason === "withdrawal" || body.reason === "transferOut";
     const E = Math.floor(exchange.nowMs());
     const d = writeAmount(asset, isOut ? -body.amount : body.amount);
-    send({ e: "balanceUpdate", E, a: asset.code, d, T: E });
+    if (body.reason !== "hold") send({ e: "balanceUpdate", E, a: asset.code, d, T: E });
     this.#tellBalances(position);
   }
 

@@ -6,8 +6,7 @@ import {
   EffectFailed,
   EffectPostponed,
 } from "@lockstep/host/features/effects/effect-functions";
-import { EmailRefusedError, SendingLimitError } from "@lockstep/host/features/email/mailer";
-import { without } from "@lockstep/host/features/email/smtp-refusal";
+import { effectErrorOf } from "@lockstep/host/features/email/effect-email";
 import type { FastifyBaseLogger, FastifyInstance } from "fastify";
 import { LOCAL } from "../site/office.ts";
 import type { Site } from "../site/site.ts";
@@ -20,7 +19,7 @@ const POLICY = {
   // An email may wait for a connection, and then ten minutes for the server's answer. An earlier retry would double it.
   timeoutMs: 30 * 60_000,
 };
-const LIMIT_PAUSE_MS = 15 * 60_000;
+
 /** Longest wait for an earlier email to the same address, and the pause after it. */
 const TURN_MS = 5_000;
 const TURN_PAUSE_MS = 60_000;
@@ -40,15 +39,11 @@ export function emailSender(site: Site, log: FastifyBaseLogger): SendEmail {
       if (email !== undefined) await site.mailer.send(email);
       isFailing = false;
     } catch (error) {
-      // The log keeps addresses only with the customer's data, which the office can delete.
-      const { message } = error as Error;
-      const reason = noted.mail === "" ? message : without(noted.mail, message, "the address");
-      if (error instanceof EmailRefusedError) throw new EffectFailed(reason);
-      if (!isFailing) log.warn(`an email could not be sent, and will be retried: ${reason}`);
+      const failure = effectErrorOf(error, noted.mail);
+      if (failure instanceof EffectFailed) throw failure;
+      if (!isFailing) log.warn(`an email could not be sent, and will be retried: ${failure.message}`);
       isFailing = true;
-      throw error instanceof SendingLimitError
-        ? new EffectPostponed(reason, { delayMs: LIMIT_PAUSE_MS, holdsAll: true })
-        : new Error(reason);
+      throw failure;
     }
   };
 }

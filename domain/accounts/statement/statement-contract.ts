@@ -1,7 +1,8 @@
 import { assetsMax } from "../accounts-limits.ts";
 import { accountsRejections } from "../accounts-rejections.ts";
+import { extensionName } from "../custody/custody-definitions.ts";
 import { defineContract } from "../../contract/define-contract.ts";
-import { bool, enumOf, enumeration, group, i53, optional, u32, u53 } from "../../contract/fields.ts";
+import { bool, enumOf, enumeration, group, i53, optional, since, u32, u53 } from "../../contract/fields.ts";
 import {
   completeSinceUs,
   cursor,
@@ -27,6 +28,7 @@ const line = {
       "minor units of the asset",
     ),
   ),
+  extension: since(2, extensionName("the extension that has caused the change")),
 };
 
 /** Statement of an account's money, as an accountant reads it. */
@@ -34,7 +36,7 @@ export const statementContract = defineContract({
   name: "statement",
   partOf: "accounts",
   schemaId: 11,
-  version: 1,
+  version: 2,
   doc: "Every change of an account's money, with its reason and the balance after it.",
   enums: {
     StatementReason: enumeration("u8", {

@@ -17,6 +17,7 @@ import {
   type Projection,
   ProjectionHandlers,
 } from "../../contract/projection.ts";
+import { MessageBuffer } from "../../contract/message-buffer.ts";
 import { protocol } from "../../contract/protocol.ts";
 import { checkLayouts } from "../../contract/wire/schema/fixed-layouts.ts";
 import { BalanceRows } from "./balance-rows.ts";
@@ -64,7 +65,7 @@ export function statementOf(lines: readonly StatementLines[]): Projection {
 }
 
 const { Deposit, Withdrawal, TransferIn, TransferOut } = StatementReason;
-const REASONS: Readonly<Record<BalanceReason, StatementReason>> = {
+const REASONS: Readonly<Record<Exclude<BalanceReason, typeof BalanceReason.Hold>, StatementReason>> = {
   [BalanceReason.Deposit]: Deposit,
   [BalanceReason.Withdrawal]: Withdrawal,
   [BalanceReason.TransferIn]: TransferIn,
@@ -78,6 +79,7 @@ export class StatementBook {
   readonly balances: BalanceRows;
   private readonly closings: ClosingBalances;
   private readonly line = new StatementLineWriter();
+  private readonly namedLine = new MessageBuffer();
 
   constructor(history: History) {
     this.lines = history.list("statement.lines");
@@ -85,16 +87,26 @@ export class StatementBook {
     this.closings = new ClosingBalances(history);
   }
 
-  moved(
-    { accountId, assetId, reason, amount, free, held }: AccountsDecoder<"BalanceChanged">,
-    at: EventTime,
-  ): void {
+  moved(event: AccountsDecoder<"BalanceChanged">, at: EventTime): void {
+    const { accountId, assetId, reason, amount, free, held } = event;
+    if (reason === BalanceReason.Hold) return;
     const isOut = reason === BalanceReason.Withdrawal || reason === BalanceReason.TransferOut;
     this.closings.note(accountId, this.balances, at);
     // The event has the whole balance, which includes unknown earlier changes.
     this.balances.set(accountId, assetId, free + held);
-    const line = this.line.write(assetId, REASONS[reason], isOut ? -amount : amount, 0, free + held);
-    this.lines.append(accountId, line, at);
+    const [change, balance] = [isOut ? -amount : amount, free + held];
+    if (!event.hasExtension)
+      return this.lines.append(accountId, this.line.write(assetId, REASONS[reason], change, 0, balance), at);
+    const line = {
+      assetId,
+      reason: REASONS[reason],
+      change,
+      feeAmount: 0,
+      balance,
+      extension: event.extension,
+    };
+    new encoders.StatementLine().claim(this.namedLine, statementContract.version).set(line);
+    this.lines.append(accountId, this.namedLine, at);
   }
 
   /**

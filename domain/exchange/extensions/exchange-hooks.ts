@@ -1,7 +1,14 @@
-import type { AccountsHooks } from "../../accounts/accounts-hooks.ts";
+import {
+  type AccountsHooks,
+  type AccountsRequests,
+  offeredWithAccounts,
+} from "../../accounts/accounts-hooks.ts";
 import type { CustomValues } from "../../contract/contract.ts";
 import type { Refusal } from "../../contract/services/declaration/declaration.ts";
 import type { Extensible } from "../../contract/services/extensions/extension-declaration.ts";
+import type { RequestsOf } from "../../contract/services/extensions/product-requests.ts";
+import { exchangeContract } from "../exchange-contract.ts";
+import { exchangeCodecs } from "../exchange-messages.ts";
 import { EXTENSIONS } from "../exchange-versions.ts";
 
 /** Hooks of the exchange. Amounts are minor units of the market's quote asset. */
@@ -16,10 +23,26 @@ export interface ExchangeHooks extends AccountsHooks {
   afterClose(order: ClosedOrder): void;
 }
 
-export const exchangeExtensible: Extensible<ExchangeHooks> = {
+export type ExchangeRequests = AccountsRequests & RequestsOf<typeof exchangeContract>;
+
+export const exchangeExtensible: Extensible<ExchangeHooks, ExchangeRequests> = {
   services: ["exchange", "accounts"],
-  hooks: ["beforeOrder", "fee", "afterTrade", "afterBust", "afterClose", "beforeWithdrawal"],
+  hooks: [
+    "beforeOrder",
+    "fee",
+    "afterTrade",
+    "afterBust",
+    "afterClose",
+    "beforeWithdrawal",
+    "beforeTransfer",
+  ],
   needs: { exchange: EXTENSIONS },
+  requests: offeredWithAccounts(exchangeContract, exchangeCodecs, [
+    "exchange.market",
+    "exchange.top-of-book",
+    "exchange.open-orders",
+    "exchange.account-terms",
+  ]),
 };
 
 /** Way in which an order enters or grows. An order that waits is seen when it is placed, and again as "trigger". */

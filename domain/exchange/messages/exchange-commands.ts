@@ -89,6 +89,7 @@ export const exchangeCommands = {
     id: 1,
     doc: "Opens a market.",
     roles: Role.Operator,
+    reversible: true,
     reply: "MarketCreated",
     fields: { ...marketFields, ...laterMarketFields },
   },

@@ -11,14 +11,16 @@ import type { Office } from "../office/office.ts";
 export class EmailingEvents extends OfficeEvents {
   constructor(
     protected override readonly office: EventParts &
-      Pick<Office, "emailHandlers" | "refundHandlers" | "reservationNotices">,
+      Pick<Office, "emailHandlers" | "refundHandlers" | "reservationNotices" | "deposits" | "prepayments">,
   ) {
     super(office);
   }
 
   override hold(slot: number, context: Context): void {
     super.hold(slot, context);
-    this.office.reservationNotices.holdChanged(slot, context);
+    const { holds, deposits, prepayments, reservationNotices } = this.office;
+    reservationNotices.holdChanged(slot, context);
+    if (deposits.hasPrepaid) prepayments.review(holds.accountId[slot], context);
   }
 
   override purchase(context: Context): void {

@@ -40,6 +40,7 @@ export function exchangeDraft(
     isByOffice,
     places,
     previousCount: places.length,
+    previousShowId: selected.show.terms.id,
     customFields,
   };
 }

@@ -7,7 +7,9 @@ import { priceMax } from "../ticketing-limits.ts";
 import { RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import type { HoldExtras } from "./extension-records.ts";
 import { factsOf, placeOf, withPrices } from "./hook-subjects.ts";
+import { ORDER_LEDGER } from "../ticketing-versions.ts";
 import type {
+  Checkout,
   HoldReason,
   Place,
   PricedTicket,
@@ -27,6 +29,7 @@ export interface HoldDraft {
   readonly isByOffice: boolean;
   readonly places: readonly Place[];
   readonly previousCount: number;
+  readonly previousShowId?: number;
   readonly customFields: string;
 }
 
@@ -38,13 +41,16 @@ export class OfficeHooks {
   readonly fields: CustomFields;
   private readonly beforeHold: Hook<WantedHold>;
   private readonly ticketPrice: Hook<PricedTicket>;
+  private readonly prepaidAccount: Hook<Checkout>;
   private readonly afterSale: Hook<Sale>;
   private readonly beforeRefund: Hook<Refund>;
   private readonly afterRefund: Hook<Refund>;
   /** Takes the place of a context, for rejections. */
   private readonly noting: Pick<Context, "reject">;
 
-  constructor(private readonly office: Pick<Office, "extensions" | "tickets" | "records" | "change">) {
+  constructor(
+    private readonly office: Pick<Office, "extensions" | "holds" | "tickets" | "records" | "change">,
+  ) {
     const { extensions, change } = office;
     this.fields = extensions.customFieldsOf("theatre");
     this.beforeHold = extensions.hook("beforeHold");
@@ -53,6 +59,7 @@ export class OfficeHooks {
       min: 0,
       max: priceMax,
     });
+    this.prepaidAccount = extensions.hook<Checkout>("prepaidAccount", { member: "prepaidAccountId", min: 0 });
     this.afterSale = extensions.hook("afterSale");
     this.beforeRefund = extensions.hook("beforeRefund");
     this.afterRefund = extensions.hook("afterRefund");
@@ -96,8 +103,23 @@ export class OfficeHooks {
   /** Asks for consent to places whose prices are final. @returns 0, or the rejection code */
   approve(draft: HoldDraft, context: Context): number {
     if (!this.beforeHold.isUsed) return 0;
-    const hold = { ...holdFactsOf(draft), tickets: draft.places, previousCount: draft.previousCount };
+    const { places: tickets, previousCount, previousShowId } = draft;
+    const hold = { ...holdFactsOf(draft), tickets, previousCount, previousShowId };
     return this.beforeHold.ask(hold, context, this.noting) ? 0 : this.office.change.refusedCode;
+  }
+
+  /** @returns the account that prepays a checkout, or 0; undefined after a rejection */
+  prepaidAccountOf(
+    { accountId, assetId, amount }: Pick<Checkout, "accountId" | "assetId" | "amount">,
+    slots: readonly number[],
+    context: Context,
+  ): number | undefined {
+    if (!this.prepaidAccount.isUsed || context.version < ORDER_LEDGER) return 0;
+    const { holds } = this.office;
+    const showIds = slots.map((slot) => holds.showId[slot]);
+    const customFields = customValuesOf(holds.extrasOf(slots[0]).customFields);
+    const checkout = { accountId, assetId, amount, showIds, customFields, prepaidAccountId: 0 };
+    return this.prepaidAccount.ask(checkout, context, this.noting) ? checkout.prepaidAccountId : undefined;
   }
 
   /** Asks for consent to a refund, unless the show is cancelled. @returns 0, or the rejection code */
@@ -132,8 +154,12 @@ export class OfficeHooks {
     if (!this.afterSale.isUsed) return;
     const tickets = ticketIds.map((ticketId) => this.ticketOf(show, ticketId));
     const accountId = this.office.tickets.accountOf(ticketIds[0]);
+    const orderId = this.office.tickets.orderOf(ticketIds[0]);
     const { customFields } = tickets[0];
-    this.afterSale.tell({ reason, ...factsOf(show), accountId, amount, tickets, customFields }, context);
+    this.afterSale.tell(
+      { reason, ...factsOf(show), orderId, accountId, amount, tickets, customFields },
+      context,
+    );
   }
 
   refunded(show: Show, ticketIds: readonly number[], amount: number, context: Context): void {

@@ -1,6 +1,10 @@
+import { type AccountsRequests, offeredWithAccounts } from "../../accounts/accounts-hooks.ts";
 import type { CustomValues } from "../../contract/contract.ts";
 import type { Refusal } from "../../contract/services/declaration/declaration.ts";
 import type { Extensible } from "../../contract/services/extensions/extension-declaration.ts";
+import type { RequestsOf } from "../../contract/services/extensions/product-requests.ts";
+import { ticketingContract } from "../ticketing-contract.ts";
+import { ticketingCodecs } from "../ticketing-messages.ts";
 
 // Hooks of the ticket office, and the plain values that they get. Amounts are minor units of the show's asset.
 
@@ -9,16 +13,24 @@ export interface TheatreHooks {
   beforeHold(hold: WantedHold): Refusal;
   /** Returns the price of a ticket without the booking fee. The hold keeps it until the hold itself changes. */
   ticketPrice(ticket: PricedTicket): number | Refusal;
+  /**
+   * Returns an account of the extension that pays as much of a checkout as it has; the payment service is asked for the rest.
+   * Refunds go back to it.
+   */
+  prepaidAccount(checkout: Checkout): number | Refusal;
   afterSale(sale: Sale): void;
   /** Runs before tickets are taken back, except those of a cancelled show. */
   beforeRefund(refund: Refund): Refusal;
   afterRefund(refund: Refund): void;
 }
 
-export const theatreHooks: Extensible<TheatreHooks> = {
+export type TheatreRequests = AccountsRequests & RequestsOf<typeof ticketingContract>;
+
+export const theatreHooks: Extensible<TheatreHooks, TheatreRequests> = {
   services: ["ticketing"],
-  hooks: ["beforeHold", "ticketPrice", "afterSale", "beforeRefund", "afterRefund"],
+  hooks: ["beforeHold", "ticketPrice", "prepaidAccount", "afterSale", "beforeRefund", "afterRefund"],
   needs: { ticketing: 4 },
+  requests: offeredWithAccounts(ticketingContract, ticketingCodecs, []),
 };
 
 /** Way in which a customer gets seats. */
@@ -69,12 +81,26 @@ export interface WantedHold extends HoldFacts {
   readonly tickets: readonly Place[];
   /** Number of places that these replace, in a change or an exchange. */
   readonly previousCount: number;
+  /** Show of the tickets that are exchanged. */
+  readonly previousShowId?: number | undefined;
 }
 
 export interface PricedTicket extends HoldFacts, Place {
   /** Index among the tickets of the hold, from 0. */
   readonly index: number;
   readonly ticketCount: number;
+}
+
+export interface Checkout {
+  readonly accountId: number;
+  readonly assetId: number;
+  /** Price of all its holds. */
+  readonly amount: number;
+  readonly showIds: readonly number[];
+  /** Answers of its first hold. */
+  readonly customFields: CustomValues;
+  /** Result of an earlier extension; 0 for none. */
+  readonly prepaidAccountId: number;
 }
 
 export interface SoldTicket extends Place {
@@ -89,6 +115,7 @@ export interface SoldTicket extends Place {
 
 export interface Sale extends ShowFacts {
   readonly reason: "purchase" | "exchange" | "resale";
+  readonly orderId: number;
   readonly accountId: number;
   /** Amount paid, with fees. For an exchange it is the difference, below 0 if money went back. */
   readonly amount: number;

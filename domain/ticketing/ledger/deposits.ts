@@ -8,7 +8,7 @@ import {
 } from "../../contract/services/state/stored-entity.ts";
 import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
-import { chargeFields } from "../payments/ticket-charges.ts";
+import { chargeFields, isPrepaid } from "../payments/ticket-charges.ts";
 import { ORDER_LEDGER } from "../ticketing-versions.ts";
 import { PaymentWay, RefundWay } from "../ticketing-messages.ts";
 
@@ -34,12 +34,15 @@ export const BY_TRANSFER: RefundWay = RefundWay.Card;
 
 export function methodOf({ way }: Deposit): PaymentWay {
   if (way === BY_TRANSFER) return PaymentWay.Transfer;
+  if (way === RefundWay.Account) return PaymentWay.Account;
   return way === RefundWay.Cash ? PaymentWay.Cash : PaymentWay.Terminal;
 }
 
 /** Deposits by order, the earliest first. */
 export class Deposits {
   readonly byOrder: Map<number, readonly Deposit[]> = new Map();
+  /** Customer of each order that has a prepaid deposit. */
+  private readonly prepaid = new Map<number, number>();
 
   of(orderId: number): readonly Deposit[] {
     return this.byOrder.get(orderId) ?? [];
@@ -57,6 +60,18 @@ export class Deposits {
   set(orderId: number, deposits: readonly Deposit[]): void {
     if (deposits.length === 0) this.byOrder.delete(orderId);
     else this.byOrder.set(orderId, deposits);
+    if (deposits.some(isPrepaid)) this.prepaid.set(orderId, deposits[0].accountId);
+    else this.prepaid.delete(orderId);
+  }
+
+  get hasPrepaid(): boolean {
+    return this.prepaid.size > 0;
+  }
+
+  prepaidOrdersOf(accountId: number): number[] {
+    return [...this.prepaid.keys()]
+      .filter((orderId) => this.prepaid.get(orderId) === accountId)
+      .sort((a, b) => a - b);
   }
 
   /** Sorted, because a snapshot changes the order of the map. */

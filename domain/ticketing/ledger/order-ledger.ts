@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import type { Office } from "../office/office.ts";
 import { isOpen, type Payment } from "../payments/payment-book.ts";
-import { type Charge, divide, sumOf } from "../payments/ticket-charges.ts";
+import { type Charge, divide, isPrepaid, sumOf } from "../payments/ticket-charges.ts";
 import { showsPerSeriesMax } from "../ticketing-limits.ts";
 import { OrderStep, PaymentStatus, type PaymentWay, RefundWay } from "../ticketing-messages.ts";
 import { BY_TRANSFER, type Deposit } from "./deposits.ts";
@@ -29,7 +29,7 @@ export interface Reservation {
 }
 
 /** Money that the office has received for an order. */
-type Received = Pick<Deposit, "way" | "amount" | "transferId">;
+export type Received = Pick<Deposit, "way" | "amount" | "transferId"> & Partial<Pick<Deposit, "reference">>;
 
 /**
  * Keeps the account of each order: its lines against its payments. Cold path.
@@ -50,6 +50,8 @@ export class OrderLedger {
       | "orders"
       | "payments"
       | "deposits"
+      | "prepayments"
+      | "change"
       | "charges"
       | "records"
       | "till"
@@ -74,7 +76,7 @@ export class OrderLedger {
     if (open !== undefined && open.invoiceNumber > 0) {
       return { slots, payment: open, dueAmount: this.dueOn(open) };
     }
-    const dueAmount = Math.max(0, this.priceOf(slots) - this.depositedBy(orderId));
+    const dueAmount = this.dueFor(orderId, slots);
     return { slots, payment: slots.length === 0 ? undefined : open, dueAmount };
   }
 
@@ -92,9 +94,13 @@ export class OrderLedger {
       orderId,
       name: orders.get(orderId)?.name ?? "",
       assetId: holds.showAt(slots[0]).terms.assetId,
-      dueAmount: Math.max(0, this.priceOf(slots) - this.depositedBy(orderId)),
+      dueAmount: this.dueFor(orderId, slots),
       payBy: Math.min(...slots.map((slot) => holds.deadline[slot])),
     })).sort((a, b) => a.payBy - b.payBy || a.orderId - b.orderId);
+  }
+
+  dueFor(orderId: number, slots: readonly number[]): number {
+    return Math.max(0, this.priceOf(slots) - this.depositedBy(orderId));
   }
 
   dueOn(invoice: Payment): number {
@@ -105,8 +111,13 @@ export class OrderLedger {
     return sumOf(this.office.deposits.usableOf(orderId));
   }
 
-  /** Lists the deposits that the order's seats do not need, and that the venue therefore owes. */
+  /** Lists the deposits that the office has to pay back. */
   surplusOf(orderId: number): Deposit[] {
+    return this.unneededOf(orderId).filter((each) => !isPrepaid(each));
+  }
+
+  /** Lists the deposits that the order's seats do not need, and that the venue therefore owes. */
+  unneededOf(orderId: number): Deposit[] {
     const { deposits } = this.office;
     const usable = deposits.usableOf(orderId);
     const price = usable.length === 0 ? 0 : this.priceOf(this.slotsOf(orderId, usable[0]!.accountId));
@@ -122,11 +133,11 @@ export class OrderLedger {
     const { holds } = this.office;
     const { id: showId, payeeAccountId, assetId } = holds.showAt(slots[0]).terms;
     const payer = { orderId, accountId: holds.accountId[slots[0]], paymentId: 0, reference: "" };
-    const paid = { ...received, ...payer, showId, payeeAccountId, assetId, refundId: 0, fileId: 0 };
+    const paid = { ...payer, ...received, showId, payeeAccountId, assetId, refundId: 0, fileId: 0 };
     const isEnough = this.depositedBy(orderId) + paid.amount >= this.priceOf(slots);
     if (isEnough) this.sell(slots, paid, context);
     else this.deposit(paid, context);
-    this.tell(paid, isEnough, context);
+    if (!isPrepaid(paid)) this.tell(paid, isEnough, context);
   }
 
   /**
@@ -176,6 +187,7 @@ export class OrderLedger {
       { ...paid, refundId: ++payments.lastRefundId },
     ]);
     receipts.deposit(paid, false, context);
+    this.office.prepayments.review(paid.accountId, context);
   }
 
   /** Takes back a deposit that was booked on the wrong order. */
@@ -247,23 +259,27 @@ export class OrderLedger {
       const { taken, rest } = divide(funds, holds.amount[slot]);
       funds = rest;
       placement.assign(slot, orderId);
-      this.issue(slot, taken.length === 0 ? [last] : taken, context);
+      this.issue(slot, taken.length === 0 ? [{ ...last, amount: 0 }] : taken, context);
       events.purchase(context);
+      this.office.change.paidBy = undefined;
     }
     for (const surplus of funds) this.deposit({ ...surplus, transferId: 0 }, context);
   }
 
   /** Issues the tickets of a hold. With several methods, each ticket notes its share, so that a refund goes back the same way. */
   private issue(slot: number, paid: readonly Deposit[], context: Context): void {
-    const { holds, tickets, charges, till } = this.office;
+    const { holds, tickets, charges, till, change, prepayments } = this.office;
     const [{ way, paymentId }] = paid;
+    prepayments.spend(paid);
     till.sellOutside(slot, paymentId, way === RefundWay.Terminal, context);
-    if (paid.every((each) => each.way === way && each.paymentId === paymentId)) return;
+    if (paid.some(isPrepaid)) change.paidBy = paid;
+    else if (paid.every((each) => each.way === way && each.paymentId === paymentId)) return;
     let funds = paid.map(chargeOf);
     for (let nth = 0; nth < holds.count[slot]; nth++) {
       const ticketId = holds.firstTicketId[slot] + nth;
       const { taken, rest } = divide(funds, tickets.pageOf(ticketId).price[tickets.rowOf(ticketId)]);
       charges.byTicket.set(ticketId, taken);
+      if (way === RefundWay.Account) tickets.notePaymentMethod(ticketId, way, 0);
       funds = rest;
     }
   }
@@ -295,7 +311,7 @@ export class OrderLedger {
 export function depositFor(invoice: Payment, received: Received): Deposit {
   const { orderId, accountId, payeeAccountId, assetId, places } = invoice;
   const paymentId = received.way === BY_TRANSFER ? invoice.paymentId : 0;
-  const reference = paymentId === 0 ? "" : `invoice ${paymentId}`;
+  const reference = paymentId === 0 ? (received.reference ?? "") : `invoice ${paymentId}`;
   return {
     ...received,
     orderId,

@@ -48,6 +48,8 @@ export class OfficeChange {
   /** Tickets of the last refund, with their prices. */
   readonly refunded: RefundedTicket[] = [];
   refundMethod: RefundWay = RefundWay.Account;
+  /** Charges of a purchase of which a part was prepaid. */
+  paidBy: readonly Charge[] | undefined = undefined;
   /** Parts of the refund for earlier holders, before version 3. */
   readonly refundShares: RefundShare[] = [];
   /** Amounts that customers got back, since version 3. */

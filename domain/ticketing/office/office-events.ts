@@ -12,7 +12,7 @@ import {
   RefundWay,
   type SeatState,
 } from "../ticketing-messages.ts";
-import type { Charge } from "../payments/ticket-charges.ts";
+import { type Charge, payingAccountOf } from "../payments/ticket-charges.ts";
 import { GUEST_NAMES, NAMED_SEATS, PAYMENT_EVENTS, REFUND_METHODS } from "../ticketing-versions.ts";
 import type { Office } from "./office.ts";
 
@@ -105,7 +105,8 @@ export class OfficeEvents {
     issued.firstTicketId = holds.firstTicketId[slot];
     issued.amount = change.paidAmount;
     issued.ticketCount = holds.count[slot];
-    this.payment(holds.accountId[slot], false, context);
+    if (change.paidBy === undefined) this.payment(holds.accountId[slot], false, context);
+    else this.eachCharge(change.show, change.paidBy, false, context);
     receipts.purchase(context);
     this.places(holds.firstTicketId[slot], holds.count[slot], context);
     this.office.timeline.ofTickets(holds.firstTicketId[slot], holds.count[slot], OrderStep.Issued, context);
@@ -157,17 +158,22 @@ export class OfficeEvents {
   /** Publishes the amounts that customers got back, each with its payment method. */
   paidBack(show: Show, context: Context): void {
     const { change } = this.office;
+    this.eachCharge(show, change.paidBack, true, context);
+    for (const due of change.refundsDue) if (!due.isForOffice) this.refundDue.publish(context).set(due);
+  }
+
+  private eachCharge(show: Show, charges: readonly Charge[], isRefund: boolean, context: Context): void {
+    const { change } = this.office;
     const { payeeAccountId, feeAccountId } = show.terms;
     let feeLeft = change.paidFee;
-    for (const { way, accountId, amount } of change.paidBack) {
-      const fee = Math.min(feeLeft, amount);
+    for (const charge of charges) {
+      const fee = Math.min(feeLeft, charge.amount);
       feeLeft -= fee;
       change.show = show;
-      change.isPaidOutside = way !== RefundWay.Account;
-      this.paid(accountId, payeeAccountId, amount - fee, true, context);
-      this.paid(accountId, feeAccountId, fee, true, context);
+      change.isPaidOutside = charge.way !== RefundWay.Account;
+      this.paid(payingAccountOf(charge), payeeAccountId, charge.amount - fee, isRefund, context);
+      this.paid(payingAccountOf(charge), feeAccountId, fee, isRefund, context);
     }
-    for (const due of change.refundsDue) if (!due.isForOffice) this.refundDue.publish(context).set(due);
   }
 
   /** Publishes a payment for a changed ticket. */

@@ -50,6 +50,7 @@ import { OrderPlacement } from "../orders/order-placement.ts";
 import { OrderTimeline } from "../orders/order-timeline.ts";
 import { PlainDataHandlers } from "../legacy/plain-data-handlers.ts";
 import { LedgerAssignments } from "../bank/assignments.ts";
+import { Prepayments } from "../ledger/prepayments.ts";
 import { OrderLedger } from "../ledger/order-ledger.ts";
 import { ReservationNotices } from "../orders/reservation-notices.ts";
 import { VenueSettingsHandlers } from "../site/venue-settings.ts";
@@ -82,6 +83,7 @@ export class Office extends BoxOffice {
   readonly paymentRequests: PaymentRequests = new PaymentRequests(this);
   readonly ticketExchange: TicketExchange = new TicketExchange(this);
   readonly ledger: OrderLedger = new OrderLedger(this);
+  readonly prepayments: Prepayments = new Prepayments(this);
   readonly assignments: LedgerAssignments = new LedgerAssignments(this);
 
   // Handlers. The service finds them by their `on…` methods.

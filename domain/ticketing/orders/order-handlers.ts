@@ -45,6 +45,8 @@ export class OrderHandlers {
       | "invoiceHandlers"
       | "paymentHandlers"
       | "ledger"
+      | "accounts"
+      | "prepayments"
       | "transfers"
       | "refundAccounts"
       | "owedMoneyHandlers"
@@ -106,7 +108,10 @@ export class OrderHandlers {
     }
     if (context.version < ORDER_LEDGER) return payWholeOrder(this.office, unpaid, way, context);
     const atWindow = way === PaymentWay.Cash ? RefundWay.Cash : RefundWay.Terminal;
-    const received = { way: way === PaymentWay.Transfer ? BY_TRANSFER : atWindow, amount, transferId: 0 };
+    const received =
+      way === PaymentWay.Account
+        ? this.office.prepayments.receive(paid.prepaidAccountId!, this.assetOf(slots), amount)
+        : { way: way === PaymentWay.Transfer ? BY_TRANSFER : atWindow, amount, transferId: 0 };
     if (payment === undefined || payment.invoiceNumber === 0) {
       return ledger.payHolds(orderId, slots, received, context);
     }
@@ -185,13 +190,15 @@ export class OrderHandlers {
     { slots, payment, dueAmount }: Unpaid,
     context: Context,
   ): number {
-    const { holds, change, ledger } = this.office;
-    const { orderId, way, amount } = paid;
+    const { accounts, holds, change, ledger, prepayments } = this.office;
+    const { orderId, way, amount, prepaidAccountId } = paid;
     const invoice = payment !== undefined && payment.invoiceNumber > 0 ? payment : undefined;
     const isTransfer = way === PaymentWay.Transfer && invoice !== undefined;
-    if (!isTransfer && way !== PaymentWay.Cash && way !== PaymentWay.Terminal) {
-      return change.refuse(RejectionCode.PaymentWayUnfit);
-    }
+    const isFit =
+      prepaidAccountId === undefined
+        ? isTransfer || way === PaymentWay.Cash || way === PaymentWay.Terminal
+        : way === PaymentWay.Account && accounts.ownerOf(prepaidAccountId) === context.principalId;
+    if (!isFit) return change.refuse(RejectionCode.PaymentWayUnfit);
     const isWhole = invoice === undefined || invoice.places.length === slots.length;
     if (!isTransfer && (slots.length === 0 || !isWhole)) return change.refuse(RejectionCode.NothingToPay);
     if ((paid.dueAmount ?? dueAmount) !== dueAmount) {
@@ -208,11 +215,15 @@ export class OrderHandlers {
     if (payment?.status === PaymentStatus.Authorised) {
       return change.refuse(RejectionCode.PaymentUnderWay, payment.paymentId);
     }
-    return checkHolds(
-      this.office,
-      slots.map((slot) => holds.id[slot]),
-      context,
-    );
+    const holdIds = slots.map((slot) => holds.id[slot]);
+    const code = checkHolds(this.office, holdIds, context);
+    return code !== 0 || prepaidAccountId === undefined
+      ? code
+      : prepayments.check(prepaidAccountId, this.assetOf(slots), amount);
+  }
+
+  private assetOf(slots: readonly number[]): number {
+    return this.office.holds.showAt(slots[0]).terms.assetId;
   }
 
   /** Describes what an order has paid without getting tickets, and what the venue owes it. */

@@ -105,12 +105,16 @@ export const ordersPart = addedIn(ORDERS, {
       reply: "OrderUpdated",
       fields: {
         orderId,
-        way: enumOf("PaymentWay", "cash, terminal, or transfer for an order with an invoice"),
+        way: enumOf(
+          "PaymentWay",
+          "cash, terminal, transfer for an order with an invoice, or account for an extension",
+        ),
         amount: u53("amount taken; only a transfer may exceed the amount due", "minor units"),
         dueAmount: since(
           ORDER_LEDGER,
           optional(u53("amount due as the clerk has seen it; any other rejects the command", "minor units")),
         ),
+        prepaidAccountId: since(ORDER_LEDGER, optional(u32("the extension's own account that pays"))),
       },
     },
     CancelOrder: {
@@ -162,6 +166,13 @@ export const ordersPart = addedIn(ORDERS, {
       since: UNPAID_ORDER_EMAILS,
       doc: "Reminds the buyer of an unpaid order that its reservation ends soon.",
       key: "the hold",
+      fields: {},
+    },
+    PrepaidGoesBack: {
+      id: 806,
+      since: ORDER_LEDGER,
+      doc: "Frees the prepaid money that a customer's orders no longer need.",
+      key: "the customer's account",
       fields: {},
     },
     OrdersGoOn: {

@@ -56,6 +56,9 @@ export class PaymentHandlers {
       | "hooks"
       | "placement"
       | "ledger"
+      | "accounts"
+      | "deposits"
+      | "prepayments"
     >,
   ) {}
 
@@ -115,19 +118,45 @@ export class PaymentHandlers {
 
   onRequestPayment(command: Decoder<"RequestPayment">, context: Context): void {
     const { holdId, cardToken = "", others } = command.toObject();
-    const { holds, paymentRequests } = this.office;
+    const { holds, change, hooks, ledger, payments, prepayments, paymentRequests } = this.office;
     const holdIds = [holdId, ...others.map((other) => other.holdId)];
     const asked = paymentRequests.ask(holdIds, context);
     if (asked === undefined) return;
+    const slots = holdIds.map((id) => holds.find(id));
+    const prepaidId = hooks.prepaidAccountOf(asked, slots, context);
+    const code =
+      prepaidId === undefined
+        ? change.refusedCode
+        : prepaidId && prepayments.check(prepaidId, asked.assetId, 0);
+    if (change.isRefused(code, context)) return hooks.drop();
+    hooks.keep(context);
+    const deadline = Math.min(...slots.map((slot) => holds.deadline[slot]));
     const orderId = this.office.placement.checkOut(holdIds, "", context);
-    const rest = asked.amount - this.office.ledger.depositedBy(orderId);
-    const payment = paymentRequests.add({ ...asked, ...(rest > 0 && { amount: rest }), cardToken, orderId });
-    const { paymentId, amount, places } = payment;
-    const deadline = Math.min(...places.map((place) => holds.deadline[holds.find(place.holdId)]));
+    const isPaid = prepaidId !== 0 && this.prepay(orderId, slots, prepaidId!, asked.assetId, context);
+    const amount = isPaid ? 0 : ledger.dueFor(orderId, slots) || asked.amount;
+    const payment = paymentRequests.add({ ...asked, amount, cardToken, orderId });
     new encoders.PaymentRequested()
       .reply(context)
-      .set({ paymentId, holdId, amount, deadline, orderId: orderId || undefined });
-    paymentRequests.announce(payment, context);
+      .set({ paymentId: payment.paymentId, holdId, amount, deadline, orderId: orderId || undefined });
+    if (!isPaid) return paymentRequests.announce(payment, context);
+    const bought = { status: PaymentStatus.Bought, firstTicketId: holds.firstTicketId[slots[0]] };
+    paymentRequests.publish(payments.change(payment, bought), context);
+  }
+
+  /** Pays as much of a checkout as an account has, in place of what an earlier attempt has prepaid. @returns true if that is all */
+  private prepay(
+    orderId: number,
+    slots: readonly number[],
+    accountId: number,
+    assetId: number,
+    context: Context,
+  ): boolean {
+    const { accounts, deposits, ledger, prepayments } = this.office;
+    prepayments.giveBack(deposits.of(orderId), context);
+    const due = ledger.dueFor(orderId, slots);
+    const amount = Math.min(due, accounts.freeOf(accountId, assetId));
+    ledger.payHolds(orderId, slots, prepayments.receive(accountId, assetId, amount), context);
+    return amount === due;
   }
 
   onReportPayment(command: Decoder<"ReportPayment">, context: Context): void {

@@ -30,6 +30,19 @@ export const chargeFields = {
 /** Amount that a customer paid for a ticket with one payment method. */
 export type Charge = Readonly<StateOf<typeof chargeFields>>;
 
+const PREPAID = "prepaid ";
+
+/** Makes the reference of a charge that an extension's account has paid for the customer. */
+export const prepaidReference = (accountId: number): string => `${PREPAID}${accountId}`;
+
+export function isPrepaid({ way, reference }: Charge): boolean {
+  return way === RefundWay.Account && reference.startsWith(PREPAID);
+}
+
+export function payingAccountOf(charge: Charge): number {
+  return isPrepaid(charge) ? Number(charge.reference.slice(PREPAID.length)) : charge.accountId;
+}
+
 /**
  * Charges of tickets, the earliest first. They add up to the price of the ticket. Each exchange for a dearer
  * place and each resale adds one, so that every holder gets its money back by the method of its payment.

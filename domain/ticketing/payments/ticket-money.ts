@@ -4,7 +4,7 @@ import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import { RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { DueRefund } from "./payment-book.ts";
-import { type Charge, sumOf } from "./ticket-charges.ts";
+import { type Charge, isPrepaid, payingAccountOf, sumOf } from "./ticket-charges.ts";
 import type { Office } from "../office/office.ts";
 
 /**
@@ -38,10 +38,11 @@ export class TicketMoney {
     if (free < ofPayee) return change.refuse(RejectionCode.RefundNotCovered, free);
     this.move(payeeAccountId, EXTERNAL_ACCOUNT, assetId, price);
     this.move(feeAccountId, EXTERNAL_ACCOUNT, assetId, fee);
-    for (const { way, accountId, amount } of charges) {
+    for (const charge of charges) {
+      const { way, accountId, amount } = charge;
       if (way !== RefundWay.Account) continue;
-      this.move(EXTERNAL_ACCOUNT, accountId, assetId, amount);
-      accounts.owed.add(accountId, assetId, amount);
+      this.move(EXTERNAL_ACCOUNT, payingAccountOf(charge), assetId, amount);
+      if (!isPrepaid(charge)) accounts.owed.add(accountId, assetId, amount);
     }
     change.paidBack = charges;
     change.paidFee = fee;

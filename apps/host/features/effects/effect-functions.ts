@@ -8,6 +8,7 @@ import {
   EffectUnknown,
 } from "@lockstep/domain/contract/services/effects/effect-errors";
 import type { EffectPolicy } from "@lockstep/domain/contract/services/effects/effect-types";
+import type { Email } from "../email/mailer.ts";
 import type { NodeOptions } from "../../node/options/options.ts";
 
 export { EffectFailed, EffectPostponed, EffectUnknown };
@@ -32,6 +33,8 @@ export interface EffectCall extends Omit<Attempt, "fields"> {
   readonly secretFor: (purpose: string) => Uint8Array;
   /** Asks the present state as an operator, with fields and reply in JSON: `query("ticketing.ticket", { ticketId })`. */
   readonly query: <Reply = Record<string, unknown>>(path: string, fields?: object) => Promise<Reply>;
+  /** Sends an email through the application's mailer. If the server refuses it for good, the effect fails. Not in worker threads. */
+  readonly sendEmail: (email: Email) => Promise<void>;
   /** Decrypts the personal fields in a webhook's body. Absent in worker threads, and without personal fields. */
   readonly revealJson?: ((json: string) => string) | undefined;
 }

@@ -1,5 +1,7 @@
 import type { Attempt, AttemptEnd } from "@lockstep/cluster/effects/effect-runner";
 import type { RunningNode } from "@lockstep/cluster/node/start-node";
+import { sendAsEffect } from "../email/effect-email.ts";
+import type { Mailer } from "../email/mailer.ts";
 import { Role } from "@lockstep/domain/contract/context";
 import { patiently } from "@lockstep/gateway/requests/patiently";
 import type { FastifyInstance } from "fastify";
@@ -161,6 +163,7 @@ export class NodeEffects {
       options,
       secretFor,
       query: this.query,
+      sendEmail: (email) => sendAsEffect(this.app.mailer as Mailer | undefined, email),
       revealJson: personalData?.revealEvent,
     });
   }

@@ -29,5 +29,6 @@ export async function attemptInThread(
     signal: new AbortController().signal, // An abort ends the whole thread.
     secretFor: (purpose) => openSecretBox(options.data).derive(purpose),
     query: (path, given = {}) => ask([path, given]) as Promise<never>,
+    sendEmail: () => Promise.reject(new Error("an effect in a worker thread cannot send emails")),
   });
 }

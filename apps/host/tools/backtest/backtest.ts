@@ -15,6 +15,8 @@ export interface BacktestReport {
   readonly lastPosition: number;
   /** Number of calls by hook. */
   readonly calls: Readonly<Record<string, number>>;
+  /** Number of commands that it would have sent to the product, by path; absent without any. */
+  readonly sent?: Readonly<Record<string, number>>;
   readonly changes: readonly Change[];
   readonly failures: readonly Failure[];
 }
@@ -31,13 +33,14 @@ export function backtest(name: string, options: ReplayOptions): BacktestReport {
   const version = shadow(name, machine, findings);
   replay(options);
   if (machine.halt !== undefined) throw new HaltedError(machine);
-  const { calls, changes, failures } = findings;
+  const { calls, sent, changes, failures } = findings;
   return {
     extension: name,
     version,
     firstPosition,
     lastPosition: machine.appliedPosition,
     calls,
+    ...(Object.keys(sent).length > 0 && { sent }),
     changes,
     failures,
   };
@@ -56,13 +59,18 @@ function shadow(name: string, machine: StateMachine, findings: Findings): number
   }
   const { service } = served;
   const real = service.optional as RunningExtension;
-  const trial = new Trial(machine, served, (...failure) => findings.fail(...failure));
+  const trial = new Trial(
+    machine,
+    served,
+    (...failure) => findings.fail(...failure),
+    (path) => findings.noteSent(path),
+  );
   real.extensions.add(new Shadow(real, trial, findings));
   real.extensions.connect();
   // The trial gets the extension's own commands, too, such as those that set a limit.
   const onCommand = service.onCommand.bind(service);
   service.onCommand = (view, offset, length, context) => {
-    trial.extension.service.onCommand(view, offset, length, trial.contextAt(context));
+    trial.extension.service.onCommand(view, offset, length, trial.contextAt(context, true));
     onCommand(view, offset, length, context);
   };
   return served.supported.version;

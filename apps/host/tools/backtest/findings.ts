@@ -39,6 +39,8 @@ export interface Failure {
 export class Findings {
   /** Number of calls by hook. */
   readonly calls: Record<string, number> = {};
+  /** Number of commands to the product, by path. */
+  readonly sent: Record<string, number> = {};
   private readonly changed = new Map<string, { readonly change: Change; readonly accounts: Set<number> }>();
   private readonly failed = new Map<string, Failure>();
 
@@ -67,6 +69,10 @@ export class Findings {
     if (way.kind !== "changed") return;
     change.wasAmount = (change.wasAmount ?? 0) + (was as number);
     change.wouldAmount = (change.wouldAmount ?? 0) + (would as number);
+  }
+
+  noteSent(path: string): void {
+    this.sent[path] = (this.sent[path] ?? 0) + 1;
   }
 
   fail(error: unknown, handler: string, position: number): void {

@@ -8,6 +8,9 @@ export function backtestLines(report: BacktestReport): string[] {
   const called = Object.entries(calls).map(([hook, count]) => `${hook} ${counted(count, "time")}`);
   const lines = [
     ...changes.map((change) => changeLine(change, calls[change.hook]!)),
+    ...Object.entries(report.sent ?? {}).map(
+      ([path, count]) => `it would have sent ${path} ${counted(count, "time")}`,
+    ),
     ...failures.map(
       ({ handler, count, firstPosition: first, error }) =>
         `${handler} would have failed ${counted(count, "time")}; the first is at position ${number(first)}: ${error}`,

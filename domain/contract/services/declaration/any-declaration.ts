@@ -21,6 +21,8 @@ export interface AnyDeclaration {
   /** Lowest version; see `Declaration.version`. */
   readonly version?: number;
   readonly dropped?: readonly string[];
+  /** True if its commands may move money, for which a key needs a right of its own. */
+  readonly movesMoney?: boolean;
 }
 
 /** Who may use a request or channel beside operators: any caller, the owner of its `accountId`, or bits of `Role`. */

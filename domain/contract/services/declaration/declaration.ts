@@ -49,7 +49,11 @@ export interface Declaration<
   readonly state: S;
 }
 
-/** Declaration without its state, which an extension may leave out. */
+/**
+ * Declaration without its state, which an extension may leave out.
+ *
+ * @typeParam Reading further members of the context of queries, and `Writing` those of other handlers
+ */
 export interface Behaviour<
   S,
   CN extends string,
@@ -67,6 +71,8 @@ export interface Behaviour<
   X = {},
   XR = {},
   Call = unknown,
+  Reading = unknown,
+  Writing = unknown,
 > {
   /** Lower-case words with hyphens; routes and commands begin with it. */
   readonly name: string;
@@ -88,7 +94,7 @@ export interface Behaviour<
       /** Changes the state, and returns the reply or a rejection. After a rejection or an exception, nothing has changed. */
       handle(
         fields: FieldValues<N, Part<C, Name>>,
-        context: CommandContext<S, E, T, TN, R, N, XN, X>,
+        context: CommandContext<S, E, T, TN, R, N, XN, X> & Writing,
       ): Answer<FieldValues<N, Part<CR, Name>>>;
     };
   } & Sent<C> &
@@ -98,7 +104,7 @@ export interface Behaviour<
       /** Reads the state, and returns the reply or a rejection. */
       handle(
         fields: FieldValues<N, Part<Q, Name>>,
-        context: QueryContext<S, R, N>,
+        context: QueryContext<S, R, N> & Reading,
       ): Answer<FieldValues<N, Part<QR, Name>>>;
     };
   } & Sent<Q> &
@@ -117,7 +123,7 @@ export interface Behaviour<
       /** Handles the moment for which `schedule` has set the timer. */
       handle(
         fields: FieldValues<N, Part<T, Name>> & { readonly key: number },
-        context: CommandContext<S, E, T, TN, R, N, XN, X>,
+        context: CommandContext<S, E, T, TN, R, N, XN, X> & Writing,
       ): void | undefined;
     };
   } & Sent<T>;
@@ -139,7 +145,7 @@ export interface Behaviour<
         /** Changes the state when the log has the outcome. */
         handle?(
           outcome: EffectOutcome<FieldValues<N, Part<X, Name>>, FieldValues<N, Part<XR, Name>>>,
-          context: CommandContext<S, E, T, TN, R, N, XN, X>,
+          context: CommandContext<S, E, T, TN, R, N, XN, X> & Writing,
         ): void | undefined;
       };
   } & Sent<X> &

@@ -105,6 +105,12 @@ export class DeclaredState {
     this.before = undefined;
   }
 
+  /** Keeps the checked changes so far. The values and rows that the handler holds stay its drafts. */
+  checkpoint(): void {
+    for (const table of this.allTables) table.checkpoint();
+    if (this.before !== undefined) this.before = Object.freeze(this.type.draft(this.values));
+  }
+
   /** Takes back the changes of a command. */
   drop(): void {
     if (this.before !== undefined) this.values = this.before;

@@ -23,6 +23,8 @@ export interface Numbers {
   readonly state: PartNumbers;
   /** Hooks of an extension, with the version from which each runs. */
   readonly hooks?: Readonly<Record<string, number>>;
+  /** Requests of the product that an extension uses, with the version from which it may. */
+  readonly uses?: Readonly<Record<string, number>>;
   /** Custom fields of an extension, as each version that has changed them declares them. */
   readonly customFields?: readonly {
     readonly since: number;

@@ -203,6 +203,21 @@ export class Rows implements Table<Key, Row, Indexes> {
     }
   }
 
+  /** Keeps copies of the checked rows, so that the handler can go on changing those that it holds. */
+  checkpoint(): void {
+    const drafts = new Map<Slot, Row>();
+    for (let slot = this.first; slot !== undefined; slot = slot.next) {
+      if (slot.row === undefined) continue;
+      drafts.set(slot, slot.row);
+      slot.row = this.type.draft(slot.row);
+    }
+    this.keep();
+    for (const [slot, draft] of drafts) {
+      this.touch(slot);
+      slot.row = draft;
+    }
+  }
+
   private newKeyIndex(): RowIndex {
     const index = new RowIndex(this.type.path, []);
     for (const { key, row, before, isTouched } of this.slots.values()) {

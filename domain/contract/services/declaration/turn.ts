@@ -22,7 +22,7 @@ export class Turn {
   version = 0;
   /** Last refusal that the running handler has made. */
   refusal: Refusal | undefined;
-  private context!: Context;
+  protected context!: Context;
   private readonly events = new Map<string, EventEncoder<Fields>>();
   private readonly timers = new Map<string, TimerEncoder<Fields>>();
   private readonly codes: Readonly<Record<string, number>>;
@@ -158,14 +158,11 @@ export class Turn {
       }
     } catch (error) {
       this.drop();
-      if (this.failure === undefined && context.fail === undefined) throw error;
-      context.report?.(error, `${name} of ${this.messages.contract.name}`);
-      if (reply === undefined) return;
-      return this.failure === undefined ? context.fail!() : context.reject(this.codes[this.failure]!);
+      return this.fail(error, name, context, reply !== undefined);
     }
     if (answer instanceof Refusal) {
       this.drop();
-      if (reply !== undefined) context.reject(this.codeOf(answer), answer.value);
+      if (reply !== undefined) this.refuse(answer, name, context);
     } else {
       reply?.reply(context).set((answer ?? {}) as Fields);
       this.keep(context);
@@ -207,15 +204,36 @@ export class Turn {
 
   /** @param context that of this service */
   readonly keep = (context: Context): void => {
-    const count = this.waitingCount;
-    if (this.waitingCount > 0) this.clearWaiting();
-    for (let at = 0; at < count; at++) this.waiting[at]!(context);
+    this.sendWaiting(context);
     this.model.keep();
   };
 
   drop(): void {
     if (this.waitingCount > 0) this.clearWaiting();
     this.model.drop();
+  }
+
+  /** Keeps the checked changes of a handler that goes on. */
+  protected checkpoint(): void {
+    this.sendWaiting(this.context);
+    this.model.checkpoint();
+  }
+
+  protected refuse(refusal: Refusal, _name: string, context: Context): void {
+    context.reject(this.codeOf(refusal), refusal.value);
+  }
+
+  protected fail(error: unknown, name: string, context: Context, hasCaller: boolean): void {
+    if (this.failure === undefined && context.fail === undefined) throw error;
+    context.report?.(error, `${name} of ${this.messages.contract.name}`);
+    if (!hasCaller) return;
+    return this.failure === undefined ? context.fail!() : context.reject(this.codes[this.failure]!);
+  }
+
+  private sendWaiting(context: Context): void {
+    const count = this.waitingCount;
+    if (count > 0) this.clearWaiting();
+    for (let at = 0; at < count; at++) this.waiting[at]!(context);
   }
 
   private clearWaiting(): void {

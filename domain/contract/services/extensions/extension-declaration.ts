@@ -2,20 +2,25 @@ import type { CustomValues, Field, FixedText, NamedField, VariableField } from "
 import type { Flat } from "../../contract-types.ts";
 import type { AccessRule, AnyDeclaration, AnyHandler } from "../declaration/any-declaration.ts";
 import type { CommandContext, Refusal } from "../declaration/declaration.ts";
+import type { AnyRequests, OfferedRequests, ProductRequest } from "./product-requests.ts";
 
 /**
  * Everything that a product offers to extensions.
  *
- * @typeParam Hooks interface with a method for each hook. It returns `Refusal` if the hook may reject, and a number if it has a result
+ * @typeParam Hooks interface with a method for each hook. It returns `Refusal` if the hook may reject, and a number if it has a result.
+ *   Hooks whose names begin with `after` only report
+ * @typeParam Api types of `requests`
  */
-export interface Extensible<Hooks = {}> {
+export interface Extensible<Hooks = {}, Api extends AnyRequests = AnyRequests> {
   /** Names of the services that call the hooks. Their contracts get the rejections and custom fields of extensions. */
   readonly services: readonly string[];
   readonly hooks: readonly string[];
   /** Versions of these services, by name, that must be active before an extension is added. */
   readonly needs?: Readonly<Record<string, number>>;
-  /** Carries the types of the hooks. No value has it. */
+  readonly requests?: OfferedRequests;
+  /** These carry the types of the hooks and of the requests. No value has them. */
   readonly types?: Hooks;
+  readonly api?: Api;
 }
 
 /** Kinds of custom fields. A field is required unless it is `optional` or has a value `whenAbsent`. */
@@ -53,14 +58,28 @@ type WithCustomFields<Type, Values> = Type extends object
   : Type;
 
 /** Handlers of a product's hooks, as an extension writes them. */
-export type HookHandlers<Hooks, Values, S, E, T, TN, R, N, XN = never, X = {}> = {
+export type HookHandlers<
+  Hooks,
+  Values,
+  S,
+  E,
+  T,
+  TN,
+  R,
+  N,
+  XN = never,
+  X = {},
+  Reading = unknown,
+  Writing = unknown,
+> = {
   readonly [Name in keyof Hooks]?: Hooks[Name] extends (subject: infer Subject) => infer Answer
     ? (
         subject: WithCustomFields<Subject, Values>,
         context: Omit<
           CommandContext<S, E, T, TN, R, N, XN, X>,
           "nextId" | "random" | (Refusal extends Answer ? never : "reject")
-        >,
+        > &
+          (Name extends `after${string}` ? Writing : Reading),
       ) => Answer | void | undefined
     : never;
 };
@@ -72,6 +91,8 @@ export interface AnyExtension extends AnyDeclaration {
   readonly needs: Readonly<Record<string, number>>;
   readonly hooks: Readonly<Record<string, AnyHandler>>;
   readonly customFields: CustomFieldDefinitions;
+  /** Requests of the product that it uses, by path. */
+  readonly requests?: ReadonlyMap<string, ProductRequest>;
   readonly access?: Readonly<Record<string, AccessRule>>;
   readonly history?: Readonly<Record<string, string>>;
 }

@@ -8,6 +8,7 @@ import type { AnyExtension } from "./extension-declaration.ts";
 const SCHEMA_ID_MIN = 200;
 const SCHEMA_IDS = 450;
 const CODES = 100;
+const FIRST_PRINCIPAL_ID = 2_000_000_000;
 
 /** Derives a first schema id from the name, so that extensions from several authors rarely collide. */
 export function schemaIdFor(name: string): number {
@@ -31,6 +32,20 @@ export function failureOf(extension: Pick<AnyExtension, "name">): string {
   return `${serviceName(extension)}Failed`;
 }
 
+/** Name of the rejection of a command that has failed after a commit. */
+export function incompletionOf(extension: Pick<AnyExtension, "name">): string {
+  return `${serviceName(extension)}Incomplete`;
+}
+
+export function principalOf({ schemaId }: Pick<Numbers, "schemaId">): number {
+  return FIRST_PRINCIPAL_ID + schemaId;
+}
+
+export function isExtensionPrincipal(principalId: number): boolean {
+  const offset = principalId - FIRST_PRINCIPAL_ID - SCHEMA_ID_MIN;
+  return offset >= 0 && offset < SCHEMA_IDS;
+}
+
 /** Lists the custom fields of all versions, each as it was declared last. */
 export function allCustomFields({ customFields, enums = {} }: AnyExtension, numbers: Numbers): CustomField[] {
   const former = (numbers.customFields ?? []).flatMap(({ fields }) =>
@@ -50,6 +65,10 @@ export function withImpliedRejections(extension: AnyExtension, known: Numbers): 
   ]);
   const rejections: Record<string, string> = {
     [failureOf(extension)]: `The extension ${extension.name} failed. The node's log has the cause.`,
+    ...((extension.requests?.size ?? 0) > 0 && {
+      [incompletionOf(extension)]:
+        `The extension ${extension.name} did only a part of this request, so do not repeat it. The node's log has the cause.`,
+    }),
     ...Object.fromEntries(ofFields),
     ...extension.rejections,
   };

@@ -8,13 +8,27 @@ import { Hook, type HookOwner, type HookResult } from "./hook.ts";
  */
 export const HOOK_OUTPUTS_MAX = 12_288;
 
+/** Longest name of an extension that sends commands: events and statements carry it. */
+export const ACTOR_NAME_MAX = 32;
+
+/** Extension whose request the product is handling. */
+export interface Actor {
+  readonly name: string;
+  /** Set while the command may still be undone. Its handler adds a function that does so. */
+  readonly undos: (() => void)[] | undefined;
+}
+
 /** Connects the hooks of one state machine's products with its extensions. Products take their hooks when they are made. */
 export class Extensions {
+  actor: Actor | undefined;
+  /** Names of the extensions' rejections, by their codes in the product's contract. */
+  readonly labels: Map<number, string> = new Map();
   private readonly all: HookOwner[] = [];
   private readonly hooks = new Map<string, Hook<never>>();
   private readonly fields = new Map<string, CustomFields>();
   private outputsPosition = 0;
   private outputsCount = 0;
+  private deferredPosition = 0;
 
   /** @param name unique among the hooks of all products */
   hook<Subject extends object>(name: string, result?: HookResult<Subject>): Hook<Subject> {
@@ -30,6 +44,7 @@ export class Extensions {
 
   /** Keeps the changes that hooks have made since `ask`, and sends their events and timers. */
   keep(context: Context): void {
+    if (this.actor?.undos !== undefined) return this.drop(); // Nothing could take them back with the command.
     for (const extension of this.all) extension.keep(context);
   }
 
@@ -71,9 +86,15 @@ export class Extensions {
     throw new RangeError(`hooks may send at most ${HOOK_OUTPUTS_MAX} events and timers within one command`);
   }
 
-  /** True if hooks have sent events or timers within the present command. */
+  /** Runs `act` when the product's command has ended. */
+  defer(context: Context, act: (context: Context) => void): void {
+    this.deferredPosition = context.position;
+    context.local!.defer(act);
+  }
+
+  /** True if hooks have sent events or timers within the present command, or wait for its end. */
   haveSent({ position }: Context): boolean {
-    return position === this.outputsPosition && this.outputsCount > 0;
+    return position === this.deferredPosition || (position === this.outputsPosition && this.outputsCount > 0);
   }
 
   countOutputs(count: number, { position }: Context): void {

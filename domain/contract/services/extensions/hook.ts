@@ -38,6 +38,10 @@ export interface HookHandler {
   readonly call: (subject: object, context: Context, mayReject: boolean) => unknown;
 }
 
+export function isAfterHook(name: string): boolean {
+  return name.startsWith("after");
+}
+
 /**
  * Place in a product's code at which the active extensions run, in the order of the application's features. Test `isUsed`
  * before making a subject, so that the hook costs nothing without them. A subject is a new, plain object.
@@ -107,6 +111,8 @@ export class Hook<Subject extends object> {
     context: Context,
     mayReject: boolean,
   ): Refusal | undefined {
+    // An extension is in the middle of a handler while it waits for the product, and does not judge its own requests.
+    if (this.extensions.actor?.name === extension.name && !isAfterHook(this.name)) return undefined;
     const { result } = this;
     const values = subject as Record<string, unknown>;
     let value = result && values[result.member];

@@ -4,54 +4,75 @@ import { builtInRejections, type Contract } from "../../contract.ts";
 import type { AnyHandler } from "../declaration/any-declaration.ts";
 import { Refusal } from "../declaration/declaration.ts";
 import { declaredService } from "../declaration/declared-service.ts";
-import { DeclaredState } from "../declaration/declared-state.ts";
+import { upperSnake } from "../../wire/schema/names.ts";
 import type { Numbers } from "../declaration/numbers.ts";
-import { Turn } from "../declaration/turn.ts";
+import { ActingTurn } from "./acting-turn.ts";
 import { rejectionOf } from "./custom-field-rules.ts";
 import type { ActiveField } from "./custom-fields.ts";
 import type { AnyExtension } from "./extension-declaration.ts";
 import { codeInProduct, failureOf } from "./extension-numbers.ts";
 import type { Extensions } from "./extensions.ts";
-import type { HookHandler, HookOwner } from "./hook.ts";
+import { type HookHandler, type HookOwner, isAfterHook } from "./hook.ts";
 
-/** An extension in one state machine: a declared service, whose hooks run inside the commands of its product. */
+/** Connects an extension in a backtest with the replay beside it. */
+export interface TrialLink {
+  /** Extensions of the replay's product. */
+  readonly extensions: Extensions;
+  readonly onTried: (path: string) => void;
+}
+
+/**
+ * An extension in one state machine: a declared service, whose hooks run inside the commands of its product. If it uses the
+ * product's requests, its after-hooks wait for the end of the command, when the product's state is whole again.
+ */
 export class RunningExtension implements OptionalService, HookOwner {
   readonly name: string;
   readonly product: string;
   readonly needs: OptionalService["needs"];
   readonly service: Service;
   readonly failure: Refusal;
+  acts = false;
   /** Active version; 0 until the log adds the extension, and after its removal. */
   private version = 0;
   private isPending = false;
-  private readonly turn: Turn;
+  private readonly turn: ActingTurn;
+  /** Calls of after-hooks that the product may only be rehearsing. */
+  private readonly told: ((context: Context) => void)[] = [];
+  private readonly ofProduct: Extensions;
 
   constructor(
     private readonly declaration: AnyExtension,
     private readonly numbers: Numbers,
     private readonly messages: ContractMessages<Contract>,
     readonly extensions: Extensions,
+    trial?: TrialLink,
   ) {
     this.name = declaration.name;
     this.product = declaration.product;
     this.needs = declaration.needs;
     this.failure = new Refusal(failureOf(declaration), undefined);
-    this.turn = new Turn(messages, new DeclaredState(declaration, numbers), this.failure.name);
+    this.ofProduct = trial?.extensions ?? extensions;
+    this.turn = new ActingTurn(declaration, numbers, messages, this.ofProduct, trial?.onTried);
     this.service = Object.assign(declaredService(declaration, numbers, messages, this.turn), {
       optional: this,
       violations: () =>
         this.isPending ? [`the changes of a hook of ${this.name} were neither kept nor dropped`] : [],
     });
     extensions.add(this);
+    for (const name of Object.keys(declaration.rejections ?? {})) {
+      extensions.labels.set(this.codeOf({ name }), upperSnake(name));
+    }
   }
 
   /** Makes a new, empty instance in another registry. */
-  twinIn(extensions: Extensions): RunningExtension {
-    return new RunningExtension(this.declaration, this.numbers, this.messages, extensions);
+  twinIn(extensions: Extensions, onTried: TrialLink["onTried"] = () => undefined): RunningExtension {
+    const trial = { extensions: this.extensions, onTried };
+    return new RunningExtension(this.declaration, this.numbers, this.messages, extensions, trial);
   }
 
   switchTo(version: number): void {
     this.version = version;
+    this.acts = Object.values(this.numbers.uses ?? {}).some((since) => since <= version);
     if (version === 0) this.turn.model.clear();
     this.extensions.connect();
   }
@@ -59,12 +80,13 @@ export class RunningExtension implements OptionalService, HookOwner {
   handlerOf(hook: string): HookHandler | undefined {
     const handle = this.declaration.hooks[hook];
     const isActive = handle !== undefined && this.version >= this.numbers.hooks![hook]!;
-    return isActive
-      ? {
-          extension: this,
-          call: (subject, context, mayReject) => this.call(handle, subject, context, mayReject),
-        }
-      : undefined;
+    if (!isActive) return undefined;
+    const call: HookHandler["call"] =
+      this.acts && isAfterHook(hook)
+        ? (subject) =>
+            void this.told.push((context) => this.turn.run(hook, handle, subject, context, undefined))
+        : (subject, context, mayReject) => this.call(handle, subject, context, mayReject);
+    return { extension: this, call };
   }
 
   get customFields(): ActiveField[] {
@@ -99,6 +121,7 @@ export class RunningExtension implements OptionalService, HookOwner {
   }
 
   keep(context: Context): void {
+    if (this.told.length > 0) this.deferTold(context);
     if (!this.isPending) return;
     this.isPending = false;
     const { turn } = this;
@@ -108,8 +131,15 @@ export class RunningExtension implements OptionalService, HookOwner {
   }
 
   drop(): void {
+    if (this.told.length > 0) this.told.length = 0;
     if (!this.isPending) return;
     this.isPending = false;
     this.turn.drop();
+  }
+
+  private deferTold(context: Context): void {
+    for (const run of this.told.splice(0)) {
+      this.ofProduct.defer(context, (later) => later.asService!(this.numbers.schemaId, run));
+    }
   }
 }

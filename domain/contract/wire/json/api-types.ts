@@ -4,10 +4,12 @@ import type { FieldsOf, Flat, Messages, Part, RepliesTo } from "../../contract-t
 /**
  * All requests and channels of a contract by their paths, with the types that messages have in JSON:
  * `new LockstepClient<ApiOf<typeof coffeeShopContract>>(…)`.
+ *
+ * @typeParam Id type of the ids in requests and replies
  */
-export interface ApiOf<C extends Contract> {
-  readonly commands: RequestsOf<C, Part<C, "commands">>;
-  readonly queries: RequestsOf<C, Part<C, "queries">>;
+export interface ApiOf<C extends Contract, Id = string> {
+  readonly commands: RequestsOf<C, Part<C, "commands">, Id>;
+  readonly queries: RequestsOf<C, Part<C, "queries">, Id>;
   readonly channels: {
     readonly [Name in keyof Part<C, "channels"> & string as PathOf<C, Name>]: ChannelOf<
       C,
@@ -17,10 +19,10 @@ export interface ApiOf<C extends Contract> {
   };
 }
 
-type RequestsOf<C extends Contract, Requests> = {
+type RequestsOf<C extends Contract, Requests, Id> = {
   readonly [Name in keyof Requests & string as PathOf<C, Name>]: {
-    readonly fields: JsonOf<C, Name>;
-    readonly reply: JsonOf<C, RepliesTo<Requests[Name]>>;
+    readonly fields: JsonOf<C, Name, Id>;
+    readonly reply: JsonOf<C, RepliesTo<Requests[Name]>, Id>;
   };
 };
 
@@ -39,11 +41,12 @@ interface ChannelOf<C extends Contract, Name, Channel> {
 }
 
 /** The JSON form of a message. A request may leave out lists, texts and fields that have a default. */
-export type JsonOf<C extends Contract, Name extends string> = Name extends keyof Messages<C>
+export type JsonOf<C extends Contract, Name extends string, Id = string> = Name extends keyof Messages<C>
   ? Values<
       C,
       FieldsOf<Messages<C>[Name]>,
-      Name extends keyof (Part<C, "commands"> & Part<C, "queries">) ? true : false
+      Name extends keyof (Part<C, "commands"> & Part<C, "queries">) ? true : false,
+      Id
     >
   : never;
 
@@ -59,18 +62,20 @@ type NamesIn<Definition> = Definition extends
   ? Uncapitalize<keyof Numbers & string>
   : never;
 
-type Values<C extends Contract, Fields, IsRequest> = Flat<
+type Values<C extends Contract, Fields, IsRequest, Id> = Flat<
   {
     -readonly [Name in keyof Fields as MayLack<Fields[Name], IsRequest> extends true ? never : Name]: Value<
       C,
       Fields[Name],
-      IsRequest
+      IsRequest,
+      Id
     >;
   } & {
     -readonly [Name in keyof Fields as MayLack<Fields[Name], IsRequest> extends true ? Name : never]?: Value<
       C,
       Fields[Name],
-      IsRequest
+      IsRequest,
+      Id
     >;
   }
 >;
@@ -84,26 +89,26 @@ type MayLack<Of, IsRequest> = Of extends { readonly optional: true } | CustomFie
     ? IsRequest
     : false;
 
-type Value<C extends Contract, Of, IsRequest> = Of extends CustomFieldsField
+type Value<C extends Contract, Of, IsRequest, Id> = Of extends CustomFieldsField
   ? CustomValues
-  : Of extends Field<keyof Scalars>
-    ? Scalars[Of["kind"]]
+  : Of extends Field<keyof Scalars<Id>>
+    ? Scalars<Id>[Of["kind"]]
     : Of extends NamedField<"enum", infer Name extends string>
       ? JsonNamesOf<C, Name>
       : Of extends NamedField<"set", infer Name extends string>
         ? readonly JsonNamesOf<C, Name>[]
         : Of extends Group<infer Entry>
-          ? readonly Values<C, Entry, IsRequest>[]
+          ? readonly Values<C, Entry, IsRequest, Id>[]
           : never;
 
-interface Scalars {
+interface Scalars<Id> {
   readonly u8: number;
   readonly u16: number;
   readonly u32: number;
   readonly i32: number;
   readonly u53: number;
   readonly i53: number;
-  readonly id: string;
+  readonly id: Id;
   readonly u64: string;
   readonly bool: boolean;
   readonly ascii: string;

@@ -43,6 +43,7 @@ const LEFT_OUT: ReadonlySet<string> = new Set([
   "movesMoney",
   "grantsAccess",
   "reducesRisk",
+  "reversible",
 ]);
 
 /**

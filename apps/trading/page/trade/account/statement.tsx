@@ -71,10 +71,10 @@ export function Statement(): JSX.Element {
         <table>
           <ColumnHeads names={["Time", "Type", "Amount", "Fee included", "Balance"]} />
           <tbody>
-            {changes.map(({ timeUs, reason, change, feeAmount, balance }, at) => (
+            {changes.map(({ timeUs, reason, change, feeAmount, balance, extension }, at) => (
               <tr key={changes.length - at}>
                 <td class="dim">{momentText(timeUs)}</td>
-                <td>{REASONS[reason]}</td>
+                <td>{extension?.replaceAll("-", " ") ?? REASONS[reason]}</td>
                 <td class={change < 0 ? "sell" : "buy"}>
                   {change > 0 && "+"}
                   {amountText(change, asset)}
