@@ -60,14 +60,15 @@ export function leaderCrash(record: ScenarioRecord, crashAt: number, moment: Cra
   }
 }
 
-/** True if replies or events depend on positions, through context.random or context.position. */
-function dependsOnPositions({ tested, vocabulary, played }: ScenarioRecord): boolean {
+/** True if replies, events or the state depend on positions: through context.random, context.position or the id of an effect. */
+function dependsOnPositions({ tested, vocabulary, played, state }: ScenarioRecord): boolean {
   const run = new MachineRun(tested, vocabulary);
   run.pad();
-  return played.some(({ step, outputs }) => {
+  const differs = played.some(({ step, outputs }) => {
     const { reply, events } = run.play(step);
     return (
       !areEqual(reply, outputs.reply) || events.some((event, nth) => !areEqual(event, outputs.events[nth]))
     );
   });
+  return differs || stateOf(run.machine) !== state;
 }

@@ -1,9 +1,10 @@
 import type { SystemSimulation } from "@lockstep/test-kit/system/scenario";
 import { theatreScenario } from "./theatre.ts";
+import { giftCardsScenario } from "./gift-cards.ts";
 import { invoicesScenario } from "./invoices.ts";
 
 export const system: SystemSimulation = {
-  scenarios: [theatreScenario, invoicesScenario],
+  scenarios: [theatreScenario, invoicesScenario, giftCardsScenario],
   mutants: [
     {
       name: "a sale that forgets what was paid too much",

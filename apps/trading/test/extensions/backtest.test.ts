@@ -116,3 +116,23 @@ test("a new version is compared with the one that ran", async () => {
     { kind: "accepted", code: "NO_BUYING", count: 5, accounts: 1 },
   ]);
 });
+
+test("a backtest counts the commands that an extension would have sent, and leaves the past as it was", async () => {
+  const rule = defineExtension(trading, {
+    ...named,
+    uses: ["accounts.transfer", "exchange.halt-market"],
+    afterTrade({ marketId, maker, taker, quoteAssetId: assetId }, { send, commit }) {
+      send("accounts.transfer", {
+        accountId: maker.accountId,
+        toAccountId: taker.accountId,
+        assetId,
+        amount: 1,
+      });
+      commit("exchange.halt-market", { marketId });
+    },
+  });
+  expect(backtestLines(tried(rule, await pastOf(usual))).slice(1)).toEqual([
+    "  it would have sent accounts.transfer 5 times",
+    "  it would have sent exchange.halt-market 5 times",
+  ]);
+});

@@ -2,6 +2,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { dailyLimit } from "../../extensions/daily-limit.ts";
 import { makerRebates } from "../../extensions/maker-rebates.ts";
+import { marginLending } from "../../extensions/margin-lending.ts";
+import { predictionMarket } from "../../extensions/prediction-market.ts";
 import { strategyId } from "../../extensions/strategy-id.ts";
 import { ALICE, BOB, buy, FEES, inExchange, moneyOf, operator, sell, trade } from "./extended-exchange.ts";
 
@@ -36,6 +38,9 @@ test("a strategy's id comes back on the fills of its order", () =>
     ask(operator, "Fills", { accountId: ALICE }).expect("FillList", { fills: [{ customFields }] });
   }));
 
-test.each([dailyLimit, makerRebates, strategyId])("the numbers of $name are committed", ({ numbers }) => {
-  expect(readFileSync(numbers!.path, "utf8")).toBe(numbers!.text);
-});
+test.each([dailyLimit, makerRebates, strategyId, marginLending, predictionMarket])(
+  "the numbers of $name are committed",
+  ({ numbers }) => {
+    expect(readFileSync(numbers!.path, "utf8")).toBe(numbers!.text);
+  },
+);

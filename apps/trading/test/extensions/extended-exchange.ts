@@ -17,20 +17,20 @@ export const [FEES, ALICE, BOB] = [1, 2, 3];
 export const [SHARES, MONEY] = [1, 2];
 export const FUNDS = 1_000_000_000;
 
-function applicationWith(extension: Feature): Application {
+function applicationWith(extension: Feature | readonly Feature[]): Application {
   return defineApplication({
     name: "test",
     description: "",
     module: import.meta.url,
-    features: [accounts, trading, extension],
+    features: [accounts, trading, ...[extension].flat()],
   });
 }
 
-const kits = new WeakMap<Feature, ReturnType<typeof testKit>>();
+const kits = new WeakMap<object, ReturnType<typeof testKit>>();
 
 /** Plays a scenario in a market whose makers pay 0.1 % and whose takers pay 0.2 %, with two funded accounts. */
 export function inExchange(
-  extension: Feature,
+  extension: Feature | readonly Feature[],
   body: (scenario: Scenario) => void,
   options: ScenarioOptions = {},
 ): void {
@@ -49,7 +49,7 @@ export function inExchange(
   }, options);
 }
 
-const MARKET = {
+export const MARKET = {
   symbol: "SHARE-MONEY",
   baseAssetId: SHARES,
   quoteAssetId: MONEY,

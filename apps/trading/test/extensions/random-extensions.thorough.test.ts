@@ -19,7 +19,7 @@ test.each(seeds)(
   "core and classes agree while random extension %i is added and removed, and across snapshots",
   (seed) => {
     const random = new Random(seed);
-    const workload = new ExtendedWorkload(seed);
+    const workload = new ExtendedWorkload(seed, seed % 3 !== 1);
     const { schemaId } = workload.extension.extends!.contract;
     const make = (): StateMachine =>
       new StateMachine({

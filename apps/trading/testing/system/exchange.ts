@@ -26,7 +26,7 @@ const build = (...features: Feature[]): Application =>
 const withBank = build(bankProvider);
 const withoutBank = build();
 
-interface Venue {
+export interface Venue {
   readonly cluster: SystemCluster;
   readonly marketId: number;
   readonly gold: number;
@@ -63,7 +63,7 @@ export const exchangeScenario: SystemScenario = {
   },
 };
 
-async function openVenue(cluster: SystemCluster): Promise<Venue> {
+export async function openVenue(cluster: SystemCluster): Promise<Venue> {
   const { operator } = cluster;
   const gold = (await operator.command("accounts.create-asset", { code: "GOLD", decimals: 0 })).assetId;
   const euro = (await operator.command("accounts.create-asset", { code: "EUR", decimals: 2 })).assetId;

@@ -1,10 +1,18 @@
 import type { SystemSimulation } from "@lockstep/test-kit/system/scenario";
 import { exchangeScenario } from "./exchange.ts";
+import { marginScenario, predictionScenario } from "./extensions.ts";
 import { viewsScenario } from "./views.ts";
 
 export const system: SystemSimulation = {
-  scenarios: [exchangeScenario, viewsScenario],
+  scenarios: [exchangeScenario, viewsScenario, predictionScenario, marginScenario],
   mutants: [
+    {
+      name: "a rejection that leaves an extension's transfer",
+      scenario: "margin-lending",
+      foundBy: 1,
+      invariant: "money is conserved",
+      edits: [{ module: "/extensions/acting-turn.js", from: "this.undos.pop()()", to: "this.undos.pop()" }],
+    },
     {
       name: "a leader that frees a withdrawal when the bank refuses the repeat",
       scenario: "exchange",

@@ -18,9 +18,9 @@ export class ExtendedWorkload extends TradingWorkload {
   readonly firstBuild: number = exchangeContract.version;
   readonly extension: Extension;
 
-  constructor(seed: number) {
+  constructor(seed: number, acts = false) {
     super();
-    this.extension = randomExtension(seed);
+    this.extension = randomExtension(seed, acts);
   }
 
   /** Makes the services as an application does: the extension waits until the log adds it. */
