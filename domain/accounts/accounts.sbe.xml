@@ -26,6 +26,7 @@
       <type name="length" primitiveType="uint32" maxValue="300"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
+    <type name="ascii32Optional" primitiveType="char" length="32" presence="optional" characterEncoding="US-ASCII"/>
     <type name="u32Optional" primitiveType="uint32" presence="optional"/>
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
     <composite name="groupSizeMax65001">
@@ -48,6 +49,7 @@
       <validValue name="Withdrawal" description="money left the cluster">1</validValue>
       <validValue name="TransferIn" description="money came from another account">2</validValue>
       <validValue name="TransferOut" description="money went to another account">3</validValue>
+      <validValue name="Hold" description="an extension or operator held or released money; the amount is 0">4</validValue>
     </enum>
     <enum name="WithdrawalStatus" encodingType="uint8">
       <validValue name="AwaitingApproval" description="it exceeds the day's limit; the money is held">0</validValue>
@@ -84,6 +86,9 @@
       <validValue name="PaymentNotAbandoned" description="The payout of this withdrawal may still be retried. Abandon its effect first.">113</validValue>
       <validValue name="OwnWithdrawal" description="You cannot approve a withdrawal that you requested.">114</validValue>
       <validValue name="TooManyDeposits" description="The limit of {value} deposit references in 45 days is reached.">112</validValue>
+      <validValue name="NotHeld" description="Only {value:amount} is held.">130</validValue>
+      <validValue name="NotIssuer" description="Only the extension that has created an asset can issue and redeem it.">131</validValue>
+      <validValue name="TooManyHolds" description="An account has at most 1,000 holds.">132</validValue>
       <validValue name="AssetHasHolders" description="Accounts still have {value:amount}.">115</validValue>
       <validValue name="AssetInUse" description="A market, a show or another service still uses asset {value}.">116</validValue>
     </enum>
@@ -149,6 +154,27 @@
     <field name="status" id="2" description="completed, failed or returned" type="WithdrawalStatus"/>
     <data name="note" id="3" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
   </sbe:message>
+  <sbe:message name="HoldFunds" id="100" description="Holds free money in its account, until the sender releases it." sinceVersion="5" blockLength="16">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="assetId" id="2" description="the asset" type="u32"/>
+    <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
+  </sbe:message>
+  <sbe:message name="ReleaseFunds" id="101" description="Frees money that the sender holds. Operators can also free that of an extension, such as a removed one." sinceVersion="5" blockLength="48">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="assetId" id="2" description="the asset" type="u32"/>
+    <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
+    <field name="extension" id="4" description="the extension that holds it; absent for the sender" type="ascii32Optional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="IssueAsset" id="102" description="Adds units of an asset to an account. Only the extension that has created the asset may." sinceVersion="5" blockLength="16">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="assetId" id="2" description="the asset" type="u32"/>
+    <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
+  </sbe:message>
+  <sbe:message name="RedeemAsset" id="103" description="Destroys free units of an asset. Only the extension that has created the asset may." sinceVersion="5" blockLength="16">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="assetId" id="2" description="the asset" type="u32"/>
+    <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
+  </sbe:message>
   <sbe:message name="RetireAsset" id="14" description="Removes an asset that no account holds and no market or show uses. Its code is free again; its id is never reused." sinceVersion="5" blockLength="4">
     <field name="assetId" id="1" description="the asset" type="u32"/>
   </sbe:message>
@@ -173,6 +199,13 @@
   </sbe:message>
   <sbe:message name="WaitingWithdrawals" id="27" description="Lists the withdrawals that wait for an operator, oldest first: for an approval, or because their outcome is unknown." sinceVersion="4" blockLength="8">
     <field name="afterWithdrawalId" id="1" description="lists withdrawals after this one; absent for the first page" type="idOptional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="Balance" id="104" description="Returns an account's balance of one asset." sinceVersion="5" blockLength="8">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="assetId" id="2" description="the asset" type="u32"/>
+  </sbe:message>
+  <sbe:message name="HeldFunds" id="105" description="Lists the money that extensions and operators hold in an account." sinceVersion="5" blockLength="4">
+    <field name="accountId" id="1" description="the account" type="u32"/>
   </sbe:message>
   <sbe:message name="ListHolders" id="28" description="Lists the accounts that have a balance of an asset. Continue while the reply has a cursor, even after an empty page." sinceVersion="5" blockLength="12">
     <field name="assetId" id="1" description="the asset" type="u32"/>
@@ -274,6 +307,20 @@
       <data name="note" id="9" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>
     </group>
   </sbe:message>
+  <sbe:message name="BalanceState" id="106" description="Balance of one asset." sinceVersion="5" blockLength="24">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="assetId" id="2" description="the asset" type="u32"/>
+    <field name="free" id="3" description="the free balance (minor units of the asset)" type="u53"/>
+    <field name="held" id="4" description="the held balance (minor units of the asset)" type="u53"/>
+  </sbe:message>
+  <sbe:message name="HeldFundsList" id="107" description="Holds of an account, without those of orders and withdrawals." sinceVersion="5" blockLength="4">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <group name="holds" id="2" description="holds, the last changed last" dimensionType="groupSizeMax1000" blockLength="44">
+      <field name="assetId" id="1" description="the asset" type="u32"/>
+      <field name="amount" id="2" description="more than zero (minor units of the asset)" type="u53"/>
+      <field name="extension" id="3" description="the extension that holds it; absent for operators" type="ascii32Optional" presence="optional"/>
+    </group>
+  </sbe:message>
   <sbe:message name="AssetRetired" id="55" description="The asset no longer exists." sinceVersion="5" blockLength="4">
     <field name="assetId" id="1" description="the asset" type="u32"/>
   </sbe:message>
@@ -286,13 +333,14 @@
       <field name="held" id="3" description="the held balance, reserved for orders and holds (minor units of the asset)" type="u53"/>
     </group>
   </sbe:message>
-  <sbe:message name="BalanceChanged" id="60" description="A deposit, withdrawal or transfer changed a balance. Trades and fees are in the events of the orders." blockLength="33">
+  <sbe:message name="BalanceChanged" id="60" description="A deposit, withdrawal or transfer changed a balance. Trades and fees are in the events of the orders." blockLength="65">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="assetId" id="2" description="the asset" type="u32"/>
     <field name="reason" id="3" description="the cause of the change" type="BalanceReason"/>
     <field name="amount" id="4" description="more than zero (minor units of the asset)" type="u53"/>
     <field name="free" id="5" description="the free balance, which the account may spend or hold (minor units of the asset)" type="u53"/>
     <field name="held" id="6" description="the held balance, reserved for orders and holds (minor units of the asset)" type="u53"/>
+    <field name="extension" id="7" description="the extension that has caused it" type="ascii32Optional" presence="optional" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="PaidOut" id="61" description="The box office has paid out a customer's ticket refund in cash." sinceVersion="3" blockLength="20">
     <field name="principalId" id="1" description="the clerk" type="u32"/>

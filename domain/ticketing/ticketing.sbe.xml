@@ -898,11 +898,12 @@
   <sbe:message name="ResendOrder" id="401" description="Emails the valid tickets of an order to its buyer, or the reservation if it is unpaid." sinceVersion="4" blockLength="8">
     <field name="orderId" id="1" description="order id" type="id"/>
   </sbe:message>
-  <sbe:message name="PayOrder" id="402" description="Records a payment of an unpaid order, and issues its tickets once nothing is due. Before version 5, it takes only the whole amount, and cash or the terminal cancels the order's invoice." sinceVersion="4" blockLength="25">
+  <sbe:message name="PayOrder" id="402" description="Records a payment of an unpaid order, and issues its tickets once nothing is due. Before version 5, it takes only the whole amount, and cash or the terminal cancels the order's invoice." sinceVersion="4" blockLength="29">
     <field name="orderId" id="1" description="order id" type="id"/>
-    <field name="way" id="2" description="cash, terminal, or transfer for an order with an invoice" type="PaymentWay"/>
+    <field name="way" id="2" description="cash, terminal, transfer for an order with an invoice, or account for an extension" type="PaymentWay"/>
     <field name="amount" id="3" description="amount taken; only a transfer may exceed the amount due (minor units)" type="u53"/>
     <field name="dueAmount" id="4" description="amount due as the clerk has seen it; any other rejects the command (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
+    <field name="prepaidAccountId" id="5" description="the extension's own account that pays" type="u32Optional" presence="optional" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="CancelOrder" id="805" description="Cancels the unpaid part of an order: releases its seats, cancels its invoice and emails the buyer. Its deposits are owed back." sinceVersion="5" blockLength="8">
     <field name="orderId" id="1" description="order id" type="id"/>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="statement" id="11" version="1" description="Every change of an account's money, with its reason and the balance after it." byteOrder="littleEndian" headerType="messageHeader">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="statement" id="11" version="2" description="Every change of an account's money, with its reason and the balance after it." byteOrder="littleEndian" headerType="messageHeader">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>
@@ -66,20 +66,22 @@
     <field name="assetId" id="2" description="the asset" type="u32"/>
     <field name="cursor" id="3" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
     <field name="completeSinceUs" id="4" description="beginning of the known history; absent if the history is complete (microseconds since 1970)" type="u53Optional" presence="optional"/>
-    <group name="changes" id="5" description="changes, newest first" dimensionType="groupSizeMax1000" blockLength="33">
+    <group name="changes" id="5" description="changes, newest first" dimensionType="groupSizeMax1000" blockLength="65">
       <field name="timeUs" id="1" description="cluster time of the event (microseconds since 1970)" type="u53"/>
       <field name="reason" id="2" description="reason of the change" type="StatementReason"/>
       <field name="change" id="3" description="amount added to the balance; negative if it was taken from it (minor units of the asset)" type="i53"/>
       <field name="feeAmount" id="4" description="fee included in the change; negative if it was returned, and for a rebate (minor units of the asset)" type="i53"/>
       <field name="balance" id="5" description="balance after the change, free and held; absent if earlier changes are unknown (minor units of the asset)" type="u53Optional" presence="optional"/>
+      <field name="extension" id="6" description="the extension that has caused the change" type="ascii32Optional" presence="optional" sinceVersion="2"/>
     </group>
   </sbe:message>
-  <sbe:message name="StatementLine" id="41" description="A change, as the history stores it." blockLength="29">
+  <sbe:message name="StatementLine" id="41" description="A change, as the history stores it." blockLength="61">
     <field name="assetId" id="1" description="the asset" type="u32"/>
     <field name="reason" id="2" description="reason of the change" type="StatementReason"/>
     <field name="change" id="3" description="amount added to the balance; negative if it was taken from it (minor units of the asset)" type="i53"/>
     <field name="feeAmount" id="4" description="fee included in the change; negative if it was returned, and for a rebate (minor units of the asset)" type="i53"/>
     <field name="balance" id="5" description="balance after the change, free and held; absent if earlier changes are unknown (minor units of the asset)" type="u53Optional" presence="optional"/>
+    <field name="extension" id="6" description="the extension that has caused the change" type="ascii32Optional" presence="optional" sinceVersion="2"/>
   </sbe:message>
   <sbe:message name="ClosingBalances" id="42" description="Balances of an account from before its first change in an hour, as the history stores them." blockLength="1">
     <field name="isWhole" id="1" description="false if the balances of other assets are unknown" type="bool"/>

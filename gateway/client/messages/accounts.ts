@@ -52,6 +52,14 @@ export interface WithdrawalList extends JsonOf<Contract, "WithdrawalList"> {}
 export interface AssetRetired extends JsonOf<Contract, "AssetRetired"> {}
 export interface HolderList extends JsonOf<Contract, "HolderList"> {}
 
+export interface HoldFunds extends JsonOf<Contract, "HoldFunds"> {}
+export interface ReleaseFunds extends JsonOf<Contract, "ReleaseFunds"> {}
+export interface IssueAsset extends JsonOf<Contract, "IssueAsset"> {}
+export interface RedeemAsset extends JsonOf<Contract, "RedeemAsset"> {}
+export interface Balance extends JsonOf<Contract, "Balance"> {}
+export interface BalanceState extends JsonOf<Contract, "BalanceState"> {}
+export interface HeldFunds extends JsonOf<Contract, "HeldFunds"> {}
+export interface HeldFundsList extends JsonOf<Contract, "HeldFundsList"> {}
 export interface BalanceChanged extends JsonOf<Contract, "BalanceChanged"> {}
 export interface PaidOut extends JsonOf<Contract, "PaidOut"> {}
 export interface WithdrawalChanged extends JsonOf<Contract, "WithdrawalChanged"> {}
