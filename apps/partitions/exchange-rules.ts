@@ -32,7 +32,7 @@ const ONLY_IN_FIRST = [
   "access",
   ...under(
     "accounts",
-    `assets account my-accounts deposit credit-deposit withdraw transfer pay-outs
+    `assets account my-accounts deposit credit-deposit withdraw transfer pay-outs hold-funds release-funds issue-asset redeem-asset
     set-withdrawal-limit withdrawal-limits approve-withdrawal request-withdrawal approve-withdrawal-request
     cancel-withdrawal resolve-withdrawal withdrawals waiting-withdrawals`,
   ),
@@ -71,6 +71,8 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
     onlyInFirst: ONLY_IN_FIRST,
     joins: {
       "accounts.balances": sumsBy("assetId", "balances"),
+      "accounts.balance": sums,
+      "accounts.held-funds": rowsOfAll("holds"),
       "accounts.conservation": sumsBy("assetId", "assets"),
       "exchange.markets": rowsById("markets", "marketId"),
       "exchange.open-orders": rowsOfAll("orders"),

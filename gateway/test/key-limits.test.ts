@@ -31,7 +31,9 @@ const TABLE: readonly Row[] = [
   {
     right: "moveMoney",
     roles: ["operator"],
-    requests: { accounts: "deposit credit-deposit resolve-withdrawal" },
+    requests: {
+      accounts: "deposit credit-deposit resolve-withdrawal hold-funds release-funds issue-asset redeem-asset",
+    },
   },
   { right: "moveMoney", roles: ["operator", "clerk"], requests: { accounts: "withdraw" } },
   {
@@ -52,7 +54,7 @@ const TABLE: readonly Row[] = [
     right: "read",
     roles: "all",
     requests: {
-      accounts: "balances assets account my-accounts withdrawal-limits withdrawals",
+      accounts: "balance balances held-funds assets account my-accounts withdrawal-limits withdrawals",
       access: "fix-reports",
     },
   },

@@ -175,7 +175,7 @@ test("a hook gets plain values", () => {
       const tickets = [{ ...place, ticketId: 1, holdId: 1, fee: 240, customFields: {} }];
       expect(seen).toEqual([
         { ...facts, reason: "hold", isByOffice: false, previousCount: 0, tickets: [place], customFields: {} },
-        { ...facts, reason: "purchase", amount: 2_640, tickets, customFields: {} },
+        { ...facts, reason: "purchase", orderId: 1, amount: 2_640, tickets, customFields: {} },
         { ...facts, reason: "return", amount: 2_300, tickets },
       ]);
     },

@@ -18,7 +18,7 @@ test("a statement's line has the bytes that the contract's encoder writes", () =
     fc.property(line, (values) => {
       const { assetId, reason, change, feeAmount, balance } = values;
       const encoded = new MessageBuffer();
-      new encoders.StatementLine().claim(encoded).set(values);
+      new encoders.StatementLine().claim(encoded, 1).set(values);
       expect(writer.write(assetId, reason, change, feeAmount, balance).message()).toEqual(encoded.message());
     }),
   );

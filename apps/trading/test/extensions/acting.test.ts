@@ -266,7 +266,7 @@ test("hooks that multiply end while the position has room", () =>
       given(operator, "PlaceOrder", sell(ALICE, 1_000_000, 100));
       expect(when(operator, "PlaceOrder", buy(BOB, 1, 100)).events.length).toBeCloseTo(16_384, -2);
     },
-    { ...surviving, variants: [] },
+    { ...surviving, variants: "none" },
   ));
 
 test.each<[string, (context: Acting<ExchangeRequests>) => unknown]>([
