@@ -16,8 +16,14 @@ import {
 } from "../contract/fields.ts";
 import { assetsMax, HOLDERS_PAGE_MAX } from "./accounts-limits.ts";
 import { custody, extensionName } from "./custody/custody-definitions.ts";
-import { ACTING_EXTENSIONS, MANY_ASSETS, PAY_OUTS, WITHDRAWAL_LIMITS } from "./accounts-versions.ts";
-import { funding } from "./funding/funding-definitions.ts";
+import {
+  ACTING_EXTENSIONS,
+  MANY_ASSETS,
+  NAMED_MOVEMENTS,
+  PAY_OUTS,
+  WITHDRAWAL_LIMITS,
+} from "./accounts-versions.ts";
+import { funding, origin } from "./funding/funding-definitions.ts";
 import { accountsRejections } from "./accounts-rejections.ts";
 
 const accountId = u32("the account");
@@ -303,6 +309,8 @@ export const accountsContract = defineContract({
         free,
         held,
         extension: since(ACTING_EXTENSIONS, extensionName("the extension that has caused it")),
+        withdrawalId: since(NAMED_MOVEMENTS, origin.withdrawalId),
+        reference: since(NAMED_MOVEMENTS, origin.reference),
       },
     },
     PaidOut: {

@@ -16,3 +16,5 @@ export const FORGOTTEN_REFERENCES = 5;
 export const MANY_ASSETS = 5;
 /** Extensions send requests to their product, hold money and issue assets. */
 export const ACTING_EXTENSIONS = 5;
+/** Changes of balances name their deposit or withdrawal. */
+export const NAMED_MOVEMENTS = 5;

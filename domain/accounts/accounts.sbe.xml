@@ -333,7 +333,7 @@
       <field name="held" id="3" description="the held balance, reserved for orders and holds (minor units of the asset)" type="u53"/>
     </group>
   </sbe:message>
-  <sbe:message name="BalanceChanged" id="60" description="A deposit, withdrawal or transfer changed a balance. Trades and fees are in the events of the orders." blockLength="65">
+  <sbe:message name="BalanceChanged" id="60" description="A deposit, withdrawal or transfer changed a balance. Trades and fees are in the events of the orders." blockLength="73">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="assetId" id="2" description="the asset" type="u32"/>
     <field name="reason" id="3" description="the cause of the change" type="BalanceReason"/>
@@ -341,6 +341,8 @@
     <field name="free" id="5" description="the free balance, which the account may spend or hold (minor units of the asset)" type="u53"/>
     <field name="held" id="6" description="the held balance, reserved for orders and holds (minor units of the asset)" type="u53"/>
     <field name="extension" id="7" description="the extension that has caused it" type="ascii32Optional" presence="optional" sinceVersion="5"/>
+    <field name="withdrawalId" id="8" description="the withdrawal that was paid, or that came back" type="idOptional" presence="optional" sinceVersion="5"/>
+    <data name="reference" id="9" description="the provider's reference of the deposit or payout; empty without one" type="utf8Max300" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="PaidOut" id="61" description="The box office has paid out a customer's ticket refund in cash." sinceVersion="3" blockLength="20">
     <field name="principalId" id="1" description="the clerk" type="u32"/>

@@ -2,7 +2,13 @@ import type { Context } from "../contract/context.ts";
 import type { Extensions } from "../contract/services/extensions/extensions.ts";
 import { invariant } from "../contract/values/invariant.ts";
 import { type BalanceReason, encoders, RejectionCode } from "./accounts-messages.ts";
+import { NAMED_MOVEMENTS } from "./accounts-versions.ts";
 import type { Ledger } from "./ledger.ts";
+
+export interface Origin {
+  readonly withdrawalId?: number;
+  readonly reference?: string;
+}
 
 /** Checks and publishes the movements of money that commands of the accounts service ask for. */
 export class Movements {
@@ -47,7 +53,14 @@ export class Movements {
     reply.held = this.ledger.heldOf(accountId, assetId);
   }
 
-  publish(accountId: number, assetId: number, amount: number, reason: BalanceReason, context: Context): void {
+  publish(
+    accountId: number,
+    assetId: number,
+    amount: number,
+    reason: BalanceReason,
+    context: Context,
+    origin?: Origin,
+  ): void {
     const event = this.balanceChanged.publish(context);
     event.accountId = accountId;
     event.assetId = assetId;
@@ -57,5 +70,6 @@ export class Movements {
     event.held = this.ledger.heldOf(accountId, assetId);
     const actor = this.extensions?.actor;
     if (actor !== undefined) event.extension = actor.name;
+    if (origin !== undefined && context.version >= NAMED_MOVEMENTS) Object.assign(event, origin);
   }
 }

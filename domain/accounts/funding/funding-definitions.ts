@@ -37,6 +37,12 @@ const withdrawal = {
 };
 const since = FUNDING;
 
+/** Fields by which a movement is found in the provider's books. */
+export const origin = {
+  withdrawalId: optional(id("the withdrawal that was paid, or that came back")),
+  reference: utf8(NOTE_BYTES, "the provider's reference of the deposit or payout; empty without one"),
+};
+
 /** Parts of the accounts contract for deposits and withdrawals through a bank or another provider. */
 export const funding = {
   enums: {

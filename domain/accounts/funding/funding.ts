@@ -16,7 +16,7 @@ import {
 import { FORGOTTEN_REFERENCES, FUNDING } from "../accounts-versions.ts";
 import { EXTERNAL_ACCOUNT } from "../accounts.ts";
 import type { Ledger } from "../ledger.ts";
-import type { Movements } from "../movements.ts";
+import type { Movements, Origin } from "../movements.ts";
 import type { WithdrawalLimits } from "../withdrawal-limits.ts";
 import { DepositReferences, type ReferencesCopy } from "./deposit-references.ts";
 import { NOTE_BYTES, WITHDRAWALS_OF_ACCOUNT_MAX } from "./funding-definitions.ts";
@@ -65,7 +65,7 @@ export class Funding {
       if (!this.references.hasRoom(nowUs)) {
         return context.reject(RejectionCode.TooManyDeposits, this.references.bound.max);
       }
-      if (!this.credit(command, context)) return;
+      if (!this.credit(command, { reference }, context)) return;
       this.references.add(reference, { accountId, assetId, amount }, nowUs);
     } else if (before.accountId !== accountId || before.assetId !== assetId || before.amount !== amount) {
       return context.reject(RejectionCode.ReferenceTaken);
@@ -131,7 +131,8 @@ export class Funding {
     const withdrawal = this.find(withdrawalId, status === Returned ? Completed : Unknown, context);
     if (withdrawal === undefined) return;
     if (status === Returned) {
-      if (this.credit(withdrawal, context)) this.confirm({ ...withdrawal, status, note }, context);
+      if (this.credit(withdrawal, { withdrawalId }, context))
+        this.confirm({ ...withdrawal, status, note }, context);
     } else if (status !== Completed && status !== Failed) {
       context.reject(RejectionCode.WrongWithdrawalStatus, withdrawal.status);
     } else if (!withdrawal.isAbandoned) {
@@ -222,10 +223,12 @@ export class Funding {
   /** @returns false if it has rejected the command */
   private credit(
     { accountId, assetId, amount }: Pick<Withdrawal, "accountId" | "assetId" | "amount">,
+    origin: Origin,
     context: Context,
   ): boolean {
     const code = this.ledger.transfer(EXTERNAL_ACCOUNT, accountId, assetId, amount);
-    if (code === 0) this.movements.publish(accountId, assetId, amount, BalanceReason.Deposit, context);
+    if (code === 0)
+      this.movements.publish(accountId, assetId, amount, BalanceReason.Deposit, context, origin);
     else context.reject(code, code === RejectionCode.UnknownAsset ? assetId : amount);
     return code === 0;
   }
@@ -238,12 +241,15 @@ export class Funding {
 
   /** Frees the money of an open withdrawal, or takes it out of the cluster if it is completed. */
   private end(withdrawal: Withdrawal, status: WithdrawalStatus, note: string, context: Context): Withdrawal {
-    const { accountId, assetId, amount } = withdrawal;
+    const { withdrawalId, accountId, assetId, amount } = withdrawal;
     this.ledger.release(accountId, assetId, amount);
     if (status === Completed) {
       this.ledger.transfer(accountId, EXTERNAL_ACCOUNT, assetId, amount);
       this.ledger.owed.take(accountId, assetId, amount);
-      this.movements.publish(accountId, assetId, amount, BalanceReason.Withdrawal, context);
+      this.movements.publish(accountId, assetId, amount, BalanceReason.Withdrawal, context, {
+        withdrawalId,
+        reference: note,
+      });
     }
     return { ...withdrawal, status, note };
   }

@@ -1,6 +1,7 @@
 import { assetsMax } from "../accounts-limits.ts";
 import { accountsRejections } from "../accounts-rejections.ts";
 import { extensionName } from "../custody/custody-definitions.ts";
+import { origin } from "../funding/funding-definitions.ts";
 import { defineContract } from "../../contract/define-contract.ts";
 import { bool, enumOf, enumeration, group, i53, optional, since, u32, u53 } from "../../contract/fields.ts";
 import {
@@ -29,6 +30,8 @@ const line = {
     ),
   ),
   extension: since(2, extensionName("the extension that has caused the change")),
+  withdrawalId: since(2, origin.withdrawalId),
+  reference: since(2, origin.reference),
 };
 
 /** Statement of an account's money, as an accountant reads it. */
@@ -49,6 +52,7 @@ export const statementContract = defineContract({
       Tickets: [6, "purchase of tickets, by the account or from it"],
       Refund: [7, "refund of tickets"],
       TradeBusted: [8, "reversal of a trade that an operator busted"],
+      WithdrawalReturned: [9, "withdrawal that came back"],
     }),
   },
   queries: {

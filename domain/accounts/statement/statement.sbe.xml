@@ -17,6 +17,11 @@
     </composite>
     <type name="u53" primitiveType="uint64" maxValue="9007199254740991"/>
     <type name="i53" primitiveType="int64" minValue="-9007199254740991" maxValue="9007199254740991"/>
+    <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
+    <composite name="utf8Max300">
+      <type name="length" primitiveType="uint32" maxValue="300"/>
+      <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
+    </composite>
     <enum name="bool" encodingType="uint8" semanticType="Boolean">
       <validValue name="False">0</validValue>
       <validValue name="True">1</validValue>
@@ -37,6 +42,7 @@
       <validValue name="Tickets" description="purchase of tickets, by the account or from it">6</validValue>
       <validValue name="Refund" description="refund of tickets">7</validValue>
       <validValue name="TradeBusted" description="reversal of a trade that an operator busted">8</validValue>
+      <validValue name="WithdrawalReturned" description="withdrawal that came back">9</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
       <validValue name="Forbidden" description="Your roles do not allow this request.">1</validValue>
@@ -66,22 +72,26 @@
     <field name="assetId" id="2" description="the asset" type="u32"/>
     <field name="cursor" id="3" description="`cursor` of the request for the next page; absent on the last page" type="ascii32Optional" presence="optional"/>
     <field name="completeSinceUs" id="4" description="beginning of the known history; absent if the history is complete (microseconds since 1970)" type="u53Optional" presence="optional"/>
-    <group name="changes" id="5" description="changes, newest first" dimensionType="groupSizeMax1000" blockLength="65">
+    <group name="changes" id="5" description="changes, newest first" dimensionType="groupSizeMax1000" blockLength="73">
       <field name="timeUs" id="1" description="cluster time of the event (microseconds since 1970)" type="u53"/>
       <field name="reason" id="2" description="reason of the change" type="StatementReason"/>
       <field name="change" id="3" description="amount added to the balance; negative if it was taken from it (minor units of the asset)" type="i53"/>
       <field name="feeAmount" id="4" description="fee included in the change; negative if it was returned, and for a rebate (minor units of the asset)" type="i53"/>
       <field name="balance" id="5" description="balance after the change, free and held; absent if earlier changes are unknown (minor units of the asset)" type="u53Optional" presence="optional"/>
       <field name="extension" id="6" description="the extension that has caused the change" type="ascii32Optional" presence="optional" sinceVersion="2"/>
+      <field name="withdrawalId" id="7" description="the withdrawal that was paid, or that came back" type="idOptional" presence="optional" sinceVersion="2"/>
+      <data name="reference" id="8" description="the provider's reference of the deposit or payout; empty without one" type="utf8Max300" sinceVersion="2"/>
     </group>
   </sbe:message>
-  <sbe:message name="StatementLine" id="41" description="A change, as the history stores it." blockLength="61">
+  <sbe:message name="StatementLine" id="41" description="A change, as the history stores it." blockLength="69">
     <field name="assetId" id="1" description="the asset" type="u32"/>
     <field name="reason" id="2" description="reason of the change" type="StatementReason"/>
     <field name="change" id="3" description="amount added to the balance; negative if it was taken from it (minor units of the asset)" type="i53"/>
     <field name="feeAmount" id="4" description="fee included in the change; negative if it was returned, and for a rebate (minor units of the asset)" type="i53"/>
     <field name="balance" id="5" description="balance after the change, free and held; absent if earlier changes are unknown (minor units of the asset)" type="u53Optional" presence="optional"/>
     <field name="extension" id="6" description="the extension that has caused the change" type="ascii32Optional" presence="optional" sinceVersion="2"/>
+    <field name="withdrawalId" id="7" description="the withdrawal that was paid, or that came back" type="idOptional" presence="optional" sinceVersion="2"/>
+    <data name="reference" id="8" description="the provider's reference of the deposit or payout; empty without one" type="utf8Max300" sinceVersion="2"/>
   </sbe:message>
   <sbe:message name="ClosingBalances" id="42" description="Balances of an account from before its first change in an hour, as the history stores them." blockLength="1">
     <field name="isWhole" id="1" description="false if the balances of other assets are unknown" type="bool"/>

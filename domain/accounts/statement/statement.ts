@@ -95,15 +95,19 @@ export class StatementBook {
     // The event has the whole balance, which includes unknown earlier changes.
     this.balances.set(accountId, assetId, free + held);
     const [change, balance] = [isOut ? -amount : amount, free + held];
-    if (!event.hasExtension)
+    const { extension, withdrawalId, reference = "" } = event.toObject();
+    if (extension === undefined && withdrawalId === undefined && reference === "")
       return this.lines.append(accountId, this.line.write(assetId, REASONS[reason], change, 0, balance), at);
+    const isReturned = !isOut && withdrawalId !== undefined;
     const line = {
       assetId,
-      reason: REASONS[reason],
+      reason: isReturned ? StatementReason.WithdrawalReturned : REASONS[reason],
       change,
       feeAmount: 0,
       balance,
-      extension: event.extension,
+      extension,
+      withdrawalId,
+      reference,
     };
     new encoders.StatementLine().claim(this.namedLine, statementContract.version).set(line);
     this.lines.append(accountId, this.namedLine, at);

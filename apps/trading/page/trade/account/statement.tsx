@@ -35,6 +35,7 @@ const REASONS: Readonly<Record<Page["changes"][number]["reason"], string>> = {
   tickets: "tickets",
   refund: "ticket refund",
   tradeBusted: "busted trade",
+  withdrawalReturned: "returned withdrawal",
 };
 
 /** Choice of the statement's asset. */
@@ -71,10 +72,12 @@ export function Statement(): JSX.Element {
         <table>
           <ColumnHeads names={["Time", "Type", "Amount", "Fee included", "Balance"]} />
           <tbody>
-            {changes.map(({ timeUs, reason, change, feeAmount, balance, extension }, at) => (
+            {changes.map(({ timeUs, reason, change, feeAmount, balance, extension, reference }, at) => (
               <tr key={changes.length - at}>
                 <td class="dim">{momentText(timeUs)}</td>
-                <td>{extension?.replaceAll("-", " ") ?? REASONS[reason]}</td>
+                <td>
+                  {extension?.replaceAll("-", " ") ?? REASONS[reason]} {reference}
+                </td>
                 <td class={change < 0 ? "sell" : "buy"}>
                   {change > 0 && "+"}
                   {amountText(change, asset)}
