@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { hasChromium, launchChromium } from "@lockstep/test-kit/processes/chromium";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { WorkFolder } from "../../host/test/work-folder.ts";
 
@@ -126,5 +127,30 @@ test.each([
     ).toEqual([screens]);
     expect(await folder.runIn(like, "npx", "lockstep", ...command.split(" "))).toContain(answer);
     await folder.stopNodes();
+  },
+);
+
+test.skipIf(!hasChromium)(
+  "npx lockstep create --like prediction-market makes an extension with a screen, which dev reloads",
+  async () => {
+    const created = await folder.run("npx", "lockstep", "create", "odds", "--like", "prediction-market");
+    expect(created).toContain("  prediction-market.numbers.json\n");
+    expect(await folder.runIn("odds", "npm", "test")).toMatch(/Test Files .*1 passed/);
+    const [reader, browser] = [await PageRunner.in(folder), await launchChromium()];
+    onTestFinished(async () => void (await Promise.all([browser.close(), reader.stop()])));
+    await reader.type("cd odds");
+    await reader.type("npx lockstep dev");
+    const page = await browser.newPage();
+    page.setDefaultTimeout(90_000);
+    await page.goto(`${folder.url}/#predictions`);
+    await page.getByRole("textbox", { name: "Question" }).fill("Will it rain?");
+    await page.getByRole("button", { name: "Create" }).click();
+    await page.getByRole("button", { name: "Mint" }).click();
+    await page.getByText("10 YES, 10 NO").waitFor();
+
+    const path = join(folder.directory, "odds/prediction-market-ui.tsx");
+    writeFileSync(path, readFileSync(path, "utf8").replace("Your shares", "Holdings"));
+    await page.getByText("Holdings").waitFor();
+    expect(reader.transcript.match(/ runs at /g)).toHaveLength(1);
   },
 );

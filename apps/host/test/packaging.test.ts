@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { repositoryRoot } from "../node/application-folder.ts";
 import { repositoryFiles } from "../tools/fork/repository-files.ts";
@@ -36,7 +36,7 @@ test("the manual lists the entry points", () => {
 
 test("the samples of lockstep create, the examples and the extensions import only entry points", () => {
   // The examples' plays and workloads, and the tests of those that are no samples, check Lockstep itself.
-  const isExample = /^apps\/(examples|\w+\/extensions)\/(?!(.*\/)?test(ing)?\/).*\.ts$/;
+  const isExample = /^apps\/(examples|\w+\/extensions)\/(?!(.*\/)?test(ing)?\/).*\.tsx?$/;
   const texts = [
     ...sampleSources(repositoryRoot).flatMap(({ files }) => files.map(({ text }) => text)),
     ...repositoryFiles(repositoryRoot)
@@ -49,4 +49,13 @@ test("the samples of lockstep create, the examples and the extensions import onl
   const isAllowed = (name: string): boolean =>
     name in entryPointTable || name.startsWith("@lockstep/account/");
   expect(imported.filter((name) => !isAllowed(name))).toEqual([]);
+});
+
+test.each(sampleSources(repositoryRoot))("the sample $like has every source that it names", ({ files }) => {
+  const named = files
+    .filter(({ path }) => /\.tsx?$/.test(path))
+    .flatMap(({ path, text }) =>
+      Array.from(text.matchAll(/"(\.[\w./-]{1,99}\.tsx?)"/g), ([, name]) => join(dirname(path), name)),
+    );
+  expect(files.map(({ path }) => path)).toEqual(expect.arrayContaining(named));
 });

@@ -29,8 +29,8 @@ export function Table<Row>(props: {
   readonly rows: readonly Row[] | undefined;
   /** Cells by their headings. */
   readonly columns: Readonly<Record<string, (row: Row) => ComponentChildren>>;
-  /** Identifies a row, so that a control in it never passes to another row when the list changes. */
-  readonly keyOf: (row: Row) => string | number;
+  /** Identifies a row. Rows with controls need it, or input passes to another row when the list changes. */
+  readonly keyOf?: (row: Row) => string | number;
   /** Shown instead of an empty table. */
   readonly empty: string;
 }): JSX.Element {
@@ -50,8 +50,8 @@ export function Table<Row>(props: {
           </tr>
         </thead>
         <tbody>
-          {rows.map((row) => (
-            <tr key={keyOf(row)}>
+          {rows.map((row, at) => (
+            <tr key={keyOf?.(row) ?? at}>
               {columns.map(([heading, cell]) => (
                 <td key={heading}>{cell(row)}</td>
               ))}

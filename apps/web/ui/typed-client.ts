@@ -1,6 +1,5 @@
 import type { Api, ExtendedApi, FieldsOf, LockstepApi, LockstepClient } from "@lockstep/gateway/client";
 import type { TypedExtension } from "@lockstep/gateway/client/extended-api";
-import { loadReferenceData } from "@lockstep/web/page/session/reference-data.ts";
 import { client, isOnline } from "@lockstep/web/page/session/session.ts";
 import { signal } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
@@ -21,8 +20,6 @@ export interface TypedClient<A extends Api> {
     path: Path,
     fields: FieldsOf<A["queries"][Path]>,
   ) => QueryState<A["queries"][Path]["reply"]>;
-  /** Reloads the web UI's assets, markets and accounts, after a command that has created some. */
-  readonly reloadReferenceData: () => Promise<void>;
 }
 
 /** Returns the connection with the types of the products and of these extensions: `typedClient<[typeof loyalty]>()`. */
@@ -38,7 +35,6 @@ export function typedClient<
     query: (...request) => current().query(...request),
     subscribe: (...request) => current().subscribe(...request),
     useQuery,
-    reloadReferenceData: () => loadReferenceData(client.peek()!),
   };
   return untyped as never;
 }

@@ -74,7 +74,10 @@ async function askedSample(): Promise<string> {
     );
     return USUAL_SAMPLE;
   }
-  const lines = names.map((name, at) => `  ${at + 1}  ${name.padEnd(9)}${samples[name]!.doc}`);
+  const width = Math.max(...names.map(({ length }) => length)) + 2;
+  const lines = names.map(
+    (name, at) => `${String(at + 1).padStart(3)}  ${name.padEnd(width)}${samples[name]!.doc}`,
+  );
   console.log(`Which sample is closest to your service?\n\n${lines.join("\n")}\n`);
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
   try {
