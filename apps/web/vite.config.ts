@@ -37,7 +37,14 @@ const config: UserConfig = defineConfig({
   build: {
     target: "es2023",
     assetsInlineLimit: 0, // The page's policy does not allow scripts and fonts in data URLs.
-    modulePreload: { polyfill: false },
+    modulePreload: {
+      polyfill: false,
+      // A later part need not name the scripts of the first load again.
+      resolveDependencies: (_file, files, { hostType }) =>
+        hostType === "html"
+          ? files
+          : files.filter((file) => !/\/(shell|rolldown-runtime)-\w{7}\.js$/.test(file)),
+    },
     license: { fileName: "licenses.txt" }, // Licences of the bundled libraries, which they require.
     manifest: "manifest.json",
     rolldownOptions: {
@@ -50,8 +57,9 @@ const config: UserConfig = defineConfig({
         ...screenEntries(),
         ...scriptEntries(),
       },
-      // The first load names about fifty files, and their hashes do not compress.
+      // The first load names about fifty files, and their hashes hardly compress.
       output: {
+        hashCharacters: "hex",
         chunkFileNames: "assets/[name]-[hash:7].js",
         assetFileNames: "assets/[name]-[hash:7][extname]",
         // Later parts share many small modules with the first load, in which each would be a file and a request. So

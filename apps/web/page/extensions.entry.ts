@@ -9,6 +9,7 @@ addFeature({
       title: "Extensions",
       order: 95,
       roles: ["operator"],
+      isForStaff: true,
       load: async () => (await import("./contract/contract-screen.tsx")).loadContractScreen(),
     },
   ],

@@ -37,6 +37,9 @@ test.skipIf(!hasBrowser)(
     await page.keyboard.press("Enter");
     await panel.getByText("Save: done.").waitFor();
 
+    await page.setViewportSize({ width: 390, height: 844 });
+    for (const _ of ["collapse", "expand"]) await panel.getByText("Daily limit").click(); // The navigation must not cover it.
+
     await page.getByRole("link", { name: "Extensions" }).click();
     const generated = page.getByRole("form", { name: "Set daily limit" });
     await generated.getByLabel("Limit").fill("70000");
