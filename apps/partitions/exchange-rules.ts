@@ -1,3 +1,4 @@
+import { ID_PAGE_ROWS } from "@lockstep/domain/contract/values/id-pages";
 import { partitionOfMarket as market } from "@lockstep/domain/exchange/exchange-partition";
 import { partitionOfId as id } from "@lockstep/domain/partitions/partition-numbers";
 import {
@@ -73,7 +74,6 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       "accounts.balances": sumsBy("assetId", "balances"),
       "accounts.balance": sums,
       "accounts.held-funds": rowsOfAll("holds"),
-      "accounts.conservation": sumsBy("assetId", "assets"),
       "exchange.markets": rowsById("markets", "marketId"),
       "exchange.open-orders": rowsOfAll("orders"),
       "exchange.account-terms": anyOfAll,
@@ -101,6 +101,8 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
     ways: {
       "accounts.create-asset": copied(register),
       "accounts.retire-asset": inNone("no partition knows whether the others still use the asset"),
+      "accounts.balances": sumsByAsset("balances"),
+      "accounts.conservation": sumsByAsset("assets"),
       "accounts.list-holders": ofOneLog,
       "accounts.open-account": copied(register),
       "accounts.suspend-account": inAll(anyOfAll),
@@ -179,7 +181,13 @@ function copied(register: Pick<Register, "copy">): Way {
   };
 }
 
-/** Lists the markets. Only the whole list is the same for every request, and can stand in for a silent partition. */
+/** Adds up a page of each partition. Beyond the page size, a sum might lack the part of a partition. */
+function sumsByAsset(list: string): Way {
+  return (request) =>
+    inAll(sumsBy("assetId", list, request.fields["pageSize"] as number | undefined))(request);
+}
+
+/** Lists the markets. Only the plain first page is the same for every request, and can stand in for a silent partition. */
 function marketsOfAll(): Way {
   const whole = inAllAsLastKnown(rowsById("markets", "marketId"));
   return (request) => {
@@ -195,17 +203,28 @@ function marketsOfAll(): Way {
  * which refuses it.
  */
 const whereFewest: Way = async (request) => {
-  const answers = await request.queryAll("exchange.markets", {});
-  const silence = request.silenceIn(answers);
-  if (silence !== undefined) return silence;
-  const lists = answers.map(
-    (answer) => (request.replyIn(answer)?.fields["markets"] ?? []) as readonly Fields[],
-  );
-  const taken = lists.findIndex((markets) =>
-    markets.some(({ symbol }) => symbol === request.fields["symbol"]),
-  );
-  const fewest = Math.min(...lists.map(({ length }) => length));
-  return request.send(1 + (taken >= 0 ? taken : lists.findIndex(({ length }) => length === fewest)));
+  const counts = request.partitions.map(() => 0);
+  for (let afterId = 0; afterId < Infinity;) {
+    const answers = await request.queryAll("exchange.markets", afterId === 0 ? {} : { afterId });
+    const silence = request.silenceIn(answers);
+    if (silence !== undefined) return silence;
+    const lists = answers.map(
+      (answer) => (request.replyIn(answer)?.fields["markets"] ?? []) as readonly Fields[],
+    );
+    const taken = lists.findIndex((markets) =>
+      markets.some(({ symbol }) => symbol === request.fields["symbol"]),
+    );
+    if (taken >= 0) return request.send(1 + taken);
+    // All partitions continue where the first full page ends.
+    const endId = Math.min(
+      ...lists.map((markets) => Number(markets[ID_PAGE_ROWS - 1]?.["marketId"] ?? Infinity)),
+    );
+    for (const [at, markets] of lists.entries()) {
+      counts[at] += markets.filter(({ marketId }) => Number(marketId) <= endId).length;
+    }
+    afterId = endId;
+  }
+  return request.send(1 + counts.indexOf(Math.min(...counts)));
 };
 
 /** Finds an algo order among those of its account. Each partition numbers its own, so an id may name several. */

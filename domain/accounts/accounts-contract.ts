@@ -14,7 +14,8 @@ import {
   u53,
   u8,
 } from "../contract/fields.ts";
-import { assetsMax, HOLDERS_PAGE_MAX } from "./accounts-limits.ts";
+import { ID_PAGE_ROWS } from "../contract/values/id-pages.ts";
+import { HOLDERS_PAGE_MAX } from "./accounts-limits.ts";
 import { custody, extensionName } from "./custody/custody-definitions.ts";
 import {
   ACTING_EXTENSIONS,
@@ -34,6 +35,10 @@ const withdrawalLimit = optional(
   u53("daily limit for each account; absent: no limit", "minor units of the asset"),
 );
 const held = u53("the held balance, reserved for orders and holds", "minor units of the asset");
+const pageFields = laterFields(MANY_ASSETS, {
+  afterId: u32("id of the last asset on the previous page, if that was full"),
+  pageSize: u32("most assets in the reply, up to the default of 2,000"),
+});
 export const assetFields = {
   assetId,
   code: ascii(12, "code, such as USD"),
@@ -140,16 +145,13 @@ export const accountsContract = defineContract({
       id: 20,
       doc: "Lists the balances of an account that are not zero.",
       reply: "BalanceList",
-      fields: { accountId },
+      fields: { accountId, ...pageFields },
     },
     Assets: {
       id: 21,
-      doc: "Lists all assets, or a page of them.",
+      doc: "Lists the assets.",
       reply: "AssetList",
-      fields: laterFields(MANY_ASSETS, {
-        afterId: u32("lists the assets after the one with this id"),
-        pageSize: u32("most assets in the reply; absent for all"),
-      }),
+      fields: pageFields,
     },
     Account: {
       id: 22,
@@ -174,14 +176,14 @@ export const accountsContract = defineContract({
       doc: "Compares, for each asset, the net deposits with the sum of all balances. The two are equal.",
       roles: Role.Operator | Role.Viewer,
       reply: "ConservationReport",
-      fields: {},
+      fields: pageFields,
     },
     WithdrawalLimits: {
       id: 25,
       since: WITHDRAWAL_LIMITS,
       doc: "Lists the assets whose withdrawals have a limit.",
       reply: "WithdrawalLimitList",
-      fields: {},
+      fields: pageFields,
     },
     ...funding.queries,
     ...custody.queries,
@@ -214,13 +216,13 @@ export const accountsContract = defineContract({
     BalanceList: {
       id: 44,
       doc: "Balances by asset.",
-      fields: { accountId, balances: group(assetsMax, "balances, by asset id", { assetId, free, held }) },
+      fields: { accountId, balances: group(ID_PAGE_ROWS, "balances, by asset id", { assetId, free, held }) },
     },
     AssetList: {
       id: 45,
-      doc: "All assets.",
+      doc: "Assets by id.",
       fields: {
-        assets: group(assetsMax, "assets, by id", assetFields),
+        assets: group(ID_PAGE_ROWS, "assets, by id", assetFields),
       },
     },
     AccountState: {
@@ -259,13 +261,13 @@ export const accountsContract = defineContract({
       id: 51,
       since: WITHDRAWAL_LIMITS,
       doc: "Withdrawal limits.",
-      fields: { limits: group(assetsMax, "limits, by asset id", { assetId, amount }) },
+      fields: { limits: group(ID_PAGE_ROWS, "limits, by asset id", { assetId, amount }) },
     },
     ConservationReport: {
       id: 48,
       doc: "Net deposits and balances of each asset.",
       fields: {
-        assets: group(assetsMax, "assets, by id", {
+        assets: group(ID_PAGE_ROWS, "assets, by id", {
           assetId,
           deposited: i53("deposits less withdrawals", "minor units of the asset"),
           free: u53("free in all accounts", "minor units of the asset"),

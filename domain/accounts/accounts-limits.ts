@@ -21,7 +21,7 @@ export const fundingLimits: FundingLimits = {
   openWithdrawalsMax: 25_000,
 };
 
-/** Most assets at a time, including the unused id 0. One reply can list them all. */
+/** Most assets at a time, including the unused id 0. A message of the history lists the balances of all. */
 export const assetsMax = 65_001;
 /** Most accounts on a page of `ListHolders`. */
 export const HOLDERS_PAGE_MAX = 1_000;

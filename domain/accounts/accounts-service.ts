@@ -35,6 +35,7 @@ import { FORGOTTEN_REFERENCES, MORE_DECIMALS, PAY_OUTS } from "./accounts-versio
 import { invariant } from "../contract/values/invariant.ts";
 import { skippedIds } from "../contract/values/restored-ids.ts";
 import { WithdrawalLimits, type WithdrawalsCopy } from "./withdrawal-limits.ts";
+import { pageOfIds } from "../contract/values/id-pages.ts";
 
 const DECIMALS_MAX_1 = 18;
 /**
@@ -214,7 +215,7 @@ export class AccountsOffice implements Omit<
   onBalances(query: Decoder<"Balances">, context: Context): void {
     const { accountId } = query;
     if (!this.movements.mayAct(accountId, context)) return;
-    const balances = this.ledger.assetsOf(accountId).map((assetId) => {
+    const balances = pageOfIds(this.ledger.assetsOf(accountId), query.toObject()).map((assetId) => {
       return {
         assetId,
         free: this.ledger.freeOf(accountId, assetId),
@@ -247,11 +248,8 @@ export class AccountsOffice implements Omit<
   }
 
   onAssets(query: Decoder<"Assets">, context: Context): void {
-    const { afterId = 0, pageSize } = query.toObject();
-    const assetIds = this.ledger.assetIds().filter((assetId) => assetId > afterId);
-    const assets = assetIds
-      .slice(0, pageSize)
-      .map((assetId) => ({ assetId, ...this.ledger.assetAt(assetId) }));
+    const assetIds = pageOfIds(this.ledger.assetIds(), query.toObject());
+    const assets = assetIds.map((assetId) => ({ assetId, ...this.ledger.assetAt(assetId) }));
     new encoders.AssetList().reply(context).set({ assets });
   }
 
@@ -277,9 +275,9 @@ export class AccountsOffice implements Omit<
     });
   }
 
-  onConservation(_query: Decoder<"Conservation">, context: Context): void {
+  onConservation(query: Decoder<"Conservation">, context: Context): void {
     const { assets } = new encoders.ConservationReport().reply(context);
-    for (const assetId of this.ledger.assetIds()) {
+    for (const assetId of pageOfIds(this.ledger.assetIds(), query.toObject())) {
       const asset = assets.add();
       asset.assetId = assetId;
       asset.deposited = 0 - this.ledger.freeOf(EXTERNAL_ACCOUNT, assetId);

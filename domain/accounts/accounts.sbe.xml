@@ -29,9 +29,9 @@
     <type name="ascii32Optional" primitiveType="char" length="32" presence="optional" characterEncoding="US-ASCII"/>
     <type name="u32Optional" primitiveType="uint32" presence="optional"/>
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
-    <composite name="groupSizeMax65001">
+    <composite name="groupSizeMax2000">
       <type name="blockLength" primitiveType="uint16"/>
-      <type name="numInGroup" primitiveType="uint16" maxValue="65001"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="2000"/>
     </composite>
     <composite name="groupSizeMax1000">
       <type name="blockLength" primitiveType="uint16"/>
@@ -178,12 +178,14 @@
   <sbe:message name="RetireAsset" id="14" description="Removes an asset that no account holds and no market or show uses. Its code is free again; its id is never reused." sinceVersion="5" blockLength="4">
     <field name="assetId" id="1" description="the asset" type="u32"/>
   </sbe:message>
-  <sbe:message name="Balances" id="20" description="Lists the balances of an account that are not zero." blockLength="4">
+  <sbe:message name="Balances" id="20" description="Lists the balances of an account that are not zero." blockLength="12">
     <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="afterId" id="2" description="id of the last asset on the previous page, if that was full" type="u32Optional" presence="optional" sinceVersion="5"/>
+    <field name="pageSize" id="3" description="most assets in the reply, up to the default of 2,000" type="u32Optional" presence="optional" sinceVersion="5"/>
   </sbe:message>
-  <sbe:message name="Assets" id="21" description="Lists all assets, or a page of them." blockLength="8">
-    <field name="afterId" id="1" description="lists the assets after the one with this id" type="u32Optional" presence="optional" sinceVersion="5"/>
-    <field name="pageSize" id="2" description="most assets in the reply; absent for all" type="u32Optional" presence="optional" sinceVersion="5"/>
+  <sbe:message name="Assets" id="21" description="Lists the assets." blockLength="8">
+    <field name="afterId" id="1" description="id of the last asset on the previous page, if that was full" type="u32Optional" presence="optional" sinceVersion="5"/>
+    <field name="pageSize" id="2" description="most assets in the reply, up to the default of 2,000" type="u32Optional" presence="optional" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="Account" id="22" description="Returns the owner of an account." blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
@@ -192,8 +194,14 @@
     <field name="afterAccountId" id="1" description="lists accounts after this one; absent for the first page" type="u32Optional" presence="optional" sinceVersion="2"/>
     <field name="ownerPrincipalId" id="2" description="lists the accounts of this principal, for an operator; absent for the caller's" type="u32Optional" presence="optional" sinceVersion="3"/>
   </sbe:message>
-  <sbe:message name="Conservation" id="24" description="Compares, for each asset, the net deposits with the sum of all balances. The two are equal." blockLength="0"/>
-  <sbe:message name="WithdrawalLimits" id="25" description="Lists the assets whose withdrawals have a limit." sinceVersion="3" blockLength="0"/>
+  <sbe:message name="Conservation" id="24" description="Compares, for each asset, the net deposits with the sum of all balances. The two are equal." blockLength="8">
+    <field name="afterId" id="1" description="id of the last asset on the previous page, if that was full" type="u32Optional" presence="optional" sinceVersion="5"/>
+    <field name="pageSize" id="2" description="most assets in the reply, up to the default of 2,000" type="u32Optional" presence="optional" sinceVersion="5"/>
+  </sbe:message>
+  <sbe:message name="WithdrawalLimits" id="25" description="Lists the assets whose withdrawals have a limit." sinceVersion="3" blockLength="8">
+    <field name="afterId" id="1" description="id of the last asset on the previous page, if that was full" type="u32Optional" presence="optional" sinceVersion="5"/>
+    <field name="pageSize" id="2" description="most assets in the reply, up to the default of 2,000" type="u32Optional" presence="optional" sinceVersion="5"/>
+  </sbe:message>
   <sbe:message name="Withdrawals" id="26" description="Lists the last withdrawals that an account has requested, newest first." sinceVersion="4" blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
   </sbe:message>
@@ -230,14 +238,14 @@
   </sbe:message>
   <sbe:message name="BalanceList" id="44" description="Balances by asset." blockLength="4">
     <field name="accountId" id="1" description="the account" type="u32"/>
-    <group name="balances" id="2" description="balances, by asset id" dimensionType="groupSizeMax65001" blockLength="20">
+    <group name="balances" id="2" description="balances, by asset id" dimensionType="groupSizeMax2000" blockLength="20">
       <field name="assetId" id="1" description="the asset" type="u32"/>
       <field name="free" id="2" description="the free balance, which the account may spend or hold (minor units of the asset)" type="u53"/>
       <field name="held" id="3" description="the held balance, reserved for orders and holds (minor units of the asset)" type="u53"/>
     </group>
   </sbe:message>
-  <sbe:message name="AssetList" id="45" description="All assets." blockLength="0">
-    <group name="assets" id="1" description="assets, by id" dimensionType="groupSizeMax65001" blockLength="17">
+  <sbe:message name="AssetList" id="45" description="Assets by id." blockLength="0">
+    <group name="assets" id="1" description="assets, by id" dimensionType="groupSizeMax2000" blockLength="17">
       <field name="assetId" id="1" description="the asset" type="u32"/>
       <field name="code" id="2" description="code, such as USD" type="ascii12"/>
       <field name="decimals" id="3" description="decimal places in the display of amounts" type="u8"/>
@@ -265,13 +273,13 @@
     <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
   </sbe:message>
   <sbe:message name="WithdrawalLimitList" id="51" description="Withdrawal limits." sinceVersion="3" blockLength="0">
-    <group name="limits" id="1" description="limits, by asset id" dimensionType="groupSizeMax65001" blockLength="12">
+    <group name="limits" id="1" description="limits, by asset id" dimensionType="groupSizeMax2000" blockLength="12">
       <field name="assetId" id="1" description="the asset" type="u32"/>
       <field name="amount" id="2" description="more than zero (minor units of the asset)" type="u53"/>
     </group>
   </sbe:message>
   <sbe:message name="ConservationReport" id="48" description="Net deposits and balances of each asset." blockLength="0">
-    <group name="assets" id="1" description="assets, by id" dimensionType="groupSizeMax65001" blockLength="28">
+    <group name="assets" id="1" description="assets, by id" dimensionType="groupSizeMax2000" blockLength="28">
       <field name="assetId" id="1" description="the asset" type="u32"/>
       <field name="deposited" id="2" description="deposits less withdrawals (minor units of the asset)" type="i53"/>
       <field name="free" id="3" description="free in all accounts (minor units of the asset)" type="u53"/>

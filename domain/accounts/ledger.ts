@@ -243,9 +243,9 @@ export class Ledger implements Accounts {
     this.balances.forget(assetId);
   }
 
-  /** Lists the ids of all assets, in order. */
-  assetIds(): number[] {
-    return [...this.assets.keys()];
+  /** Iterates over the ids of all assets, in order. */
+  assetIds(): Iterable<number> {
+    return this.assets.keys();
   }
 
   /** Lists the assets of which an account has a balance, by id. */

@@ -5,6 +5,7 @@ import { type Decoder, encoders, RejectionCode } from "./accounts-messages.ts";
 import { WITHDRAWAL_LIMITS } from "./accounts-versions.ts";
 import type { Ledger } from "./ledger.ts";
 import { balanceKey } from "./balances/balance-key.ts";
+import { pageOfIds } from "../contract/values/id-pages.ts";
 
 const limits = new StoredEntity("withdrawalLimit", { assetId: key, amount: number });
 type Limit = Readonly<StoredIn<typeof limits>>;
@@ -56,8 +57,9 @@ export class WithdrawalLimits {
     new encoders.WithdrawalApproved().reply(context).set({ accountId, assetId, amount });
   }
 
-  onWithdrawalLimits(_query: Decoder<"WithdrawalLimits">, context: Context): void {
-    const list = [...this.limits.values()].toSorted((one, other) => one.assetId - other.assetId);
+  onWithdrawalLimits(query: Decoder<"WithdrawalLimits">, context: Context): void {
+    const assetIds = [...this.limits.keys()].toSorted((one, other) => one - other);
+    const list = pageOfIds(assetIds, query.toObject()).map((assetId) => this.limits.get(assetId)!);
     new encoders.WithdrawalLimitList().reply(context).set({ limits: list });
   }
 

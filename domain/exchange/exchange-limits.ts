@@ -3,7 +3,7 @@
  * on every node, and changing one needs a new version of the service. Tests use smaller ones.
  */
 export interface ExchangeLimits {
-  /** Markets at a time: as many as one reply can list. */
+  /** Markets at a time: fewer than `MARKET_SLOTS`. */
   readonly marketsMax: number;
   /** Open orders: an order id has 24 bits for the slot of its order. */
   readonly ordersMax: number;

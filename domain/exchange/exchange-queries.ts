@@ -29,6 +29,7 @@ import {
 } from "./orders/order-flags.ts";
 import type { OrderFields } from "./orders/order-fields.ts";
 import { NO_BID, NO_OFFER } from "./markets/price-ladder.ts";
+import { pageOfIds } from "../contract/values/id-pages.ts";
 
 /** Single orders of each side in a snapshot of a book. */
 const BOOK_SNAPSHOT_ORDERS_MAX = 10_000;
@@ -138,10 +139,10 @@ export class ExchangeQueries {
   }
 
   onMarkets(query: Decoder<"Markets">, context: Context): void {
-    const { afterId = 0, pageSize } = query.toObject();
-    const listed = this.trading.markets.all().filter(({ id }) => id > afterId);
+    const ids = this.trading.markets.all().map(({ id }) => id);
     const { markets } = new encoders.MarketList().reply(context);
-    for (const market of listed.slice(0, pageSize)) {
+    for (const id of pageOfIds(ids, query.toObject())) {
+      const market = this.trading.markets.find(id)!;
       const entry = markets.add();
       entry.marketId = market.id;
       Object.assign(entry, toldRules(market.rules));

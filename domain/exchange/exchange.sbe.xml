@@ -52,9 +52,9 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="20000"/>
     </composite>
-    <composite name="groupSizeMax65000">
+    <composite name="groupSizeMax2000">
       <type name="blockLength" primitiveType="uint16"/>
-      <type name="numInGroup" primitiveType="uint16" maxValue="65000"/>
+      <type name="numInGroup" primitiveType="uint16" maxValue="2000"/>
     </composite>
     <composite name="groupSizeMax100">
       <type name="blockLength" primitiveType="uint16"/>
@@ -454,9 +454,9 @@
   <sbe:message name="TopOfBook" id="23" description="Best bid and best offer of a market." blockLength="4">
     <field name="marketId" id="1" description="the market" type="u32"/>
   </sbe:message>
-  <sbe:message name="Markets" id="24" description="All markets, or a page of them." blockLength="8">
-    <field name="afterId" id="1" description="lists the markets after the one with this id" type="u32Optional" presence="optional" sinceVersion="5"/>
-    <field name="pageSize" id="2" description="most markets in the reply; absent for all" type="u32Optional" presence="optional" sinceVersion="5"/>
+  <sbe:message name="Markets" id="24" description="Markets by id." blockLength="8">
+    <field name="afterId" id="1" description="id of the last market on the previous page, if that was full" type="u32Optional" presence="optional" sinceVersion="5"/>
+    <field name="pageSize" id="2" description="most markets in the reply, up to the default of 2,000" type="u32Optional" presence="optional" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="Market" id="25" description="Rules and state of a market." blockLength="4">
     <field name="marketId" id="1" description="the market" type="u32"/>
@@ -656,7 +656,7 @@
     <field name="offerQuantityLots" id="6" description="quantity at the best offer (lots)" type="u53"/>
   </sbe:message>
   <sbe:message name="MarketList" id="49" description="All markets." blockLength="0">
-    <group name="markets" id="1" description="markets, by id" dimensionType="groupSizeMax65000" blockLength="113">
+    <group name="markets" id="1" description="markets, by id" dimensionType="groupSizeMax2000" blockLength="113">
       <field name="marketId" id="1" description="the market" type="u32"/>
       <field name="symbol" id="2" description="unique name of the market, such as AAPL-USD" type="ascii16"/>
       <field name="baseAssetId" id="3" description="asset that is traded" type="u32"/>

@@ -46,9 +46,9 @@ export function newestRowsOfAll(list: string, time: string): Join {
 }
 
 /** Makes one row for each value of some fields, with the sums of all others. */
-export function sumsBy(by: string | readonly string[], list: string): Join {
+export function sumsBy(by: string | readonly string[], list: string, limit: number = Infinity): Join {
   const names = [by].flat();
-  return (replies) => {
+  return (replies, message) => {
     const rows = new Map<string, Fields>();
     for (const row of replies.flatMap((reply) => rowsIn(reply, list))) {
       const key = names.map((name) => row[name]).join();
@@ -58,7 +58,7 @@ export function sumsBy(by: string | readonly string[], list: string): Join {
     const inOrder = [...rows.values()].toSorted(
       (one, other) => Number(one[names[0]]) - Number(other[names[0]]),
     );
-    return { ...headOf(replies), [list]: inOrder };
+    return { ...headOf(replies), [list]: inOrder.slice(0, Math.min(limit, rowsMaxOf(message, list))) };
   };
 }
 

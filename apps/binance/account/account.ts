@@ -4,6 +4,7 @@ import { wantedSymbols } from "../markets/wanted-symbols.ts";
 import type { BinanceRequest } from "../requests/binance-request.ts";
 import { orderLimitsOf } from "../requests/usage.ts";
 import { isListed } from "../markets/symbols.ts";
+import { allBalances } from "@lockstep/gateway/client/units/all-rows";
 
 /** Formats a market's fees with all the members that Binance has for its kinds of fees. */
 export function commissionOf({ terms }: Market): Record<string, object> {
@@ -34,9 +35,9 @@ export async function account(request: BinanceRequest): Promise<object> {
   const { exchange, parameters, caller } = request;
   const accountId = await request.accountId();
   const omitsZeros = parameters.choice("omitZeroBalances", { TRUE: true, FALSE: false }) ?? false;
-  const [{ assets, all }, { balances }, { suspended }] = await Promise.all([
+  const [{ assets, all }, balances, { suspended }] = await Promise.all([
     exchange.markets(),
-    exchange.query(caller, "accounts.balances", { accountId }),
+    allBalances((page) => exchange.query(caller, "accounts.balances", { accountId, ...page })),
     exchange.query(caller, "accounts.account", { accountId }),
   ]);
   // Fees belong to markets, so an account shows the highest of them.

@@ -5,6 +5,7 @@ import type { Exchange } from "../exchange.ts";
 import { withPending } from "../orders/order-queries.ts";
 import { ChannelFeed, type EventOf } from "../streams/channel-feed.ts";
 import { OrderReports } from "./order-reports.ts";
+import { allBalances } from "@lockstep/gateway/client/units/all-rows";
 
 export interface UserStreamOptions {
   readonly exchange: Exchange;
@@ -168,7 +169,9 @@ export class UserStream {
   async #readBalances(minPosition: number): Promise<Map<number, Balance>> {
     const { exchange, principal, accountId } = this.#options;
     const read = { consistency: "local", minPosition } as const;
-    const { balances } = await exchange.query(principal, "accounts.balances", { accountId }, read);
+    const balances = await allBalances((page) =>
+      exchange.query(principal, "accounts.balances", { accountId, ...page }, read),
+    );
     return new Map(balances.map((balance) => [balance.assetId, balance]));
   }
 

@@ -6,7 +6,8 @@ type Row = readonly [id: number, name: string];
 test("a long list gets new rows at once, and loses former ones when their name is taken or it has aged", async () => {
   let rows = Array.from({ length: 2_500 }, (_, at): Row => [at + 1, `A${at + 1}`]);
   const list = new GrowingList<Row>(
-    ({ afterId = 0, pageSize }) => Promise.resolve(rows.filter(([id]) => id > afterId).slice(0, pageSize)),
+    ({ afterId = 0, pageSize = 2_000 }) =>
+      Promise.resolve(rows.filter(([id]) => id > afterId).slice(0, pageSize)),
     (row) => row,
   );
   await list.load(0);

@@ -57,10 +57,10 @@ export class ImportAccount {
 
 /** @throws LockstepError if there is no such market */
 export async function marketOn(channel: ClusterChannel, name: string): Promise<Market> {
-  const ask = async (path: string): Promise<object> =>
+  const ask = async (path: string, page: object): Promise<object> =>
     path === "exchange.markets"
-      ? accepted(await new ExchangeClient(channel).markets({}))
-      : accepted(await new AccountsClient(channel).assets({}));
+      ? accepted(await new ExchangeClient(channel).markets(page))
+      : accepted(await new AccountsClient(channel).assets(page));
   return marketNamed(await marketsFrom(ask), name);
 }
 
@@ -81,7 +81,7 @@ export function lobsterTickOf(market: Market): number {
 }
 
 /** @param ask sends the queries `exchange.markets` and `accounts.assets` */
-function marketsFrom(ask: (path: string) => Promise<object>): Promise<Markets> {
+function marketsFrom(ask: (path: string, page: object) => Promise<object>): Promise<Markets> {
   return Markets.load({ query: ask } as Pick<Requester<LockstepApi>, "query">);
 }
 

@@ -5,6 +5,7 @@ import { firstAccount } from "@lockstep/cli/connection/first-account";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
 import { textTable } from "@lockstep/cli/output/text-table";
 import { addOrderCommands } from "./order-commands.ts";
+import { allBalances } from "@lockstep/gateway/client/units/all-rows";
 
 /**
  * Adds the commands that show markets, order books and balances. Prices and quantities are decimals here, and ticks and
@@ -65,8 +66,8 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .action(async (options: { account?: number }) => {
       const client = await cluster.gatewayClient();
       const accountId = options.account ?? (await firstAccount(client));
-      const [{ balances }, { assets }] = await Promise.all([
-        client.query("accounts.balances", { accountId }),
+      const [balances, { assets }] = await Promise.all([
+        allBalances((page) => client.query("accounts.balances", { accountId, ...page })),
         Markets.load(client),
       ]);
       const rows = balances.map(({ assetId, free, held }) => {

@@ -1,6 +1,14 @@
-import type { Asset } from "@lockstep/gateway/client";
+import type { Asset, LockstepApi, Requester } from "@lockstep/gateway/client";
 import { Market, type MarketTerms } from "./market.ts";
 import type { exchangeHistory } from "./trading-api.ts";
+import { allRows } from "@lockstep/gateway/client/units/all-rows";
+
+export function allMarkets(client: Pick<Requester<LockstepApi>, "query">): Promise<readonly MarketTerms[]> {
+  return allRows(
+    async (page) => (await client.query("exchange.markets", page)).markets,
+    (row) => row.marketId,
+  );
+}
 
 /**
  * Gives delisted markets their assets, which may be retired. It leaves out a market whose asset was retired so

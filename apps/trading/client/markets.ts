@@ -1,7 +1,8 @@
 import { type Asset, Assets, type LockstepApi, type Requester } from "@lockstep/gateway/client";
 import { findNamed } from "@lockstep/gateway/client/units/names";
-import type { Market } from "./market.ts";
-import { marketsOf } from "./market-lists.ts";
+import type { Market, MarketTerms } from "./market.ts";
+import { allMarkets, marketsOf } from "./market-lists.ts";
+import { allAssets } from "@lockstep/gateway/client/units/all-rows";
 
 /** All markets and assets of an exchange, by symbol, code or id. */
 export class Markets {
@@ -11,10 +12,10 @@ export class Markets {
   ) {}
 
   static async load(client: Pick<Requester<LockstepApi>, "query">): Promise<Markets> {
-    const [{ markets }, { assets }] = await Promise.all([
-      client.query("exchange.markets", {}),
-      client.query("accounts.assets", {}),
-    ]);
+    return Markets.of(...(await Promise.all([allMarkets(client), allAssets(client)])));
+  }
+
+  static of(markets: readonly MarketTerms[], assets: readonly Asset[]): Markets {
     return new Markets(marketsOf(markets, assets), assets);
   }
 

@@ -9,6 +9,7 @@ import type {
   LockstepError,
 } from "@lockstep/gateway/client";
 import { settledFromOutside } from "@lockstep/gateway/client/requests/promise";
+import { allBalances } from "@lockstep/gateway/client/units/all-rows";
 
 type OrderEvent = ChannelEvent<exchange.Api["channels"]["exchange.orders"]["events"]>;
 /** Events that tell all of their effect on an order. After others, also those of newer versions, the account loads its orders again. */
@@ -148,7 +149,9 @@ export class OwnAccount {
     const { accountId } = this;
     // A local answer waits until the node has applied the commands, and arrives after their events.
     const options = { consistency: "local" } as const;
-    this.balances = (await this.#client.query("accounts.balances", { accountId }, options)).balances;
+    this.balances = await allBalances((page) =>
+      this.#client.query("accounts.balances", { accountId, ...page }, options),
+    );
     this.#changed();
   }
 
@@ -233,7 +236,9 @@ export class OwnAccount {
     do {
       minPosition = this.#movedPosition;
       const options = { consistency: "local", minPosition } as const;
-      const { balances } = await this.#client.query("accounts.balances", { accountId }, options);
+      const balances = await allBalances((page) =>
+        this.#client.query("accounts.balances", { accountId, ...page }, options),
+      );
       if (JSON.stringify(balances) !== JSON.stringify(this.balances)) this.balances = balances;
     } while (minPosition < this.#movedPosition);
     if (this.balances !== before) this.#changed();

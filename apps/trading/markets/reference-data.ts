@@ -15,6 +15,8 @@ export class ReferenceData {
   readonly #cache: CachedList<Markets>;
   readonly #assets: GrowingList<Asset>;
   readonly #markets: GrowingList<MarketTerms>;
+  /** Last result and what it was made of. Callers index each new one, which takes long with many markets. */
+  #last: { readonly sources: readonly unknown[]; readonly markets: Markets } | undefined;
   /** Ids of delisted markets. */
   #goneIds: ReadonlySet<number> = new Set();
 
@@ -41,11 +43,20 @@ export class ReferenceData {
   }
 
   async #load(): Promise<Markets> {
-    const query = async (path: string): Promise<never> =>
-      (path === "accounts.assets"
-        ? { assets: await this.#assets.load() }
-        : { markets: await this.#markets.load() }) as never;
-    const [live, former] = await Promise.all([Markets.load({ query }), this.#former()]);
+    const [markets, assets, former] = await Promise.all([
+      this.#markets.load(),
+      this.#assets.load(),
+      this.#former(),
+    ]);
+    // An asset never changes, and its id is higher than all before it.
+    const sources = [markets, assets.length, assets.at(-1)?.assetId, JSON.stringify(former)];
+    if (this.#last?.sources.every((source, at) => source === sources[at]) !== true) {
+      this.#last = { sources, markets: this.#withFormer(Markets.of(markets, assets), former) };
+    }
+    return this.#last.markets;
+  }
+
+  #withFormer(live: Markets, former: Partial<exchangeHistory.FormerMarketList>): Markets {
     const gone = formerMarketsOf(former, live.assets);
     this.#goneIds = new Set(gone.map(({ marketId }) => marketId));
     return {

@@ -2,6 +2,7 @@ import type { LockstepClient, MarketTerms } from "../client/index.ts";
 import { type Signal, signal } from "@preact/signals";
 import { assets } from "@lockstep/web/page/session/reference-data.ts";
 import { MarketUnits } from "./market-units.ts";
+import { allMarkets } from "../client/market-lists.ts";
 
 export interface Market extends MarketTerms {
   readonly units: MarketUnits;
@@ -14,10 +15,10 @@ export const markets: Signal<readonly Market[]> = signal([]);
 
 /** Loads the markets with the page's reference data. @returns a function that publishes them once the assets are known */
 export async function loadMarkets(client: LockstepClient): Promise<() => void> {
-  const list = await client.query("exchange.markets", {});
+  const list = await allMarkets(client);
   return () => {
     const byId = assets.peek();
-    markets.value = list.markets.flatMap((market) => {
+    markets.value = list.flatMap((market) => {
       const [base, quote] = [byId.get(market.baseAssetId), byId.get(market.quoteAssetId)];
       if (base === undefined || quote === undefined) return []; // It came or went between the two queries.
       return { ...market, units: new MarketUnits(market, base, quote) };

@@ -2,6 +2,7 @@ import { modelOf } from "@lockstep/test-kit/models/models";
 import { simulateCluster } from "@lockstep/test-kit/simulator/cluster-simulation";
 import { expect, test } from "vitest";
 import { ExchangeWorkload } from "../testing/workloads/exchange-workload.ts";
+import { ListingWorkload } from "../testing/workloads/listing-workload.ts";
 
 test.each([
   [1, 3],
@@ -11,6 +12,11 @@ test.each([
   expect(result.violation?.message).toBeUndefined();
   expect(result.acknowledged).toBeGreaterThan(5);
   expect(result.judged).toBeGreaterThan(0);
+});
+
+test("nodes with and without the core agree while assets and markets come and go", () => {
+  const result = simulateCluster(1, { workload: new ListingWorkload(), seconds: 2, nodes: 3 });
+  expect(result.violation?.message).toBeUndefined();
 });
 
 test("the same seed is the same run, and another seed another one", () => {

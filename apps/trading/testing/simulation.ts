@@ -6,6 +6,7 @@ import { decoders } from "@lockstep/domain/exchange/exchange-messages";
 import { orderBookModel } from "./models/order-book-model.ts";
 import { ExchangeWorkload } from "./workloads/exchange-workload.ts";
 import { ExtendedWorkload } from "./workloads/extended-workload.ts";
+import { ListingWorkload } from "./workloads/listing-workload.ts";
 import { QuotingWorkload } from "./workloads/quoting-workload.ts";
 import { TradingWorkload } from "./workloads/trading-workload.ts";
 
@@ -15,6 +16,7 @@ export const simulation: Simulation = {
     { name: "trading", turn: 1, create: () => new TradingWorkload() },
     { name: "quoting", turn: 4, create: () => new QuotingWorkload() },
     { name: "extended", turn: 9, create: (seed = 1) => new ExtendedWorkload(seed) },
+    { name: "listing", turn: 11, create: () => new ListingWorkload() },
   ],
   mutants: [
     { name: "takes post-only orders that trade", service: "exchange", breakOne: forgetPostOnly },

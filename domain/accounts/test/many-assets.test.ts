@@ -39,6 +39,19 @@ test("a ledger has room for 65,000 assets, and a retired one makes room for anot
   ]);
 });
 
+test.each([
+  ["Assets", "assets"],
+  ["Conservation", "assets"],
+  ["Balances", "balances"],
+])("%s continues after a full page", (query, list) => {
+  const { scenario, ledger } = opened(2_001, 1);
+  for (const assetId of ledger.assetIds()) ledger.transfer(0, 1, assetId, 1);
+  expect(scenario.ask(query, { accountId: 1 }).reply![list]).toHaveLength(2_000);
+  expect(scenario.ask(query, { accountId: 1, afterId: 2_000 }).reply![list]).toMatchObject([
+    { assetId: 2_001 },
+  ]);
+});
+
 test("an asset is retired only when nobody has any, and takes its withdrawal limit with it", () => {
   const { scenario } = opened(2, 1);
   const money = { accountId: 1, assetId: 2, amount: 5 };

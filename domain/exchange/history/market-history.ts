@@ -4,6 +4,7 @@ import { IdMap } from "../../contract/values/id-map.ts";
 import type { Decoder } from "../exchange-messages.ts";
 import type { Fill } from "./fill.ts";
 import { type UnitHistory, withUnits } from "./market-units.ts";
+import { FIRST_MARKETS } from "../exchange-limits.ts";
 
 /** Units of a market's trades. */
 export interface MarketTermsRow extends UnitHistory {
@@ -18,11 +19,14 @@ type FormerMarket = Omit<MarketTermsRow, "isGone" | "formerUnits"> & { readonly 
 /** Markets as they were opened and changed, including delisted ones, because accounts have traded there. */
 export class MarketHistory {
   private readonly table: Table<MarketTermsRow>;
+  /** Copies of the delisted markets beyond `FIRST_MARKETS`, so that their list need not skip all the others. */
+  private readonly gone: Table<MarketTermsRow>;
   /** Markets with a known tick size; every trade looks here. */
   private readonly priced = new IdMap<MarketTermsRow>();
 
   constructor(history: History) {
     this.table = history.table("market-terms");
+    this.gone = history.table("delisted-market-terms");
   }
 
   added({ marketId, symbol, baseAssetId, quoteAssetId, lotSize }: Decoder<"MarketAdded">): void {
@@ -62,6 +66,8 @@ export class MarketHistory {
 
   delisted(market: Decoder<"MarketDelisted">): void {
     this.change(market.marketId, { isGone: true, ...(market.hasTickSize && { tickSize: market.tickSize }) });
+    const row = this.get(market.marketId);
+    if (row !== undefined && market.marketId > FIRST_MARKETS) this.gone.set([market.marketId], row);
   }
 
   /** Lists all markets, by id. For queries only. */
@@ -74,11 +80,16 @@ export class MarketHistory {
   /** Lists the last delisted markets before an id, by id. For queries only. */
   former(beforeId: number = Number.MAX_SAFE_INTEGER): FormerMarket[] {
     const markets: FormerMarket[] = [];
-    for (const { key, value } of this.table.range({ from: [0], to: [beforeId], isReverse: true })) {
+    for (const { key, value } of this.lastBefore(beforeId)) {
       const { isGone, formerUnits: _formerUnits, ...terms } = value;
       if (isGone && markets.push({ marketId: key[0] as number, ...terms }) === PAGE_ROWS_MAX) break;
     }
     return markets.reverse();
+  }
+
+  private *lastBefore(id: number): ReturnType<Table<MarketTermsRow>["range"]> {
+    yield* this.gone.range({ from: [0], to: [id], isReverse: true });
+    yield* this.table.range({ from: [0], to: [Math.min(id, FIRST_MARKETS + 1)], isReverse: true });
   }
 
   private change(marketId: number, change: Partial<MarketTermsRow>): void {

@@ -27,11 +27,11 @@ export const exchangeQueries = {
   },
   Markets: {
     id: 24,
-    doc: "All markets, or a page of them.",
+    doc: "Markets by id.",
     reply: "MarketList",
     fields: laterFields(MANY_MARKETS, {
-      afterId: u32("lists the markets after the one with this id"),
-      pageSize: u32("most markets in the reply; absent for all"),
+      afterId: u32("id of the last market on the previous page, if that was full"),
+      pageSize: u32("most markets in the reply, up to the default of 2,000"),
     }),
   },
   Market: { id: 25, doc: "Rules and state of a market.", reply: "MarketState", fields: { marketId } },

@@ -2,7 +2,7 @@ import type { MessageDefinition } from "../../contract/contract.ts";
 import { bool, enumOf, group, id, optional, since, u16, u32, u53 } from "../../contract/fields.ts";
 import { customFieldList } from "../../contract/services/extensions/custom-field-messages.ts";
 import { EXTENSIONS } from "../exchange-versions.ts";
-import { BOOK_LEVELS_MAX, exchangeLimits } from "../exchange-limits.ts";
+import { BOOK_LEVELS_MAX } from "../exchange-limits.ts";
 import {
   accountId,
   accountTerms,
@@ -32,6 +32,7 @@ import {
   top,
   sequence,
 } from "./exchange-fields.ts";
+import { ID_PAGE_ROWS } from "../../contract/values/id-pages.ts";
 
 const fills = group(
   1_000,
@@ -137,7 +138,7 @@ export const exchangeReplies = {
     id: 49,
     doc: "All markets.",
     fields: {
-      markets: group(exchangeLimits.marketsMax, "markets, by id", {
+      markets: group(ID_PAGE_ROWS, "markets, by id", {
         marketId,
         ...marketFields,
         ...laterMarketFields,

@@ -1,5 +1,6 @@
 import type { accounts, LockstepApi } from "../lockstep-api.ts";
 import type { Requester } from "../requests/requester.ts";
+import { allAssets } from "./all-rows.ts";
 import { writeDecimal } from "./decimals.ts";
 import { Grid } from "./grid.ts";
 import { findNamed } from "./names.ts";
@@ -12,7 +13,7 @@ export class Assets {
   constructor(readonly all: readonly Asset[]) {}
 
   static async load(client: Pick<Requester<LockstepApi>, "query">): Promise<Assets> {
-    return new Assets((await client.query("accounts.assets", {})).assets);
+    return new Assets(await allAssets(client));
   }
 
   /** @throws LockstepError UNKNOWN_ASSET with the known codes */

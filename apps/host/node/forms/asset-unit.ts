@@ -11,7 +11,11 @@ const LIST = "accounts.assets";
 
 const code: Conversion<Asset> = {
   example: "USD",
-  read: (name, { list }) => list.named(name).assetId,
+  read(name, { thing, list }) {
+    // A code may pass to a new asset at any time: the id must be that of the asset whose decimals were used.
+    const listed = list.named(name);
+    return (thing?.code === listed.code ? thing : listed).assetId;
+  },
   write: (id, { list }) => list.withId(id)?.code,
 };
 
@@ -55,7 +59,11 @@ export const assetUnit: Unit<Asset> = {
     const rows = assetListOf(cluster);
     const cache = new CachedList(cluster, async () => new Assets(await rows.load()));
     return {
-      named: (name) => cache.find("asset", name, (assets) => assets.asset(name)),
+      async named(name) {
+        const search = (assets: Assets): Asset => assets.asset(name);
+        const asset = await cache.find("asset", name, search);
+        return (await isRetired(cluster, asset)) ? cache.findAnew("asset", name, search) : asset;
+      },
       async list() {
         const assets = await cache.youngerThan();
         return {
@@ -68,3 +76,13 @@ export const assetUnit: Unit<Asset> = {
     };
   },
 };
+
+async function isRetired(cluster: GatewayCluster, { assetId }: Asset): Promise<boolean> {
+  try {
+    const page = { afterId: assetId - 1, pageSize: 1 };
+    const { body } = await cluster.query(ANONYMOUS, LIST, page, { consistency: "local" });
+    return (body["assets"] as unknown as readonly Asset[])[0]?.assetId !== assetId;
+  } catch {
+    return false; // A version without pages retires nothing. In any case, the service rejects a retired id.
+  }
+}

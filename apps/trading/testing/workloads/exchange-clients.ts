@@ -3,8 +3,12 @@ import { Ledger } from "@lockstep/domain/accounts/ledger";
 import type { Service } from "@lockstep/domain/contract/context";
 import { Extensions } from "@lockstep/domain/contract/services/extensions/extensions";
 import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
-import { decodeExchangeReply } from "@lockstep/domain/exchange/exchange-messages";
-import { createExchange } from "@lockstep/domain/exchange/exchange-service";
+import {
+  decodeExchangeReply,
+  exchangeService,
+  type Message,
+} from "@lockstep/domain/exchange/exchange-messages";
+import { Exchange } from "@lockstep/domain/exchange/exchange-service";
 import type { Random } from "@lockstep/test-kit/drawing/random";
 import type { Historian } from "@lockstep/test-kit/simulator/history/historian";
 import {
@@ -35,9 +39,27 @@ const noHistorian: Historian = {
   },
 };
 
+export const marketTerms: Omit<Message<"CreateMarket">, "symbol"> = {
+  baseAssetId: 1,
+  quoteAssetId: 2,
+  feeAccountId: HOUSE_ACCOUNT,
+  lotSize: 10,
+  tickSize: 1,
+  referencePriceTicks: 0,
+  priceBandPpm: 0,
+  minimumQuantityLots: 1,
+  maximumQuantityLots: 1_000_000,
+  minimumNotional: 0,
+  maximumNotional: 1_000_000_000,
+  openOrdersMax: 100,
+  makerFeePpm: 500,
+  takerFeePpm: 1_000,
+};
+
 /** Traders of an exchange. */
 export class ExchangeClients {
-  readonly setup: readonly WorkloadCommand[];
+  setup: readonly WorkloadCommand[];
+  protected readonly firstMarketId: number = 1;
   private readonly orders: KnownOrder[] = [];
   private exchangesCount = 0;
 
@@ -46,22 +68,7 @@ export class ExchangeClients {
     prices: { readonly referencePriceTicks: number; readonly priceBandPpm: number },
   ) {
     const markets = symbols.map((symbol) =>
-      byOperator("CreateMarket", {
-        symbol,
-        baseAssetId: 1,
-        quoteAssetId: 2,
-        feeAccountId: HOUSE_ACCOUNT,
-        lotSize: 10,
-        tickSize: 1,
-        ...prices,
-        minimumQuantityLots: 1,
-        maximumQuantityLots: 1_000_000,
-        minimumNotional: 0,
-        maximumNotional: 1_000_000_000,
-        openOrdersMax: 100,
-        makerFeePpm: 500,
-        takerFeePpm: 1_000,
-      }),
+      byOperator("CreateMarket", { ...marketTerms, ...prices, symbol }),
     );
     this.setup = [...accountsSetup(["BASE", "QUOTE"]), ...markets];
   }
@@ -75,7 +82,11 @@ export class ExchangeClients {
     const isCompiled = this.exchangesCount++ % 2 === 0;
     const ledger = new Ledger();
     const memory = isCompiled ? CoreMemory.reserve(CORE_BYTES) : undefined;
-    return [createAccounts(ledger, extensions), createExchange(ledger, memory, extensions)];
+    if (memory !== undefined) ledger.moveTo(memory);
+    const accounts = createAccounts(ledger, extensions);
+    const exchange = new Exchange(ledger, undefined, extensions);
+    exchange.trading.markets.reserve(this.firstMarketId);
+    return [accounts, exchangeService(exchange)];
   }
 
   newHistorian(): Historian {

@@ -3,6 +3,7 @@ import { type Signal, signal } from "@preact/signals";
 import { features } from "../shell/features.ts";
 import { person } from "./person.ts";
 import { isUnanswered } from "./unanswered.ts";
+import { allAssets } from "@lockstep/gateway/client/units/all-rows";
 
 export const assets: Signal<ReadonlyMap<number, Asset>> = signal(new Map());
 /** Accounts of the signed-in principal. */
@@ -29,11 +30,11 @@ export const accountsKnown = (): Promise<void> => loading;
 
 async function load(client: LockstepClient): Promise<void> {
   const [assetList, accountList, ...publishers] = await Promise.all([
-    client.query("accounts.assets", {}),
+    allAssets(client),
     client.query("accounts.my-accounts", {}),
     ...features.flatMap((feature) => feature.loadReferenceData?.(client) ?? []),
   ]);
-  assets.value = new Map(assetList.assets.map((asset) => [asset.assetId, asset]));
+  assets.value = new Map(assetList.map((asset) => [asset.assetId, asset]));
   for (const publish of publishers) publish();
   accountIds.value = accountList.accounts.map((account) => account.accountId);
   if (!accountIds.value.includes(accountId.peek())) accountId.value = accountIds.value[0] ?? 0;

@@ -1,4 +1,5 @@
 import { followPositions } from "../account/own-positions.ts";
+import { followFurtherMarket } from "../market/further-market.ts";
 import { followMidPrices } from "../market/mid-prices.ts";
 import { followMarketAddress } from "../market/market-address.ts";
 import { followFills, followRejections } from "./fill-notices.ts";
@@ -16,6 +17,7 @@ export function startBackgroundTasks(): void {
   followRejections();
   followPositions();
   followMidPrices();
+  followFurtherMarket();
   followKeys();
   followMarketAddress();
 }

@@ -14,7 +14,7 @@ import { PanelHead } from "@lockstep/web/page/controls/panel-head.tsx";
 
 type Ticker = Reply<"exchange.tickers">["tickers"][number];
 
-const LOOK_MS = 2_000;
+export const LOOK_MS = 2_000;
 
 /** Figures of the last 24 hours, by market. */
 export const tickers: Signal<ReadonlyMap<number, Ticker>> = signal(new Map());
@@ -69,7 +69,7 @@ export function followMarkets(): void {
   });
 }
 
-function notePhase(marketId: number, phase: exchange.MarketPhase): void {
+export function notePhase(marketId: number, phase: exchange.MarketPhase): void {
   phases.value = new Map([...phases.peek(), [marketId, phase]]);
 }
 
@@ -87,13 +87,10 @@ async function loadPhases(from: LockstepClient): Promise<exchange.MarketState[]>
 async function loadTickers(from: LockstepClient): Promise<void> {
   const list = await from.query("exchange.tickers", {}, { consistency: "local" }).catch(() => undefined);
   if (list === undefined) return;
-  // The list ends after 1,000 markets.
-  const marketId = selectedMarketId.peek();
-  const isCut = list.tickers.length === 1_000 && marketId > list.tickers.at(-1)!.marketId;
-  const own = isCut ? await from.query("exchange.tickers", { marketId }).catch(() => undefined) : undefined;
-  tickers.value = new Map(
-    [...list.tickers, ...(own?.tickers ?? [])].map((ticker) => [ticker.marketId, ticker]),
-  );
+  tickers.value = new Map([
+    ...tickers.peek(),
+    ...list.tickers.map((ticker) => [ticker.marketId, ticker] as const),
+  ]);
   leaveQuietMarket();
 }
 
@@ -128,13 +125,6 @@ export function selectMarket(marketId: number): void {
 function openMarket(marketId: number): void {
   selectedMarketId.value = marketId;
   draft.clear();
-  const from = client.peek();
-  if (from === undefined || phases.peek().has(marketId) || markets.peek().length <= SHOWN_MARKETS_MAX) return;
-  // A market that was delisted a moment ago has no phase.
-  void from.query("exchange.market", { marketId }).then(
-    ({ phase }) => notePhase(marketId, phase),
-    () => undefined,
-  );
 }
 
 const parts = import("./market-search.tsx");

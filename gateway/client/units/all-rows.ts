@@ -1,0 +1,34 @@
+import { ID_PAGE_ROWS, type IdPage } from "@lockstep/domain/contract/values/id-pages";
+import type { accounts, LockstepApi } from "../lockstep-api.ts";
+import type { Requester } from "../requests/requester.ts";
+
+/** Reads all pages of a list by id, each at its own moment. */
+export async function allRows<Row>(
+  load: (page: IdPage) => Promise<readonly Row[]>,
+  idOf: (row: Row) => number,
+  first: IdPage = {},
+): Promise<readonly Row[]> {
+  const rows = await load(first);
+  return rows.length < ID_PAGE_ROWS
+    ? rows
+    : rows.concat(await allRows(load, idOf, { afterId: idOf(rows.at(-1)!) }));
+}
+
+export function allAssets(
+  client: Pick<Requester<LockstepApi>, "query">,
+): Promise<accounts.AssetList["assets"]> {
+  return allRows(
+    async (page) => (await client.query("accounts.assets", page)).assets,
+    (row) => row.assetId,
+  );
+}
+
+/** @param load sends `accounts.balances` with these further fields */
+export function allBalances(
+  load: (page: IdPage) => Promise<accounts.BalanceList>,
+): Promise<accounts.BalanceList["balances"]> {
+  return allRows(
+    async (page) => (await load(page)).balances,
+    (row) => row.assetId,
+  );
+}
