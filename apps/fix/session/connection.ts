@@ -97,6 +97,8 @@ export class Connection {
 
   async #logOn(message: FixMessage): Promise<void> {
     const { socket, compId, logger } = this.#options;
+    // A Logon takes the session over and may reset its numbers, which a connection that has ended must not do.
+    if (!socket.writable) return;
     if (message.type !== MsgType.Logon) return this.#drop("the first message is no Logon");
     const address = socket.remoteAddress;
     try {
@@ -155,6 +157,7 @@ export class Connection {
     // Some engines give up after a refused Logon, so one with new numbers waits until the closing day is over.
     const waitMs = logon.sequence === 1 ? msUntilOpening(Date.now(), resetTimeMs) : 0;
     if (waitMs > 0) await sleep(waitMs);
+    if (!socket.writable) throw new Error("the connection ended while its Logon waited for the daily reset");
     const [sender, subId] = [logon.get(Tag.SenderCompID)!, logon.get(Tag.SenderSubID)];
     const { accountIds, isGroup } = await accountsIn(subId, client);
     if (isGroup && logon.is(Tag.CancelOnDisconnect)) {

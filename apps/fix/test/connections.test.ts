@@ -100,3 +100,28 @@ test("a second Logon, while the first one waits for the daily reset, ends the co
   expect(client.received).toEqual([]);
   expect(reasons[0]).toBe("the client did not wait for the answer to its Logon");
 });
+
+test.each([
+  ["a rejected Logon", false],
+  ["a Logon that resets a live session", true],
+])("a second Logon right after %s does not reach the cluster", async (_, isLive) => {
+  const { port } = exchange.other;
+  const localAddress = isLive ? "127.0.0.3" : "127.0.0.4";
+  const socket = connect({ port, host: "127.0.0.1", localAddress });
+  const client = new FixClient(port, `TWICE-${isLive}`, socket);
+  if (isLive) {
+    client.logOn(alice);
+    await client.expect("A");
+  }
+  const linkCount = (): number => exchange.addresses.filter((address) => address === localAddress).length;
+  const before = linkCount();
+  socket.cork();
+  for (const sequence of [isLive ? 1 : 2, 1]) {
+    client.next = sequence;
+    client.logOn([...alice, [Tag.ResetSeqNumFlag, "Y"]]);
+  }
+  socket.uncork();
+  await client.closed();
+  await connected(exchange.other, `LATER-${isLive}`, alice);
+  expect(linkCount()).toBe(before);
+});
