@@ -85,7 +85,7 @@ export class ReportJournal {
         return;
       }
       this.#young.delete(orderId);
-      const text = typeof last === "string" ? last : this.#keptTextOf(last);
+      const text = this.#keptTextOf(last);
       this.#addText({ number: 0, orderId, isOpen: true, text });
     }
   }
@@ -116,8 +116,8 @@ export class ReportJournal {
   }
 
   /** Long ids beside long custom fields exceed an entry of the log. Its refusal would end the session again and again. */
-  #keptTextOf(message: NumberedMessage, memo = ""): string {
-    const text = this.#envelope.textOf(message);
+  #keptTextOf(message: NumberedMessage | string, memo = ""): string {
+    const text = typeof message === "string" ? message : this.#envelope.textOf(message);
     if (text.length + memo.length <= REPORT_BYTES_MAX) return text;
     return writeMessage(
       FixMessage.parse(text)

@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { REPORT_BYTES_MAX } from "@lockstep/domain/access/fix-sessions";
+import { type Field, writeMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { Envelope } from "../session/envelope.ts";
 import { referencesIn } from "../session/event-references.ts";
@@ -37,4 +39,15 @@ test("in a busy session it is stored before the log may drop that report, even w
     bytes += entries[0]!.text.length;
   }
   expect(Math.round(bytes / 1_024)).toBe(128);
+});
+
+test("a report adopted from another gateway is stored without its custom fields if it exceeds an entry of the log", () => {
+  const journal = new ReportJournal(new Envelope([[Tag.SenderCompID, "LOCKSTEP"]]), true);
+  const fields: Field[] = [
+    [Tag.MsgType, "8"],
+    [Tag.OrderID, "1"],
+  ];
+  journal.adopt("1", writeMessage([...fields, [Tag.CustomFields, "x".repeat(REPORT_BYTES_MAX)]]), 0);
+  journal.begin(0, 0, true);
+  expect(journal.take().map(({ text }) => text)).toEqual([writeMessage(fields)]);
 });
