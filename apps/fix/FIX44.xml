@@ -64,6 +64,8 @@
    <field name="OrdType" required="Y"/>
    <field name="Price" required="N"/>
    <field name="StopPx" required="N"/>
+   <field name="Currency" required="N"/>
+   <field name="SettlCurrency" required="N"/>
    <field name="PegOffsetValue" required="N"/>
    <field name="TrailsFromPx" required="N"/>
    <field name="TriggerPriceType" required="N"/>
@@ -98,6 +100,8 @@
     <field name="OrdType" required="Y"/>
     <field name="Price" required="N"/>
     <field name="StopPx" required="N"/>
+    <field name="Currency" required="N"/>
+    <field name="SettlCurrency" required="N"/>
     <field name="PegOffsetValue" required="N"/>
     <field name="TrailsFromPx" required="N"/>
     <field name="TriggerPriceType" required="N"/>
@@ -165,6 +169,8 @@
    <field name="OrdType" required="Y"/>
    <field name="Price" required="N"/>
    <field name="StopPx" required="N"/>
+   <field name="Currency" required="N"/>
+   <field name="SettlCurrency" required="N"/>
    <field name="PegOffsetValue" required="N"/>
    <field name="TrailsFromPx" required="N"/>
    <field name="TriggerPriceType" required="N"/>
@@ -281,6 +287,7 @@
    <field name="OfferPx" required="N"/>
    <field name="BidSize" required="N"/>
    <field name="OfferSize" required="N"/>
+   <field name="Currency" required="N"/>
    <field name="TransactTime" required="N"/>
    <field name="CustomFields" required="N"/>
   </message>
@@ -502,6 +509,7 @@
   <field number="111" name="MaxFloor" type="QTY"/>
   <field number="112" name="TestReqID" type="STRING"/>
   <field number="117" name="QuoteID" type="STRING"/>
+  <field number="120" name="SettlCurrency" type="CURRENCY"/>
   <field number="122" name="OrigSendingTime" type="UTCTIMESTAMP"/>
   <field number="123" name="GapFillFlag" type="BOOLEAN"/>
   <field number="126" name="ExpireTime" type="UTCTIMESTAMP"/>

@@ -169,6 +169,7 @@ export const fields = {
   MaxFloor: { tag: 111, type: "QTY" },
   TestReqID: { tag: 112, type: "STRING" },
   QuoteID: { tag: 117, type: "STRING" },
+  SettlCurrency: { tag: 120, type: "CURRENCY" },
   OrigSendingTime: { tag: 122, type: "UTCTIMESTAMP" },
   GapFillFlag: { tag: 123, type: "BOOLEAN" },
   ExpireTime: { tag: 126, type: "UTCTIMESTAMP" },

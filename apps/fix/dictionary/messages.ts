@@ -45,6 +45,8 @@ const orderTerms = [
   "OrdType!",
   "Price",
   "StopPx",
+  "Currency",
+  "SettlCurrency",
   "PegOffsetValue",
   "TrailsFromPx",
   "TriggerPriceType",
@@ -60,7 +62,7 @@ const orderTerms = [
 /** Terms of an order that the exchange divides into parts. */
 const partTerms = ["TargetStrategy", "PartCount", "DurationSeconds", "LastPartPx"] as const;
 
-/** All messages that the gateway reads or writes, with the fields that it uses. It ignores the standard's others. */
+/** All messages that the gateway reads or writes, with the fields that it uses. For the others, see `field-policy.ts`. */
 export const messages: Readonly<Record<string, MessageDefinition>> = {
   Heartbeat: { type: "0", isAdmin: true, members: ["TestReqID"] },
   TestRequest: { type: "1", isAdmin: true, members: ["TestReqID!"] },
@@ -247,6 +249,7 @@ export const messages: Readonly<Record<string, MessageDefinition>> = {
       "OfferPx",
       "BidSize",
       "OfferSize",
+      "Currency",
       "TransactTime",
       "CustomFields",
     ],

@@ -8,7 +8,7 @@ export interface KnownField {
   readonly type: string;
   /** Undefined if the type alone decides. */
   readonly values: ReadonlySet<string> | undefined;
-  /** True if the gateway reads or writes it; others are checked and ignored. */
+  /** True if the gateway reads or writes it. */
   readonly isUsed: boolean;
 }
 

@@ -13,7 +13,7 @@ import type { AccountSession } from "./account-session.ts";
 import { ALGO_TERMS, isTwap, readAlgoTerms } from "./algo-terms.ts";
 import { type ChangeRequest, type EventReport, restated } from "./event-report.ts";
 import type { ParentOrders } from "./order-reports.ts";
-import { checkAccount, checkIdentity, refuse, refuseChange } from "./order-requests.ts";
+import { checkAccount, checkIdentity, checkSupported, refuse, refuseChange } from "./order-requests.ts";
 import { DUPLICATE, OrderRefusal, readId, UNKNOWN_ORDER, UNSUPPORTED } from "./order-terms.ts";
 import { refusalOf } from "./refusals.ts";
 import { ALGO_PREFIX, type ReportedOrder, termOf, withFills } from "./reported-order.ts";
@@ -92,6 +92,7 @@ export class AlgoOrders implements ParentOrders {
       readId(clientId);
       identities.checkAge(message);
       checkAccount(message, accountId);
+      checkSupported(message);
       const market = markets.market(message.get(Tag.Symbol)!);
       const given = { accountId, ...readAlgoTerms(message, market) };
       const key = identities.of(message);
@@ -134,6 +135,7 @@ export class AlgoOrders implements ParentOrders {
       if (order === undefined) throw new OrderRefusal(UNKNOWN_ORDER, "this session has no such algo order");
       if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is a request ${clientId} already`);
       checkAccount(message, accountId);
+      checkSupported(message);
       checkIdentity(message, order.market.symbol, termOf(order, Tag.Side)!);
       if (message.type === MsgType.OrderCancelReplaceRequest) {
         throw new OrderRefusal(UNSUPPORTED, "an algo order cannot change: cancel it and place another one");

@@ -2,7 +2,15 @@ import type { exchange, Market } from "@lockstep/trading/client";
 import type { Fields } from "../codec/message.ts";
 import { type FieldName, Tag } from "../dictionary/fields.ts";
 import { OrdType } from "../dictionary/values.ts";
-import { OrderRefusal, readCustomFields, readLots, readSide, readTicks, UNSUPPORTED } from "./order-terms.ts";
+import {
+  checkCurrencies,
+  OrderRefusal,
+  readCustomFields,
+  readLots,
+  readSide,
+  readTicks,
+  UNSUPPORTED,
+} from "./order-terms.ts";
 
 type Twap = Omit<exchange.PlaceTwap, "accountId">;
 type Ladder = Omit<exchange.PlaceLadder, "accountId">;
@@ -38,6 +46,7 @@ const OF_SINGLE_ORDERS: readonly FieldName[] = [
   "TrailsFromPx",
   "TriggerPriceType",
   "ExpireTime",
+  "ExpireDate",
   "SelfTradePrevention",
 ];
 
@@ -64,6 +73,7 @@ export function readAlgoTerms(message: Fields, market: Market): Twap | Ladder {
   if (!["1", strategy === TWAP ? "0" : "1"].includes(message.get(Tag.TimeInForce) ?? "1")) {
     throw new OrderRefusal(UNSUPPORTED, `${kind} has no TimeInForce ${message.get(Tag.TimeInForce)}`);
   }
+  checkCurrencies(message, market);
   const priceTicks = readTicks(message, Tag.Price, market);
   if (message.get(Tag.OrdType) !== (priceTicks === undefined ? OrdType.Market : OrdType.Limit)) {
     throw new OrderRefusal(UNSUPPORTED, `${kind} has OrdType 2 with a Price, and 1 without`);

@@ -6,7 +6,7 @@ import { BusinessRejectReason, MsgType } from "../dictionary/values.ts";
 import type { Handler, Request } from "../session/answers.ts";
 import { businessReject } from "../session/business-reject.ts";
 import { repeatsCustomFields } from "./custom-fields.ts";
-import { checkAccount, sendRefusal } from "./order-requests.ts";
+import { checkAccount, checkSupported, sendRefusal } from "./order-requests.ts";
 import {
   DUPLICATE,
   type OrderReference,
@@ -88,6 +88,7 @@ export class ListEntry {
   #check(message: FixMessage, orders: readonly Fields[]): void {
     const { accountId, ids, lists, identities } = this.#account;
     identities.checkAge(message);
+    checkSupported(message);
     if (Number(message.get(Tag.TotNoOrders)) !== orders.length) {
       throw new OrderRefusal(UNSUPPORTED, "a list is one message: TotNoOrders is the number of its orders");
     }

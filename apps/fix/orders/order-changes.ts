@@ -7,10 +7,12 @@ import type { Request } from "../session/answers.ts";
 import { marketOf } from "../markets/market-directory.ts";
 import { decodeCustomFields, repeatsCustomFields } from "./custom-fields.ts";
 import { referenceOf } from "./order-entry.ts";
-import { checkAccount, checkIdentity, refuseChange } from "./order-requests.ts";
+import { checkAccount, checkIdentity, checkSupported, refuseChange } from "./order-requests.ts";
 import {
   type Changes,
+  checkExpiryApplies,
   DUPLICATE,
+  LAST_TRADE,
   type OrderReference,
   OrderRefusal,
   readChanges,
@@ -70,6 +72,7 @@ class OrderChange implements PendingRequest, PendingChange, CommandListener {
     const order = (this.order = referenceOf(this.#account, message, originalId));
     if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is a request ${clientId} already`);
     checkAccount(message, accountId);
+    checkSupported(message);
     const open = reports.open(order.orderId);
     const market = (this.market =
       (open ?? reports.known(order.orderId))?.market ?? marketOf(markets, message));
@@ -81,6 +84,7 @@ class OrderChange implements PendingRequest, PendingChange, CommandListener {
     if (message.type !== MsgType.OrderCancelReplaceRequest) return;
     identities.checkAge(message);
     this.changes = readChanges(message, market);
+    checkExpiryApplies(message, open && termOf(open, Tag.ExpireTime));
     if (open === undefined) {
       return this.placement && checkUnchanged(message, expectedOrder(this.placement, market));
     }
@@ -166,7 +170,8 @@ const NO_ORDER: OrderReference = {};
 /** Describes a new order as its first report will. */
 function expectedOrder({ terms, clientId, timeInForce }: PendingRequest, market: Market): ReportedOrder {
   const status = terms!.trigger === undefined ? "open" : "waiting";
-  return reportedOrder({ ...terms!, orderId: "NONE", status }, market, clientId, undefined, timeInForce);
+  const state = { selfTradePrevention: "cancelNewest", ...terms!, orderId: "NONE", status } as const;
+  return reportedOrder(state, market, clientId, undefined, timeInForce);
 }
 
 /** Terms of a trigger, which a client repeats in a replacement even after the order was triggered. */
@@ -214,10 +219,18 @@ function checkUnchanged(message: FixMessage, order: ReportedOrder): void {
   }
   for (const name of FIXED) {
     const given = message.get(Tag[name]);
-    if (given === undefined || (name === "TriggerPriceType" && given === "2")) continue;
-    const value = termOf(order, Tag[name]) ?? "none";
-    // The reports from which an order was restored may lack private tags.
-    if (value === "none" && isPrivate(Tag[name])) continue;
+    if (
+      given === undefined ||
+      (name === "TriggerPriceType" && order.status !== "waiting" && given === LAST_TRADE)
+    ) {
+      continue;
+    }
+    const known = termOf(order, Tag[name]);
+    // The reports from which an order was restored may lack private tags. Otherwise it has SelfTradePrevention.
+    if (known === undefined && isPrivate(Tag[name])) {
+      if (order.status !== "waiting" || termOf(order, Tag.SelfTradePrevention) === undefined) continue;
+    }
+    const value = known ?? (name === "TriggerPriceType" ? LAST_TRADE : "none");
     const isTriggeredLimit = name === "OrdType" && given === OrdType.Limit && order.status !== "waiting";
     const isSame =
       name === "ExecInst"

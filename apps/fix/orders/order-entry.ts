@@ -1,12 +1,14 @@
 import type { CommandListener, LockstepError, Market, Markets } from "@lockstep/trading/client";
 import { writeTime } from "../codec/fix-time.ts";
 import type { Field, FixMessage } from "../codec/message.ts";
+import { INFORMATIONAL_FIELDS } from "../dictionary/field-policy.ts";
 import { Tag } from "../dictionary/fields.ts";
+import { knownFields } from "../dictionary/shapes.ts";
 import { BusinessRejectReason, ExecType, MsgType } from "../dictionary/values.ts";
 import { marketOf } from "../markets/market-directory.ts";
 import type { Request } from "../session/answers.ts";
 import { businessReject } from "../session/business-reject.ts";
-import { checkAccount, refuse } from "./order-requests.ts";
+import { checkAccount, checkSupported, refuse } from "./order-requests.ts";
 import {
   DUPLICATE,
   type OrderReference,
@@ -40,6 +42,7 @@ export function placeOrder(
     if (ids.isKnown(clientId)) throw new OrderRefusal(DUPLICATE, `there is an order ${clientId} already`);
     if (identities.isStale(message)) return answerStale(account, request, clientId);
     checkAccount(message, accountId);
+    checkSupported(message);
     market = marketOf(markets, message);
     const order = new NewOrder(account, request, clientId, market);
     const fields = order.terms as Terms & { accountId: number };
@@ -192,6 +195,8 @@ export async function cancelAll(account: AccountSession, request: Request, marke
     if (message.get(Tag.Side) !== undefined) {
       throw new OrderRefusal(UNSUPPORTED, "a mass cancel is for both sides: leave Side out");
     }
+    checkSupported(message);
+    if (type === FOR_ALL) checkNoInstrument(message);
     const market = type === FOR_SECURITY ? { marketId: markets.market(symbol!).marketId } : {};
     const key = identities.of(message);
     const { orderCount } = await client.command("exchange.cancel-all-orders", { accountId, ...market }, key);
@@ -208,6 +213,19 @@ export async function cancelAll(account: AccountSession, request: Request, marke
   request.answer(() =>
     outbox.send(MsgType.OrderMassCancelReport, [...fields, [Tag.TransactTime, writeTime(nowMs())]], {}),
   );
+}
+
+/** @throws OrderRefusal if a request for all markets names an instrument: it would cancel more than the client may mean */
+function checkNoInstrument({ fields }: FixMessage): void {
+  for (const [tag, value] of fields) {
+    const { name } = knownFields[tag]!;
+    if (tag === Tag.Symbol ? value !== "[N/A]" : INFORMATIONAL_FIELDS.Instrument.includes(name)) {
+      throw new OrderRefusal(
+        UNSUPPORTED,
+        `MassCancelRequestType 7 is for all markets: leave ${name} (${tag}) out, or use type 1`,
+      );
+    }
+  }
 }
 
 /** Names the order that a client means, also by the id of a replacement that is under way. @throws OrderRefusal */

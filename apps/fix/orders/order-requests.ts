@@ -1,5 +1,6 @@
 import { readTime, writeTime } from "../codec/fix-time.ts";
 import type { Field, Fields, FixMessage } from "../codec/message.ts";
+import { unsupportedIn } from "../dictionary/field-policy.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { ExecType, MsgType, OrdStatus, OrdType } from "../dictionary/values.ts";
 import type { Request } from "../session/answers.ts";
@@ -17,6 +18,12 @@ export function keyOf(session: string, message: FixMessage): string {
   // As a number: in JSON, the text of a time looks like a decimal, for which the cluster's gateway reads a request twice.
   const timeMs = readTime(message.get(Tag.OrigSendingTime) ?? message.get(Tag.SendingTime)!);
   return `fix/${session}/${message.sequence}/${timeMs}`;
+}
+
+/** @throws OrderRefusal for a field or value that the exchange would not obey */
+export function checkSupported(message: FixMessage): void {
+  const text = unsupportedIn(message);
+  if (text !== undefined) throw new OrderRefusal(UNSUPPORTED, text);
 }
 
 /** @throws OrderRefusal for another account than the session's */

@@ -28,8 +28,6 @@ const WRONG_QUANTITY = 13;
 const ID_LENGTH_MAX = 36;
 const GOOD_TILL_CANCEL = "1";
 const GOOD_TILL_DATE = "6";
-/** Values of ExecInst that an order must not trade without: all or none, suspend, and pegs. The others are hints. */
-const REFUSED_INSTRUCTIONS = /[GSLMOPRTWd]/;
 
 export type Terms = Omit<exchange.PlaceOrder, "accountId">;
 /** Names an order by the exchange's id or by the client's. */
@@ -48,7 +46,7 @@ const SELF_TRADE_PREVENTION = [
 const SIDES: Readonly<Record<string, exchange.Side>> = { 1: "buy", 2: "sell" };
 /** Sides of the book by TriggerPriceType; the last trade has none. */
 const TRIGGER_SIDES: Readonly<Record<string, exchange.Side>> = { 1: "sell", 3: "buy" };
-const LAST_TRADE = "2";
+export const LAST_TRADE = "2";
 const VALIDITY: Readonly<Record<string, exchange.Validity>> = { 0: "day", 2: "opening", 7: "closing" };
 const TIMES_IN_FORCE: Readonly<Record<string, exchange.TimeInForce>> = {
   1: "goodTillCancelled",
@@ -77,6 +75,9 @@ export function readTerms(message: Fields, market: Market): Terms {
   if (terms.trigger !== undefined && !isTrailing && terms.triggerPriceTicks === undefined) {
     throw missing("StopPx");
   }
+  if (terms.trailsFromPriceTicks !== undefined && !isTrailing) {
+    throw new OrderRefusal(UNSUPPORTED, "TrailsFromPx needs PegOffsetValue");
+  }
   readLifetime(message, terms);
   const prevention = message.get(Tag.SelfTradePrevention);
   const amount = message.get(Tag.CashOrderQty);
@@ -100,8 +101,9 @@ export function readCustomFields(message: Fields): Terms["customFields"] {
 }
 
 function readInstructions(instructions: string, terms: Writable<Terms>): void {
-  const refused = REFUSED_INSTRUCTIONS.exec(instructions)?.[0];
-  if (refused !== undefined) throw new OrderRefusal(UNSUPPORTED, `ExecInst ${refused} is not supported`);
+  if (instructions.includes("a") && terms.trailingTicks === undefined) {
+    throw new OrderRefusal(UNSUPPORTED, "ExecInst a, a trailing stop, needs PegOffsetValue");
+  }
   if (instructions.includes("6")) terms.postOnly = true;
 }
 
@@ -116,6 +118,7 @@ function readLifetime(message: Fields, terms: Writable<Terms>): void {
   if (timeInForce === "goodTillDate" && terms.expiresAtUs === undefined) {
     throw new OrderRefusal(UNSUPPORTED, "TimeInForce 6 needs ExpireTime or ExpireDate");
   }
+  checkExpiryApplies(message);
   const isAtOnce = terms.type === "market" && terms.trigger === undefined;
   if (timeInForce !== undefined && (terms.type === "limit" || timeInForce === "fillOrKill")) {
     terms.timeInForce = timeInForce;
@@ -124,15 +127,43 @@ function readLifetime(message: Fields, terms: Writable<Terms>): void {
   if (isAtOnce && terms.expiresAtUs !== undefined) delete terms.expiresAtUs;
 }
 
-/** @returns milliseconds since 1970; an ExpireDate ends at midnight UTC */
+/**
+ * @param reported ExpireTime of an open order, which a replacement may repeat: a Day order's reports have one
+ * @throws OrderRefusal for an expiry that the order's TimeInForce would outlast
+ */
+export function checkExpiryApplies(message: Fields, reported?: string): void {
+  const time = message.get(Tag.ExpireTime);
+  const date = message.get(Tag.ExpireDate);
+  if (time === undefined && date === undefined) return;
+  const lifetime = TIMES_IN_FORCE[message.get(Tag.TimeInForce) ?? GOOD_TILL_DATE];
+  if (lifetime === "goodTillDate") return;
+  const isImmediate = lifetime === "immediateOrCancel" || lifetime === "fillOrKill";
+  if (isImmediate && readKind(message).trigger === undefined) return;
+  if (date === undefined && reported !== undefined && readTime(time!) === readTime(reported)) return;
+  const name = date === undefined ? "ExpireTime" : "ExpireDate";
+  throw new OrderRefusal(UNSUPPORTED, `${name} (${Tag[name]}) needs TimeInForce 6`);
+}
+
+/** Currency is that of the price or, as in foreign exchange, that of OrderQty. @throws OrderRefusal for any other */
+export function checkCurrencies(message: Fields, { base, quote }: Market): void {
+  const currency = message.get(Tag.Currency) ?? quote.code;
+  if (currency !== quote.code && (currency !== base.code || message.get(Tag.CashOrderQty) !== undefined)) {
+    throw new OrderRefusal(UNSUPPORTED, `Currency (15) of this market is ${quote.code}`);
+  }
+  if ((message.get(Tag.SettlCurrency) ?? quote.code) !== quote.code) {
+    throw new OrderRefusal(UNSUPPORTED, `SettlCurrency (120) of this market is ${quote.code}`);
+  }
+}
+
+/** @returns milliseconds since 1970; an ExpireDate ends at midnight UTC, and of two expiries the earlier counts */
 function readExpiry(message: Fields): number | undefined {
   if ((message.get(Tag.TimeInForce) ?? GOOD_TILL_DATE) !== GOOD_TILL_DATE) return undefined;
   const [time, date] = [message.get(Tag.ExpireTime), message.get(Tag.ExpireDate)];
-  if (time !== undefined) return readTime(time);
-  if (date === undefined) return undefined;
+  const timeMs = time === undefined ? undefined : readTime(time);
+  if (date === undefined) return timeMs;
   const lastMs = readTime(`${date}-23:59:59.999`);
   if (lastMs === undefined) throw new OrderRefusal(UNSUPPORTED, `ExpireDate ${date} is no date`);
-  return lastMs + 1;
+  return Math.min(lastMs + 1, timeMs ?? Infinity);
 }
 
 /**
@@ -149,6 +180,7 @@ export function readChanges(
   if ((message.get(Tag.OrderQty) === undefined) === (message.get(Tag.CashOrderQty) === undefined)) {
     throw new OrderRefusal(UNSUPPORTED, "an order has either OrderQty or CashOrderQty");
   }
+  checkCurrencies(message, market);
   changes.quantityLots = readLots(message, Tag.OrderQty, market) ?? 0;
   if (hasPrice(message, Tag.Price)) changes.priceTicks = readTicks(message, Tag.Price, market)!;
   if (hasPrice(message, Tag.StopPx)) changes.triggerPriceTicks = readTicks(message, Tag.StopPx, market)!;

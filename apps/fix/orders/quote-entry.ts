@@ -6,8 +6,15 @@ import type { Field, FixMessage } from "../codec/message.ts";
 import { Tag } from "../dictionary/fields.ts";
 import { MsgType } from "../dictionary/values.ts";
 import type { Request } from "../session/answers.ts";
-import { checkAccount } from "./order-requests.ts";
-import { OrderRefusal, readCustomFields, readLots, readTicks, UNSUPPORTED } from "./order-terms.ts";
+import { checkAccount, checkSupported } from "./order-requests.ts";
+import {
+  checkCurrencies,
+  OrderRefusal,
+  readCustomFields,
+  readLots,
+  readTicks,
+  UNSUPPORTED,
+} from "./order-terms.ts";
 import { refusalOf } from "./refusals.ts";
 import type { AccountSession } from "./account-session.ts";
 
@@ -27,7 +34,9 @@ export async function placeQuote(account: AccountSession, request: Request, mark
   try {
     identities.checkAge(message);
     checkAccount(message, accountId);
+    checkSupported(message);
     market = markets.market(message.get(Tag.Symbol)!);
+    checkCurrencies(message, market);
     const [bidPriceTicks, bidQuantityLots] = readQuoted(message, "Bid", market);
     const [offerPriceTicks, offerQuantityLots] = readQuoted(message, "Offer", market);
     const customFields = readCustomFields(message);

@@ -1,34 +1,15 @@
 import { afterEach, expect, test } from "vitest";
 import { writeTime } from "../codec/fix-time.ts";
-import { type Field, FixMessage, writeMessage } from "../codec/message.ts";
+import { FixMessage, writeMessage } from "../codec/message.ts";
 import { faultIn } from "../dictionary/dictionary.ts";
 import { isPrivate, Tag } from "../dictionary/fields.ts";
-import { headerTags, knownFields, type Shape, shapes, trailerTags } from "../dictionary/shapes.ts";
+import { headerTags, shapes, trailerTags } from "../dictionary/shapes.ts";
 import { FixClient } from "./fix-client.ts";
 import { alice, connected, fixExchange, order, shown } from "./fix-exchange.ts";
+import { filled } from "./sample-fields.ts";
 
 const exchange = fixExchange(4);
 afterEach(() => exchange.send("exchange.cancel-all-orders", { accountId: 2 }));
-
-const SAMPLES: Readonly<Record<string, string>> = {
-  BOOLEAN: "N",
-  DATA: "\x01",
-  UTCTIMESTAMP: "20300101-10:00:00",
-  UTCTIMEONLY: "10:00:00",
-  UTCDATEONLY: "20300101",
-  LOCALMKTDATE: "20300101",
-};
-
-/** Gives each field of a shape a value, and each group one entry. */
-function filled(shape: Shape, isWanted: (tag: number) => boolean = () => true): Field[] {
-  return [...shape.tags].filter(isWanted).flatMap((tag): Field[] => {
-    const { type, values } = knownFields[tag]!;
-    const group = shape.groups.get(tag);
-    return group === undefined
-      ? [[tag, [...(values ?? [])][0] ?? SAMPLES[type] ?? "1"]]
-      : [[tag, "1"], ...filled(group)];
-  });
-}
 
 test.each([...shapes].map(([type, shape]) => [shape.name, type, shape] as const))(
   "%s may have all of its standard fields",
@@ -38,19 +19,6 @@ test.each([...shapes].map(([type, shape]) => [shape.name, type, shape] as const)
     expect(faultIn(FixMessage.parse(writeMessage([[Tag.MsgType, type], ...head, ...body])))).toBe(undefined);
   },
 );
-
-test("an order with every standard field that the gateway does not use is taken", async () => {
-  const client = await connected(exchange.acceptor, "VERBOSE", alice);
-  const unused = filled(shapes.get("D")!, (tag) => !headerTags.has(tag) && !knownFields[tag]!.isUsed);
-  client.send("D", [
-    ...order("verbose"),
-    ...unused,
-    [Tag.Currency, "USD"],
-    [Tag.HandlInst, "3"],
-    [Tag.ExecInst, "1"],
-  ]);
-  expect(shown(await client.expect("8"), "ExecType", "Text")).toBe("0 -");
-});
 
 test.each([
   { [Tag.Side]: "5" },
