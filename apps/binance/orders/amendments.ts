@@ -15,7 +15,7 @@ export async function amendOrder(request: BinanceRequest): Promise<object> {
   const market = await exchange.marketNow(symbol);
   const found = await findOrder(request, market);
   const quantityLots = readLots(parameters, "newQty", market);
-  parameters.text("newClientOrderId"); // An amended order keeps its client's id.
+  parameters.text("newClientOrderId"); // The order keeps its id. Not rejected: the `binance` library always sends one.
   parameters.end();
   if (found === undefined || !isOpen(found.status)) throw rejected("Unknown order sent.");
   if (quantityLots === found.quantityLots) {

@@ -52,9 +52,11 @@ export async function findList(
   const id = parameters.whole("orderListId");
   const clientId = parameters.text(clientIdName);
   if (id === undefined && clientId === undefined) throw missingBoth(clientIdName, "orderListId");
-  return (await listsOf(request)).findLast(({ orderListId, listClientOrderId }) =>
+  const list = (await listsOf(request)).findLast(({ orderListId, listClientOrderId }) =>
     id === undefined ? listClientOrderId === clientId : orderListId === id,
   );
+  if (list === undefined || clientId === undefined || list.listClientOrderId === clientId) return list;
+  throw new BinanceError(-2039, `Parameter '${clientIdName}' is not correct for this orderListId.`);
 }
 
 /** The members that lists have in every answer. */

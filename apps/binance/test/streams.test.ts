@@ -252,3 +252,16 @@ test("requests by WebSocket are answered as by HTTP, with or without a session",
   expect(await trader.next()).toMatchObject({ event: { e: "eventStreamTerminated" } });
   expect(await trader.next()).toMatchObject({ id: 7, result: { apiKey: null, userDataStream: false } });
 });
+
+test("after a logon, an order is still rejected when it is late or has an unsupported parameter", async () => {
+  const trader = await connect("/ws-api/v3");
+  wait();
+  await trader.ask({ id: 1, method: "session.logon", params: signedParams(ALICE) });
+  const terms = { symbol: "BTCUSD", side: "BUY", type: "MARKET", quantity: "0.1" };
+  const codeFor = async (more: object): Promise<number | undefined> =>
+    (await trader.ask({ id: 2, method: "order.test", params: { ...terms, ...more } })).error?.code;
+  expect(await codeFor({ timestamp: nowMs() - 200 })).toBe(undefined);
+  expect(await codeFor({ timestamp: nowMs() - 200, recvWindow: 100 })).toBe(-1021);
+  expect(await codeFor({ recvWindow: 100 })).toBe(-1102);
+  expect(await codeFor({ pegPriceType: "PRIMARY_PEG" })).toBe(-1104);
+});

@@ -146,8 +146,11 @@ export class ApiSession {
   /** Returns the principal of the request's key, or of the session. */
   async #principalOf(parameters: SignedParameters, isWrite: boolean): Promise<Principal> {
     if (this.#watch?.isInDoubt === true) await this.#watch.settled();
-    if (this.#principal !== undefined && !parameters.hasKey) return this.#principal;
-    return this.#check(parameters, isWrite);
+    if (this.#principal === undefined || parameters.hasKey) return this.#check(parameters, isWrite);
+    if (isWrite && this.#principal.keyId !== DEVELOPMENT_KEY_ID) {
+      parameters.checkWindow(this.#options.exchange.nowMs());
+    }
+    return this.#principal;
   }
 
   async #check(parameters: SignedParameters, isWrite: boolean): Promise<Principal> {

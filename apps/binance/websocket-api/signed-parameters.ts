@@ -1,5 +1,5 @@
 import type { TextProof } from "@lockstep/gateway/access/authenticator";
-import { BinanceError, illegal } from "../requests/binance-error.ts";
+import { BinanceError, illegal, missing } from "../requests/binance-error.ts";
 import type { WriteSignature } from "../requests/binance-request.ts";
 import { inMilliseconds, readWindow, writeSignatureOf } from "../requests/signed-form.ts";
 
@@ -42,6 +42,15 @@ export class SignedParameters {
 
   get hasKey(): boolean {
     return this.#all.has("apiKey");
+  }
+
+  /** Applies `recvWindow` to a request without a signature of its own. @throws BinanceError */
+  checkWindow(nowMs: number): void {
+    const [timestamp, recvWindow] = [this.#all.get("timestamp"), this.#all.get("recvWindow")];
+    if (timestamp === undefined && recvWindow === undefined) return;
+    if (timestamp === undefined) throw missing("timestamp");
+    if (Math.abs(nowMs - Number(inMilliseconds(timestamp))) <= readWindow(recvWindow)) return;
+    throw new BinanceError(-1021, "Timestamp for this request is outside of the recvWindow.");
   }
 
   proof(): TextProof {
