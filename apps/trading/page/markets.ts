@@ -20,7 +20,7 @@ export async function loadMarkets(client: LockstepClient): Promise<() => void> {
     const byId = assets.peek();
     markets.value = list.flatMap((market) => {
       const [base, quote] = [byId.get(market.baseAssetId), byId.get(market.quoteAssetId)];
-      if (base === undefined || quote === undefined) return []; // It came or went between the two queries.
+      if (!base || !quote) return []; // It came or went between the two queries.
       return { ...market, units: new MarketUnits(market, base, quote) };
     });
   };

@@ -14,7 +14,7 @@ import { PanelHead } from "@lockstep/web/page/controls/panel-head.tsx";
 
 type Ticker = Reply<"exchange.tickers">["tickers"][number];
 
-export const LOOK_MS = 2_000;
+const LOOK_MS = 2_000;
 
 /** Figures of the last 24 hours, by market. */
 export const tickers: Signal<ReadonlyMap<number, Ticker>> = signal(new Map());
@@ -69,7 +69,7 @@ export function followMarkets(): void {
   });
 }
 
-export function notePhase(marketId: number, phase: exchange.MarketPhase): void {
+function notePhase(marketId: number, phase: exchange.MarketPhase): void {
   phases.value = new Map([...phases.peek(), [marketId, phase]]);
 }
 
@@ -87,10 +87,7 @@ async function loadPhases(from: LockstepClient): Promise<exchange.MarketState[]>
 async function loadTickers(from: LockstepClient): Promise<void> {
   const list = await from.query("exchange.tickers", {}, { consistency: "local" }).catch(() => undefined);
   if (list === undefined) return;
-  tickers.value = new Map([
-    ...tickers.peek(),
-    ...list.tickers.map((ticker) => [ticker.marketId, ticker] as const),
-  ]);
+  tickers.value = new Map(list.tickers.map((ticker) => [ticker.marketId, ticker]));
   leaveQuietMarket();
 }
 
