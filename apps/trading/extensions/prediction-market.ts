@@ -119,6 +119,7 @@ export const predictionMarket = defineExtension(trading, {
     UnknownQuestion: "Question {value} does not exist, or is settled.",
     AlreadyResolved: "Question {value} is resolved.",
     BadQuestion: "A question needs a text, and an even payout of 2 to 1,000,000 minor units.",
+    TooFewPairs: "The account does not have that many free YES and NO shares.",
     SharesStayHere: "Shares cannot be withdrawn or used as collateral. Sell or redeem them.",
   },
 
@@ -182,8 +183,9 @@ export const predictionMarket = defineExtension(trading, {
         if (row === undefined) return reject("UnknownQuestion", questionId);
         if (row.outcome !== undefined) return reject("AlreadyResolved", questionId);
         const amount = pairs * row.payout;
-        send("accounts.redeem-asset", { accountId, assetId: row.yesAssetId, amount: pairs });
-        send("accounts.redeem-asset", { accountId, assetId: row.noAssetId, amount: pairs });
+        for (const assetId of [row.yesAssetId, row.noAssetId]) {
+          send("accounts.redeem-asset", { accountId, assetId, amount: pairs }, () => reject("TooFewPairs"));
+        }
         send("accounts.transfer", {
           accountId: state.vaultAccountId,
           toAccountId: accountId,

@@ -97,6 +97,11 @@ test("these tests cover every reversible command", () => {
 test.each<[string, string, Script]>([
   ["its own rejection", "No", ({ reject }) => reject("No")],
   ["a rejected transfer", "InsufficientFunds", ({ send }) => send("accounts.transfer", toBob(2 * FUNDS))],
+  [
+    "its own word for a rejection",
+    "No",
+    ({ send, reject }) => void send("accounts.transfer", toBob(0), () => reject("No")),
+  ],
   ["a rejected order", "BadQuantity", ({ commit }) => commit("exchange.place-order", bid(0))],
   [
     "a rejected query",

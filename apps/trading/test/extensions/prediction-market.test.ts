@@ -68,7 +68,7 @@ test("only whole pairs are redeemed, by their owner", () =>
     traded(each);
     const { given, when } = each;
     const pairs = { accountId: BOB, questionId: 1, pairs: 4 };
-    when(bob, "RedeemPairs", pairs).expectRejection("InsufficientFunds", 0);
+    when(bob, "RedeemPairs", pairs).expectRejection("TooFewPairs");
     given(alice, "Transfer", { accountId: ALICE, toAccountId: BOB, assetId: NO, amount: 4 });
     when(alice, "RedeemPairs", pairs).expectRejection("Forbidden");
     given(bob, "RedeemPairs", pairs);

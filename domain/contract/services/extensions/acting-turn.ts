@@ -3,7 +3,7 @@ import { builtInRejections, type Contract, REJECTED_TEMPLATE_ID } from "../../co
 import type { ReplyEncoder } from "../../wire/codec/flyweights.ts";
 import type { ContractMessages } from "../binding/contract-messages.ts";
 import type { AnyHandler } from "../declaration/any-declaration.ts";
-import type { Refusal } from "../declaration/declaration.ts";
+import { Refusal } from "../declaration/declaration.ts";
 import { DeclaredState } from "../declaration/declared-state.ts";
 import type { Numbers } from "../declaration/numbers.ts";
 import { Turn } from "../declaration/turn.ts";
@@ -139,6 +139,20 @@ export class ActingTurn extends Turn {
     }
   }
 
+  override callUnchecked(
+    handle: AnyHandler,
+    fields: object,
+    context: Context,
+    version: number,
+  ): object | undefined {
+    try {
+      return super.callUnchecked(handle, fields, context, version);
+    } catch (error) {
+      if (error instanceof Rejected && error.schemaId === this.numbers.schemaId) return this.refusal;
+      throw error;
+    }
+  }
+
   override drop(): void {
     this.undo();
     super.drop();
@@ -214,8 +228,16 @@ export class ActingTurn extends Turn {
     if ("reply" in answer) return answer.reply;
     const { code, value } = answer;
     const label = protocol.rejection(code)?.label ?? this.extensions.labels.get(code) ?? `REJECTION_${code}`;
-    if (otherwise !== undefined) return otherwise({ code: label, value });
-    throw new Rejected(`${path} was rejected: ${label}`, protocol.contract.schemaId, code, value);
+    if (otherwise === undefined)
+      throw new Rejected(`${path} was rejected: ${label}`, protocol.contract.schemaId, code, value);
+    const instead = otherwise({ code: label, value });
+    if (!(instead instanceof Refusal)) return instead;
+    throw new Rejected(
+      `${path} was rejected: ${label}`,
+      this.numbers.schemaId,
+      this.codeOf(instead),
+      instead.value,
+    );
   }
 }
 
@@ -223,14 +245,14 @@ export class ActingTurn extends Turn {
 class Rejected extends Error {
   constructor(
     message: string,
-    private readonly schemaId: number,
+    readonly schemaId: number,
     private readonly rejection: number,
     private readonly value: number | undefined,
   ) {
     super(message);
   }
 
-  /** Answers with the product's schema id, by which readers find the meaning of the code. */
+  /** Answers with the schema id by which readers find the meaning of the code. */
   passOn(context: Context): void {
     context.asService!(this.schemaId, (product) => product.reject(this.rejection, this.value));
   }

@@ -4,6 +4,7 @@ import { MessageBuffer } from "../../message-buffer.ts";
 import type { MessageProtocol, Protocol } from "../../protocol.ts";
 import type { ApiOf } from "../../wire/json/api-types.ts";
 import { kebab } from "../../wire/schema/names.ts";
+import type { Refusal } from "../declaration/declaration.ts";
 import type { Numbers } from "../declaration/numbers.ts";
 
 /** Requests of a contract as an extension writes them: as in JSON, except that ids are numbers, as they are in hooks. */
@@ -19,13 +20,15 @@ export type PathOf<Api extends AnyRequests> = (keyof Api["commands"] | keyof Api
 /**
  * Sends a request to the product, and returns its reply.
  *
- * @param otherwise handles a rejection. Without it, a rejection ends the handler, and is the answer to its caller
+ * @param otherwise returns what replaces the reply after a rejection. Without it, or if it returns `reject(…)`, the handler ends
  */
 type Requester<Requests, Used> = <Path extends Used & keyof Requests, Other = never>(
   path: Path,
   fields: Requests[Path] extends { readonly fields: infer Given } ? Given : never,
   otherwise?: (rejection: ProductRejection) => Other,
-) => (Requests[Path] extends { readonly reply: infer Reply } ? Reply : never) | NoInfer<Other>;
+) =>
+  | (Requests[Path] extends { readonly reply: infer Reply } ? Reply : never)
+  | NoInfer<Exclude<Other, Refusal>>;
 
 /** What every handler of an extension has. @typeParam Used paths in its `uses` */
 export interface Asking<Api extends AnyRequests, Used = PathOf<Api>> {
