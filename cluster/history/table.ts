@@ -5,6 +5,8 @@ import { compareKeys, firstFrom } from "./row-keys.ts";
 
 /** Most rows kept in memory, so that the next event that changes them need not read them again. */
 const KEPT_MAX = 131_072;
+/** Most rows that stay in memory although a commit has not changed them, such as those of delisted markets. */
+const IDLE_MAX = 4_096;
 
 /** Row in its present state. */
 class KeptRow {
@@ -85,6 +87,7 @@ export class Table implements RowTable<object> {
       else this.rows.set([this.name, ...kept.key], kept.row);
       kept.isChanged = false;
     }
+    if (this.keptCount - this.changed.length > IDLE_MAX) this.forget();
     this.changed.length = this.sortedCount = 0;
   }
 
