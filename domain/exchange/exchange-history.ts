@@ -301,7 +301,7 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
 
   onTickers(query: ExchangeHistoryDecoder<"Tickers">, context: Context): void {
     if (query.hasMarketId && !this.isMarket(query.marketId, context)) return;
-    const { candles, formerMarkets, history } = this.rows;
+    const { candles, formerMarkets } = this.rows;
     const isFormer = query.hasMarketId && formerMarkets.get([query.marketId]) !== undefined;
     const markets = isFormer ? formerMarkets : this.rows.markets;
     const [from, to] = query.hasMarketId
@@ -312,7 +312,7 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
     for (const { key, value: market } of markets.range({ from: [from], to: [to] })) {
       const marketId = key[0] as number;
       if (reply.tickers.count === PAGE_ROWS_MAX) break;
-      if (!query.hasMarketId && history.get(marketId)?.isGone === true) continue; // Earlier builds left it here.
+
       const day = candles.dayBefore(marketId, context.now);
       const before = candles.closeBefore(marketId, context.now - DAY_US);
       const ofDay = {

@@ -60,6 +60,7 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16" maxValue="100"/>
     </composite>
+    <type name="ascii16Optional" primitiveType="char" length="16" presence="optional" characterEncoding="US-ASCII"/>
     <type name="i53Optional" primitiveType="int64" presence="optional" minValue="-9007199254740991" maxValue="9007199254740991"/>
     <type name="ascii36" primitiveType="char" length="36" characterEncoding="US-ASCII"/>
     <type name="ascii64" primitiveType="char" length="64" characterEncoding="US-ASCII"/>
@@ -1035,9 +1036,10 @@
     <field name="quantityLots" id="3" description="quantity that would trade (lots)" type="u53"/>
     <field name="surplusLots" id="4" description="imbalance at this price: positive to buy, negative to sell (lots)" type="i53"/>
   </sbe:message>
-  <sbe:message name="MarketDelisted" id="79" description="A market was delisted; its symbol is free." sinceVersion="2" blockLength="12">
+  <sbe:message name="MarketDelisted" id="79" description="A market was delisted; its symbol is free." sinceVersion="2" blockLength="28">
     <field name="marketId" id="1" description="the market" type="u32"/>
     <field name="tickSize" id="2" description="amount that one tick adds to the price of one lot (minor units of the quote asset)" type="u53Optional" presence="optional" sinceVersion="4"/>
+    <field name="symbol" id="3" description="unique name of the market, such as AAPL-USD" type="ascii16Optional" presence="optional" sinceVersion="5"/>
   </sbe:message>
   <sbe:message name="TradeBusted" id="77" description="An operator has busted a trade." sinceVersion="2" blockLength="28">
     <field name="marketId" id="1" description="the market" type="u32"/>

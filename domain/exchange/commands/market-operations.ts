@@ -93,7 +93,8 @@ export class MarketOperations {
     trades.setOlderPrice(marketId, 0);
     this.trading.balances.forget(marketId);
     markets.delist(marketId);
-    new encoders.MarketDelisted().publish(context).set({ marketId, tickSize: market.rules.tickSize });
+    const { tickSize, symbol } = market.rules;
+    new encoders.MarketDelisted().publish(context).set({ marketId, tickSize, symbol });
   }
 
   /** Ends the algo orders and cancels the orders of a market, and replies. @returns the number of those that remain */

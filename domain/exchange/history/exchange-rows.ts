@@ -59,6 +59,7 @@ export class ExchangeRows {
 
   delisted(market: Decoder<"MarketDelisted">): void {
     this.history.delisted(market);
+    if (!market.hasSymbol) return; // Before version 5, its ticker stays in the list.
     const key = [market.marketId];
     const row = this.markets.get(key);
     if (row === undefined) return;

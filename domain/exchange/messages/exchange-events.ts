@@ -1,6 +1,6 @@
 import type { ChannelDefinition, EventDefinition } from "../../contract/contract.ts";
 import { ascii, bool, enumOf, i53, id, optional, since, u16, u32, u53, utf8 } from "../../contract/fields.ts";
-import { EXTENSIONS, FIXED_UNITS } from "../exchange-versions.ts";
+import { EXTENSIONS, FIXED_UNITS, MANY_MARKETS } from "../exchange-versions.ts";
 import {
   accountId,
   marketId,
@@ -197,7 +197,11 @@ export const exchangeEvents = {
     since: 2,
     doc: "A market was delisted; its symbol is free.",
     channel: "marketRules",
-    fields: { marketId, tickSize: since(FIXED_UNITS, optional(marketFields.tickSize)) },
+    fields: {
+      marketId,
+      tickSize: since(FIXED_UNITS, optional(marketFields.tickSize)),
+      symbol: since(MANY_MARKETS, optional(marketFields.symbol)),
+    },
   },
   TradeBusted: {
     id: 77,
