@@ -156,6 +156,7 @@ export function exchangeRules(register: Pick<Register, "copy">): PartitionRules 
       "ticketing.return-tickets": inFirst,
       "ticketing.transfer-tickets": inFirst,
       "ticketing.buy-holds": inFirst,
+      "ticketing.prepayment": inFirst,
       "ticketing.take-mails": ofOneLog,
       "ticketing.report-mail": ofOneLog,
       "ticketing.waiting-mail": ofOneLog,

@@ -78,6 +78,7 @@
       <validValue name="Card" description="through the payment service">3</validValue>
       <validValue name="Terminal" description="at the box office's card terminal">4</validValue>
       <validValue name="Transfer" description="by bank transfer">5</validValue>
+      <validValue name="Prepaid" description="from an account of an extension, such as a gift card">6</validValue>
     </enum>
     <enum name="OrderStep" encodingType="uint8">
       <validValue name="Migrated" description="tickets from before version 4 became an order">1</validValue>

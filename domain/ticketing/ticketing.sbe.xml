@@ -255,6 +255,7 @@
       <validValue name="Card" description="through the payment service">3</validValue>
       <validValue name="Terminal" description="at the box office's card terminal">4</validValue>
       <validValue name="Transfer" description="by bank transfer">5</validValue>
+      <validValue name="Prepaid" description="from an account of an extension, such as a gift card">6</validValue>
     </enum>
     <enum name="AssignedAs" encodingType="uint8">
       <validValue name="Recorded" description="the transfer that a clerk has already recorded by hand; nothing is booked again">1</validValue>
@@ -900,7 +901,7 @@
   </sbe:message>
   <sbe:message name="PayOrder" id="402" description="Records a payment of an unpaid order, and issues its tickets once nothing is due. Before version 5, it takes only the whole amount, and cash or the terminal cancels the order's invoice." sinceVersion="4" blockLength="29">
     <field name="orderId" id="1" description="order id" type="id"/>
-    <field name="way" id="2" description="cash, terminal, transfer for an order with an invoice, or account for an extension" type="PaymentWay"/>
+    <field name="way" id="2" description="cash, terminal, transfer for an order with an invoice, or prepaid for an extension" type="PaymentWay"/>
     <field name="amount" id="3" description="amount taken; only a transfer may exceed the amount due (minor units)" type="u53"/>
     <field name="dueAmount" id="4" description="amount due as the clerk has seen it; any other rejects the command (minor units)" type="u53Optional" presence="optional" sinceVersion="5"/>
     <field name="prepaidAccountId" id="5" description="the extension's own account that pays" type="u32Optional" presence="optional" sinceVersion="5"/>
@@ -1067,6 +1068,11 @@
   <sbe:message name="Order" id="403" description="Returns an order with its tickets and reserved seats, to its customer or the box office. OrderRecord has its timeline, and orders whose shows have left memory." sinceVersion="4" blockLength="16">
     <field name="orderId" id="1" description="order id" type="id"/>
     <field name="afterTicketId" id="2" description="lists tickets after this one; absent for the first page" type="idOptional" presence="optional"/>
+  </sbe:message>
+  <sbe:message name="Prepayment" id="807" description="Returns the prepaid money, such as that of a gift card, that a payment of these holds would use first." sinceVersion="5" blockLength="0">
+    <group name="holds" id="1" description="pending holds of the caller" dimensionType="groupSizeMax50" blockLength="8">
+      <field name="holdId" id="1" description="the hold" type="id"/>
+    </group>
   </sbe:message>
   <sbe:message name="BuyerOrders" id="404" description="Lists the orders in memory that have the same email address as an order, newest first." sinceVersion="4" blockLength="8">
     <field name="orderId" id="1" description="order id" type="id"/>
@@ -1955,6 +1961,9 @@
     <data name="mail" id="16" description="email address of the buyer; may be empty" type="utf8Max394"/>
     <data name="iban" id="17" description="IBAN for refunds, without spaces; empty if unknown" type="utf8Max100" sinceVersion="5"/>
     <data name="holder" id="18" description="name of the holder of that account" type="utf8Max242" sinceVersion="5"/>
+  </sbe:message>
+  <sbe:message name="PrepaymentDetails" id="808" description="Prepaid money." sinceVersion="5" blockLength="8">
+    <field name="balance" id="1" description="may exceed the price (minor units)" type="u53"/>
   </sbe:message>
   <sbe:message name="BuyerOrderList" id="408" description="Orders with one email address." sinceVersion="4" blockLength="0">
     <group name="orders" id="1" description="the orders" dimensionType="groupSizeMax1000" blockLength="8">

@@ -23,6 +23,7 @@ interface Line {
 
 const PAYMENT_METHODS: Readonly<Record<ticketingHistory.PaymentWay, keyof Texts>> = {
   account: "wayAccount",
+  prepaid: "wayPrepaid",
   cash: "wayCash",
   card: "wayCard",
   terminal: "wayCard",

@@ -22,9 +22,12 @@ interface Occasion {
 }
 
 /** Texts of emails about refunds, by the reason of the email. */
-const ABOUT_REFUNDS: Readonly<Record<string, "mailMoneyBack" | "mailCashBack" | "mailRefundFailed">> = {
+const ABOUT_REFUNDS: Readonly<
+  Record<string, "mailMoneyBack" | "mailCashBack" | "mailPrepaidBack" | "mailRefundFailed">
+> = {
   "money-back": "mailMoneyBack",
   "cash-back": "mailCashBack",
+  "prepaid-back": "mailPrepaidBack",
   "refund-failed": "mailRefundFailed",
 };
 /** Texts of emails about the balance of an order, by their reason. */

@@ -86,7 +86,7 @@ export const giftCards = defineExtension(theatre, {
         const { dueAmount, holds } = ask("ticketing.order", { orderId });
         if (holds.some(({ showId }) => state.shows.has(showId))) return reject("GiftCardForGiftCard");
         const amount = Math.min(free, dueAmount);
-        commit("ticketing.pay-order", { orderId, way: "account", prepaidAccountId: cardAccountId, amount });
+        commit("ticketing.pay-order", { orderId, way: "prepaid", prepaidAccountId: cardAccountId, amount });
         return { assetId, amount, dueAmount: dueAmount - amount };
       },
     },
@@ -94,6 +94,11 @@ export const giftCards = defineExtension(theatre, {
     ReturnCard: {
       doc: "Voids a card that has its whole value, and refunds it as it was paid.",
       fields: { ticketId },
+      reply: {
+        assetId,
+        cashAmount: money("part that the box office pays in cash"),
+        terminalAmount: money("part that it refunds at its terminal"),
+      },
       handle({ ticketId }, { state, ask, send, commit, reject }) {
         const row = state.cards.get(ticketId);
         if (row === undefined) return reject("UnknownGiftCard");
@@ -101,7 +106,9 @@ export const giftCards = defineExtension(theatre, {
         if (ask("accounts.balance", { accountId, assetId }).free < amount) return reject("GiftCardUsed");
         send("accounts.transfer", { accountId, toAccountId, assetId, amount });
         state.cards.delete(ticketId);
-        commit("ticketing.refund-tickets", { ticketId, ticketCount: 1 });
+        const { parts } = commit("ticketing.refund-tickets", { ticketId, ticketCount: 1 });
+        const partOf = (way: string): number => parts.find((part) => part.way === way)?.amount ?? 0;
+        return { assetId, cashAmount: partOf("cash"), terminalAmount: partOf("terminal") };
       },
     },
 
@@ -203,14 +210,16 @@ export const giftCards = defineExtension(theatre, {
     }
   },
 
-  prepaidAccount({ assetId, showIds, customFields: { giftCardCode = "" } }, { state, ask, reject }) {
+  prepaidAccount(
+    { assetId, showIds, isPartlyPrepaid, customFields: { giftCardCode = "" } },
+    { state, ask, reject },
+  ) {
     if (giftCardCode === "") return;
     const row = state.cards.find("byCode", { code: canonical(giftCardCode) }).at(0)?.[1];
     if (row === undefined) return reject("UnknownGiftCard");
     if (showIds.some((showId) => state.shows.has(showId))) return reject("GiftCardForGiftCard");
-    // What is held may be the earlier attempt of this checkout.
-    const { free, held } = ask("accounts.balance", { accountId: row.cardAccountId, assetId });
-    return free + held === 0 ? reject("GiftCardEmpty") : row.cardAccountId;
+    const { free } = ask("accounts.balance", { accountId: row.cardAccountId, assetId });
+    return free === 0 && !isPartlyPrepaid ? reject("GiftCardEmpty") : row.cardAccountId;
   },
 
   beforeHold({ reason, showId, previousShowId = showId }, { state, reject }) {

@@ -4,6 +4,7 @@ import { RejectedError } from "@lockstep/gateway/problem";
 import { draftOf, dropDraft, keepDraft } from "./cart-draft.ts";
 import type { Guest } from "./guests.ts";
 import { notice } from "./layout.ts";
+import { unlessInactive } from "./office.ts";
 import { cartPage, type HeldPerformance, type HeldPlace } from "./pages/cart.ts";
 import { complaintOf, type Contact, contactIn, isComplete, NO_CONTACT } from "./pages/contact.ts";
 import { type Performance, kindsIn, priceOf } from "./programme.ts";
@@ -39,16 +40,41 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
       typed === undefined
         ? await storedAnswers(await guests.find(request), held, questions)
         : answersIn(typed, questions);
+    const { balance, complaint } = await prepaymentOf(request, held);
     const details = {
       contact,
       typed: typed && contactIn(typed),
-      said: text,
+      said: text ?? (complaint === undefined ? undefined : notice(complaint)),
+      prepaidBalance: balance,
       questions,
       answers,
       takesMoney: site.takesMoney,
     };
     const page = cartPage(site.visit(request), held, details);
     return site.send(request, reply, { ...page, isVolatile: request.method !== "POST" });
+  }
+
+  /** Asks what a gift card would pay. Any other reason against the payment shows when it is requested. */
+  async function prepaymentOf(
+    request: FastifyRequest,
+    held: readonly HeldPerformance[],
+  ): Promise<{ readonly balance: number; readonly complaint?: string | undefined }> {
+    const guest = held.length > 0 && site.questions.hasExtensions ? await guests.find(request) : undefined;
+    const holds = held.map(({ hold: { holdId } }) => ({ holdId }));
+    try {
+      return (
+        (guest && (await unlessInactive(guest.office.query("ticketing.prepayment", { holds })))) ?? {
+          balance: 0,
+        }
+      );
+    } catch (error) {
+      if (!(error instanceof RejectedError)) throw error;
+      const isOfAnswer = error.code.startsWith("BAD_"); // A required question is still open.
+      return {
+        balance: 0,
+        complaint: isOfAnswer ? undefined : site.questions.explain(error.code, site.visit(request).language),
+      };
+    }
   }
 
   app.addHook("onSend", async (request, reply) => {
@@ -172,14 +198,25 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
           notice(language.say("priceChanged", { amount })),
         );
       }
+      const prepaid = Math.min(total, (await prepaymentOf(request, held)).balance);
+      if (prepaid > 0 && prepaid !== Number(form.get("prepaid"))) {
+        const amount = language.money(prepaid, held[0]!.performance.asset);
+        return await sendCart(
+          request,
+          reply,
+          held,
+          contact,
+          notice(language.say("prepaidChanged", { amount })),
+        );
+      }
       await guests.introduce(guest, contact, language);
       const [first, ...others] = held.map(({ hold: { holdId } }) => ({ holdId }));
       if (total === 0) {
         await office.command("ticketing.buy-holds", { holds: [first!, ...others] });
         return await reply.redirect("/tickets?said=thanks", 303);
       }
-      const { paymentId } = await office.command("ticketing.request-payment", { ...first!, others });
-      for (const { hold, performance } of site.takesMoney ? [] : held) {
+      const { paymentId, amount } = await office.command("ticketing.request-payment", { ...first!, others });
+      for (const { hold, performance } of site.takesMoney || amount === 0 ? [] : held) {
         const payBy = site.nowUs + Math.max(PAY_AT_BOX_OFFICE_US, performance.show.payLaterUs ?? 0);
         await site.staff.command("ticketing.reserve-hold", { holdId: hold.holdId, payBy: Math.round(payBy) });
       }

@@ -13,6 +13,7 @@ export type Question = ticketing.CustomFieldList["fields"][number];
 
 /** Questions and rejections that extensions add to the site. */
 export class Questions {
+  readonly hasExtensions: boolean;
   readonly #office: Office;
   /** Labels of the fields that the application's extensions declare, by the code that rejects an answer. */
   readonly #labels: ReadonlyMap<string, string>;
@@ -26,6 +27,7 @@ export class Questions {
     const added = catalog.rejections("ticketing").filter(({ extension }) => extension !== undefined);
     const isFailure = ({ name, extension = "" }: (typeof added)[number]): boolean =>
       name === failureOf({ name: extension });
+    this.hasExtensions = added.length > 0;
     this.#office = officeFor(cluster, ANONYMOUS);
     this.#labels = new Map(declared.map((each) => [upperSnake(rejectionOf(each)), each.doc]));
     this.#texts = new Map(added.filter((each) => !isFailure(each)).map(({ label, doc }) => [label, doc]));

@@ -8,6 +8,7 @@ import type { VenueClock } from "./venue-clock.ts";
 /** Names of the ways of money in lists for people. */
 export const PAYMENT_METHODS: Readonly<Record<ticketingHistory.PaymentWay, string>> = {
   account: "customer's account",
+  prepaid: "gift card",
   cash: "cash",
   card: "card, online",
   terminal: "card, window",

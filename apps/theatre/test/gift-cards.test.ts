@@ -73,7 +73,7 @@ test("a card is emailed, pays a whole order however its code is typed, and gets 
     expect(effect("EmailCode").fields).toMatchObject({ orderId: 1, amount: 50_00, code: CODE });
     checkOut(each, HAMLET, 2, " abcd-o123 abcd–0l23")
       .expect("PaymentRequested", { amount: 0 })
-      .expect("ReceiptIssued", { way: PaymentWay.Account, amount: 40_00 })
+      .expect("ReceiptIssued", { way: PaymentWay.Prepaid, amount: 40_00 })
       .expectNo("PaymentDue");
     given(operator, "RefundTickets", { ticketId: 2, ticketCount: 1 });
     ask(operator, "OpenBalance", { assetId: 1 }).expect("OpenBalanceReply", {
@@ -119,7 +119,7 @@ test("a clerk takes a card for a part of a reservation, and cash for the rest", 
       seatCount: 4,
     });
     given(operator, "ReserveHold", { holdId, payBy: now + 86_400_000_000 });
-    const direct = { orderId: 2, way: PaymentWay.Account, prepaidAccountId: CARD, amount: 1 };
+    const direct = { orderId: 2, way: PaymentWay.Prepaid, prepaidAccountId: CARD, amount: 1 };
     when(operator, "PayOrder", direct).expectRejection("PaymentWayUnfit");
     when(operator, "PayWithCard", { orderId: 2, code: CODE }).expect("PayWithCardReply", {
       dueAmount: 30_00,

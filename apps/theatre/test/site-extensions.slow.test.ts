@@ -107,3 +107,50 @@ test("OpenAPI describes the custom fields", async () => {
   const text = await (await api("/docs/openapi.json")).text();
   expect(text).toMatch(/"memberNumber":\s*\{[^}]*"Membership number"/);
 });
+
+test("a guest sees what a gift card pays before confirming, and is thanked when it pays everything", async () => {
+  const { chartId, assetId, payeeAccountId } = await client.query("ticketing.show", { showId: 1 });
+  await client.command("ticketing.build-chart", {
+    chartId: chartId + 90,
+    name: "Shop",
+    plan: "Cards, 9 places",
+  });
+  const prices = [{ category: 1, price: 100_000 }];
+  await client.command("ticketing.create-show", {
+    showId: 90,
+    chartId: chartId + 90,
+    assetId,
+    payeeAccountId,
+    name: "Gift card",
+    prices,
+  });
+  await api("/v1/gift-cards/sell-cards-as", { showId: 90 });
+  const { holdId } = await client.command("ticketing.hold-places", {
+    showId: 90,
+    accountId: payeeAccountId,
+    sectionNumber: 1,
+    seatCount: 1,
+    customFields: { diet: "any" },
+  });
+  const { firstTicketId } = await client.command("ticketing.sell-hold", { holdId });
+  const codeOfCard = async (): Promise<string> =>
+    ((await (await api(`/v1/gift-cards/sold-card?ticketId=${firstTicketId}`)).json()) as { code: string })
+      .code;
+  await expect.poll(codeOfCard, { timeout: 30_000 }).toHaveLength(16);
+
+  const ben = new SiteVisitor(node);
+  await ben.submit(`${SHOW}/hold`, { count: "2" });
+  const cart = (await ben.open("/cart")).body;
+  const form = {
+    ...contact,
+    hold: fieldOf(cart, "hold"),
+    total: fieldOf(cart, "total"),
+    "answer-diet": "any",
+  };
+  expect(await post(ben, "/cart/answers", { ...form, "answer-giftCardCode": "nope" })).toContain("not valid");
+  const withCode = { ...form, "answer-giftCardCode": await codeOfCard() };
+  const asked = await post(ben, "/cart/pay", withCode);
+  expect(asked).toMatch(/Gift card \(balance .1,000\.00\)[^]*Confirm booking/);
+  const payment = await post(ben, "/cart/pay", { ...withCode, prepaid: fieldOf(asked, "prepaid") });
+  expect((await ben.send({ url: payment })).headers.location).toBe("/tickets?said=thanks");
+});

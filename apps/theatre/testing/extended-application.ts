@@ -9,6 +9,7 @@ import {
   utf8,
 } from "@lockstep/host/extension";
 import { access, accounts, defineApplication, email } from "@lockstep/host/features";
+import { giftCards } from "../extensions/gift-cards.ts";
 import { membersDiscount } from "../extensions/members-discount.ts";
 import { theatre } from "../feature.ts";
 
@@ -32,5 +33,5 @@ export const application: Application = defineApplication({
   name: "theatre",
   description: "A ticket office with extensions.",
   module: import.meta.url,
-  features: [accounts, email, theatre, access, membersDiscount, dinner],
+  features: [accounts, email, theatre, access, membersDiscount, dinner, giftCards],
 });

@@ -66,6 +66,7 @@ export const booksPart = addedIn(BOOKS, {
       Card: [3, "through the payment service"],
       Terminal: [4, "at the box office's card terminal"],
       Transfer: [5, "by bank transfer"],
+      Prepaid: [6, "from an account of an extension, such as a gift card"],
     }),
   },
   channels: {

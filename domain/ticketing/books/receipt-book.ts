@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import type { Show } from "../halls/show.ts";
 import type { OrderCredit } from "../payments/payment-book.ts";
-import { type Charge, divide, sumOf } from "../payments/ticket-charges.ts";
+import { type Charge, divide, isPrepaid, sumOf } from "../payments/ticket-charges.ts";
 import { divideAmong, taxIn } from "../prices/share.ts";
 import { earnedWith } from "../shows/takings.ts";
 import { type Encoder, encoders, PaymentWay, RefundWay } from "../ticketing-messages.ts";
@@ -94,9 +94,9 @@ export class ReceiptBook {
   /** Sums the refund in `change` by payment method, as its receipts do. The clerk pays by these. */
   refundParts(): { readonly way: PaymentWay; readonly amount: number }[] {
     const sums = new Map<PaymentWay, number>();
-    for (const { way, paymentId, amount } of this.office.change.paidBack) {
-      const method = this.paymentMethodOf(way, paymentId);
-      sums.set(method, (sums.get(method) ?? 0) + amount);
+    for (const charge of this.office.change.paidBack) {
+      const method = this.methodOfCharge(charge);
+      sums.set(method, (sums.get(method) ?? 0) + charge.amount);
     }
     return Array.from(sums, ([way, amount]) => ({ way, amount }));
   }
@@ -145,17 +145,7 @@ export class ReceiptBook {
       all.map(({ amount }) => amount),
     );
     for (const [nth, payer] of all.entries()) {
-      const { way, paymentId, amount } = payer;
-      this.issue(
-        show,
-        payer,
-        this.paymentMethodOf(way, paymentId),
-        amount,
-        taxes[nth]!,
-        isRefund,
-        0,
-        context,
-      );
+      this.issue(show, payer, this.methodOfCharge(payer), payer.amount, taxes[nth]!, isRefund, 0, context);
     }
     const line = { showId: show.terms.id, feeAmount: 0, taxPpm, isReplacement: !isRefund };
     return Array.from(new Set(all.map(({ orderId }) => orderId)), (orderId) => {
@@ -208,7 +198,7 @@ export class ReceiptBook {
     context: Context,
   ): void {
     for (const [nth, { payer, amount, tax, fee }] of shares.entries()) {
-      const way = this.paymentMethodOf(payer.way, payer.paymentId);
+      const way = this.methodOfCharge(payer);
       this.issue(show, payer, way, amount, tax, isRefund, nth === 0 ? kept : 0, context);
       this.issueForFee(show, payer, way, fee, isRefund, context);
     }
@@ -234,6 +224,10 @@ export class ReceiptBook {
   paymentMethodOf(way: RefundWay, paymentId: number): PaymentWay {
     const isByTransfer = way === RefundWay.Card && this.office.payments.isInvoice(paymentId);
     return isByTransfer ? PaymentWay.Transfer : (way as number as PaymentWay);
+  }
+
+  private methodOfCharge(charge: Charge): PaymentWay {
+    return isPrepaid(charge) ? PaymentWay.Prepaid : this.paymentMethodOf(charge.way, charge.paymentId);
   }
 
   private issueForFee(
@@ -304,7 +298,7 @@ function sharesOf(lines: readonly TicketLine[]): Share[] {
     const amounts = charges.map(({ amount }, nth) => amount - (fees[nth]?.amount ?? 0));
     const taxes = divideAmong(tax, amounts);
     for (const [nth, payer] of charges.entries()) {
-      const key = `${payer.orderId} ${payer.accountId} ${payer.way} ${payer.paymentId}`;
+      const key = `${payer.orderId} ${payer.accountId} ${payer.way} ${payer.paymentId} ${isPrepaid(payer)}`;
       const sum = shares.get(key) ?? { amount: 0, tax: 0, fee: 0 };
       shares.set(key, {
         payer,

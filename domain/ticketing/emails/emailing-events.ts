@@ -1,7 +1,7 @@
 import type { Context } from "../../contract/context.ts";
 import { type EventParts, OfficeEvents } from "../office/office-events.ts";
 import type { Show } from "../halls/show.ts";
-import { sumOf } from "../payments/ticket-charges.ts";
+import { isPrepaid, sumOf } from "../payments/ticket-charges.ts";
 import { ORDER_LEDGER, ORDERS } from "../ticketing-versions.ts";
 import { RefundWay, SalePhase } from "../ticketing-messages.ts";
 import { emailRefundToContact } from "../legacy/before-orders.ts";
@@ -56,9 +56,11 @@ export class EmailingEvents extends OfficeEvents {
     if (context.version < ORDERS) return emailRefundToContact(this.office, context);
     const { change, emailHandlers } = this.office;
     // The money goes to the order that paid. A payment service reports when it has paid.
-    for (const { way, accountId, orderId, amount } of change.paidBack) {
+    for (const charge of change.paidBack) {
+      const { way, accountId, orderId, amount } = charge;
       if (way !== RefundWay.Account) continue;
-      emailHandlers.note("money-back", accountId, change.show.terms.id, context, { amount, orderId });
+      const kind = isPrepaid(charge) ? "prepaid-back" : "money-back";
+      emailHandlers.note(kind, accountId, change.show.terms.id, context, { amount, orderId });
     }
   }
 

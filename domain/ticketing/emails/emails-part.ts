@@ -63,6 +63,7 @@ export type EmailKind =
   | "show-cancelled"
   | "money-back"
   | "cash-back"
+  | "prepaid-back"
   | "refund-failed"
   | "letter";
 

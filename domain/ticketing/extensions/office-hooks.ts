@@ -3,6 +3,7 @@ import type { CustomFields } from "../../contract/services/extensions/custom-fie
 import type { Hook } from "../../contract/services/extensions/hook.ts";
 import { customValuesOf } from "../../contract/values/custom-values.ts";
 import type { Show } from "../halls/show.ts";
+import { isPrepaid } from "../payments/ticket-charges.ts";
 import { priceMax } from "../ticketing-limits.ts";
 import { RejectionCode, SalePhase } from "../ticketing-messages.ts";
 import type { HoldExtras } from "./extension-records.ts";
@@ -49,7 +50,10 @@ export class OfficeHooks {
   private readonly noting: Pick<Context, "reject">;
 
   constructor(
-    private readonly office: Pick<Office, "extensions" | "holds" | "tickets" | "records" | "change">,
+    private readonly office: Pick<
+      Office,
+      "extensions" | "holds" | "deposits" | "tickets" | "records" | "change"
+    >,
   ) {
     const { extensions, change } = office;
     this.fields = extensions.customFieldsOf("theatre");
@@ -115,10 +119,19 @@ export class OfficeHooks {
     context: Context,
   ): number | undefined {
     if (!this.prepaidAccount.isUsed || context.version < ORDER_LEDGER) return 0;
-    const { holds } = this.office;
+    const { holds, deposits } = this.office;
+    const isPartlyPrepaid = deposits.of(holds.noteOf(slots[0]).orderId).some(isPrepaid);
     const showIds = slots.map((slot) => holds.showId[slot]);
     const customFields = customValuesOf(holds.extrasOf(slots[0]).customFields);
-    const checkout = { accountId, assetId, amount, showIds, customFields, prepaidAccountId: 0 };
+    const checkout = {
+      accountId,
+      assetId,
+      amount,
+      showIds,
+      customFields,
+      isPartlyPrepaid,
+      prepaidAccountId: 0,
+    };
     return this.prepaidAccount.ask(checkout, context, this.noting) ? checkout.prepaidAccountId : undefined;
   }
 

@@ -99,6 +99,8 @@ export interface Checkout {
   readonly showIds: readonly number[];
   /** Answers of its first hold. */
   readonly customFields: CustomValues;
+  /** True if an earlier attempt to pay has left prepaid money with the order. */
+  readonly isPartlyPrepaid: boolean;
   /** Result of an earlier extension; 0 for none. */
   readonly prepaidAccountId: number;
 }

@@ -34,7 +34,7 @@ export const BY_TRANSFER: RefundWay = RefundWay.Card;
 
 export function methodOf({ way }: Deposit): PaymentWay {
   if (way === BY_TRANSFER) return PaymentWay.Transfer;
-  if (way === RefundWay.Account) return PaymentWay.Account;
+  if (way === RefundWay.Account) return PaymentWay.Prepaid;
   return way === RefundWay.Cash ? PaymentWay.Cash : PaymentWay.Terminal;
 }
 

@@ -3,7 +3,8 @@ import type { Context } from "../../contract/context.ts";
 import { isExtensionPrincipal } from "../../contract/services/extensions/extension-numbers.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 import type { Office } from "../office/office.ts";
-import { isPrepaid, payingAccountOf, prepaidReference } from "../payments/ticket-charges.ts";
+import { checkHolds } from "../payments/held-together.ts";
+import { isPrepaid, payingAccountOf, prepaidReference, sumOf } from "../payments/ticket-charges.ts";
 import { type Decoder, encoders, PaymentWay, RefundWay, RejectionCode } from "../ticketing-messages.ts";
 import type { Deposit } from "./deposits.ts";
 import type { Received } from "./order-ledger.ts";
@@ -16,7 +17,12 @@ import type { Received } from "./order-ledger.ts";
  * - Prepaid money only ever goes back to that account, and without a clerk: an abandoned checkout costs nothing.
  */
 export class Prepayments {
-  constructor(private readonly office: Pick<Office, "accounts" | "change" | "deposits" | "ledger">) {}
+  constructor(
+    private readonly office: Pick<
+      Office,
+      "accounts" | "change" | "deposits" | "ledger" | "holds" | "hooks" | "checks"
+    >,
+  ) {}
 
   /** @returns 0 if the account can pay the amount; else a `RejectionCode` with its value in `change` */
   check(accountId: number, assetId: number, amount: number): number {
@@ -43,6 +49,35 @@ export class Prepayments {
     }
   }
 
+  /** Foretells what `RequestPayment` would find prepaid. */
+  onPrepayment(query: Decoder<"Prepayment">, context: Context): void {
+    const { accounts, change, deposits, holds, hooks } = this.office;
+    const holdIds = query.toObject().holds.map(({ holdId }) => holdId);
+    if (change.isRefused(checkHolds(this.office, holdIds, context), context)) return;
+    const slots = holdIds.map((holdId) => holds.find(holdId));
+    const { assetId } = holds.showAt(slots[0]).terms;
+    const amount = slots.reduce((sum, slot) => sum + holds.amount[slot], 0);
+    const accountId = hooks.prepaidAccountOf(
+      { accountId: holds.accountId[slots[0]], assetId, amount },
+      slots,
+      context,
+    );
+    hooks.drop();
+    if (change.isRefused(this.checkNamed(accountId, assetId), context)) return;
+    const earlier = deposits
+      .of(holds.noteOf(slots[0]).orderId)
+      .filter((paid) => isPrepaid(paid) && (accountId === 0 || payingAccountOf(paid) === accountId));
+    const balance = sumOf(earlier) + (accountId === 0 ? 0 : accounts.freeOf(accountId!, assetId));
+    new encoders.PrepaymentDetails().reply(context).set({ balance });
+  }
+
+  /** Checks the result of `prepaidAccountOf`. */
+  checkNamed(accountId: number | undefined, assetId: number): number {
+    return accountId === undefined
+      ? this.office.change.refusedCode
+      : accountId && this.check(accountId, assetId, 0);
+  }
+
   /** Notes that a customer's orders may need less than they have prepaid. */
   review(accountId: number, context: Context): void {
     if (this.office.deposits.prepaidOrdersOf(accountId).length === 0) return;
@@ -58,7 +93,7 @@ export class Prepayments {
   giveBack(deposits: readonly Deposit[], context: Context): void {
     for (const paid of deposits.filter(isPrepaid)) {
       invariant(this.office.accounts.release(payingAccountOf(paid), paid.assetId, paid.amount) === 0);
-      this.office.ledger.payBack(paid, PaymentWay.Account, context);
+      this.office.ledger.payBack(paid, PaymentWay.Prepaid, context);
     }
   }
 }

@@ -109,7 +109,7 @@ export class OrderHandlers {
     if (context.version < ORDER_LEDGER) return payWholeOrder(this.office, unpaid, way, context);
     const atWindow = way === PaymentWay.Cash ? RefundWay.Cash : RefundWay.Terminal;
     const received =
-      way === PaymentWay.Account
+      way === PaymentWay.Prepaid
         ? this.office.prepayments.receive(paid.prepaidAccountId!, this.assetOf(slots), amount)
         : { way: way === PaymentWay.Transfer ? BY_TRANSFER : atWindow, amount, transferId: 0 };
     if (payment === undefined || payment.invoiceNumber === 0) {
@@ -197,7 +197,7 @@ export class OrderHandlers {
     const isFit =
       prepaidAccountId === undefined
         ? isTransfer || way === PaymentWay.Cash || way === PaymentWay.Terminal
-        : way === PaymentWay.Account && accounts.ownerOf(prepaidAccountId) === context.principalId;
+        : way === PaymentWay.Prepaid && accounts.ownerOf(prepaidAccountId) === context.principalId;
     if (!isFit) return change.refuse(RejectionCode.PaymentWayUnfit);
     const isWhole = invoice === undefined || invoice.places.length === slots.length;
     if (!isTransfer && (slots.length === 0 || !isWhole)) return change.refuse(RejectionCode.NothingToPay);

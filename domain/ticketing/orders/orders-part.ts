@@ -107,7 +107,7 @@ export const ordersPart = addedIn(ORDERS, {
         orderId,
         way: enumOf(
           "PaymentWay",
-          "cash, terminal, transfer for an order with an invoice, or account for an extension",
+          "cash, terminal, transfer for an order with an invoice, or prepaid for an extension",
         ),
         amount: u53("amount taken; only a transfer may exceed the amount due", "minor units"),
         dueAmount: since(
@@ -145,6 +145,13 @@ export const ordersPart = addedIn(ORDERS, {
         orderId,
         afterTicketId: optional(id("lists tickets after this one; absent for the first page")),
       },
+    },
+    Prepayment: {
+      id: 807,
+      since: ORDER_LEDGER,
+      doc: "Returns the prepaid money, such as that of a gift card, that a payment of these holds would use first.",
+      reply: "PrepaymentDetails",
+      fields: { holds: group(50, "pending holds of the caller", { holdId }) },
     },
     BuyerOrders: {
       id: 404,
@@ -242,6 +249,12 @@ export const ordersPart = addedIn(ORDERS, {
         iban: since(ORDER_LEDGER, iban),
         holder: since(ORDER_LEDGER, holder),
       },
+    },
+    PrepaymentDetails: {
+      id: 808,
+      since: ORDER_LEDGER,
+      doc: "Prepaid money.",
+      fields: { balance: u53("may exceed the price", "minor units") },
     },
     BuyerOrderList: {
       id: 408,

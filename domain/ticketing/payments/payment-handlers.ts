@@ -124,11 +124,7 @@ export class PaymentHandlers {
     if (asked === undefined) return;
     const slots = holdIds.map((id) => holds.find(id));
     const prepaidId = hooks.prepaidAccountOf(asked, slots, context);
-    const code =
-      prepaidId === undefined
-        ? change.refusedCode
-        : prepaidId && prepayments.check(prepaidId, asked.assetId, 0);
-    if (change.isRefused(code, context)) return hooks.drop();
+    if (change.isRefused(prepayments.checkNamed(prepaidId, asked.assetId), context)) return hooks.drop();
     hooks.keep(context);
     const deadline = Math.min(...slots.map((slot) => holds.deadline[slot]));
     const orderId = this.office.placement.checkOut(holdIds, "", context);

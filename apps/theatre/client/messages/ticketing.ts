@@ -266,6 +266,8 @@ export interface CancelOrder extends JsonOf<Contract, "CancelOrder"> {}
 export interface FileRefund extends JsonOf<Contract, "FileRefund"> {}
 export interface SetRefundAccount extends JsonOf<Contract, "SetRefundAccount"> {}
 export interface Order extends JsonOf<Contract, "Order"> {}
+export interface Prepayment extends JsonOf<Contract, "Prepayment"> {}
+export interface PrepaymentDetails extends JsonOf<Contract, "PrepaymentDetails"> {}
 export interface BuyerOrders extends JsonOf<Contract, "BuyerOrders"> {}
 export interface OrderUpdated extends JsonOf<Contract, "OrderUpdated"> {}
 export interface OrderDetails extends JsonOf<Contract, "OrderDetails"> {}

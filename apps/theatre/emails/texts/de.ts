@@ -17,6 +17,9 @@ export const de: typeof en = {
   mailMoneyBackTitle: "Ihre Erstattung über {amount}",
   mailMoneyBack:
     "wir haben Ihnen {amount} für {show} erstattet. Es kann einige Tage dauern, bis der Betrag auf Ihrem Konto erscheint.",
+  mailPrepaidBackTitle: "Ihre Erstattung über {amount}",
+  mailPrepaidBack:
+    "wir haben Ihrer Geschenkkarte {amount} für {show} gutgeschrieben. Ihr Code bleibt gültig.",
   mailCashBackTitle: "Ihre Erstattung über {amount}",
   mailCashBack: "wir haben Ihnen {amount} für {show} bar erstattet.",
   mailRefundFailedTitle: "Ihre Erstattung über {amount} ist fehlgeschlagen",
@@ -53,6 +56,7 @@ export const de: typeof en = {
     "Die Reservierung ist abgelaufen. Bitte fragen Sie an der Kasse nach, bevor Sie mit dem Verwendungszweck {reference} überweisen.",
   invoicePaid: "Diese Rechnung ist bezahlt.",
   invoiceCancelled: "Diese Rechnung ist storniert.",
+  wayPrepaid: "Geschenkkarte",
   wayAccount: "Kundenkonto",
   wayCash: "Bar",
   wayCard: "Karte",

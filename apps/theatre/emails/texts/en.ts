@@ -15,6 +15,9 @@ export const en = {
     "We are sorry to tell you that {show} has been cancelled. All tickets are refunded in full to the original payment method. You do not need to do anything.",
   mailMoneyBackTitle: "Your refund of {amount}",
   mailMoneyBack: "We have refunded {amount} for {show}. It may take a few days to appear on your statement.",
+  mailPrepaidBackTitle: "Your refund of {amount}",
+  mailPrepaidBack:
+    "{amount} for {show} is back on the gift card that you paid with. Its code is still valid.",
   mailCashBackTitle: "Your refund of {amount}",
   mailCashBack: "We have refunded {amount} in cash for {show}.",
   mailRefundFailedTitle: "Your refund of {amount} could not be paid",
@@ -51,6 +54,7 @@ export const en = {
     "The reservation has expired. Please ask the box office before you transfer money with the reference {reference}.",
   invoicePaid: "This invoice is paid.",
   invoiceCancelled: "This invoice is cancelled.",
+  wayPrepaid: "Gift card",
   wayAccount: "Customer account",
   wayCash: "Cash",
   wayCard: "Card",

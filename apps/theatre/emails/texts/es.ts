@@ -17,6 +17,8 @@ export const es: typeof en = {
   mailMoneyBackTitle: "Su reembolso de {amount}",
   mailMoneyBack:
     "Le hemos reembolsado {amount} por {show}. Puede tardar unos días en aparecer en su extracto.",
+  mailPrepaidBackTitle: "Su reembolso de {amount}",
+  mailPrepaidBack: "Hemos devuelto {amount} por {show} a su tarjeta regalo. Su código sigue siendo válido.",
   mailCashBackTitle: "Su reembolso de {amount}",
   mailCashBack: "Le hemos pagado {amount} en efectivo por {show}.",
   mailRefundFailedTitle: "No hemos podido abonar su reembolso de {amount}",
@@ -53,6 +55,7 @@ export const es: typeof en = {
     "La reserva ha vencido. Consulte con la taquilla antes de transferir con el concepto {reference}.",
   invoicePaid: "Esta factura está pagada.",
   invoiceCancelled: "Esta factura está anulada.",
+  wayPrepaid: "Tarjeta regalo",
   wayAccount: "Cuenta de cliente",
   wayCash: "Efectivo",
   wayCard: "Tarjeta",

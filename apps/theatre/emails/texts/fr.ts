@@ -17,6 +17,9 @@ export const fr: typeof en = {
   mailMoneyBackTitle: "Votre remboursement de {amount}",
   mailMoneyBack:
     "Nous vous avons remboursé {amount} pour {show}. Le montant peut mettre quelques jours à apparaître sur votre relevé.",
+  mailPrepaidBackTitle: "Votre remboursement de {amount}",
+  mailPrepaidBack:
+    "Nous avons recrédité {amount} sur votre carte cadeau pour {show}. Son code reste valable.",
   mailCashBackTitle: "Votre remboursement de {amount}",
   mailCashBack: "Nous vous avons remboursé {amount} en espèces pour {show}.",
   mailRefundFailedTitle: "Votre remboursement de {amount} n’a pas abouti",
@@ -53,6 +56,7 @@ export const fr: typeof en = {
     "La réservation a expiré. Contactez le guichet avant tout virement avec la référence {reference}.",
   invoicePaid: "Cette facture est payée.",
   invoiceCancelled: "Cette facture est annulée.",
+  wayPrepaid: "Carte cadeau",
   wayAccount: "Compte client",
   wayCash: "Espèces",
   wayCard: "Carte",

@@ -7,6 +7,7 @@ export type Entry = ticketingHistory.OrderRecordDetails["timeline"][number];
 
 export const PAYMENT_METHODS: Readonly<Record<ticketing.PaymentWay, string>> = {
   account: "customer account",
+  prepaid: "gift card",
   cash: "cash",
   card: "card, online",
   terminal: "card terminal",
@@ -27,6 +28,7 @@ const EMAILS: Readonly<Partial<Record<string, string>>> = {
   "show-cancelled": "cancellation",
   "money-back": "refund",
   "cash-back": "refund in cash",
+  "prepaid-back": "refund to the gift card",
   "refund-failed": "failed refund",
   letter: "message to all guests",
 };

@@ -9,6 +9,7 @@ const INSTRUCTIONS: Readonly<Record<ticketing.PaymentWay, string>> = {
   card: "to the card that paid",
   transfer: "by bank transfer: it waits under Money",
   account: "to the customer's account",
+  prepaid: "to the gift card",
 };
 
 /** Divides a refund by payment method. Before version 5, a reply names only its cash and one other method. */

@@ -32,6 +32,8 @@ interface CartDetails {
   readonly answers: CustomValues;
   /** False if the venue has no payment service. */
   readonly takesMoney: boolean;
+  /** Balance of a gift card, or of another account that pays first. */
+  readonly prepaidBalance?: number;
 }
 
 /** Enter in a field presses a form's first button, which must not be one that gives up seats. */
@@ -41,7 +43,7 @@ const DEFAULT_BUTTON = html`<button class="spoken" tabindex="-1" aria-hidden="tr
 export function cartPage(
   visit: Visit,
   held: readonly HeldPerformance[],
-  { contact, typed, said, questions, answers, takesMoney }: CartDetails,
+  { contact, typed, said, questions, answers, takesMoney, prepaidBalance = 0 }: CartDetails,
 ): Page {
   const { language } = visit;
   const title = language.say("yourSeats");
@@ -51,7 +53,9 @@ export function cartPage(
     return { title, body: html`${said}${empty}` };
   }
   const total = held.reduce((sum, { hold }) => sum + hold.amount, 0);
-  const amount = language.money(total, held[0]!.performance.asset);
+  const money = (sum: number): string => language.money(sum, held[0]!.performance.asset);
+  const prepaid = Math.min(total, prepaidBalance);
+  const amount = money(total - prepaid);
   return {
     title,
     body: html`
@@ -80,11 +84,20 @@ export function cartPage(
           }
           <div>
             ${feeLines(visit, held, total)}
-            <p class="total"><span>${language.say("total")}</span> <b>${amount}</b></p>
+            <p class="total"><span>${language.say("total")}</span> <b>${money(total)}</b></p>
+            ${
+              prepaid > 0 &&
+              html`<input type="hidden" name="prepaid" value="${prepaid}" />
+                <p class="sum">
+                  <span>${language.say("prepaid", { amount: money(prepaidBalance) })}</span>
+                  −${money(prepaid)}
+                </p>
+                <p class="total"><span>${language.say("leftToPay")}</span> <b>${amount}</b></p>`
+            }
           </div>
           ${termsOf(visit, held, total)}
           <button>
-            ${total === 0 ? language.say("take") : language.say(takesMoney ? "pay" : "reserve", { amount })}
+            ${total === prepaid ? language.say("take") : language.say(takesMoney ? "pay" : "reserve", { amount })}
           </button>
         </div>
       </form>

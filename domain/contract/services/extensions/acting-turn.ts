@@ -166,7 +166,12 @@ export class ActingTurn extends Turn {
   protected override fail(error: unknown, name: string, context: Context, hasCaller: boolean): void {
     if (error instanceof TrialEnded) return;
     if (hasCaller && !this.hasCommitted && error instanceof Rejected) return error.passOn(context);
-    super.fail(error, name, context, hasCaller && !this.hasCommitted);
+    super.fail(
+      error,
+      this.hasCommitted ? `${name}, after a commit,` : name,
+      context,
+      hasCaller && !this.hasCommitted,
+    );
     if (hasCaller && this.hasCommitted)
       context.reject(this.codeOf({ name: incompletionOf(this.declaration) }));
   }
