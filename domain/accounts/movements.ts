@@ -40,8 +40,9 @@ export class Movements {
   transfer(from: number, to: number, assetId: number, amount: number): number {
     const { ledger } = this;
     const code = ledger.transfer(from, to, assetId, amount);
-    if (code === 0)
+    if (code === 0) {
       this.extensions?.actor?.undos?.push(() => invariant(ledger.transfer(to, from, assetId, amount) === 0));
+    }
     return code;
   }
 

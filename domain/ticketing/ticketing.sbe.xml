@@ -1451,7 +1451,7 @@
     <field name="takenUntil" id="1" description="time until which a sender has claimed or delayed the email, or 0 (microseconds since 1970)" type="u53"/>
     <group name="mails" id="2" description="the email; none if it was sent, or the customer's data was erased" dimensionType="groupSizeMax1" blockLength="106">
       <field name="mailId" id="1" description="the email" type="id"/>
-      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, part-paid, payment-reminder, order-expired, order-cancelled, invoice-voided, refund-due, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
+      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, part-paid, payment-reminder, order-expired, order-cancelled, invoice-voided, refund-due, show-moved, show-cancelled, money-back, prepaid-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
       <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="4" description="the show" type="u32"/>
       <field name="notedAt" id="5" description="cluster time of the event that caused the email (microseconds since 1970)" type="u53"/>
@@ -1480,7 +1480,7 @@
   <sbe:message name="TakenMails" id="276" description="Emails to send now." sinceVersion="3" blockLength="0">
     <group name="mails" id="1" description="the emails" dimensionType="groupSizeMax20" blockLength="106">
       <field name="mailId" id="1" description="the email" type="id"/>
-      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, part-paid, payment-reminder, order-expired, order-cancelled, invoice-voided, refund-due, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
+      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, part-paid, payment-reminder, order-expired, order-cancelled, invoice-voided, refund-due, show-moved, show-cancelled, money-back, prepaid-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
       <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="4" description="the show" type="u32"/>
       <field name="notedAt" id="5" description="cluster time of the event that caused the email (microseconds since 1970)" type="u53"/>
@@ -1505,7 +1505,7 @@
     <field name="usesEffects" id="3" description="true if an effect is started for each email" type="bool" sinceVersion="4"><?lockstep fallback="0"?></field>
     <group name="undelivered" id="4" description="the emails" dimensionType="groupSizeMax100" blockLength="48">
       <field name="mailId" id="1" description="the email" type="id"/>
-      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, part-paid, payment-reminder, order-expired, order-cancelled, invoice-voided, refund-due, show-moved, show-cancelled, money-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
+      <field name="kind" id="2" description="kind of email: tickets, tickets-again, seats-held, part-paid, payment-reminder, order-expired, order-cancelled, invoice-voided, refund-due, show-moved, show-cancelled, money-back, prepaid-back, cash-back for a refund in cash, refund-failed, or letter for one that the organiser wrote" type="ascii16"/>
       <field name="accountId" id="3" description="the customer's account, which holds the seats and pays" type="u32"/>
       <field name="showId" id="4" description="the show" type="u32"/>
       <field name="failedAt" id="5" description="time of the last attempt (microseconds since 1970)" type="u53"/>

@@ -7,6 +7,7 @@ export const membersDiscount = defineExtension(theatre, {
   name: "members-discount",
   doc: "Asks for a membership number at checkout, and gives members a discount.",
   module: import.meta.url,
+  partitions: { StoreMember: "all" },
   customFields: { memberNumber: optional(u32("Membership number")) },
   state: {
     members: table(u32("membership number"), { validUntilUs: u53("end of the membership") }),

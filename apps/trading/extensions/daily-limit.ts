@@ -8,6 +8,7 @@ export const dailyLimit = defineExtension(trading, {
   name: "daily-limit",
   doc: "Limits the amount that an account may trade in a day.",
   module: import.meta.url,
+  partitions: { SetDailyLimit: "all" },
   state: {
     limit: whenAbsent(10_000_000, u53("amount that an account may trade in a day")),
     traded: table(u32("the account"), { day: u32("UTC day"), notional: u53("traded that day") }),

@@ -229,8 +229,9 @@ export const marginLending = defineExtension(trading, {
         const loan = state.loans.get(accountId)!;
         const amount = Math.ceil((loan.debt * state.interestPpm) / 1_000_000);
         loan.debt += amount;
-        if (amount > 0)
+        if (amount > 0) {
           publish("InterestCharged", { accountId, assetId: state.assetId, amount, debt: loan.debt });
+        }
         schedule("ChargeInterest", now + HOUR_US, accountId);
         reviewSoon(context);
       },

@@ -91,8 +91,9 @@ function act(hook: string, { accountId = 2, marketId = 1 }: Subject, context: Co
     },
     () => commit("exchange.place-order", { ...order, side: random(2) === 0 ? "buy" : "sell" }),
   ];
-  for (let left = hook.startsWith("after") ? random(4) : 0; left > 0; left--)
+  for (let left = hook.startsWith("after") ? random(4) : 0; left > 0; left--) {
     answers.push(steps[random(steps.length)]!());
+  }
   return answers;
 }
 

@@ -131,8 +131,9 @@ export class Funding {
     const withdrawal = this.find(withdrawalId, status === Returned ? Completed : Unknown, context);
     if (withdrawal === undefined) return;
     if (status === Returned) {
-      if (this.credit(withdrawal, { withdrawalId }, context))
+      if (this.credit(withdrawal, { withdrawalId }, context)) {
         this.confirm({ ...withdrawal, status, note }, context);
+      }
     } else if (status !== Completed && status !== Failed) {
       context.reject(RejectionCode.WrongWithdrawalStatus, withdrawal.status);
     } else if (!withdrawal.isAbandoned) {
@@ -227,9 +228,9 @@ export class Funding {
     context: Context,
   ): boolean {
     const code = this.ledger.transfer(EXTERNAL_ACCOUNT, accountId, assetId, amount);
-    if (code === 0)
+    if (code === 0) {
       this.movements.publish(accountId, assetId, amount, BalanceReason.Deposit, context, origin);
-    else context.reject(code, code === RejectionCode.UnknownAsset ? assetId : amount);
+    } else context.reject(code, code === RejectionCode.UnknownAsset ? assetId : amount);
     return code === 0;
   }
 

@@ -96,8 +96,9 @@ export class StatementBook {
     this.balances.set(accountId, assetId, free + held);
     const [change, balance] = [isOut ? -amount : amount, free + held];
     const { extension, withdrawalId, reference = "" } = event.toObject();
-    if (extension === undefined && withdrawalId === undefined && reference === "")
+    if (extension === undefined && withdrawalId === undefined && reference === "") {
       return this.lines.append(accountId, this.line.write(assetId, REASONS[reason], change, 0, balance), at);
+    }
     const isReturned = !isOut && withdrawalId !== undefined;
     const line = {
       assetId,

@@ -27,8 +27,9 @@ export class Prepayments {
   /** @returns 0 if the account can pay the amount; else a `RejectionCode` with its value in `change` */
   check(accountId: number, assetId: number, amount: number): number {
     const { accounts, change } = this.office;
-    if (!isExtensionPrincipal(accounts.ownerOf(accountId)))
+    if (!isExtensionPrincipal(accounts.ownerOf(accountId))) {
       return change.refuse(RejectionCode.NotOwner, accountId);
+    }
     if (accounts.isSuspended(accountId)) return change.refuse(RejectionCode.AccountSuspended, accountId);
     const free = accounts.freeOf(accountId, assetId);
     return amount <= free ? 0 : change.refuse(RejectionCode.InsufficientFunds, free);
@@ -86,8 +87,9 @@ export class Prepayments {
 
   onPrepaidGoesBack({ key: accountId }: Decoder<"PrepaidGoesBack">, context: Context): void {
     const { deposits, ledger } = this.office;
-    for (const orderId of deposits.prepaidOrdersOf(accountId))
+    for (const orderId of deposits.prepaidOrdersOf(accountId)) {
       this.giveBack(ledger.unneededOf(orderId), context);
+    }
   }
 
   giveBack(deposits: readonly Deposit[], context: Context): void {

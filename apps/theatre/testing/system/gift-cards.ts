@@ -82,8 +82,9 @@ export const giftCardsScenario: SystemScenario = {
           "ticketing.request-payment",
           { holdId },
         );
-        if (asked === undefined || (asked.amount > 0 && random.chance(0.4)))
+        if (asked === undefined || (asked.amount > 0 && random.chance(0.4))) {
           return operator.command("ticketing.release-hold", { holdId });
+        }
         const { orderId, amount } = asked;
         if (amount > 0) await operator.command("ticketing.pay-order", { orderId, way: "cash", amount });
         books.cash += amount;

@@ -37,7 +37,7 @@ const REVERSIBLE = [
 ] as const;
 
 type Script = (
-  context: Acting<ExchangeRequests> & { reject(name: "No"): unknown },
+  context: Acting<ExchangeRequests> & { readonly reject: (name: "No") => unknown },
   row: { count: number },
 ) => unknown;
 const scripts: Script[] = [];

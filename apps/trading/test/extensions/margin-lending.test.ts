@@ -62,10 +62,12 @@ function borrowed(each: Scenario): void {
   });
   given(operator, "SetUpLending", { assetId: USD, interestPpm: 1_000 });
   given(operator, "AcceptCollateral", { marketId: 1, weightPercent: 80 });
-  for (const accountId of [MAKER, ALICE])
+  for (const accountId of [MAKER, ALICE]) {
     given(operator, "Deposit", { accountId, assetId: GOLD, amount: 100 });
-  for (const accountId of [MAKER, POOL])
+  }
+  for (const accountId of [MAKER, POOL]) {
     given(operator, "Deposit", { accountId, assetId: USD, amount: 100_000 });
+  }
   given(operator, "Deposit", { accountId: INSURANCE, assetId: USD, amount: 700 });
   movePrice(each, 100, 0);
   given(alice, "Borrow", { ...own, amount: 6_000 });

@@ -106,8 +106,9 @@ export const marginScenario: SystemScenario = {
       [funds.poolAccountId, 8 * CENTS],
       [funds.insuranceAccountId, CENTS],
     ];
-    for (const [accountId, amount] of deposits)
+    for (const [accountId, amount] of deposits) {
       await operator.command("accounts.deposit", { accountId, assetId, amount });
+    }
     await operator.command("accounts.deposit", { accountId: makerId, assetId: gold, amount: 100_000 });
     const quote = async (priceTicks: number, bidLots: number): Promise<void> => {
       const place = (side: string, quantityLots: number, above = 0): Promise<unknown> =>

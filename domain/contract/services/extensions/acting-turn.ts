@@ -172,8 +172,9 @@ export class ActingTurn extends Turn {
       context,
       hasCaller && !this.hasCommitted,
     );
-    if (hasCaller && this.hasCommitted)
+    if (hasCaller && this.hasCommitted) {
       context.reject(this.codeOf({ name: incompletionOf(this.declaration) }));
+    }
   }
 
   private undo(): void {
@@ -233,8 +234,9 @@ export class ActingTurn extends Turn {
     if ("reply" in answer) return answer.reply;
     const { code, value } = answer;
     const label = protocol.rejection(code)?.label ?? this.extensions.labels.get(code) ?? `REJECTION_${code}`;
-    if (otherwise === undefined)
+    if (otherwise === undefined) {
       throw new Rejected(`${path} was rejected: ${label}`, protocol.contract.schemaId, code, value);
+    }
     const instead = otherwise({ code: label, value });
     if (!(instead instanceof Refusal)) return instead;
     throw new Rejected(
