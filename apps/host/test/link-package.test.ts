@@ -20,6 +20,7 @@ test("in a clone, each entry point is the compiled module behind it, and release
   const entryPoints = entryPointsOf(sources);
   expect(entryPoints.size).toBeGreaterThan(5);
   for (const [specifier, module] of entryPoints) {
+    if (specifier.startsWith("lockstep/ui")) continue; // Only its types are compiled: browsers get it from the web UI.
     expect(require.resolve(specifier).replace("/dist/", "/").replace(/js$/, "ts")).toBe(sources.get(module));
   }
   for (const name of ["host/service", "host/options/options"]) {
