@@ -29,6 +29,8 @@ export async function buildOf(commit: string, onProgress: (what: string) => void
   await run(directory, "tar", ["-xf", archive]);
   rmSync(archive);
   await run(directory, "npm", ["ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund"]);
+  // Without its own link, the build would import `lockstep` from this clone.
+  await run(directory, "npm", ["run", "--if-present", "dependencies"]);
   const projects = [
     "loadtest",
     "apps/exchange",
