@@ -123,7 +123,6 @@ function termsOf({ venue, language, nowUs }: Visit, held: readonly HeldPerforman
   const returns = held.map(({ performance }) => {
     const until = returnableUntil(venue, performance, nowUs);
     if (until === undefined || venue.returns === false) return language.say("noReturns");
-    if (performance.show.startsAt === undefined) return ""; // No deadline to state, and it may be a gift card.
     const fee = returnFee(venue, performance);
     const values = { count: venue.returns.untilHours, fee: language.money(fee, performance.asset) };
     const deadline = language.say(values.count === 0 ? "returnsUntilStart" : "returnsUntil", values);
@@ -132,7 +131,7 @@ function termsOf({ venue, language, nowUs }: Visit, held: readonly HeldPerforman
   const isAlike = new Set(returns).size === 1;
   const lines = isAlike
     ? [returns[0]]
-    : returns.map((text, at) => text && `${held[at]!.performance.show.name}: ${text}`);
+    : returns.map((text, at) => `${held[at]!.performance.show.name}: ${text}`);
   const hasFees = held.some(({ hold }) => hold.feeAmount !== undefined);
   const terms = inLanguage(venue.terms, language, venue);
   return html`<div class="terms">
