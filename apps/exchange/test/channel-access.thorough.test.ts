@@ -25,7 +25,7 @@ const TABLE: readonly (readonly [Rule, channels: string])[] = [
   [
     readers,
     `exchange.markets exchange.market-rules exchange.auctions exchange.corrections exchange.book-checks exchange.trades
-      exchange.book exchange.top-of-book ticketing.shows access.fix-sessions`,
+      exchange.book exchange.top-of-book ticketing.shows access.fix-sessions accounts.assets`,
   ],
   // Whether there is such a thing is for the data to decide.
   [(holder) => readers(holder) && undefined, "exchange.book-orders ticketing.seats ticketing.queue"],
