@@ -51,13 +51,17 @@ export const accountsContract = defineContract({
   version: 5,
   doc: "Accounts with free and held balances of assets, kept by double-entry bookkeeping.",
   enums: {
-    BalanceReason: enumeration("u8", {
-      Deposit: [0, "money came in from outside the cluster"],
-      Withdrawal: [1, "money left the cluster"],
-      TransferIn: [2, "money came from another account"],
-      TransferOut: [3, "money went to another account"],
-      Hold: [4, "an extension or operator held or released money; the amount is 0"],
-    }),
+    BalanceReason: enumeration(
+      "u8",
+      {
+        Deposit: [0, "money came in from outside the cluster"],
+        Withdrawal: [1, "money left the cluster"],
+        TransferIn: [2, "money came from another account"],
+        TransferOut: [3, "money went to another account"],
+        Hold: [4, "an extension or operator held or released money; the amount is 0"],
+      },
+      { Hold: ACTING_EXTENSIONS },
+    ),
     ...funding.enums,
   },
   commands: {

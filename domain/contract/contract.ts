@@ -205,6 +205,8 @@ export interface RejectionDefinition {
 export interface EnumDefinition<Values = Readonly<Record<string, number>>> {
   readonly encoding: "u8" | "u16";
   readonly values: Values;
+  /** Versions that added values later, by name. Handlers must not use a value before its version is active. */
+  readonly valuesSince?: Readonly<Record<string, number>>;
   readonly docs: Readonly<Record<string, string>>;
 }
 

@@ -140,13 +140,18 @@ export type WhenAbsent<F> = F & { readonly absent: AbsentValue };
 export type Since<F> = F & { readonly since: number };
 export type WithFallback<F> = F & { readonly since: number; readonly fallback: Fallback };
 
-/** Defines an enum: `enumeration("u8", { Buy: 1, Sell: 2 })`, or `{ Buy: [1, "description"] }`. */
+/**
+ * Defines an enum: `enumeration("u8", { Buy: 1, Sell: 2 })`, or `{ Buy: [1, "description"] }`.
+ *
+ * @param valuesSince versions that added values later: `{ SellShort: 2 }`
+ */
 export function enumeration<const Values extends Numbered>(
   encoding: EnumDefinition["encoding"],
   values: Values,
+  valuesSince?: Readonly<Record<string, number>>,
 ): EnumDefinition<Numbers<Values>> {
   const { numbers, docs } = split(values);
-  return { encoding, values: numbers as Numbers<Values>, docs };
+  return { encoding, values: numbers as Numbers<Values>, docs, ...(valuesSince && { valuesSince }) };
 }
 
 /**

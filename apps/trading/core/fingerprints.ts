@@ -1,7 +1,7 @@
 // Written by `npm run record:core`. Do not edit; after a merge conflict, take either side and run it again.
 export const fingerprints: Readonly<Record<string, string>> = {
   "apps/trading/feature.ts": "3507474bd9cb 29a5a5b2ed32",
-  "domain/accounts/accounts-contract.ts": "d0c946bbcdb6 9fa1b5a10531",
+  "domain/accounts/accounts-contract.ts": "329fd3ec16f6 0d69d62c7d74",
   "domain/accounts/accounts-limits.ts": "a396d009630d c00d9c627da2",
   "domain/accounts/accounts-messages.ts": "09251305d244 47addb9b825a",
   "domain/accounts/accounts-rejections.ts": "4bb8dcf24be8 1049e353976c",
@@ -29,7 +29,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/contract/errors/coded-error.ts": "32b2ac7f14f8 7ae70b1f5bf7",
   "domain/contract/errors/contract-error.ts": "f08b8864c5c1 26912fd41525",
   "domain/contract/errors/rejection-sentence.ts": "1e5946a16240 2efdd0d2edda",
-  "domain/contract/fields.ts": "5975da333656 545666bf1a3c",
+  "domain/contract/fields.ts": "0bc767a75d88 9b56ecf7f7f1",
   "domain/contract/memory.ts": "be92ea7d8ff3 155bfb81fd56",
   "domain/contract/message-buffer.ts": "9d591306d6cf 29029b40c519",
   "domain/contract/principal-roles.ts": "fba4358d368e 19ab31b6817c",

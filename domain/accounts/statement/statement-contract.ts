@@ -42,18 +42,22 @@ export const statementContract = defineContract({
   version: 2,
   doc: "Every change of an account's money, with its reason and the balance after it.",
   enums: {
-    StatementReason: enumeration("u8", {
-      Deposit: [0, "deposit from outside"],
-      Withdrawal: [1, "withdrawal to the outside"],
-      TransferIn: [2, "transfer from another account"],
-      TransferOut: [3, "transfer to another account"],
-      Trade: [4, "execution of an order"],
-      FeeIncome: [5, "fees that other accounts paid"],
-      Tickets: [6, "purchase of tickets, by the account or from it"],
-      Refund: [7, "refund of tickets"],
-      TradeBusted: [8, "reversal of a trade that an operator busted"],
-      WithdrawalReturned: [9, "withdrawal that came back"],
-    }),
+    StatementReason: enumeration(
+      "u8",
+      {
+        Deposit: [0, "deposit from outside"],
+        Withdrawal: [1, "withdrawal to the outside"],
+        TransferIn: [2, "transfer from another account"],
+        TransferOut: [3, "transfer to another account"],
+        Trade: [4, "execution of an order"],
+        FeeIncome: [5, "fees that other accounts paid"],
+        Tickets: [6, "purchase of tickets, by the account or from it"],
+        Refund: [7, "refund of tickets"],
+        TradeBusted: [8, "reversal of a trade that an operator busted"],
+        WithdrawalReturned: [9, "withdrawal that came back"],
+      },
+      { WithdrawalReturned: 2 },
+    ),
   },
   queries: {
     Statement: {

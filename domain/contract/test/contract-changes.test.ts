@@ -3,7 +3,7 @@ import { contractChanges } from "../wire/schema/contract-changes.ts";
 import { contractShape } from "../wire/schema/contract-shape.ts";
 import type { Contract, FieldDefinition } from "../contract.ts";
 import { defineContract } from "../define-contract.ts";
-import { ascii, bool, enumOf, since, u32, u53, unicodeSince } from "../fields.ts";
+import { ascii, bool, enumeration, enumOf, since, u32, u53, unicodeSince } from "../fields.ts";
 
 type Fields = Record<string, FieldDefinition>;
 
@@ -85,4 +85,18 @@ test("renumbered values misread stored messages; roles and rejections do not", (
     "Order.roles was 1 and is 4",
     "SoldOut is new",
   ]);
+});
+
+test("a new value of an enum is no change if a later version adds it", () => {
+  const withHuge = (valuesSince: Record<string, number>): string[] =>
+    changesTo(
+      shop(
+        2,
+        { cups, size },
+        { enums: { Size: enumeration("u8", { Small: 0, Large: 1, Huge: 2 }, valuesSince) } },
+      ),
+    );
+  expect(withHuge({ Huge: 2 })).toEqual([]);
+  expect(withHuge({ Huge: 1 })).toEqual(["! Size.Huge is new"]);
+  expect(withHuge({})).toEqual(["! Size.Huge is new"]);
 });

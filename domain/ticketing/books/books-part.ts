@@ -60,14 +60,18 @@ export const invoiceLine = {
 /** Books part of the contract: receipts, invoices, and money that the venue owes its guests. */
 export const booksPart = addedIn(BOOKS, {
   enums: {
-    PaymentWay: enumeration("u8", {
-      Account: [1, "through the customer's account"],
-      Cash: [2, "in cash at the box office"],
-      Card: [3, "through the payment service"],
-      Terminal: [4, "at the box office's card terminal"],
-      Transfer: [5, "by bank transfer"],
-      Prepaid: [6, "from an account of an extension, such as a gift card"],
-    }),
+    PaymentWay: enumeration(
+      "u8",
+      {
+        Account: [1, "through the customer's account"],
+        Cash: [2, "in cash at the box office"],
+        Card: [3, "through the payment service"],
+        Terminal: [4, "at the box office's card terminal"],
+        Transfer: [5, "by bank transfer"],
+        Prepaid: [6, "from an account of an extension, such as a gift card"],
+      },
+      { Prepaid: ORDER_LEDGER },
+    ),
   },
   channels: {
     books: { doc: "The venue's receipts, for accounting.", image: "OwedMoney", private: true },

@@ -27,13 +27,22 @@ export function contractShape(extended: Contract): string {
     ...contract,
     calls: undefined, // Callers of this service do not depend on the services that it calls.
     effects: effects.length === 0 ? undefined : Object.fromEntries(effects),
-    enums: Object.entries(contract.enums).map(withoutDocs).sort(byName),
+    enums: Object.entries(contract.enums).map(withVersions).map(withoutDocs).sort(byName),
     sets: Object.entries(contract.sets).map(withoutDocs).sort(byName),
     layout: [contractSchema, timerSchema, effectSchema]
       .flatMap((schemaOf) => schemaOf(contract).messages)
       .sort((a, b) => a.id - b.id),
   };
   return canonicalText("", shape, new Map())!;
+}
+
+/** Gives later values a `since`, as later fields have. */
+function withVersions([name, { valuesSince = {}, values, ...definition }]: [
+  string,
+  Contract["enums"][string],
+]): [string, object] {
+  const later = Object.entries(valuesSince).map(([each, since]) => [each, { value: values[each], since }]);
+  return [name, { ...definition, values: { ...values, ...Object.fromEntries(later) } }];
 }
 
 const LEFT_OUT: ReadonlySet<string> = new Set([
