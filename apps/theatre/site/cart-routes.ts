@@ -1,6 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { ticketing } from "../client/index.ts";
 import { RejectedError } from "@lockstep/gateway/problem";
+import type { Html } from "@lockstep/host/features/pages/html";
 import { draftOf, dropDraft, keepDraft } from "./cart-draft.ts";
 import type { Guest } from "./guests.ts";
 import { notice } from "./layout.ts";
@@ -32,7 +33,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     reply: FastifyReply,
     held: readonly HeldPerformance[],
     contact: Contact,
-    text = saidIn(site, request),
+    text?: Html,
   ): Promise<FastifyReply> {
     const questions = held.length === 0 ? [] : await site.questions.list();
     const typed = request.method === "POST" ? request.body : draftOf(request);
@@ -44,7 +45,7 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
     const details = {
       contact,
       typed: typed && contactIn(typed),
-      said: text ?? (complaint === undefined ? undefined : notice(complaint)),
+      said: text ?? (complaint === undefined ? saidIn(site, request) : notice(complaint)),
       prepaidBalance: balance,
       questions,
       answers,
