@@ -9,7 +9,7 @@ import { UNLISTED_ROUTE } from "./unlisted-route.ts";
 /** Everything that a file may import. */
 const KIT = ["lockstep/ui", "lockstep/ui/jsx-runtime"];
 /** The compiler writes each import on one line. */
-const IMPORT = /^(?:import|(?:import|export) [^\n"'=]{1,2000} from) ["']([^\n"']{1,300})["']/gm;
+const IMPORT = /^(?:import|(?:import|export) [^"'=]+ from) ["']([^"']+)["']/;
 
 /** What an application's own screens add to the shell's HTML. */
 export interface UiAdditions {
@@ -79,7 +79,8 @@ function readUiFile(path: string): string {
     throw new CodedError("BAD_UI_FILE", `${path} does not exist: check the application's ui, and build`);
   }
   const code = readFileSync(path, "utf8");
-  const other = Array.from(code.matchAll(IMPORT), ([, name]) => name).find((name) => !KIT.includes(name));
+  const imports = code.split("\n").flatMap((line) => IMPORT.exec(line)?.[1] ?? []);
+  const other = imports.find((name) => !KIT.includes(name));
   if (other === undefined) return code.replace(/^\/\/# sourceMappingURL=.*/m, "");
   throw new CodedError(
     "BAD_UI_FILE",

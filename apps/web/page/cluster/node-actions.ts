@@ -3,6 +3,7 @@ import { clusterNowUs } from "../session/cluster-clock.ts";
 import { leaderId, nodes, type NodeView } from "../session/nodes.ts";
 import { accountId, accountsKnown } from "../session/reference-data.ts";
 import { http } from "../session/http.ts";
+import { loadOtherScreens } from "../shell/shell.tsx";
 import { type LoadResult, LoadTest } from "./load-test.ts";
 
 const LOSSES = ["kill", "pause", "cut-off"] as const;
@@ -75,7 +76,7 @@ async function alone(measure: () => Promise<void>): Promise<void> {
 }
 
 async function measureLoss({ nodeId }: NodeView, action: NodeLoss): Promise<void> {
-  await accountsKnown();
+  await Promise.all([accountsKnown(), loadOtherScreens()]); // The node may be the one that serves them.
   // Without accounts, an application offers no command to count.
   const load = accountId.peek() === 0 ? undefined : await LoadTest.start();
   await sleep(BEFORE_MS);

@@ -76,7 +76,7 @@ export function openScreens(all: readonly Screen[]): void {
     loadScreen(screen).catch(() => undefined); // No node answers, and the notice says so.
   });
   clientState.subscribe((state) => {
-    if (state === "online") setTimeout(loadOtherScreens, IDLE_MS);
+    if (state === "online") setTimeout(() => void loadOtherScreens(), IDLE_MS);
   });
 }
 
@@ -95,8 +95,8 @@ async function loadScreen({ name, load }: Screen): Promise<void> {
 }
 
 /** Loads the other screens in advance, so that they also open when the node that served the page has failed. */
-function loadOtherScreens(): void {
-  for (const screen of screens.peek()) loadScreen(screen).catch(() => undefined); // Opening the screen tries again.
+export function loadOtherScreens(): Promise<unknown> {
+  return Promise.allSettled(screens.peek().map(loadScreen)); // Opening a screen tries again.
 }
 
 /** True if the principal's roles allow the screen: the cluster would refuse its requests otherwise. */
