@@ -54,7 +54,10 @@ export const isOpen = (name: string): boolean => current.value?.name === name;
 
 /** Writes a part after the screen's name into the address, so that a reload or a link leads back there. */
 export function writePlace(text: string): void {
-  history.replaceState(null, "", `#${current.peek()!.name}/${text}`);
+  // A link changes the address before `hashchange` fires. Writing in between would undo the click.
+  const [name] = location.hash.slice(1).split("/", 1);
+  const own = current.peek()!.name;
+  if (name === wantedName.peek() || name === own) history.replaceState(null, "", `#${own}/${text}`);
   place.value = text;
 }
 
