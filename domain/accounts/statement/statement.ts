@@ -95,10 +95,10 @@ export class StatementBook {
     // The event has the whole balance, which includes unknown earlier changes.
     this.balances.set(accountId, assetId, free + held);
     const [change, balance] = [isOut ? -amount : amount, free + held];
-    const { extension, withdrawalId, reference = "" } = event.toObject();
-    if (extension === undefined && withdrawalId === undefined && reference === "") {
+    if (!event.hasExtension && !event.hasWithdrawalId && event.reference === "") {
       return this.lines.append(accountId, this.line.write(assetId, REASONS[reason], change, 0, balance), at);
     }
+    const { extension, withdrawalId, reference } = event.toObject();
     const isReturned = !isOut && withdrawalId !== undefined;
     const line = {
       assetId,
