@@ -189,26 +189,14 @@ export function cartRoutes(app: FastifyInstance, site: Site): void {
       if (!isComplete(contact)) {
         return await sendCart(request, reply, held, contact, notice(language.say(complaintOf(contact))));
       }
-      if (total !== Number(form.get("total"))) {
-        const amount = language.money(total, held[0]!.performance.asset);
-        return await sendCart(
-          request,
-          reply,
-          held,
-          contact,
-          notice(language.say("priceChanged", { amount })),
-        );
-      }
+      const askAgain = (key: "priceChanged" | "prepaidChanged", sum: number): Promise<FastifyReply> => {
+        const amount = language.money(sum, held[0]!.performance.asset);
+        return sendCart(request, reply, held, contact, notice(language.say(key, { amount })));
+      };
+      if (total !== Number(form.get("total"))) return await askAgain("priceChanged", total);
       const prepaid = Math.min(total, (await prepaymentOf(request, held)).balance);
       if (prepaid > 0 && prepaid !== Number(form.get("prepaid"))) {
-        const amount = language.money(prepaid, held[0]!.performance.asset);
-        return await sendCart(
-          request,
-          reply,
-          held,
-          contact,
-          notice(language.say("prepaidChanged", { amount })),
-        );
+        return await askAgain("prepaidChanged", prepaid);
       }
       await guests.introduce(guest, contact, language);
       const [first, ...others] = held.map(({ hold: { holdId } }) => ({ holdId }));
