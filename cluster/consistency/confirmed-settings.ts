@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { syncFile } from "../log/disk/directory.ts";
@@ -45,6 +45,6 @@ export class FileConfirmedSettings implements ConfirmedSettings {
 /** Gives a copy of a node's data the fingerprints of the original. */
 export function copyConfirmedSettings(from: string, into: string): void {
   if (!existsSync(join(from, FILE))) return;
-  copyFileSync(join(from, FILE), join(into, FILE));
+  writeFileSync(join(into, FILE), readFileSync(join(from, FILE))); // Not the mode: a backup may be read-only.
   syncFile(join(into, FILE));
 }

@@ -26,13 +26,16 @@ export class LmdbHistoryStore implements HistoryStore {
   /** Settled when all copies so far have ended. */
   private copies: Promise<unknown> = Promise.resolve();
 
-  constructor(directory: string) {
+  /** @param access "read" needs an existing history, and works on a read-only disk */
+  constructor(directory: string, access: "read" | "write" = "write") {
+    const readOnly = access === "read";
     checkAddressSpace(HISTORY_MAP_BYTES, "the history");
-    mkdirSync(directory, { recursive: true });
+    if (!readOnly) mkdirSync(directory, { recursive: true });
     this.root = open({
       path: directory,
       noSubdir: false, // Also when the directory's name has a dot.
-      overlappingSync: true,
+      overlappingSync: !readOnly,
+      readOnly,
       maxDbs: 2,
       mapSize: HISTORY_MAP_BYTES,
       cache: false,

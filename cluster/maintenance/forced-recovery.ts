@@ -111,7 +111,7 @@ export class ForcedRecovery {
     directory: string,
     { archives = [], target }: RecoveryReach = {},
   ): Promise<ForcedRecovery> {
-    const lock = await DirectoryLock.acquire(directory);
+    const lock = await DirectoryLock.acquire(directory, "read");
     let reader: LogReader | undefined;
     let log: ContinuedLog | undefined;
     try {

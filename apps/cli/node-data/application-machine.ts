@@ -1,10 +1,9 @@
-import { copyFileSync, existsSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import { seedOf } from "@lockstep/cluster/members/cluster-id";
 import { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import type { Skips } from "@lockstep/cluster/state-machine/tables/skips";
 import { type Application, versionOf } from "@lockstep/host/application";
-import { OWNER_FILE } from "@lockstep/host/node/files/data-owner";
+import { readSharedFiles, writeSharedFiles } from "@lockstep/host/node/files/shared-files";
 import { serviceVersionsOf } from "@lockstep/host/node/versions/service-versions";
 
 /**
@@ -29,12 +28,6 @@ export function machinesOf(
     });
 }
 
-/** Files beside the nodes' directories that a node on another machine needs, too. */
-const SHARED_FILES = ["client-secret", "api-keys.secret", OWNER_FILE, "contracts.jsonl"];
-
 export function copySharedFiles(from: string, into: string): void {
-  for (const name of SHARED_FILES) {
-    const path = join(from, name);
-    if (existsSync(path)) copyFileSync(path, join(into, name));
-  }
+  writeSharedFiles(into, readSharedFiles(from));
 }

@@ -1,5 +1,5 @@
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { closeSync, ftruncateSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
+import { closeSync, existsSync, ftruncateSync, openSync, readFileSync, statSync, writeSync } from "node:fs";
 import { type Server, connect, createServer } from "node:net";
 import { hostname } from "node:os";
 import { join } from "node:path";
@@ -26,11 +26,17 @@ export class DirectoryLock {
     private readonly descriptor: number | undefined,
   ) {}
 
-  /** @throws DirectoryInUseError naming the process that holds it, FileLockError, and the system's errors */
-  static async acquire(directory: string): Promise<DirectoryLock> {
+  /**
+   * @param access "read" creates and changes no file, so it works on a read-only disk
+   * @throws DirectoryInUseError naming the process that holds it, FileLockError, and the system's errors
+   */
+  static async acquire(directory: string, access: "read" | "write" = "write"): Promise<DirectoryLock> {
     const server = await holdSocket(directory);
     try {
-      return new DirectoryLock(server, process.platform === "linux" ? await holdFile(directory) : undefined);
+      return new DirectoryLock(
+        server,
+        process.platform === "linux" ? await holdFile(directory, access === "read") : undefined,
+      );
     } catch (error) {
       await close(server);
       throw error;
@@ -43,9 +49,10 @@ export class DirectoryLock {
   }
 }
 
-async function holdFile(directory: string): Promise<number> {
+async function holdFile(directory: string, isReadOnly: boolean): Promise<number | undefined> {
   const path = join(directory, "lock");
-  const descriptor = openSync(path, "a", 0o600);
+  if (isReadOnly && !existsSync(path)) return undefined; // A running node would have created it.
+  const descriptor = openSync(path, isReadOnly ? "r" : "a", 0o600);
   try {
     if (!(await lockFile(descriptor))) {
       throw new DirectoryInUseError(directory, readFileSync(path, "utf8").trim());
@@ -54,7 +61,7 @@ async function holdFile(directory: string): Promise<number> {
     closeSync(descriptor);
     throw error;
   }
-  noteHolder(descriptor);
+  if (!isReadOnly) noteHolder(descriptor);
   return descriptor;
 }
 

@@ -61,8 +61,10 @@ export function addHistoryRowsCommands(program: Command, history: Command, clust
       const directory = await cluster.nodeDirectory();
       checkDirectory(directory);
       const path = join(directory, "history");
-      if (!existsSync(path)) throw new Error(`${directory} has no history; a running node creates it`);
-      const store = new LmdbHistoryStore(path);
+      if (!existsSync(join(path, "data.mdb"))) {
+        throw new Error(`${directory} has no history; a running node creates it`);
+      }
+      const store = new LmdbHistoryStore(path, "read");
       const { position, completeSince, rows, events, digest } = digestOf(store);
       await store.close();
       const since = completeSince === 0 ? "" : `, complete since ${completeSince}`;

@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, rmSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { History } from "@lockstep/cluster/history/history";
 import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
@@ -34,8 +34,8 @@ export class CarriedRows implements CarriedData {
     // Rows of another projection version are copied, too. The node rebuilds them at its start if its log still allows
     // that.
     if (hasRowsOf(rows, this.application)) {
-      copyFileSync(join(rows, "projections"), join(copy, "projections"));
-      const store = new LmdbHistoryStore(rows);
+      writeFileSync(join(copy, "projections"), readFileSync(join(rows, "projections")));
+      const store = new LmdbHistoryStore(rows, "read");
       try {
         await store.copyTo(copy);
       } finally {
