@@ -44,6 +44,7 @@ import { drainSecondsOf } from "./node/options/drain.ts";
 import { checkFounders, checkNoOtherNode } from "./node/options/founders.ts";
 import { historyPlugin } from "./history/history-plugin.ts";
 import { withHistory } from "./history/history-port.ts";
+import { historySourceOf } from "./history/history-source.ts";
 import { NodeHistory } from "./history/node-history.ts";
 import { openSecretBox } from "./node/files/key-file.ts";
 import { checkKeyFile } from "./node/files/key-file-check.ts";
@@ -288,9 +289,10 @@ function attach(setup: Setup, features: readonly NodeHooks[], node: RunningNode)
   const port = history === undefined ? ownPort : withHistory(ownPort, application, history);
   const nativeAddress = reachableAddress(node.address);
   const developmentKey = options.production ? undefined : developmentKeyOf(options, node.secretPath);
-  const filled = Promise.all(features.map((each) => Promise.resolve(each.onStarted?.(node, port)))).then(
-    () => {},
-  );
+  const rows = history && historySourceOf(history, application, node.disk);
+  const filled = Promise.all(
+    features.map((each) => Promise.resolve(each.onStarted?.(node, port, rows))),
+  ).then(() => {});
   filled.catch(() => {}); // The error reaches those who await it.
   const own = { gateways, history, ownPort, port, endFilledWatch };
   return { ...setup, ...own, features, node, nativeAddress, developmentKey, filled };

@@ -1,3 +1,4 @@
+import type { HistorySource } from "@lockstep/cluster/backup/backup-source";
 import type { Logger } from "@lockstep/cluster/node/ports";
 import type { RunningNode } from "@lockstep/cluster/node/start-node";
 import type { SharedLog } from "@lockstep/cluster/shared-log/shared-log";
@@ -120,7 +121,7 @@ export interface NodeHooks {
   /** Takes the place of the log on the nodes' disks. */
   readonly sharedLog?: SharedLog | undefined;
   /** The node runs. A single node opens its HTTP port only when the returned promise has resolved. */
-  onStarted?(node: RunningNode, port: ClusterPort): Promise<void> | void;
+  onStarted?(node: RunningNode, port: ClusterPort, history?: HistorySource): Promise<void> | void;
   /** Adds routes, and decorations for the application's plugins. */
   addRoutes?(app: FastifyInstance, node: RunningNode): PromiseLike<unknown>;
   /** Take the place of the application's plugins. */

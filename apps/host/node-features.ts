@@ -1,5 +1,6 @@
 import { type Application, hasKeys } from "./application.ts";
 import type { Feature } from "./feature.ts";
+import { parseBackupAddress } from "./features/backup/backup-address.ts";
 import { startDemoProgram } from "./features/demo/demo-program.ts";
 import type { Effects } from "./features/effects/node-effects.ts";
 import { parseMailServer } from "./features/email/mail-server.ts";
@@ -10,7 +11,7 @@ import { parseIssuer } from "./features/sign-in/provider-options.ts";
 import { withEmail } from "./features/sign-in/with-sign-in.ts";
 import { moduleOfPart } from "./node/application-folder.ts";
 import { fromHome } from "./node/options/home-path.ts";
-import { checkedBy, diskSize } from "./node/options/node-option.ts";
+import { checkedBy, diskSize, integer } from "./node/options/node-option.ts";
 import type { NodeOptions } from "./node/options/options.ts";
 import { parseOrigins } from "./node/options/origins.ts";
 import { isOfPackage } from "./node/versions/package-contracts.ts";
@@ -35,6 +36,12 @@ export interface BuiltInOptions {
   readonly openidSecretFile?: string | undefined;
   /** Stream of a NATS server that receives all events. */
   readonly publish?: string | undefined;
+  /** Place of the continuous backup (features/backup/backup-address.ts). */
+  readonly backup?: string | undefined;
+  /** File with the key that encrypts it. */
+  readonly backupKeyFile?: string | undefined;
+  /** Its retention period. */
+  readonly backupDays?: number | undefined;
   readonly demo: boolean;
 }
 
@@ -53,7 +60,9 @@ export function featuresOf(application: Application): Feature[] {
 
 /** Lists the features that every application has, in the order of their options in `--help`, and of their routes. */
 export function builtInFeaturesOf(application: Application): Feature[] {
-  return [demo, effects, past, jetstream, site, mail, signIn, publish].map((make) => make(application));
+  return [demo, effects, past, backup, jetstream, site, mail, signIn, publish].map((make) =>
+    make(application),
+  );
 }
 
 const demo = (application: Application): Feature => ({
@@ -92,6 +101,37 @@ const past = ({ projections }: Application): Feature => ({
   async start({ application, options }) {
     const { pastRoutes } = await import("./history/time-machine/past-routes.ts");
     return { addRoutes: (app) => app.register(pastRoutes(application, options)) };
+  },
+});
+
+const backup = (): Feature => ({
+  name: "backup",
+  options: [
+    {
+      flags: "--backup <url>",
+      help: "back up continuously to s3://bucket/prefix, or to a directory that all nodes share",
+      parse: checkedBy(parseBackupAddress),
+      shared: "value",
+    },
+    {
+      flags: "--backup-key-file <path>",
+      help: "file with the key that encrypts the backup; or set LOCKSTEP_BACKUP_KEY",
+      parse: fromHome,
+      check: checkBackup,
+    },
+    {
+      flags: "--backup-days <days>",
+      help: "how far back the backup can be restored; default: 30",
+      parse: integer(1, 36_500),
+      shared: "value",
+      check: checkBackup,
+    },
+  ],
+  async start(setup) {
+    const url = setup.options.backup;
+    return url === undefined
+      ? {}
+      : (await import("./features/backup/backup-hooks.ts")).backupHooks(setup, url);
   },
 });
 
@@ -203,6 +243,12 @@ const publish = (): Feature => ({
 function checkNodeCount({ members, nodes, node }: Partial<NodeOptions>): string | undefined {
   const isAlone = members === undefined && (nodes === undefined ? node !== undefined : nodes === 1);
   return isAlone ? "--log needs two nodes or more: one writes, and another can take over" : undefined;
+}
+
+function checkBackup(options: Partial<NodeOptions>): string | undefined {
+  return options.backup === undefined
+    ? "--backup-key-file and --backup-days need --backup, which says where the backup goes"
+    : undefined;
 }
 
 function checkOpenId({ openid, openidClient }: Partial<NodeOptions>): string | undefined {

@@ -2,6 +2,8 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, mkdirSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { clientSecretPath, openClientSecret } from "@lockstep/cluster/client-protocol/client-secret";
+import { StateFile } from "@lockstep/cluster/log/disk/state-file";
+import { restoredPositionOf } from "@lockstep/cluster/maintenance/restore-note";
 import { type LinkOption, linkText } from "@lockstep/host/node/options/links";
 import { localMembers } from "@lockstep/host/node/options/members";
 import type { PartitionsOptions } from "./options.ts";
@@ -49,6 +51,7 @@ export function startLocalPartitions(options: PartitionsOptions): LocalPartition
       "client-port": String(own.client),
       ...(nodes === "1" ? {} : { "peer-port": String(own.peer) }),
       "log-level": options.logLevel,
+      ...restoredIdIn(join(directory, "node-1")),
     };
     const child = startCluster(logPath, [
       ...Object.entries(values).map(([name, value]) => `--${name}=${value}`),
@@ -85,6 +88,12 @@ export function startLocalPartitions(options: PartitionsOptions): LocalPartition
       await Promise.all(started.map((each) => each.ended));
     },
   };
+}
+
+/** A restore gives each partition a new cluster id, and one `--cluster` cannot name them all. */
+function restoredIdIn(nodeDirectory: string): { cluster?: string } {
+  if (restoredPositionOf(nodeDirectory) === undefined) return {};
+  return { cluster: String(StateFile.read(join(nodeDirectory, "state")).clusterId) };
 }
 
 /** Starts the same program, which ends with this one (`main.ts`). */

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { partitionBackup } from "@lockstep/host/features/backup/backup-address";
 import { linkName } from "./partition-links.ts";
 
 /**
@@ -10,7 +11,7 @@ export function nodeArguments(given: readonly string[]): string[] {
   if (at < 0) return [...given]; // Another process of its partition starts this node.
   const isOneWord = given[at]!.includes("=");
   const partition = Number(isOneWord ? given[at]!.split("=")[1] : given[at + 1]);
-  const others = withOwnLog(given.toSpliced(at, isOneWord ? 1 : 2), partition);
+  const others = withOwnBackup(withOwnLog(given.toSpliced(at, isOneWord ? 1 : 2), partition), partition);
   const has = (option: string): boolean => others.some((each) => each === option || each.startsWith(`${option}=`)); // prettier-ignore
   return [
     ...(has("--data") ? [] : ["--data", join("data", linkName(partition))]),
@@ -27,4 +28,13 @@ function withOwnLog(given: readonly string[], partition: number): string[] {
   const isAddress = (at: number): boolean => given[at - 1] === "--log" || given[at]!.startsWith("--log=");
   const hasName = (argument: string): boolean => /:\/\/[^/]+\/[^/]/.test(argument);
   return given.map((each, at) => (isAddress(at) && hasName(each) ? `${each}-${partition}` : each));
+}
+
+/** Gives the partition a folder in `--backup`, which all partitions share. */
+function withOwnBackup(given: readonly string[], partition: number): string[] {
+  return given.map((each, at) =>
+    given[at - 1] === "--backup"
+      ? partitionBackup(each, partition)
+      : each.replace(/(?<=^--backup=).+/, (url) => partitionBackup(url, partition)),
+  );
 }

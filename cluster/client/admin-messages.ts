@@ -119,9 +119,23 @@ export interface NodeStatus extends ClusterStatus {
   readonly snapshot: SnapshotFacts | undefined;
   /** Absent when the node keeps no history. */
   readonly history?: HistoryFigures | undefined;
+  /** Absent without a continuous backup. */
+  readonly backup?: BackupFigures | undefined;
   readonly lastIndex: number;
   readonly commitIndex: number;
   readonly appliedIndex: number;
+}
+
+/** State of the continuous backup, as one node knows it. The leader's is the most recent. */
+export interface BackupFigures {
+  /** Time since the backup was last known to be complete; about a second while all is well. */
+  readonly lagSeconds: number;
+  /** Last position in the backup; 0 if that is unknown. */
+  readonly position: number;
+  /** When `lockstep backup verify` last succeeded, in ISO 8601; absent before the first time. */
+  readonly verifiedAt?: string | undefined;
+  /** Why the last attempt has failed. */
+  readonly problem?: string | undefined;
 }
 
 /** State of a node's history. */

@@ -136,6 +136,7 @@ export async function readBack(
   makeMachine: BackupOptions["makeMachine"],
   notice: (message: string) => void,
   onState?: (machine: StateMachine) => void,
+  onBatch?: (machine: StateMachine) => void,
 ): Promise<BackupReport> {
   const log = await LogReader.open(directory);
   try {
@@ -152,6 +153,7 @@ export async function readBack(
       log,
       machine,
       onOutputs(outputs, batch) {
+        onBatch?.(machine);
         const difference = differs ? undefined : answers.compare(batch, outputs);
         if (difference === undefined) return;
         differs = true;

@@ -87,6 +87,16 @@ export function isTombstone(slot: Buffer): boolean {
   return slot.readInt32LE(4) === TOMBSTONE.readInt32LE(0) && slot.readInt32LE(8) === TOMBSTONE.readInt32LE(4);
 }
 
+/** Counts the tombstones among slots. */
+export function tombstonesIn(slots: Buffer): number {
+  const [first, second] = [TOMBSTONE.readInt32LE(0), TOMBSTONE.readInt32LE(4)];
+  let count = 0;
+  for (let at = 0; at < slots.length; at += SLOT_BYTES) {
+    if (slots.readInt32LE(at + 4) === first && slots.readInt32LE(at + 8) === second) count++;
+  }
+  return count;
+}
+
 export function isZero(slot: Buffer): boolean {
   return slot.readInt32LE(0) === 0 && slot.readInt32LE(4) === 0;
 }

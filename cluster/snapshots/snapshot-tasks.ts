@@ -94,9 +94,15 @@ export class SnapshotTasks {
 
   constructor(private readonly parts: SnapshotDutiesParts) {}
 
-  /** Keeps the snapshot and the log that a replay needs. @param after returns the position after which it begins */
+  get store(): Pick<SnapshotStore, "list" | "read"> {
+    return this.parts.store;
+  }
+
+  /** Keeps the snapshot and the log that one more reader needs. @param after returns the position after which it begins */
   keepForReplay(after: () => number): void {
-    this.parts.store.replayAfter = after;
+    const { store } = this.parts;
+    const others = store.replayAfter;
+    store.replayAfter = () => Math.min(after(), others?.() ?? Infinity);
   }
 
   /** Takes a snapshot if one is due behind this batch. Hot path: once per batch. */

@@ -139,6 +139,21 @@ groups:
           and count by (cluster, partition) (lockstep_backup_timestamp_seconds offset 2d) > 0
         for: 15m
         annotations: { summary: "no node was backed up for two days" }
+      - alert: LockstepBackupLags
+        expr: max by (cluster, partition) (lockstep_backup_lag_seconds) > 30
+        for: 2m
+        annotations: { summary: "the backup is {{ $value }} s behind: lockstep status says why" }
+      - alert: LockstepBackupFails
+        expr: lockstep_backup_has_problem == 1
+        for: 30m
+        annotations:
+          { summary: "{{ $labels.instance }} cannot maintain the backup: lockstep status says why" }
+      - alert: LockstepBackupUnverified
+        expr: >
+          time() - max by (cluster, partition) (lockstep_backup_verified_timestamp_seconds) > 2 * 86400
+          and count by (cluster, partition) (lockstep_backup_verified_timestamp_seconds offset 2d) > 0
+        for: 15m
+        annotations: { summary: "lockstep backup verify has not succeeded for two days" }
       - alert: LockstepDiskRots
         expr: lockstep_gateway_repaired_batches > 0
         annotations:

@@ -72,6 +72,14 @@ test.skipIf(!hasPromtool)("a server that lacks some of the log is an alert (need
   expect(replicas(3, 0)).toEqual(["2"]);
 });
 
+test.skipIf(!hasPromtool)("a backup that is a minute behind is an alert (needs promtool)", () => {
+  const lags: Partitions = [
+    [1, 0, 0],
+    [60, 0, 0],
+  ];
+  expect(firing("LockstepBackupLags", { lockstep_backup_lag_seconds: lags })).toEqual(["2"]);
+});
+
 test.skipIf(!hasPromtool)("an archive that takes no segments is an alert (needs promtool)", () => {
   const waiting = (first: number): string[] =>
     firing("LockstepArchiveWaits", {

@@ -110,12 +110,26 @@ export function statusText(application: Application, nodes: readonly NodeReport[
   return [
     textTable(head, rows),
     ...lines,
+    ...backupLines(up),
     ...buildLines(up),
     ...optionWarnings(up),
     ...secretWarnings(nodes),
     ...leaderWarnings(nodes),
     ...editionWarnings(application, nodes),
   ].join("\n");
+}
+
+/** Describes the continuous backup as the leader sees it, and each node's trouble with it. */
+function backupLines(nodes: readonly NodeStatus[]): string[] {
+  const backing = nodes.filter(({ backup }) => backup !== undefined);
+  const { backup } = backing.find(({ role }) => role === "leader") ?? backing.at(0) ?? {};
+  if (backup === undefined) return [];
+  const reach = backup.position === 0 ? "nothing confirmed yet" : `up to position ${backup.position}`;
+  const verified = backup.verifiedAt === undefined ? "never verified" : `verified ${backup.verifiedAt}`;
+  const warnings = backing.flatMap(({ nodeId, backup: own }) =>
+    own?.problem === undefined ? [] : `WARNING: the backup fails on node ${nodeId}: ${own.problem}`,
+  );
+  return [`backup: ${reach}, lag ${backup.lagSeconds} s, ${verified}`, ...warnings];
 }
 
 function secretWarnings(nodes: readonly NodeReport[]): string[] {

@@ -16,3 +16,16 @@ export function progressBar(what: string, total: number): Progress {
   bar.start(total, 0);
   return bar;
 }
+
+const LINE_INTERVAL_MS = 2_000;
+
+/** Prints each step of a long task, and its share every two seconds; also into a file, where a job's operator looks. */
+export function progressLines(prefix: string): (step: string, share?: number) => void {
+  let last = { step: "", atMs: 0 };
+  return (step, share = 0) => {
+    const atMs = performance.now();
+    if (step === last.step && atMs - last.atMs < LINE_INTERVAL_MS) return;
+    console.error(prefix + (step === last.step ? `${step}: ${Math.floor(share * 100)}%` : step));
+    last = { step, atMs };
+  };
+}

@@ -14,7 +14,9 @@ const page = ["storage", "backup", "jetstream"]
 /** Lists the commands that have an action, with their full names, such as "log tail". */
 function leaves(command: Command, name: string): [string, Command][] {
   const below = command.commands.flatMap((each) => leaves(each, `${name} ${each.name()}`.trim()));
-  return command.commands.length > 0 && command.name() !== "snapshot" ? below : [[name, command], ...below];
+  return command.commands.length > 0 && !["snapshot", "backup"].includes(command.name())
+    ? below
+    : [[name, command], ...below];
 }
 
 const program = new Command();

@@ -19,6 +19,7 @@ export function clusterMetrics(node: RunningNode, directory: string): GatewayPlu
     const voters = (): number[] => [...new Set(allVoters(node.node.raft.configuration).map(memberOf))];
     const isConnected = (nodeId: number): boolean => node.node.activation.buildOf(nodeId) !== undefined;
     const { disk } = node;
+    const { report } = node.node;
     const sizeOf = (part: string): [help: string, read: () => Promise<number>] => {
       const size = new DirectorySize(join(directory, part));
       return [`Disk space used by the node's ${part} directory.`, () => size.bytes()];
@@ -49,7 +50,22 @@ export function clusterMetrics(node: RunningNode, directory: string): GatewayPlu
       ],
       backup_timestamp_seconds: [
         "Time of the node's last backup, in seconds since 1970; 0 before the first one.",
-        () => lastBackupSeconds(directory),
+        () => {
+          const { lagSeconds = 0, position = 0 } = report.backup() ?? {};
+          return position === 0 ? lastBackupSeconds(directory) : Date.now() / 1_000 - lagSeconds;
+        },
+      ],
+      backup_lag_seconds: [
+        "Time since the continuous backup was last known to be complete.",
+        () => report.backup()?.lagSeconds,
+      ],
+      backup_has_problem: [
+        "1 if the last attempt to write, read or expire the continuous backup has failed.",
+        () => report.backup() && report.backup()!.problem !== undefined,
+      ],
+      backup_verified_timestamp_seconds: [
+        "When lockstep backup verify last restored the continuous backup, in seconds since 1970; 0 before the first time.",
+        () => report.backup() && new Date(report.backup()!.verifiedAt ?? 0).getTime() / 1_000,
       ],
     });
     addCounters(registry, "lockstep_core_", {

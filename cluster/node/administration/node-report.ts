@@ -1,6 +1,6 @@
 import type { NodeCore, NodeParts } from "../node-parts.ts";
 import type { ClusterStatus } from "@lockstep/domain/contract/cluster-port";
-import type { HistoryFigures, NodeStatus } from "../../client/admin-messages.ts";
+import type { BackupFigures, HistoryFigures, NodeStatus } from "../../client/admin-messages.ts";
 import { MemberRole } from "../../client-protocol/frame.ts";
 import { effectFigures } from "../../effects/effect-listing.ts";
 import { limits } from "../../limits.ts";
@@ -27,6 +27,8 @@ export class NodeReport {
   certificateExpiresMs: () => number | undefined = () => undefined;
   /** Set by the process that keeps a history. */
   history: () => HistoryFigures | undefined = () => undefined;
+  /** Set by the process that keeps a continuous backup. */
+  backup: () => BackupFigures | undefined = () => undefined;
 
   constructor(private readonly parts: NodeReportParts) {}
 
@@ -101,6 +103,7 @@ export class NodeReport {
       outputDigest: machine.outputs.digest,
       snapshot: snapshots?.last,
       history: this.history(),
+      backup: this.backup(),
       lastIndex: raft.lastIndex,
       commitIndex: raft.commitIndex,
       appliedIndex: machine.appliedIndex,

@@ -1,23 +1,33 @@
-import { randomInt } from "node:crypto";
 import { basename, dirname, join, resolve } from "node:path";
 import { backUp, type BackupReport, readBack } from "@lockstep/cluster/maintenance/backup";
 import { ForcedRecovery, type ForcedRecoveryPlan } from "@lockstep/cluster/maintenance/forced-recovery";
-import { pointText } from "@lockstep/cluster/maintenance/restore-point";
+
 import { keyringFault } from "@lockstep/cluster/personal/stored-keys";
 import { hasPersonalFields } from "@lockstep/domain/contract/wire/schema/personal-rules";
 import type { Application } from "@lockstep/host/application";
 import { noteBackup } from "@lockstep/host/node/files/backup-note";
 import { CarriedRows } from "@lockstep/host/history/rows/carried-rows";
-import { shellWord, startCommandOf, toolCommandOf } from "@lockstep/host/node/options/command-lines";
+import { shellWord } from "@lockstep/host/node/options/command-lines";
+import { fromHome } from "@lockstep/host/node/options/home-path";
 import { nodeDirectoriesIn } from "@lockstep/host/node/node-addresses";
 import { type Command, Option } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { exactTimeOf } from "../../input/exact-time-option.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { copySharedFiles, machinesOf } from "../../node-data/application-machine.ts";
-import { checkDirectory, nodeDirectoryIn } from "../../node-data/node-directory.ts";
+import { checkDirectory, isNodeDirectory, nodeDirectoryIn } from "../../node-data/node-directory.ts";
 import { isNodeRunning } from "../../connection/running-node.ts";
-import { pausedText } from "../../output/effects-text.ts";
+import {
+  historyLines,
+  makeCluster,
+  nextSteps,
+  notice,
+  reachLines,
+  startText,
+  stateLines,
+} from "../../backup/restored-cluster.ts";
+import { restoreBackups, verifyBackups } from "../../backup/store-commands.ts";
+import { isContinuousBackup, openBackups } from "../../backup/stored-backup.ts";
 
 interface RestoreOptions {
   readonly into: string;
@@ -25,6 +35,8 @@ interface RestoreOptions {
   readonly to?: number;
   /** Microseconds since 1970. */
   readonly toTime?: number;
+  readonly backupKeyFile?: string;
+  readonly acceptAnswers?: true;
 }
 
 interface RecoverOptions {
@@ -36,17 +48,25 @@ interface RecoverOptions {
 /** Adds the commands for disasters: backups, and clusters made from one node's data. */
 export function addCommands(program: Command, cluster: NamedCluster): void {
   const { application } = cluster;
-  program
+  const backupCommand: Command = program
     .command("backup")
     .description(
-      "copy a node's state and log into a directory and verify the copy; the node may be running or stopped",
+      "verify the continuous backup that nodes keep with --backup, or make a one-off copy of a node",
     )
-    .requiredOption(
+    .option(
       "--into <directory>",
-      "directory for the copy; it contains secrets, so protect it like the node itself",
+      "copy a running or stopped node into this directory, and verify the copy; it contains secrets, so protect it like the node itself",
     )
     .option("--no-history", "omit the history, which serves queries about the past, such as statements")
-    .action(async ({ into, history }: { into: string; history: boolean }) => {
+    .action(async ({ into, history }: { into?: string; history: boolean }) => {
+      if (into === undefined) {
+        backupCommand.error("error: use backup verify <url>, or --into <directory> for a one-off copy");
+      }
+      if (isContinuousBackup(into)) {
+        backupCommand.error(
+          `error: --into takes a new directory; for a continuous backup, start the nodes with --backup ${shellWord(into)}`,
+        );
+      }
       const data = await cluster.nodeDirectory();
       checkDirectory(data);
       const directory = join(into, basename(resolve(data)));
@@ -72,12 +92,27 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       }
     });
 
+  backupCommand
+    .command("verify")
+    .description(
+      "prove that a continuous backup restores, in a temporary directory, and tell the nodes' metrics",
+    )
+    .argument("<url>", "value of the nodes' --backup: s3://bucket/prefix, or a directory")
+    .addOption(keyOption())
+    .action(async (url: string, { backupKeyFile }: { backupKeyFile?: string }) =>
+      verifyBackups(await openBackups(url, backupKeyFile)),
+    );
+
   program
     .command("restore")
     .description(
       "create a single-node cluster with a new cluster id from a backup; the backup is not modified",
     )
-    .argument("<backup>", "directory that backup --into wrote, or a node's directory in it: backup/node-1")
+    .argument(
+      "<backup>",
+      "value of the nodes' --backup, such as s3://bucket/prefix; or a copy that backup --into wrote",
+    )
+    .addOption(keyOption())
     .option("--into <directory>", "data directory of the new cluster", "restored")
     .option(
       "--archive <directory>",
@@ -93,21 +128,37 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         .argParser(exactTimeOf)
         .conflicts("to"),
     )
-    .action(async (backup: string, { into, archive = [], to, toTime }: RestoreOptions) => {
-      const directory = await nodeDirectoryIn(backup);
-      checkDirectory(directory);
-      const archives = archive.flatMap(segmentSourcesIn);
-      const byTime = toTime === undefined ? undefined : { timeUs: toTime };
-      const target = to === undefined ? byTime : { position: to };
-      const recovery = await ForcedRecovery.open(directory, { archives, target });
-      try {
-        const isPlain = archives.length === 0 && target === undefined;
-        const reach = isPlain ? [] : reachLines(recovery.plan, archives.length > 0);
-        await recoverInto(application, into, recovery, directory, reach);
-      } finally {
-        await recovery.close();
-      }
-    });
+    .option(
+      "--accept-answers",
+      "restore a continuous backup although this build answers its commands differently",
+    )
+    .action(
+      async (
+        backup: string,
+        { into, archive = [], to, toTime, backupKeyFile, acceptAnswers }: RestoreOptions,
+      ) => {
+        const archives = archive.flatMap(segmentSourcesIn);
+        const byTime = toTime === undefined ? undefined : { timeUs: toTime };
+        const target = to === undefined ? byTime : { position: to };
+        const directory = await nodeDirectoryIn(backup);
+        if (isContinuousBackup(backup) || (backupKeyFile !== undefined && !isNodeDirectory(directory))) {
+          return restoreBackups(await openBackups(backup, backupKeyFile), into, {
+            archives,
+            target,
+            acceptAnswers,
+          });
+        }
+        checkDirectory(directory);
+        const recovery = await ForcedRecovery.open(directory, { archives, target });
+        try {
+          const isPlain = archives.length === 0 && target === undefined;
+          const reach = isPlain ? [] : reachLines(recovery.plan, archives.length > 0);
+          await recoverInto(application, into, recovery, directory, reach);
+        } finally {
+          await recovery.close();
+        }
+      },
+    );
 
   program
     .command("recover")
@@ -139,31 +190,17 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     });
 }
 
+function keyOption(): Option {
+  return new Option(
+    "--backup-key-file <path>",
+    "file with the key of a continuous backup; or set LOCKSTEP_BACKUP_KEY",
+  ).argParser(fromHome);
+}
+
 /** Expands a cluster's data directory to those of its nodes. */
 function segmentSourcesIn(path: string): string[] {
   const nodes = nodeDirectoriesIn(path);
   return nodes.length > 0 ? nodes : [path];
-}
-
-/** Says where a restore with archives or a target has stopped, and what it has left out. */
-function reachLines(plan: ForcedRecoveryPlan, hasArchives: boolean): string[] {
-  const { ownEnd, logEnd, lastPosition, clusterTimeUs, committedPosition, obstacle } = plan;
-  const lines = [`backup ends    ${pointText(ownEnd)}`];
-  if (hasArchives) {
-    const isLonger = logEnd.index > ownEnd.index;
-    lines.push(`archive ends   ${isLonger ? pointText(logEnd) : "it adds nothing to the backup"}`);
-  }
-  if (obstacle !== undefined) lines.push(`beyond that    ${obstacle}`);
-  lines.push(`stopped after  ${pointText({ position: lastPosition, clusterTimeUs })}`);
-  if (lastPosition < logEnd.position) {
-    lines.push(`left out       positions ${lastPosition + 1} to ${logEnd.position}`);
-  }
-  if (committedPosition < lastPosition) {
-    lines.push(
-      `unconfirmed    positions ${committedPosition + 1} to ${lastPosition} are restored, but the old cluster may not have committed them`,
-    );
-  }
-  return lines;
 }
 
 /** @param heading lines to print first, if the cluster was made */
@@ -174,43 +211,10 @@ async function recoverInto(
   data: string,
   heading: readonly string[] = [],
 ): Promise<void> {
-  const { nodeId, lastPosition, beginsBehind } = recovery.plan;
-  const rows = new CarriedRows(application, notice);
-  const directory = join(into, `node-${nodeId}`);
-  const clusterId = await recovery.run(
-    directory,
-    (bound) => randomInt(bound),
-    machinesOf(application, data),
-    rows,
-  );
-  copySharedFiles(dirname(resolve(data)), into);
-  for (const line of heading) console.log(line);
-  console.log(
-    `${directory} holds cluster ${clusterId}, a copy of node ${nodeId} alone, up to position ${lastPosition}. Start it\n` +
-      "with the options that the cluster had, such as --production, and these:\n" +
-      `  ${startCommandOf(application, `--node ${nodeId} --cluster ${clusterId} --data ${shellWord(into)}`)}\n` +
-      `For more nodes, start it with --members ${nodeId}=HOST as well; lockstep members add prints the command that starts each one`,
-  );
-  if (hasPersonalData(application)) await checkKeyring(application, directory, data);
-  console.log(AFTER_A_RESTORE);
-  console.log(pausedText(application, ` --data ${shellWord(into)}`));
-  console.log(
-    `Once it runs, ${toolCommandOf(application)} effects --data ${shellWord(into)} lists what is waiting. Before you resume, see docs/operating/reconcile.md`,
-  );
-  if (application.site !== undefined) {
-    console.log(
-      "The venue's folder is not part of a backup: put your own copy in place, and name it with --site",
-    );
-  }
-  const missing = rows.reach?.completeSince ?? beginsBehind?.position ?? 0;
-  if (application.projections === undefined || missing === 0) return;
-  console.log(missingRows(rows.isRewound ? directory : data, missing));
-  if (rows.isRewound) {
-    console.log(
-      `The source's history reached position ${rows.rewoundFrom} and cannot be rolled back, so the copy has dropped its rows. To keep them, restore\n` +
-        `to position ${rows.rewoundFrom} or later, or use an older backup, from before position ${lastPosition + 1}, with --archive`,
-    );
-  }
+  const restored = await makeCluster(application, recovery, data, into);
+  console.log([...heading, startText(restored)].join("\n"));
+  if (hasPersonalData(application)) await checkKeyring(application, restored.directory, data);
+  console.log([...nextSteps(restored), ...historyLines(restored, data)].join("\n"));
 }
 
 function hasPersonalData({ protocols }: Application): boolean {
@@ -231,18 +235,6 @@ async function checkKeyring(application: Application, directory: string, source:
   );
 }
 
-const AFTER_A_RESTORE =
-  "At its first start, ids and numbers jump beyond those that the old cluster may have given out since (docs/operating/backup.md)";
-
-const notice = (message: string): void => console.error(message);
-
-function missingRows(data: string, position: number): string {
-  return (
-    `${data} has no history up to position ${position}, and no log to rebuild it from. State, balances and orders are complete, but queries for\n` +
-    "the past (such as statements) list only later events"
-  );
-}
-
 function backupText(
   directory: string,
   report: BackupReport,
@@ -254,14 +246,10 @@ function backupText(
     report.personalKeys === undefined
       ? "none yet: back up again after the first personal data"
       : `${report.personalKeys} ${report.personalKeys === 1 ? "key" : "keys"}`;
-  const since = rows === undefined || rows.completeSince === 0 ? "" : `, after ${rows.completeSince}`;
+
   return [
     `backup         ${directory}, of node ${report.nodeId} of cluster ${report.clusterId}`,
-    `position       ${report.position}`,
-    `cluster time   ${new Date(report.clusterTimeUs / 1_000).toISOString()}`,
-    `state hash     ${report.stateHash}`,
-    `output digest  ${report.outputDigest}`,
-    `history        ${rows === undefined ? "none" : `up to position ${rows.position}${since}`}`,
+    ...stateLines(report, rows),
     ...(hasPersonalData(application) ? [`keyring        ${keys}`] : []),
     `not included   ${site === undefined ? "" : "the venue's folder (--site), "}start options, certificates and password files: back them up yourself`,
     `verified: the state was built from the copy, with ${report.batches} batches of log`,

@@ -1,0 +1,39 @@
+import { DirectoryStore } from "@lockstep/cluster/backup/directory-store";
+import { EncryptedStore } from "@lockstep/cluster/backup/encrypted-store";
+import type { ObjectStore } from "@lockstep/cluster/backup/object-store";
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
+import { secretOf } from "../../node/options/secret.ts";
+import { parseBackupAddress } from "./backup-address.ts";
+
+const KEY = /^[\w+/=-]{32,}$/;
+
+export interface StoreAccess {
+  /** Value of `--backup`. */
+  readonly url: string;
+  readonly key: string;
+}
+
+/** Opens a backup's store, without contacting it. The S3 client is loaded only for S3. */
+export async function openStore({ url, key }: StoreAccess): Promise<ObjectStore> {
+  const address = parseBackupAddress(url);
+  const store =
+    "directory" in address
+      ? new DirectoryStore(address.directory)
+      : new (await import("./s3-store.ts")).S3Store(address);
+  return new EncryptedStore(store, key);
+}
+
+/** Reads the key. No node creates it: it would be lost with the disks. @throws CodedError BACKUP_KEY or SECRET_FILE */
+export function readBackupKey(path: string | undefined): string {
+  const variable = "LOCKSTEP_BACKUP_KEY";
+  const key = secretOf({ option: "--backup-key-file", path, variable })?.trim();
+  if (key !== undefined && KEY.test(key)) return key;
+  const fault =
+    key === undefined
+      ? `backups are encrypted: name the key with --backup-key-file, or set ${variable}`
+      : `${path ?? variable} is no backup key, which is one line of at least 32 hex or base64 characters`;
+  throw new CodedError(
+    "BACKUP_KEY",
+    `${fault}. For a new backup, create one: openssl rand -hex 32 > backup.key`,
+  );
+}

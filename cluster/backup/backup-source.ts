@@ -1,0 +1,61 @@
+import type { LogStore } from "../log/log-store.ts";
+import type { Node } from "../node/node.ts";
+import type { Keyring } from "../personal/keyring.ts";
+import type { SnapshotStore } from "../snapshots/snapshot-store.ts";
+import type { AppliedPoint } from "./log-chunks.ts";
+
+/** What a continuous backup reads of a running node, between its turns. */
+export interface BackupSource {
+  readonly clusterId: number;
+  readonly log: Pick<LogStore, "firstIndex" | "lastIndex" | "read" | "hashAt" | "termAt">;
+  readonly snapshots: Pick<SnapshotStore, "list" | "read"> | undefined;
+  readonly history: HistorySource | undefined;
+  /** "unfit" if its state or its secrets may be wrong. */
+  role(): "leader" | "follower" | "unfit";
+  /** Everything that this node has acknowledged is applied, and everything applied is committed. */
+  applied(): AppliedPoint & { readonly position: number };
+  clusterTimeMs(): number;
+  /** Undefined before the first personal data. The stamp changes with each erasure; a damaged keyring is undefined. */
+  keys(): { readonly stamp: string; readonly keyring: Keyring | undefined } | undefined;
+}
+
+export interface HistorySource {
+  /** Returns the position that a copy would reach at least. */
+  position(): number;
+  /** @throws an error that says why there is no copy now */
+  copy(): Promise<{ readonly files: readonly SourceFile[]; close(): void }>;
+}
+
+export interface SourceFile {
+  /** Path in a node's directory. */
+  readonly path: string;
+  readonly content: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+}
+
+export function backupSourceOf(node: Node, history: HistorySource | undefined): BackupSource {
+  const { clusterId, log, nodeState, applier, personal } = node;
+  return {
+    clusterId,
+    log,
+    snapshots: node.snapshots?.store,
+    history,
+    role: () => (nodeState.isUnfitToLead ? "unfit" : nodeState.isLeader ? "leader" : "follower"),
+    applied() {
+      const { appliedIndex, appliedPosition, halt, outputs } = applier.machine;
+      return {
+        index: appliedIndex,
+        position: appliedPosition,
+        outputDigest: halt === undefined ? outputs.digest : undefined,
+      };
+    },
+    clusterTimeMs: () => Math.ceil(Math.max(nodeState.clusterTimeUs, applier.machine.clusterTimeUs) / 1_000),
+    keys() {
+      const { keyringId, count, owners } = applier.machine.keys;
+      if (keyringId === 0 || personal === undefined) return undefined;
+      const keyring = personal.keeper.keys?.keyring;
+      // A halted node destroys keys only when it runs again.
+      const stamp = `${keyringId} ${count - owners.size} ${applier.machine.halt === undefined}`;
+      return { stamp, keyring: keyring?.damagedPages.size === 0 ? keyring : undefined };
+    },
+  };
+}

@@ -1,0 +1,90 @@
+import type { BackupFigures } from "../client/admin-messages.ts";
+import { type BackupVerification, readRecord, VERIFIED } from "./backup-records.ts";
+import { BaseShipper, type BaseShipperOptions } from "./base-shipper.ts";
+import { LogShipper, type LogShipperOptions } from "./log-shipper.ts";
+
+/** A command is in the backup after this time and one request. Each round with new commands costs one object. */
+const ROUND_MS = 1_000;
+const VERIFIED_MS = 10_000;
+const STOP_ATTEMPTS = 3;
+
+/** Copies a node's data to an object store in the background. No commit waits for it, and no failure of it stops the node. */
+export class ContinuousBackup {
+  private readonly log: LogShipper;
+  private readonly bases: BaseShipper;
+  private readonly running = new Map<Task, Promise<void>>();
+  private readonly problems = new Map<Task, string>();
+  private timers: NodeJS.Timeout[] = [];
+  private verifiedAt: string | undefined;
+
+  constructor(private readonly options: LogShipperOptions & BaseShipperOptions) {
+    this.log = new LogShipper(options);
+    this.bases = new BaseShipper(options, this.log);
+  }
+
+  /** Position after which the node should keep its log. */
+  get sentPosition(): number {
+    return this.log.end?.position ?? 0;
+  }
+
+  get figures(): BackupFigures {
+    const { log, bases, problems, verifiedAt } = this;
+    return {
+      lagSeconds: Math.round(Math.max(log.lagMs, bases.lagMs) / 100) / 10,
+      position: this.sentPosition,
+      verifiedAt,
+      problem: problems.get("log") ?? problems.get("bases") ?? problems.get("verification"),
+    };
+  }
+
+  start(): void {
+    const round = (): void => {
+      void this.run("log", async () => {
+        await this.log.work(false);
+        void this.run("bases", () => this.bases.work()); // Beside the log, which must not wait for a large file.
+      });
+    };
+    const look = (): void => {
+      void this.run("verification", async () => {
+        this.verifiedAt = (await readRecord<BackupVerification>(this.options.store, VERIFIED))?.verifiedAt;
+      });
+    };
+    this.timers = [setInterval(round, ROUND_MS).unref(), setInterval(look, VERIFIED_MS).unref()];
+    round();
+    look();
+  }
+
+  /** Sends the rest of the log. The caller limits the wait. */
+  async stop(): Promise<void> {
+    for (const timer of this.timers) clearInterval(timer);
+    await this.running.get("log");
+    const { position } = this.options.source.applied();
+    // Members that stop together take each other's turns.
+    for (let attempt = 0; attempt < STOP_ATTEMPTS && this.sentPosition < position; attempt++) {
+      await this.run("log", () => this.log.work(true));
+    }
+  }
+
+  /** Runs a task unless it is running, and reports when its outcome changes. */
+  private async run(task: Task, work: () => Promise<void>): Promise<void> {
+    const { running, problems } = this;
+    const { logger } = this.options;
+    if (running.has(task)) return;
+    const onSuccess = (): void => {
+      if (problems.delete(task) && problems.size === 0) logger.info({}, "the backup works again");
+    };
+    const onFailure = ({ message }: Error): void => {
+      if (![...problems.values()].includes(message)) {
+        logger.error({}, `the backup fails, and is retried: ${message}`);
+      }
+      problems.set(task, message);
+    };
+    const done = work()
+      .then(onSuccess, onFailure)
+      .finally(() => running.delete(task));
+    running.set(task, done);
+    await done;
+  }
+}
+
+type Task = "log" | "bases" | "verification";

@@ -1,0 +1,143 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
+import { Batch } from "../log/batches/batch.ts";
+import type { LogPoint, LogStore } from "../log/log-store.ts";
+import { decodeRecord, encodeRecord, getRequired } from "./backup-records.ts";
+import type { ObjectStore } from "./object-store.ts";
+
+/*
+ * A chunk is an object with consecutive committed batches, then its ChunkEnd as JSON, then that text's u32 length.
+ *
+ * It is named by its first index, and never overwritten. So of all nodes that continue the log at one point, one succeeds,
+ * and the others learn where to go on: a deposed leader needs no fencing. Names count down, because stores list in ascending
+ * order only, and the newest chunk is wanted most often.
+ */
+
+export const LOG_FOLDER = "log/";
+const INDEX_END = 10 ** 15 - 1;
+const CHUNK_BYTES_MAX = 8_388_608;
+/** Most that is read between two turns of the node. */
+const SLICE_BYTES = 262_144;
+const SLICE_BATCHES = 32;
+/** Room for a ChunkEnd. */
+const END_BYTES_MAX = 512;
+const PAGE_NAMES = 1_000;
+
+/** The last batch of a chunk. */
+export interface ChunkEnd extends LogPoint {
+  readonly position: number;
+  readonly clusterTimeUs: number;
+  /** Index after which the backup has had every batch. It changes only if the nodes had to drop unsent log. */
+  readonly chainStart: number;
+  /** Digest of all replies and events so far; absent while the backup catches up. */
+  readonly outputDigest?: string | undefined;
+}
+
+export interface Chunk {
+  readonly bytes: Uint8Array;
+  readonly end: ChunkEnd;
+}
+
+/** The state up to which the log is sent. */
+export interface AppliedPoint {
+  readonly index: number;
+  readonly outputDigest: string | undefined;
+}
+
+export function chunkName(firstIndex: number): string {
+  const digits = String(INDEX_END - firstIndex).padStart(15, "0");
+  return `${LOG_FOLDER}${digits.slice(0, 10)}/${digits.slice(10)}`; // The slash bounds the files in a directory.
+}
+
+export const firstIndexOf = (name: string): number => INDEX_END - Number(name.replaceAll(/\D/g, ""));
+
+/** Makes chunks of a running node's log, one at a time, in slices so short that commands do not wait for them. */
+export class ChunkBuilder {
+  /** Size of the last chunk, which predicts the next. */
+  private lastBytes = 0;
+
+  constructor(private readonly log: Pick<LogStore, "firstIndex" | "read">) {}
+
+  /** @returns undefined if the log was trimmed meanwhile */
+  async build(firstIndex: number, applied: AppliedPoint, chainStart: number): Promise<Chunk | undefined> {
+    let bytes = Buffer.allocUnsafeSlow(Math.ceil(1.25 * this.lastBytes));
+    let [lastAt, length] = [0, 0];
+    const add = (batch: Uint8Array): void => {
+      const needed = length + batch.length + END_BYTES_MAX;
+      if (needed > bytes.length) {
+        const grown = Buffer.allocUnsafeSlow(2 * needed);
+        bytes.copy(grown, 0, 0, length);
+        bytes = grown;
+      }
+      bytes.set(batch, length);
+      lastAt = length;
+      length += batch.length;
+    };
+    for (let next = firstIndex; next <= applied.index && length < CHUNK_BYTES_MAX; await nextTurn()) {
+      if (next < this.log.firstIndex) return undefined;
+      next = this.log.read(next, SLICE_BYTES, add, Math.min(applied.index, next + SLICE_BATCHES - 1));
+    }
+    this.lastBytes = length;
+    const { index, term, hash, firstPosition, count, clusterTimeUs } = new Batch(
+      bytes.subarray(lastAt, length),
+    );
+    const outputDigest = index === applied.index ? applied.outputDigest : undefined;
+    const end = {
+      index,
+      term,
+      hash,
+      position: firstPosition + count - 1,
+      clusterTimeUs,
+      chainStart,
+      outputDigest,
+    };
+    const text = encodeRecord(end);
+    bytes.set(text, length);
+    return { bytes: bytes.subarray(0, bytes.writeUInt32LE(text.length, length + text.length)), end };
+  }
+}
+
+/** @throws BackupDamagedError */
+export async function readChunk(store: ObjectStore, name: string): Promise<Chunk> {
+  const bytes = await getRequired(store, name);
+  return { bytes, end: decodeRecord(bytes.subarray(batchBytesIn(bytes), -4)) as ChunkEnd };
+}
+
+export function* batchesOf({ bytes }: Chunk): Generator<Batch> {
+  for (let at = 0, end = batchBytesIn(bytes); at < end;) {
+    const { length } = new Batch(bytes.subarray(at));
+    yield new Batch(new Uint8Array(bytes.subarray(at, at + length)));
+    at += length;
+  }
+}
+
+/** Reads the end of the backup's log; undefined if it has none. */
+export async function readLogEnd(store: ObjectStore): Promise<ChunkEnd | undefined> {
+  const [newest] = await store.list(LOG_FOLDER, { limit: 1 });
+  return newest === undefined ? undefined : (await readChunk(store, newest)).end;
+}
+
+/** Lists the chunks from the one that should have this index on, oldest first. */
+export async function listChunksFrom(store: ObjectStore, index: number): Promise<string[]> {
+  const names: string[] = [];
+  for (;;) {
+    const page = await store.list(LOG_FOLDER, { after: names.at(-1), limit: PAGE_NAMES });
+    const oldest = page.findIndex((name) => firstIndexOf(name) <= index);
+    names.push(...(oldest < 0 ? page : page.slice(0, oldest + 1)));
+    if (oldest >= 0 || page.length < PAGE_NAMES) return names.toReversed();
+  }
+}
+
+/** Deletes the chunks before the one that has this index. */
+export async function removeChunksBefore(store: ObjectStore, index: number): Promise<void> {
+  const [kept] = await store.list(LOG_FOLDER, { after: chunkName(index + 1), limit: 1 });
+  for (let after: string | undefined = kept; after !== undefined;) {
+    const page = await store.list(LOG_FOLDER, { after, limit: PAGE_NAMES });
+    await store.remove(page);
+    after = page.at(-1);
+  }
+}
+
+function batchBytesIn(bytes: Uint8Array): number {
+  return bytes.length - 4 - viewOf(bytes).getUint32(bytes.length - 4, true);
+}

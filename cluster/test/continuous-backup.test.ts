@@ -1,0 +1,158 @@
+import { MemoryObjectStore } from "@lockstep/test-kit/memory/memory-object-store";
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { afterAll, afterEach, beforeEach, expect, test, vi } from "vitest";
+import { basesFor, readLog } from "../backup/backup-reader.ts";
+import { DAY_MS, listBases, readManifest } from "../backup/bases.ts";
+import { fetchKeyrings, sendKeyring } from "../backup/keyring-copy.ts";
+import { chunkName, firstIndexOf, listChunksFrom } from "../backup/log-chunks.ts";
+import { Keyring } from "../personal/keyring.ts";
+import { BackedUpMember } from "./backup-rig.ts";
+
+let store: MemoryObjectStore;
+let leader: BackedUpMember;
+
+beforeEach(async () => {
+  vi.useFakeTimers({ toFake: ["Date", "performance"] });
+  store = new MemoryObjectStore();
+  leader = new BackedUpMember(store);
+  await leader.commit(3).round();
+});
+afterEach(() => void vi.useRealTimers());
+afterAll(stopProcesses);
+
+const chunkStarts = async (): Promise<number[]> => (await listChunksFrom(store, 1)).map(firstIndexOf);
+
+/** @returns the positions of the base, and of the end of the log that a restore reads */
+async function restored(position?: number): Promise<[number, number]> {
+  const target = position === undefined ? undefined : { position };
+  const { point } = await readManifest(store, (await basesFor(store, target))[0]);
+  let last = point.position;
+  for await (const { end } of readLog(store, point, target)) last = end.position;
+  return [point.position, last];
+}
+
+test("a deposed leader and its successor store each batch once", async () => {
+  const successor = new BackedUpMember(store, leader.batches);
+  await successor.commit(2).round();
+  await leader.commit(2).round();
+  await successor.commit(2).round();
+  expect([await chunkStarts(), await restored()]).toEqual([
+    [1, 4, 6],
+    [0, 9],
+  ]);
+});
+
+test.each([
+  ["shorter", (other: BackedUpMember) => other.commit(2)],
+  ["longer", (other: BackedUpMember) => other.commit(5)],
+  ["trimmed", (other: BackedUpMember) => other.commit(5).snapshot().trim().commit(1)],
+])("another cluster with the same id and a %s log writes nothing", async (_, fill) => {
+  const before = structuredClone(store.objects);
+  await expect(fill(new BackedUpMember(store)).round()).rejects.toThrow("belongs to another cluster");
+  expect(store.objects).toEqual(before);
+});
+
+test("a store that ignores conditions is refused", async () => {
+  store.create = (name, bytes) => store.put(name, bytes).then(() => true);
+  await expect(new BackedUpMember(store, leader.batches).round()).rejects.toThrow("If-None-Match");
+});
+
+test("the lag grows while the store is down, and the log follows afterwards", async () => {
+  vi.spyOn(store, "create").mockRejectedValueOnce(new Error("down"));
+  await expect(leader.commit(2).round(40_000)).rejects.toThrow("down");
+  expect(leader.shipper.lagMs).toBe(40_000);
+  await leader.round();
+  expect([leader.shipper.lagMs, await restored()]).toEqual([0, [0, 5]]);
+});
+
+test("a follower sends the log that the leader no longer has", async () => {
+  const follower = Object.assign(new BackedUpMember(store, leader.batches), { role: "follower" });
+  await leader.commit(5).snapshot().trim().commit(1).round();
+  await follower.round(10_000);
+  await leader.commit(1).round(10_000);
+  expect(await chunkStarts()).toEqual([1, 4, 10]);
+});
+
+test("after unsent log was dropped, the backup continues from a snapshot, and a restore into the gap is refused", async () => {
+  await leader.commit(5).snapshot().trim().commit(1).round();
+  await leader.round(15_000);
+  expect([await restored(), await restored(3)]).toEqual([
+    [8, 9],
+    [0, 3],
+  ]);
+  await expect(restored(5)).rejects.toThrow("--to 3 restores that");
+});
+
+test("a restore names a missing chunk, and does not end there silently", async () => {
+  for (let count = 0; count < 2; count++) await leader.commit(2).round();
+  await store.remove([chunkName(4)]);
+  await expect(restored()).rejects.toThrow(/begins at position 6, and the log before it is missing.*--to 3/);
+});
+
+test("a backup that somebody deletes begins again within a minute", async () => {
+  store.objects.clear();
+  await leader.commit(1).round();
+  await leader.commit(1).round(60_000);
+  await leader.round();
+  expect(await restored()).toEqual([0, 5]);
+});
+
+test("a snapshot is sent when the log since the last one is as large, or a day has passed", async () => {
+  for (const count of [1, 9, 1, 1]) await leader.commit(count).snapshot().round();
+  expect((await listBases(store)).map(({ index }) => index)).toEqual([14, 4, 0]);
+  await leader.round(DAY_MS);
+  expect(await restored()).toEqual([15, 15]);
+});
+
+test("a snapshot waits until the history has reached it, and serves no target before the history's copy", async () => {
+  let position = 3;
+  const files = [{ path: "history/data.mdb", content: [new Uint8Array(9_000_000)] }];
+  const member = new BackedUpMember(store, leader.batches, {
+    position: () => position,
+    copy: async () => ({ files, close() {} }),
+  });
+  await member.commit(1).snapshot().round();
+  expect(await restored()).toEqual([0, 4]);
+  position = 6;
+  await member.commit(2).round();
+  expect([await restored(), await restored(5)]).toEqual([
+    [4, 6],
+    [0, 6],
+  ]);
+  expect(await store.list("parts/")).toHaveLength(3);
+});
+
+test("retention keeps what a restore to any time in the period needs, and always the last state", async () => {
+  for (let day = 1; day <= 6; day++) await leader.commit(10).snapshot().commit(1).round(DAY_MS);
+  expect([await chunkStarts(), await restored(35)]).toEqual([
+    [26, 37, 48, 59],
+    [35, 36],
+  ]);
+  await expect(restored(34)).rejects.toThrow("goes back only to position 35");
+  await leader.round(100 * DAY_MS);
+  expect([await chunkStarts(), await restored()]).toEqual([[59], [68, 69]]);
+  expect(await store.list("parts/")).toHaveLength(1);
+});
+
+test("an erased key leaves the store, and the late write of a deposed leader does not bring it back", async () => {
+  const keyring = Keyring.create(makeDirectory());
+  const erase = async (number: number): Promise<void> => {
+    keyring.destroy({ count: number, isDestroyed: () => true }, [number]);
+    await sendKeyring(store, keyring, () => true);
+  };
+  await erase(5);
+  const [late, key] = [new Map(store.objects), Buffer.from(keyring.key(2)!)];
+  for (const number of [2, 5_000]) await erase(number);
+  for (const [name, bytes] of late) await store.put(name, bytes);
+
+  const [copy] = await fetchKeyrings(store, makeDirectory());
+  expect([2, 5_000, 4_999, 5_001].map((number) => copy.key(number))).toEqual([
+    undefined,
+    undefined,
+    keyring.key(4_999),
+    keyring.key(5_001),
+  ]);
+  await sendKeyring(store, keyring, () => true);
+  expect([...store.objects.values()].some((bytes) => Buffer.from(bytes).includes(key))).toBe(false);
+  expect(await store.list("keys/")).toHaveLength(3);
+});
