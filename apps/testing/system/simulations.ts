@@ -2,6 +2,7 @@ import type { Application } from "@lockstep/host/application";
 import { application as accountsOnly } from "../application.ts";
 import { fromProducts } from "../products.ts";
 import type { SystemSimulation } from "./scenario.ts";
+import { backupSimulation } from "./scenarios/backup.ts";
 import { clientsScenario } from "./scenarios/clients.ts";
 import { ERASURE_MUTANTS, erasureScenario } from "./scenarios/erasure.ts";
 import { extensionsSimulation } from "./scenarios/extensions.ts";
@@ -34,6 +35,7 @@ export async function loadSimulation(applicationUrl: string | undefined): Promis
     (await import("./scenarios/effects.ts")).effectsSimulation,
     { scenarios: [erasureScenario(accountsOnly)], mutants: ERASURE_MUTANTS },
     extensionsSimulation,
+    backupSimulation,
     ...(await fromProducts<SystemSimulation>("testing/system/index", "system")),
   ];
   return {

@@ -50,6 +50,8 @@ export type Invariant =
   | "an extension serves exactly those whom its rules name"
   | "the erased are unreadable, and all others readable"
   | "a command means the same with partitions"
+  | "the backup has each batch once"
+  | "a restore loses five seconds at most"
   | "one bad item delays nothing else"
   | "every guest is told"
   | "a receiver's answer is obeyed"
