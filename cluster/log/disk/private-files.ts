@@ -3,6 +3,9 @@ import { join } from "node:path";
 
 const OTHERS = 0o077;
 
+/** Folder at the top of every ext4 volume. It belongs to the file system, and only root may read it. */
+export const LOST_AND_FOUND = "lost+found";
+
 /**
  * Makes all later files and directories of this process readable by its user alone: logs, snapshots and their copies
  * hold orders, balances and names.
@@ -17,6 +20,7 @@ export function keepFilesPrivate(): void {
 export function makePrivate(directory: string): void {
   takeFromOthers(directory);
   for (const entry of readdirSync(directory, { withFileTypes: true })) {
+    if (entry.name === LOST_AND_FOUND) continue;
     const path = join(directory, entry.name);
     if (entry.isDirectory()) makePrivate(path);
     else if (entry.isFile()) takeFromOthers(path);

@@ -1,5 +1,6 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { LOST_AND_FOUND } from "@lockstep/cluster/log/disk/private-files";
 
 const FRESH_MS = 5_000;
 /** Unit in which the file system reports allocated space, whatever its own block size. */
@@ -22,8 +23,9 @@ export class DirectorySize {
 }
 
 async function count(directory: string): Promise<number> {
-  const entries = await readdir(directory, { withFileTypes: true, recursive: true }).catch(() => []);
+  const entries = await readdir(directory, { withFileTypes: true }).catch(() => []);
   const sizes = entries.map(async (entry) => {
+    if (entry.isDirectory()) return entry.name === LOST_AND_FOUND ? 0 : count(join(directory, entry.name));
     // A file may have been deleted since it was listed.
     const found = entry.isFile()
       ? await stat(join(entry.parentPath, entry.name)).catch(() => undefined)

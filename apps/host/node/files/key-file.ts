@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, mkdirSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { keepFilesPrivate } from "@lockstep/cluster/log/disk/private-files";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
@@ -36,5 +36,10 @@ export function takeSecrets(from: string, dataDirectory: string): void {
     );
   }
   mkdirSync(dataDirectory, { recursive: true });
-  for (const name of found) copyFileSync(join(from, name), join(dataDirectory, name));
+  for (const name of found) {
+    // A copy would keep the mount's mode, which in Kubernetes is read-only and readable by the group.
+    const unfinished = join(dataDirectory, `${name}.${process.pid}`);
+    writeFileSync(unfinished, readFileSync(join(from, name)), { mode: 0o600, flush: true });
+    renameSync(unfinished, join(dataDirectory, name));
+  }
 }
