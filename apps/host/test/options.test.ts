@@ -216,3 +216,10 @@ test.each(["--nodes=1", "--node=1"])(
     );
   },
 );
+
+test("a start after --init-until has no bootstrap token", () => {
+  const tokenUntil = (seconds: number): number | undefined =>
+    nodeOf(`--node 1 --members 1=127.0.0.1 --init 7 --init-until ${seconds}`).init;
+  const now = Math.round(Date.now() / 1_000);
+  expect([now + 900, now - 2, 0].map(tokenUntil)).toEqual([7, undefined, undefined]);
+});

@@ -75,6 +75,14 @@ export function optionTableOf(application: Application): NodeOption[] {
       isOfLauncher: true,
     },
     {
+      flags: "--init-until <seconds>",
+      help: "ignore --init at starts after this Unix time, so that lost disks never bootstrap a second cluster",
+      parse: integer(0, 2 ** 32),
+      check: ({ init, members }) =>
+        init === undefined || members === undefined ? "--init-until needs --init and --members" : undefined,
+      isOfLauncher: true,
+    },
+    {
       flags: "--secrets <directory>",
       help: "directory to copy client-secret and api-keys.secret from at each start, such as a container's mount",
       parse: fromHome,

@@ -28,6 +28,8 @@ export interface NodeOptions extends BuiltInOptions, GatewaysOption, DrainOption
   readonly members?: readonly ClusterMember[] | undefined;
   /** Token that lets members with empty directories found the cluster (cluster/members/bootstrap.ts). */
   readonly init?: number | undefined;
+  /** Time after which a start ignores `--init`, in seconds since 1970. */
+  readonly initUntil?: number | undefined;
   /** Directory with the secrets that all nodes share, copied from there at each start. */
   readonly secrets?: string | undefined;
   /**
@@ -175,6 +177,7 @@ export function parseOptions(application: Application, argv: readonly string[]):
       ...ownPorts(table, given, nodesBefore(own, all)),
       node: own.nodeId,
       members: all,
+      init: Date.now() / 1_000 > (raw.initUntil ?? Infinity) ? undefined : raw.init,
       gateways: raw.gateways ?? defaultGateways(all, own.nodeId),
       host: raw.host ?? client.host,
       port: Number(new URL(own.gatewayUrl!).port || 80),
