@@ -44,6 +44,7 @@ const GROUPS: readonly CommandGroup[] = [
     heading: "Run a cluster:",
     modules: [
       { names: ["status", "transfer-leader"], load: () => import("./commands/cluster/status-commands.ts") },
+      { names: ["doctor"], load: () => import("./commands/cluster/doctor-command.ts") },
       { names: ["skip"], load: () => import("./commands/cluster/skip-command.ts") },
       { names: ["node"], load: () => import("./commands/cluster/node-commands.ts") },
       { names: ["init"], load: () => import("./commands/cluster/init-command.ts") },

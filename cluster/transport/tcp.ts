@@ -197,7 +197,7 @@ export function parseAddress(address: string): { host: string; port: number } {
 }
 
 /** Reads how many files and connections this process may have open; Infinity where the system does not report it. */
-function openFilesMax(): number {
+export function openFilesMax(): number {
   try {
     const [, count] = /^Max open files +(\d+)/m.exec(readFileSync("/proc/self/limits", "utf8")) ?? [];
     return Number(count ?? Infinity);

@@ -57,7 +57,7 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
   [needs(OFFICE, "trade"), "POST /staff/money/sepa-files /staff/money/sepa-files/:id"],
   // These take a proof that no credential replaces. WebSockets without an upgrade are in the tests of their APIs.
   [noOne, "POST /v1/session/mail /v1/session/setup /v1/session/passkey /webhooks/stripe /v1/cluster/query"],
-  [noOne, "GET /v1/cluster/past /v1/cluster/history /v1/cluster/history/digest"],
+  [noOne, "GET /v1/cluster/deployment /v1/cluster/past /v1/cluster/history /v1/cluster/history/digest"],
   [() => undefined, "GET /v1/ws /ws /ws/* /stream /stream/ws/* /ws-api/v3"],
   [({ isSession = false }) => isSession, "POST /v1/passkeys/challenge"],
   [({ isSession }) => (isSession ? undefined : false), "POST /v1/passkeys"],

@@ -7,6 +7,7 @@ import { manualPlugin } from "@lockstep/web/manual-plugin";
 import type { NodeHooks, NodeSetup } from "../feature.ts";
 import { clusterMetrics } from "./cluster-metrics.ts";
 import { clusterRoutes } from "./cluster-routes.ts";
+import { deploymentRoute } from "./deployment-route.ts";
 import { type EventSource, eventSourceOf } from "../history/event-source.ts";
 import { WorkerPool } from "./workers/worker-pool.ts";
 import { openSecretBox } from "./files/key-file.ts";
@@ -48,6 +49,7 @@ export function nodePlugin(
     app.addHook("onRequest", refuseWhileMisconfigured(node));
     app.decorate("nodeUrls", () => node.status().members.flatMap(({ gatewayUrl }) => gatewayUrl ?? []));
     await app.register(clusterRoutes(node, options));
+    await app.register(deploymentRoute(node, options, directory));
     await app.register(clusterMetrics(node, directory));
     for (const feature of features) await feature.addRoutes?.(app, node);
     const { plugins } = features.find((feature) => feature.plugins !== undefined) ?? application;

@@ -252,6 +252,7 @@ export const movedModules: Moves = {
   "cluster/log/{batch, batch-builder, cluster-time, command-cursor, sealed-entry-codec, sequencer}":
     "cluster/log/batches/*",
   "cluster/log/{term-runs}": "cluster/log/batches/*",
+  "cluster/transport/open-files": "cluster/transport/tcp",
   "cluster/log/{archive, directory, directory-lock, disk-space, private-files, state-file}":
     "cluster/log/disk/*",
   "cluster/log/{damage, damaged-lmdb-log, damaged-log, lmdb-log-opening, log-fetch, log-repair}":
@@ -630,7 +631,6 @@ export const movedModules: Moves = {
   "partitions/partition-links#UnknownLinkError": codedError,
 
   // Functions that their modules no longer export.
-  "cluster/transport/open-files#openFilesMax": unexported("cluster/transport/tcp", "() => number"),
   "domain/ticketing/seating/seat-names#plainSeatName": unexported(
     "domain/ticketing/legacy/old-seating",
     "(name: string) => string",
