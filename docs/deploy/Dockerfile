@@ -1,16 +1,19 @@
 # From the root of the repository: docker build -f docs/deploy/Dockerfile --build-arg BUILD=$(git describe --always --dirty) -t lockstep .
 FROM node:24-bookworm-slim AS build
 WORKDIR /lockstep
+# Only the sources that Dockerfile.dockerignore lists.
 COPY . .
 RUN npm ci && npm run build
+RUN node apps/host/dist/tools/packaging/write-image.js /image
 
 FROM node:24-bookworm-slim
 ARG BUILD=unknown
-ENV LOCKSTEP_BUILD=$BUILD LOCKSTEP_DATA=/data
+ENV LOCKSTEP_BUILD=$BUILD LOCKSTEP_DATA=/data PATH=/lockstep/node_modules/.bin:$PATH
 WORKDIR /lockstep
-COPY --from=build /lockstep .
+COPY --from=build /image .
 RUN mkdir -m 0700 /data /secrets && chown node:node /data /secrets
-USER node
+# The user `node`, by number, so that Kubernetes can tell that it is not root.
+USER 1000:1000
 VOLUME /data
 EXPOSE 8080 9001 9101
 STOPSIGNAL SIGTERM

@@ -6,6 +6,9 @@ name: lockstep
 x-node: &node
   image: lockstep
   depends_on: { secrets: { condition: service_completed_successfully } }
+  read_only: true
+  tmpfs: [/tmp]
+  cap_drop: [ALL]
   restart: unless-stopped
   stop_grace_period: 30s
 
