@@ -32,7 +32,7 @@ const CLOCK_OFFSET_MS_MAX = 1_000;
 /** Below this, the file limit lowers the number of HTTP connections (gateway/limits.ts). */
 const OPEN_FILES_MIN = 32_768;
 const SYNC_MS_MAX = 10;
-const BACKUP_LAG_SECONDS_MAX = 60;
+const BACKUP_LAG_SECONDS_MAX = 30;
 const VERIFIED_DAYS_MAX = 2;
 const DAY_MS = 86_400_000;
 const EXPIRY_NOTICE_MS = 14 * DAY_MS;
@@ -90,8 +90,9 @@ function silentMembers({ unreachable }: Examination): Finding[] {
 }
 
 function health(node: ExaminedNode): Finding | undefined {
-  if (node.health !== "good")
+  if (node.health !== "good") {
     return error(node.health, "run lockstep status, and see docs/operating/operations.md");
+  }
   if (node.isPaused !== true) return undefined;
   return warning(
     "effects are paused since a restore",
@@ -189,8 +190,9 @@ function diskSpace({ diskFreeBytes, diskReserveBytes }: TimedDeployment): Findin
 }
 
 function diskSync({ sync }: TimedDeployment): Finding | undefined {
-  if ("error" in sync)
+  if ("error" in sync) {
     return error(`a synced write failed: ${sync.error}`, "free, repair or replace the disk");
+  }
   if (sync.ms <= SYNC_MS_MAX) return undefined;
   return warning(
     `a synced write takes ${Math.ceil(sync.ms)} ms, and every command waits for one`,
@@ -275,8 +277,9 @@ function inactiveVersions({ versions }: Examination): Finding[] {
 }
 
 function backupLag({ backup }: ExaminedNode): Finding | undefined {
-  if (backup === undefined)
+  if (backup === undefined) {
     return error("there is no continuous backup", "restart with --backup URL --backup-key-file FILE");
+  }
   const { lagSeconds, problem } = backup;
   const fix = "check the store, its credentials and the backup key";
   if (problem !== undefined) return error(`the backup fails: ${problem}`, fix);

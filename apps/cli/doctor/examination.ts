@@ -15,14 +15,6 @@ export interface Examination {
 export interface ExaminedNode extends NodeStatus {
   readonly health: string;
   readonly deployment: TimedDeployment | string;
-  readonly backup?:
-    | {
-        readonly lagSeconds: number;
-        readonly position: number;
-        readonly verifiedAt?: string | undefined;
-        readonly problem?: string | undefined;
-      }
-    | undefined;
 }
 
 export interface TimedDeployment extends Deployment {

@@ -15,7 +15,8 @@ test("a node for development fails with advice, and a directory without a cluste
   ]);
 
   const node = await startNodeInProcess(application, { data, port });
-  const { code, stdout } = await lockstep("doctor", "--data", data).finally(() => node.stop());
+  const { code, stdout } = await lockstep("doctor", "--data", data);
+  await node.stop();
   expect(stdout).toMatch(/^error +production +node 1: the development key.*\n +fix: .*--production$/m);
   expect(stdout).toMatch(/^error +backup +node 1: there is no continuous backup$/m);
   expect(stdout).toMatch(/^ok +clocks$/m);

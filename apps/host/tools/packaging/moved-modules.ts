@@ -252,7 +252,7 @@ export const movedModules: Moves = {
   "cluster/log/{batch, batch-builder, cluster-time, command-cursor, sealed-entry-codec, sequencer}":
     "cluster/log/batches/*",
   "cluster/log/{term-runs}": "cluster/log/batches/*",
-  "cluster/transport/open-files": "cluster/transport/tcp",
+  "cluster/transport/open-files#openFilesMax": "cluster/transport/tcp",
   "cluster/log/{archive, directory, directory-lock, disk-space, private-files, state-file}":
     "cluster/log/disk/*",
   "cluster/log/{damage, damaged-lmdb-log, damaged-log, lmdb-log-opening, log-fetch, log-repair}":
