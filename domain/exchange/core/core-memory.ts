@@ -41,6 +41,7 @@ const records: Readonly<Record<string, number>> = {
   ledger: 504,
   clientOrderIdCounters: 512,
   closedCounters: 520,
+  readAhead: 640,
 };
 /** Closed orders of 100,000 active accounts. More of them move to a new array. */
 const CLOSED_RECORDS = 1 << 22;

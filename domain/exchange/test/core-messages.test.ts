@@ -83,7 +83,7 @@ interface Optimizer {
 }
 const optimizerModule: string = "assemblyscript/binaryen";
 /** Size of the functions that become a part of their callers. */
-const INLINED_SIZE_MAX = 400;
+const INLINED_SIZE_MAX = 1_000;
 
 /** Compiles the core to WebAssembly. @returns its code in Base64 */
 async function compile(): Promise<string> {

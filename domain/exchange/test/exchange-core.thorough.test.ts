@@ -132,9 +132,9 @@ function anyPlainOrder(random: Random): object {
 /** Opens an exchange without a core, and one with it. */
 const openedBoth = (funds: number): ExchangeScenario[] => [opened(funds, false), opened(funds, true)];
 
-/** Counts so many former markets that the core reads ahead, which it does before it checks a command. */
+/** Pretends to have so many markets that the core reads ahead, which it does before it checks a command. */
 function readingAhead(hosts: readonly ExchangeScenario[]): readonly ExchangeScenario[] {
-  for (const { exchange } of hosts) exchange.trading.markets.reserve(40);
+  for (const { exchange } of hosts) vi.spyOn(exchange.trading.markets, "count", "get").mockReturnValue(40);
   return hosts;
 }
 

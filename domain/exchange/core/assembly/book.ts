@@ -50,18 +50,24 @@ function bitsOf(page: i32): PageBits {
   return changetype<PageBits>(places.levelBits + (page << 9));
 }
 
-function blockOf(market: Market, price: i32): i32 {
-  return bitsOf(pageOf(market, price)).block((price >>> 5) & 31);
+function levelIn(page: PageBits, price: i32): Level {
+  return changetype<Level>(places.levels + (((page.block((price >>> 5) & 31) << 5) | (price & 31)) << 5));
 }
 
 /** Returns the level of a price whose page is in use. */
 export function levelAt(market: Market, price: i32): Level {
-  return changetype<Level>(places.levels + (((blockOf(market, price) << 5) | (price & 31)) << 5));
+  return levelIn(bitsOf(pageOf(market, price)), price);
 }
 
 /** Begins to fetch a level from memory: the processor does not wait for a write, as it does for a read. */
 export function fetchLevel(market: Market, price: i32): void {
   levelAt(market, price).unused = 0;
+}
+
+/** Reads a level whose page is in use, and the marks that change when it opens or closes. */
+export function readLevel(market: Market, price: i32): i32 {
+  const page = bitsOf(pageOf(market, price));
+  return levelIn(page, price).first ^ page.ticks((price >>> 5) & 31) ^ page.words;
 }
 
 /** True if the page of a price is in use. */
@@ -72,8 +78,10 @@ export function hasPageAt(market: Market, price: i32): bool {
 /** Puts an order behind the others of its price. The page of the price is in use. */
 export function addToBook(order: Order, market: Market): void {
   const price = order.price;
-  if (blockOf(market, price) == 0) openBlock(marketOf(order), price);
-  const level = levelAt(market, price);
+  const page = bitsOf(pageOf(market, price));
+  const word = (price >>> 5) & 31;
+  if (page.block(word) == 0) openBlock(marketOf(order), price);
+  const level = levelIn(page, price);
   const slot = slotOf(order);
   const last = level.last;
   order.previous = last;
@@ -87,13 +95,11 @@ export function addToBook(order: Order, market: Market): void {
     return;
   }
   level.first = slot;
-  const page = bitsOf(pageOf(market, price));
-  const word = (price >>> 5) & 31;
   page.setTicks(word, page.ticks(word) | (1 << (price & 31)));
   page.words |= 1 << word;
   page.count++;
-  if (isBuy(order)) market.bestBid = max(market.bestBid, price);
-  else market.bestOffer = min(market.bestOffer, price);
+  market.bestBid = max(market.bestBid, select(price, NO_BID, isBuy(order)));
+  market.bestOffer = min(market.bestOffer, select(NO_OFFER, price, isBuy(order)));
 }
 
 /** Removes an order and its remaining lots. */

@@ -49,6 +49,13 @@ export function homeCellOf(accountId: i32, clientOrderId: i64): IdCell {
   return cellAt(hashOf(accountId, clientOrderId) & idCounters().mask);
 }
 
+/** Guesses the slot of an open order from two cells, without a branch that would wait for them. */
+export function likelySlotOfId(accountId: i32, clientOrderId: i64): i32 {
+  const hash = hashOf(accountId, clientOrderId);
+  const home = cellAt(hash & idCounters().mask);
+  return cellAt((hash + <i32>(home.hash != hash)) & idCounters().mask).slot;
+}
+
 /** Removes an order that closes. */
 export function forgetId(order: Order): void {
   if (accountAt(order.account).indexed == 0) return;

@@ -25,12 +25,23 @@ export function mayRemember(account: i32, clientOrderId: i64): bool {
   return (zeros & (0x8000 | (0x8000 << 16))) != 0;
 }
 
-/** Fetches the record and the hash of the account's oldest closed order, which the next one usually replaces. */
-export function readOldest(account: i32): i32 {
+/** Reads the records that `remember` will check and write. */
+export function readRing(account: i32): i32 {
   if (<u32>account >= <u32>closedCounters().accountsEnd) return 0;
   const ring = ringOf(account);
-  const number = ring.first + ring.oldest;
-  return recordAt(number).price ^ <i32>load<u16>(places.closedHashes + (number << 1));
+  const number = nextNumberOf(ring);
+  const hash = <i32>load<u16>(places.closedHashes + (number << 1));
+  return recordAt(ring.first + ring.oldest).price ^ recordAt(number).price ^ hash;
+}
+
+/** Reads the record that `remember` will write for an order with details. */
+export function readRingDetails(account: i32): i32 {
+  if (<u32>account >= <u32>closedCounters().accountsEnd) return 0;
+  return load<i32>(places.closedDetails + (nextNumberOf(ringOf(account)) << 6));
+}
+
+function nextNumberOf(ring: ClosedRing): i32 {
+  return ring.first + ((ring.oldest + ring.count) & (ring.size - 1));
 }
 
 /** Remembers an order that closes. @returns false, with nothing done, if its account needs a larger ring */

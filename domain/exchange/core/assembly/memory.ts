@@ -27,6 +27,8 @@ const SEQUENCE: usize = 496;
 const LEDGER: usize = 504;
 const CLIENT_ORDER_ID_COUNTERS: usize = 512;
 const CLOSED_COUNTERS: usize = 520;
+/** Scratch space of read-ahead.ts, up to the first array at 1,024. */
+export const READ_AHEAD: usize = 640;
 
 export function turn(): Turn {
   return changetype<Turn>(TURN);
@@ -112,6 +114,13 @@ export function balanceOf(account: i32, asset: i32): Balance {
     if ((balance.asset == asset && balance.account == account) || balance.asset == 0) return balance;
     cell += (((hash ^ account) * <i32>0x85ebca6b) >>> shift) | 1;
   }
+}
+
+/** Returns the cell at which the search for a balance begins. */
+export function homeBalanceOf(account: i32, asset: i32): Balance {
+  const shift = load<i32>(LEDGER);
+  const cell = ((asset * <i32>0x9e3779b1) >>> shift) + account;
+  return changetype<Balance>(places.balances + (cell & (-1 >>> shift)) * 24);
 }
 
 export function pool(): PoolCounters {

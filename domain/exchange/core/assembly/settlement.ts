@@ -40,7 +40,7 @@ function pay(from: i32, to: i32, asset: i32, amount: f64): void {
 
 /** Holds an amount of the asset that an order pays with. @returns false if the account has less */
 export function hold(account: i32, market: Market, isBuyOrder: bool, amount: f64): bool {
-  const balance = balanceOf(account, isBuyOrder ? market.quoteAsset : market.baseAsset);
+  const balance = balanceOf(account, select(market.quoteAsset, market.baseAsset, isBuyOrder));
   if (amount > AMOUNT_MAX || balance.free < amount) return false;
   balance.free -= amount;
   balance.held += amount;
@@ -48,7 +48,7 @@ export function hold(account: i32, market: Market, isBuyOrder: bool, amount: f64
 }
 
 export function release(account: i32, market: Market, isBuyOrder: bool, amount: f64): void {
-  const balance = balanceOf(account, isBuyOrder ? market.quoteAsset : market.baseAsset);
+  const balance = balanceOf(account, select(market.quoteAsset, market.baseAsset, isBuyOrder));
   if (balance.held < amount) unreachable();
   balance.held -= amount;
   balance.free += amount;
