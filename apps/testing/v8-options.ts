@@ -9,18 +9,19 @@ export const SHORT_RUN_OPTIONS: readonly string[] = [
   LATE_OPTIMIZATION,
   // The workers keep all processors busy: further threads for the garbage collector only cost.
   "--single-threaded-gc",
-  // Fewer collections.
+  // Fewer collections, and no full one during a start. Functions stay compiled.
   "--min-semi-space-size=16",
+  "--initial-old-space-size=256",
+  "--no-flush-bytecode",
 ];
 
 /** For Vitest's workers, and the simulator's, where they save a third of the first seeds' CPU time. */
 export const WORKER_OPTIONS: readonly string[] = [
   ...SHORT_RUN_OPTIONS,
-  // Still fewer, which keep compiled functions for the next test file.
+  // Still fewer collections.
   "--min-semi-space-size=32",
   "--max-semi-space-size=32",
   "--initial-old-space-size=1024",
-  "--no-flush-bytecode",
   // Unoptimized code spends its time in V8's builtins, which huge pages make cheaper to reach.
   "--use-largepages=silent",
 ];

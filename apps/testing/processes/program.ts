@@ -8,9 +8,11 @@ import { until } from "../until.ts";
 import type { CommandLine } from "./node-network.ts";
 import { descendantsOf, killDescendant } from "./process-tree.ts";
 
-/** Removes the settings of the developer's shell, which tests must not inherit. */
+/** Removes the settings of the developer's shell, which tests must not inherit. Node parses extra certificates at every start. */
 const NO_SETTINGS = Object.fromEntries(
-  Object.keys(process.env).flatMap((name) => (/^(DEBUG$|LOCKSTEP_)/.test(name) ? [[name, undefined]] : [])),
+  Object.keys(process.env).flatMap((name) =>
+    /^(DEBUG$|NODE_EXTRA_CA_CERTS$|LOCKSTEP_)/.test(name) ? [[name, undefined]] : [],
+  ),
 );
 /** Source maps if this process has them, and the options that the test runner sets for short-lived programs. */
 export const NODE_FLAGS: readonly string[] = [

@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { basename } from "node:path";
 import { expect, test } from "vitest";
+import { NODE_FLAGS } from "../processes/program.ts";
 import { hasModule, productFolders } from "../products.ts";
 
 const examples = productFolders
@@ -12,7 +13,7 @@ const examples = productFolders
 test.each(examples)(
   "npm run example -- %s: the play comes to its end, and nothing is wrong",
   async (name) => {
-    const child = spawn(process.execPath, ["--enable-source-maps", "apps/testing/dist/plays/main.js", name], {
+    const child = spawn(process.execPath, [...NODE_FLAGS, "apps/testing/dist/plays/main.js", name], {
       stdio: ["ignore", "pipe", "pipe"],
     });
     let output = "";
