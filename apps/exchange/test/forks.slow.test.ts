@@ -8,8 +8,19 @@ import { WorkFolder } from "../../host/test/work-folder.ts";
 
 // Each fork is made from the last commit: one by following the README, one by the page on forks, and one directly.
 
-/** The only fork that runs `npm test`; the others run a few files. Without it, all run their thorough tests too. */
+/** The only fork that runs `AFFECTED_TESTS`; the others run `FEW_TESTS`. Without it, all run every fast and thorough test. */
 const TESTED = process.env["KEEP_TESTED"];
+/** Tests that may discover products or read what `keep` rewrites. The layers below run the same code as in this clone. */
+const AFFECTED_TESTS = "apps/ docs/ loadtest/ domain/contract/";
+const FEW_TESTS = "docs/ apps/host/test/pack apps/testing/test/fuzz";
+/**
+ * Gives this clone's output to the workspaces that are not compiled yet, and to the type check of the tests. The fork's
+ * sources are newer, so the compiler compares their contents, and checks again whatever differs.
+ */
+const COPY_COMPILED = `mkdir -p node_modules/.cache
+  for at in node_modules/.cache/tests $(git ls-files '*/package.json' | sed 's,package.json$,dist,'); do
+    test -d "$at" || test ! -d "${repositoryRoot}/$at" || cp -a "${repositoryRoot}/$at" "$at"
+  done`;
 const COMMITTER = {
   GIT_AUTHOR_NAME: "Fork",
   GIT_AUTHOR_EMAIL: "fork@example.org",
@@ -51,8 +62,9 @@ describe("the theatre fork", () => {
     const page = "docs/getting-started/fork.md";
     const [reader, forking, merging] = await readerOf(page, "Merge a later release", "my-venue");
     // The trading fork has shown that a fresh clone installs its packages. This page would do so twice more.
+    // The fork compiles from scratch. The worktree of the later release, whose `.git` is a file, only runs `keep`.
     await folder.seedInstallations(
-      `test ! -f package-lock.json || for at in . * apps/*; do test ! -d "${repositoryRoot}/$at/node_modules" || cp -a "${repositoryRoot}/$at/node_modules" "$at"; done; rm -rf node_modules/.*cache`,
+      `test ! -f package-lock.json || for at in . * apps/*; do test ! -d "${repositoryRoot}/$at/node_modules" || cp -a "${repositoryRoot}/$at/node_modules" "$at"; done; rm -rf node_modules/.*cache; test ! -f .git || { ${COPY_COMPILED}; }`,
     );
     await reader.follow(forking);
     await expectToServe("shows", "on sale");
@@ -100,7 +112,8 @@ function checkFork(product: string, lacks: RegExp): void {
   });
 
   test("compiles and passes its tests", async () => {
-    const filters = (TESTED ?? product) === product ? "" : "docs/ apps/host/test/pack apps/testing/test/fuzz";
+    const filters = TESTED === undefined ? "" : TESTED === product ? AFFECTED_TESTS : FEW_TESTS;
+    await shell(COPY_COMPILED);
     expect(await shell(`npm test -- ${filters}`)).toMatch(/Test Files .*\d+ passed/);
     if (TESTED === undefined) await shell("npm run test:thorough"); // It throws if a test fails.
   });

@@ -1,4 +1,4 @@
-import { cpSync, existsSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { repositoryRoot } from "../node/application-folder.ts";
 import { WorkFolder } from "./work-folder.ts";
@@ -10,20 +10,16 @@ export class CleanClone extends WorkFolder {
     await clone.run("git", "clone", "--quiet", repositoryRoot, ".");
     const tracked = await clone.run("git", "ls-files", "package.json", "*/package.json");
     for (const manifest of tracked.trim().split("\n")) {
-      clone.copy(join(dirname(manifest), "node_modules")); // Some workspaces have versions of their own.
+      await clone.copy(join(dirname(manifest), "node_modules")); // Some workspaces have versions of their own.
       if (manifest === "package.json") continue; // Its `dist` is the package, which another test may be writing.
-      clone.copy(join(dirname(manifest), "dist"));
+      await clone.copy(join(dirname(manifest), "dist"));
     }
     return clone;
   }
 
-  private copy(path: string): void {
-    if (!existsSync(join(repositoryRoot, path))) return;
-    cpSync(join(repositoryRoot, path), join(this.directory, path), {
-      recursive: true,
-      verbatimSymlinks: true, // Links of workspaces lead to the new clone.
-      preserveTimestamps: true, // The sources are newer, so the compiler compares their contents.
-    });
+  /** Links of workspaces then lead to the new clone. The sources are newer, so the compiler compares their contents. */
+  private async copy(path: string): Promise<void> {
+    if (existsSync(join(repositoryRoot, path))) await this.run("cp", "-a", join(repositoryRoot, path), path);
   }
 
   /** Starts three nodes of an application of the clone. */
