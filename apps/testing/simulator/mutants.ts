@@ -20,7 +20,7 @@ type Trial = (seed: number, isBroken: boolean) => InvariantViolation | undefined
  * @returns how many were not found
  */
 export async function runMutants(service: string, say: (line: string) => void): Promise<number> {
-  const trials = new Map<string, Trial>();
+  const trials = new Map<string, { trial: Trial; foundBy: number | undefined }>();
   const withHistory = Object.values(WORKLOADS).find((create) => create().history !== undefined);
   for (const mutant of [...CORE_MUTANTS, ...NODE_MUTANTS]) {
     const create = mutant.needsHistory === true ? withHistory : WORKLOADS[service]!;
@@ -28,30 +28,32 @@ export async function runMutants(service: string, say: (line: string) => void): 
       say(`not run, because no workload keeps a history: a node that ${mutant.name}`);
       continue;
     }
-    trials.set(`a node that ${mutant.name}`, (seed, isBroken) => {
+    const trial: Trial = (seed, isBroken) => {
       const workload = create();
       const { conditions = {}, snapshots = {} } = mutant;
       const options = { workload, seconds: SECONDS, conditions, snapshots };
       return simulateCluster(seed, isBroken ? { ...options, mutant } : options).violation;
-    });
+    };
+    trials.set(`a node that ${mutant.name}`, { trial, foundBy: mutant.foundBy });
   }
   for (const mutant of SERVICE_MUTANTS) {
-    trials.set(`a ${mutant.service} service that ${mutant.name}`, (seed, isBroken) => {
+    const trial: Trial = (seed, isBroken) => {
       const workload = isBroken ? brokenWorkload(mutant) : WORKLOADS[mutant.service]!();
       return simulateCluster(seed, { workload, seconds: SECONDS }).violation;
-    });
+    };
+    trials.set(`a ${mutant.service} service that ${mutant.name}`, { trial, foundBy: mutant.foundBy });
   }
   let survivors = 0;
-  for (const [name, trial] of trials) {
-    const { verdict, isFound } = await judge(trial);
+  for (const [name, { trial, foundBy }] of trials) {
+    const { verdict, isFound } = await judge(trial, foundBy);
     if (!isFound) survivors++;
     say(`${verdict}: ${name}`);
   }
   return survivors;
 }
 
-async function judge(trial: Trial): Promise<{ verdict: string; isFound: boolean }> {
-  for (let seed = 1; seed <= SEEDS_MAX; seed++) {
+async function judge(trial: Trial, foundBy = 1): Promise<{ verdict: string; isFound: boolean }> {
+  for (const seed of new Set([foundBy, ...Array.from({ length: SEEDS_MAX }, (_, at) => at + 1)])) {
     await nextTurn(); // Releases the clusters of the previous run, as seed-run.ts does.
     const violation = trial(seed, true);
     // A seed that only breaks an assertion is not enough: an invariant must detect the bug.

@@ -12,7 +12,9 @@ export const simulation: Simulation = {
     { name: "ticketing", turn: 2, create: () => new TicketingWorkload() },
     { name: "ticketing-extensions", turn: 6, create: () => new ExtendedTicketingWorkload() },
   ],
-  mutants: [{ name: "shows the seats of another show", service: "ticketing", breakOne: showOtherSeats }],
+  mutants: [
+    { name: "shows the seats of another show", foundBy: 2, service: "ticketing", breakOne: showOtherSeats },
+  ],
   models: {
     "seat map": ({ seatCount, holdsTimeOut }, wrong) => {
       if (!isCount(seatCount)) throw wrong("a seat map has a seatCount, a whole number from 1");

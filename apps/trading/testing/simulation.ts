@@ -20,7 +20,12 @@ export const simulation: Simulation = {
   ],
   mutants: [
     { name: "takes post-only orders that trade", service: "exchange", breakOne: forgetPostOnly },
-    { name: "sleeps when a market opens or closes", service: "exchange", breakOne: sleepThroughTurns },
+    {
+      name: "sleeps when a market opens or closes",
+      foundBy: 2,
+      service: "exchange",
+      breakOne: sleepThroughTurns,
+    },
   ],
   models: {
     "order book": ({ tickSize }, wrong) => {

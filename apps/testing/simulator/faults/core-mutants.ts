@@ -34,22 +34,28 @@ export const CORE_MUTANTS: readonly NodeMutant[] = [
       else core.step({ ...message, from: core.id, term: core.term });
     };
   }),
-  mutant("commits entries of an earlier term by counting", RIVALS, ({ log }) => {
-    log.tryCommit = (index) => {
-      if (index <= log.commitIndex || index > log.lastIndex) return false;
-      log.commitTo(index);
-      return true;
-    };
-  }),
-  mutant("answers reads before the first commit of its term", {}, (core) => {
-    const step = core.step.bind(core);
-    core.step = (message) => {
-      const isLeaderRead = message.type === MessageType.ReadIndex && core.isLeader;
-      if (!isLeaderRead || core.configuration.voters.length === 1) return step(message);
-      core.reads.add(message.from || core.id, message.context, core.log.commitIndex);
-      return "ok";
-    };
-  }),
+  {
+    foundBy: 14,
+    ...mutant("commits entries of an earlier term by counting", RIVALS, ({ log }) => {
+      log.tryCommit = (index) => {
+        if (index <= log.commitIndex || index > log.lastIndex) return false;
+        log.commitTo(index);
+        return true;
+      };
+    }),
+  },
+  {
+    foundBy: 9,
+    ...mutant("answers reads before the first commit of its term", {}, (core) => {
+      const step = core.step.bind(core);
+      core.step = (message) => {
+        const isLeaderRead = message.type === MessageType.ReadIndex && core.isLeader;
+        if (!isLeaderRead || core.configuration.voters.length === 1) return step(message);
+        core.reads.add(message.from || core.id, message.context, core.log.commitIndex);
+        return "ok";
+      };
+    }),
+  },
   mutant("commits by a heartbeat what may not match", {}, (core) => {
     const send = core.send.bind(core);
     core.send = (message) => {

@@ -13,6 +13,8 @@ import { SNAPSHOT_MUTANTS } from "./snapshot-mutants.ts";
 /** A deliberate bug in a node, added through its ports, to prove that the simulation finds it. */
 export interface NodeMutant {
   readonly name: string;
+  /** Seed to try first. If a change makes it miss the bug, the search only takes longer. */
+  readonly foundBy?: number;
   readonly acknowledgesBeforeSync?: boolean;
   readonly forgetsVote?: boolean;
   readonly countsSnapshotsBeforeSync?: boolean;
@@ -70,15 +72,17 @@ export const NODE_MUTANTS: readonly NodeMutant[] = [
   },
   {
     name: "takes a founder that is held up for one that lost its disk, for ever",
+    foundBy: 8,
     patchNode: mistakeFounders,
     conditions: { nodes: 3, spares: 0, delayMeanMs: 1, lossRate: 0, foundingHoldUpMeanMs: 700 },
   },
   {
     name: "hands the lead over only when its clients have hung up",
+    foundBy: 19,
     stopsForClients: true,
     conditions: { nodes: 3, stopEveryMeanMs: 1_000, crashEveryMeanMs: 0, transferEveryMeanMs: 0 },
   },
-  { name: "activates a version without asking all voters", patchNode: activateUnasked },
+  { name: "activates a version without asking all voters", foundBy: 8, patchNode: activateUnasked },
   {
     name: "takes the last events again for its rows when it begins anew",
     patchHistory: stepBack,

@@ -6,6 +6,8 @@ import type { Context, Service } from "@lockstep/domain/contract/context";
  */
 export interface ServiceMutant {
   readonly name: string;
+  /** Seed to try first. If a change makes it miss the bug, the search only takes longer. */
+  readonly foundBy?: number;
   readonly service: string;
   /** Puts the bug into each service of a machine. */
   readonly breakOne: (service: Service, build: number) => void;
