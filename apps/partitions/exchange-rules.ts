@@ -35,7 +35,7 @@ const ONLY_IN_FIRST = [
     "accounts",
     `assets account my-accounts deposit credit-deposit withdraw transfer pay-outs hold-funds release-funds issue-asset redeem-asset
     set-withdrawal-limit withdrawal-limits approve-withdrawal request-withdrawal approve-withdrawal-request
-    cancel-withdrawal resolve-withdrawal withdrawals waiting-withdrawals`,
+    reverse-deposit cancel-withdrawal resolve-withdrawal withdrawals waiting-withdrawals`,
   ),
   ...under("exchange", "order-fields"),
   ...under(

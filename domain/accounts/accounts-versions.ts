@@ -18,3 +18,5 @@ export const MANY_ASSETS = 5;
 export const ACTING_EXTENSIONS = 5;
 /** Changes of balances name their deposit or withdrawal. */
 export const NAMED_MOVEMENTS = 5;
+/** Staff pay withdrawals without a provider, and take back deposits.  */
+export const STAFF_FUNDING = 5;

@@ -1,7 +1,9 @@
 import type { Context } from "../contract/context.ts";
 import type { Extensions } from "../contract/services/extensions/extensions.ts";
+import type { Hook } from "../contract/services/extensions/hook.ts";
 import { invariant } from "../contract/values/invariant.ts";
-import { type BalanceReason, encoders, RejectionCode } from "./accounts-messages.ts";
+import type { FundingMovement } from "./accounts-hooks.ts";
+import { BalanceReason, encoders, RejectionCode } from "./accounts-messages.ts";
 import { NAMED_MOVEMENTS } from "./accounts-versions.ts";
 import type { Ledger } from "./ledger.ts";
 
@@ -14,11 +16,14 @@ export interface Origin {
 export class Movements {
   private readonly balanceChanged = new encoders.BalanceChanged();
   private readonly balanceMoved = new encoders.BalanceMoved();
+  private readonly afterFunding: Hook<FundingMovement> | undefined;
 
   constructor(
     private readonly ledger: Ledger,
     private readonly extensions?: Extensions,
-  ) {}
+  ) {
+    this.afterFunding = extensions?.hook("afterFunding");
+  }
 
   /** Rejects the command unless the caller may act for the account. */
   mayAct(accountId: number, context: Context): boolean {
@@ -72,5 +77,12 @@ export class Movements {
     const actor = this.extensions?.actor;
     if (actor !== undefined) event.extension = actor.name;
     if (origin !== undefined && context.version >= NAMED_MOVEMENTS) Object.assign(event, origin);
+    const isExternal = reason === BalanceReason.Deposit || reason === BalanceReason.Withdrawal;
+    if (!isExternal || this.afterFunding?.isUsed !== true) return;
+    const change = reason === BalanceReason.Deposit ? amount : -amount;
+    this.afterFunding.tell(
+      { accountId, assetId, change, ...origin, changedBy: context.principalId },
+      context,
+    );
   }
 }

@@ -79,10 +79,10 @@ export class WithdrawalLimits {
   }
 
   /** True if a withdrawal is within the day's limit, or has an approval. */
-  allows(withdrawal: Withdrawal, context: Context): boolean {
+  allows(withdrawal: Withdrawal, context: Context, requestedBy: number = context.principalId): boolean {
     const { accountId, assetId, amount } = withdrawal;
     if (context.version < WITHDRAWAL_LIMITS || amount <= this.restOf(withdrawal)) return true;
-    return isApproved(this.dayOf(accountId, assetId), amount, context);
+    return isApproved(this.dayOf(accountId, assetId), amount, requestedBy);
   }
 
   /** Counts an admitted withdrawal, or uses up its approval. */
@@ -140,6 +140,6 @@ export class WithdrawalLimits {
 
 type Withdrawal = Readonly<Record<"accountId" | "assetId" | "amount", number>>;
 
-function isApproved({ approvedAmount, approvedBy }: Day, amount: number, { principalId }: Context): boolean {
+function isApproved({ approvedAmount, approvedBy }: Day, amount: number, principalId: number): boolean {
   return amount <= approvedAmount && approvedBy !== principalId;
 }

@@ -6,13 +6,14 @@ import {
   enumOf,
   group,
   id,
+  laterFields,
   optional,
   u32,
   u53,
   u8,
   utf8,
 } from "../../contract/fields.ts";
-import { FUNDING } from "../accounts-versions.ts";
+import { FUNDING, STAFF_FUNDING } from "../accounts-versions.ts";
 
 export const REFERENCE_BYTES = 128;
 export const NOTE_BYTES = 300;
@@ -74,6 +75,15 @@ export const funding = {
         ),
       },
     },
+    ReverseDeposit: {
+      id: 15,
+      since: STAFF_FUNDING,
+      doc: "Takes back free money of a deposit that the bank or provider has reversed. Withdrawal limits and hooks do not apply.",
+      roles: Role.Operator,
+      movesMoney: true,
+      reply: "BalanceMoved",
+      fields: { accountId, assetId, amount, reference: ascii(REFERENCE_BYTES, "reference of the deposit") },
+    },
     RequestWithdrawal: {
       id: 10,
       since,
@@ -82,7 +92,18 @@ export const funding = {
       movesMoney: true,
       starts: ["PayWithdrawal"],
       reply: "WithdrawalState",
-      fields: { accountId, assetId, amount, destination },
+      fields: {
+        accountId,
+        assetId,
+        amount,
+        destination,
+        ...laterFields(STAFF_FUNDING, {
+          isManual: bool(
+            "true if staff pay it and then resolve it, without the provider; only for extensions",
+          ),
+          requestedBy: u32("the principal that asked for it, and so cannot approve it; only for extensions"),
+        }),
+      },
     },
     ApproveWithdrawalRequest: {
       id: 11,
@@ -105,7 +126,7 @@ export const funding = {
     ResolveWithdrawal: {
       id: 13,
       since,
-      doc: "Records what the provider reports: an unknown withdrawal has completed or failed, or a completed one was returned.",
+      doc: "Records what the provider reports: an unknown or manual withdrawal has completed or failed, or a completed one was returned.",
       roles: Role.Operator,
       movesMoney: true,
       reply: "WithdrawalState",

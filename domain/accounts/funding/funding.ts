@@ -2,7 +2,8 @@ import type { ArrayCopier, Bound, Context, StateReader, StateWriter } from "../.
 import type { Extensions } from "../../contract/services/extensions/extensions.ts";
 import type { Hook } from "../../contract/services/extensions/hook.ts";
 import { cutToBytes } from "../../contract/values/text.ts";
-import type { Withdrawal as HookedWithdrawal } from "../accounts-hooks.ts";
+import { camel } from "../../contract/wire/schema/names.ts";
+import type { ChangedWithdrawal, Withdrawal as HookedWithdrawal } from "../accounts-hooks.ts";
 import { type FundingLimits, fundingLimits } from "../accounts-limits.ts";
 import {
   BalanceReason,
@@ -24,6 +25,13 @@ import { isOpen, type Withdrawal, WithdrawalBook } from "./withdrawal-book.ts";
 
 const { AwaitingApproval, Paying, Unknown, Completed, Failed, Cancelled, Returned } = WithdrawalStatus;
 
+const STATUS_NAMES = new Map(
+  Object.entries(WithdrawalStatus).map(([name, status]) => [
+    status,
+    camel(name) as ChangedWithdrawal["status"],
+  ]),
+);
+
 export interface FundingCopy {
   readonly references: ReferencesCopy;
   readonly withdrawals: readonly Withdrawal[];
@@ -42,6 +50,7 @@ export class Funding {
   private readonly references: DepositReferences;
   private readonly book: WithdrawalBook;
   private readonly beforeWithdrawal: Hook<HookedWithdrawal>;
+  private readonly afterWithdrawal: Hook<ChangedWithdrawal>;
 
   constructor(
     private readonly ledger: Ledger,
@@ -53,12 +62,13 @@ export class Funding {
     this.references = new DepositReferences(tableLimits);
     this.book = new WithdrawalBook(tableLimits);
     this.beforeWithdrawal = extensions.hook("beforeWithdrawal");
+    this.afterWithdrawal = extensions.hook("afterWithdrawal");
   }
 
   onCreditDeposit(command: Decoder<"CreditDeposit">, context: Context): void {
     const { accountId, assetId, amount, reference } = command;
     if (!this.movements.mayMove(accountId, assetId, amount, context)) return;
-    if (reference === "" || reference !== reference.trim()) return context.reject(RejectionCode.BadReference);
+    if (!isReference(reference)) return context.reject(RejectionCode.BadReference);
     const before = this.references.find(reference);
     if (before === undefined) {
       const nowUs = context.version >= FORGOTTEN_REFERENCES ? context.now : 0;
@@ -75,8 +85,27 @@ export class Funding {
       .set({ accountId, assetId, isRepeated: before !== undefined });
   }
 
+  onReverseDeposit(command: Decoder<"ReverseDeposit">, context: Context): void {
+    const { accountId, assetId, amount, reference } = command;
+    const { ledger, movements } = this;
+    if (!movements.mayMove(accountId, assetId, amount, context)) return;
+    if (!isReference(reference)) return context.reject(RejectionCode.BadReference);
+    const code = ledger.transfer(accountId, EXTERNAL_ACCOUNT, assetId, amount);
+    if (code !== 0) return context.reject(code, ledger.freeOf(accountId, assetId));
+    movements.confirm(accountId, assetId, context);
+    movements.publish(accountId, assetId, amount, BalanceReason.Withdrawal, context, { reference });
+  }
+
   onRequestWithdrawal(command: Decoder<"RequestWithdrawal">, context: Context): void {
-    const { accountId, assetId, amount } = command;
+    const {
+      accountId,
+      assetId,
+      amount,
+      isManual = false,
+      requestedBy = context.principalId,
+    } = command.toObject();
+    const isPlain = !isManual && requestedBy === context.principalId;
+    if (!isPlain && this.extensions.actor === undefined) return context.reject(RejectionCode.Forbidden);
     const destination = command.destination.trim();
     const { ledger, movements, limits, book } = this;
     if (!movements.mayAct(accountId, context)) return;
@@ -98,13 +127,13 @@ export class Funding {
       assetId,
       amount,
       status: AwaitingApproval,
-      requestedBy: context.principalId,
+      requestedBy,
       requestedAtUs: context.now,
-      isAbandoned: false,
+      isManual,
       destination,
       note: "",
     };
-    if (!limits.allows(requested, context)) return this.confirm(requested, context);
+    if (!limits.allows(requested, context, requestedBy)) return this.confirm(requested, context);
     limits.note(requested, context);
     this.confirm(this.pay(requested, context), context);
   }
@@ -128,7 +157,9 @@ export class Funding {
   }
 
   onResolveWithdrawal({ withdrawalId, status, note }: Decoder<"ResolveWithdrawal">, context: Context): void {
-    const withdrawal = this.find(withdrawalId, status === Returned ? Completed : Unknown, context);
+    const known = this.book.get(withdrawalId);
+    const undecided = known?.isManual === true && known.status === Paying ? Paying : Unknown;
+    const withdrawal = this.find(withdrawalId, status === Returned ? Completed : undecided, context);
     if (withdrawal === undefined) return;
     if (status === Returned) {
       if (this.credit(withdrawal, { withdrawalId }, context)) {
@@ -136,7 +167,7 @@ export class Funding {
       }
     } else if (status !== Completed && status !== Failed) {
       context.reject(RejectionCode.WrongWithdrawalStatus, withdrawal.status);
-    } else if (!withdrawal.isAbandoned) {
+    } else if (!withdrawal.isManual) {
       context.reject(RejectionCode.PaymentNotAbandoned); // A retry could still pay money that is free again.
     } else {
       this.confirm(this.end(withdrawal, status, note, context), context);
@@ -151,7 +182,7 @@ export class Funding {
       this.store(this.end(withdrawal, Failed, cutToBytes(outcome.reason, NOTE_BYTES), context), context);
     } else {
       // Operators find the reason with the effect. An abandoned payment may have been made, too.
-      this.store({ ...withdrawal, status: Unknown, isAbandoned: outcome.status === "abandoned" }, context);
+      this.store({ ...withdrawal, status: Unknown, isManual: outcome.status === "abandoned" }, context);
     }
   }
 
@@ -236,7 +267,7 @@ export class Funding {
 
   private pay(withdrawal: Withdrawal, context: Context): Withdrawal {
     const { code: assetCode, decimals } = this.ledger.assetAt(withdrawal.assetId);
-    effects.PayWithdrawal.start(context, { ...withdrawal, assetCode, decimals });
+    if (!withdrawal.isManual) effects.PayWithdrawal.start(context, { ...withdrawal, assetCode, decimals });
     return { ...withdrawal, status: Paying };
   }
 
@@ -258,6 +289,20 @@ export class Funding {
   private store(withdrawal: Withdrawal, context: Context): void {
     this.book.set(withdrawal);
     new encoders.WithdrawalChanged().publish(context).set(withdrawal);
+    if (!this.afterWithdrawal.isUsed) return;
+    const { withdrawalId, accountId, assetId, amount, status, note } = withdrawal;
+    this.afterWithdrawal.tell(
+      {
+        withdrawalId,
+        accountId,
+        assetId,
+        amount,
+        status: STATUS_NAMES.get(status)!,
+        note,
+        changedBy: context.principalId,
+      },
+      context,
+    );
   }
 
   private confirm(withdrawal: Withdrawal, context: Context): void {
@@ -265,3 +310,5 @@ export class Funding {
     new encoders.WithdrawalState().reply(context).set(withdrawal);
   }
 }
+
+const isReference = (text: string): boolean => text !== "" && text === text.trim();

@@ -4,6 +4,7 @@ import {
   key,
   number,
   oneOf,
+  storedAs,
   StoredEntity,
   type StoredIn,
   text,
@@ -21,8 +22,8 @@ const stored = new StoredEntity("withdrawal", {
   status: oneOf<WithdrawalStatus>(),
   requestedBy: number,
   requestedAtUs: number,
-  /** True if an operator has ended the effect that pays it. */
-  isAbandoned: flag,
+  /** True if no effect will pay it: staff do, or an operator has abandoned the effect. */
+  isManual: storedAs("isAbandoned", flag),
   destination: text,
   note: text,
 });

@@ -55,8 +55,9 @@ export const statementContract = defineContract({
         Refund: [7, "refund of tickets"],
         TradeBusted: [8, "reversal of a trade that an operator busted"],
         WithdrawalReturned: [9, "withdrawal that came back"],
+        DepositReversed: [10, "deposit that the bank or provider took back"],
       },
-      { WithdrawalReturned: 2 },
+      { WithdrawalReturned: 2, DepositReversed: 2 },
     ),
   },
   queries: {

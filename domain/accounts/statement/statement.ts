@@ -100,9 +100,14 @@ export class StatementBook {
     }
     const { extension, withdrawalId, reference } = event.toObject();
     const isReturned = !isOut && withdrawalId !== undefined;
+    const isReversed = isOut && withdrawalId === undefined && Boolean(reference);
     const line = {
       assetId,
-      reason: isReturned ? StatementReason.WithdrawalReturned : REASONS[reason],
+      reason: isReturned
+        ? StatementReason.WithdrawalReturned
+        : isReversed
+          ? StatementReason.DepositReversed
+          : REASONS[reason],
       change,
       feeAmount: 0,
       balance,

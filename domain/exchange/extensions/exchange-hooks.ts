@@ -1,4 +1,5 @@
 import {
+  ACCOUNTS_HOOKS,
   type AccountsHooks,
   type AccountsRequests,
   offeredWithAccounts,
@@ -27,15 +28,7 @@ export type ExchangeRequests = AccountsRequests & RequestsOf<typeof exchangeCont
 
 export const exchangeExtensible: Extensible<ExchangeHooks, ExchangeRequests> = {
   services: ["exchange", "accounts"],
-  hooks: [
-    "beforeOrder",
-    "fee",
-    "afterTrade",
-    "afterBust",
-    "afterClose",
-    "beforeWithdrawal",
-    "beforeTransfer",
-  ],
+  hooks: ["beforeOrder", "fee", "afterTrade", "afterBust", "afterClose", ...ACCOUNTS_HOOKS],
   needs: { exchange: EXTENSIONS },
   requests: offeredWithAccounts(exchangeContract, exchangeCodecs, [
     "exchange.market",

@@ -18,6 +18,7 @@ export interface SuspendAccount extends JsonOf<Contract, "SuspendAccount"> {}
 export interface SetWithdrawalLimit extends JsonOf<Contract, "SetWithdrawalLimit"> {}
 export interface ApproveWithdrawal extends JsonOf<Contract, "ApproveWithdrawal"> {}
 export interface CreditDeposit extends JsonOf<Contract, "CreditDeposit"> {}
+export interface ReverseDeposit extends JsonOf<Contract, "ReverseDeposit"> {}
 export interface RequestWithdrawal extends JsonOf<Contract, "RequestWithdrawal"> {}
 export interface ApproveWithdrawalRequest extends JsonOf<Contract, "ApproveWithdrawalRequest"> {}
 export interface CancelWithdrawal extends JsonOf<Contract, "CancelWithdrawal"> {}

@@ -36,6 +36,7 @@ const REASONS: Readonly<Record<Page["changes"][number]["reason"], string>> = {
   refund: "ticket refund",
   tradeBusted: "busted trade",
   withdrawalReturned: "returned withdrawal",
+  depositReversed: "reversed deposit",
 };
 
 /** Choice of the statement's asset. */
