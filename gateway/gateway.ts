@@ -1,6 +1,6 @@
 import type { Protocol } from "@lockstep/domain/contract/protocol";
 import type { FastifyBaseLogger, FastifyInstance } from "fastify";
-import { keyRoute } from "./access/access-keys.ts";
+import { keyFactory, keyRoute } from "./access/access-keys.ts";
 import { answerHeaders } from "./http/answer-headers.ts";
 import { authenticationPlugin } from "./access/authentication-plugin.ts";
 import type { DevelopmentKey } from "./access/authenticator.ts";
@@ -108,6 +108,7 @@ export async function createGateway(given: GatewayOptions): Promise<Gateway> {
   await app.register(contractRoutes, { prefix: API_PREFIX });
   const { secretBox } = options;
   if (secretBox !== undefined && app.cluster.catalog.services.some(({ name }) => name === "access")) {
+    app.decorate("createKey", keyFactory(app.cluster, secretBox));
     await app.register(keyRoute, { secretBox, prefix: API_PREFIX });
   }
   for (const plugin of options.plugins) await app.register(plugin);

@@ -19,6 +19,7 @@ export const PROBLEMS = {
   TIMESTAMP_INVALID: { status: 401, title: "The timestamp is not milliseconds since 1970" },
   TIMESTAMP_OUTSIDE_WINDOW: { status: 401, title: "The timestamp is too far from this node's clock" },
   SIGNATURE_REPLAYED: { status: 401, title: "This signed request was already received" },
+  SIGN_IN_AGAIN: { status: 403, title: "This needs a recent sign-in" },
   FORBIDDEN: { status: 403, title: "The principal may not do this" },
   NOT_FOUND: { status: 404, title: "There is nothing at this address" },
   METHOD_NOT_ALLOWED: { status: 405, title: "This method is not allowed at this address" },

@@ -18,6 +18,7 @@ import {
 import { type ApiKeyLimits, ApiKeys } from "./api-keys.ts";
 import { type FixSessionLimits, FixSessions } from "./fix-sessions.ts";
 import { SHARES, TICKET_OFFICE_ROLES } from "./access-versions.ts";
+import { FIRST_SIGNED_UP_ID } from "./sign-in-part.ts";
 import { type SignInLimits, SignIns } from "./sign-ins.ts";
 
 /** Limits that bound memory and the size of replies. */
@@ -47,7 +48,7 @@ type Principal = Readonly<StoredIn<typeof principals>>;
 
 const listMax = 100;
 /** Higher ids are left to gateways, for visitors without an entry, such as the guests of a site. */
-const addedIdEnd = 2 ** 30;
+const signedUpIdEnd = 2 ** 30;
 
 /**
  * Principals of the cluster. Their API keys, sign-ins and FIX sessions have classes of their own.
@@ -61,6 +62,7 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
   private readonly principals = new Map<number, Principal>();
   private readonly principalIdBySubject = new Map<string, number>();
   private operatorCount = 0;
+  private nextSignedUpId = FIRST_SIGNED_UP_ID;
   private readonly principalStored = new encoders.PrincipalStored();
   private readonly principalDetails = new encoders.PrincipalDetails();
   private readonly principalList = new encoders.PrincipalList();
@@ -98,14 +100,16 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
     const { isFirst, mail, ...user } = command.toObject();
     const [[, signIns], { principalsMax }] = [this.handledBy, this.limits];
     const lastId = this.principalsInOrder().findLast(
-      (each) => isFirst || each.principalId < addedIdEnd,
+      (each) => isFirst || each.principalId < FIRST_SIGNED_UP_ID,
     )?.principalId;
     // Principal 1 is the first operator's, and the development key's.
     const principalId = isFirst ? 1 : (lastId ?? 1) + 1;
     if (isFirst && lastId !== undefined) return context.reject(RejectionCode.PrincipalExists, lastId);
     if (!areKnown(user.roles, context)) return context.reject(RejectionCode.Unsupported);
     if (user.name.trim() === "") return context.reject(RejectionCode.NameEmpty);
-    if (principalId >= addedIdEnd) return context.reject(RejectionCode.PrincipalIdOutOfRange, principalId);
+    if (principalId >= FIRST_SIGNED_UP_ID) {
+      return context.reject(RejectionCode.PrincipalIdOutOfRange, principalId);
+    }
     if (this.principals.size >= principalsMax) {
       return context.reject(RejectionCode.TooManyPrincipals, principalsMax);
     }
@@ -118,6 +122,19 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
     };
     if (signIns.link(identity, context)) {
       this.storePrincipal({ ...user, principalId, subject: "", isEnabled: true }, context);
+    }
+  }
+
+  onSignUp(command: Decoder<"SignUp">, context: Context): void {
+    const { name, ...identity } = command.toObject();
+    const principalId = this.nextSignedUpId;
+    const countMax = Math.floor((9 * this.limits.principalsMax) / 10);
+    if (name.trim() === "") return context.reject(RejectionCode.NameEmpty);
+    if (this.principals.size >= countMax || principalId >= signedUpIdEnd) {
+      return context.reject(RejectionCode.TooManyPrincipals, countMax);
+    }
+    if (this.handledBy[1].link({ ...identity, principalId }, context)) {
+      this.storePrincipal({ principalId, name, roles: Role.Trader, subject: "", isEnabled: true }, context);
     }
   }
 
@@ -198,6 +215,7 @@ export class Access implements Omit<AccessHandlers, keyof ApiKeys | keyof SignIn
     }
     if (subject !== "") this.principalIdBySubject.set(subject, principalId);
     if (isOperator(principal)) this.operatorCount++;
+    if (principalId < signedUpIdEnd) this.nextSignedUpId = Math.max(this.nextSignedUpId, principalId + 1);
     this.principals.set(principalId, principal);
   }
 

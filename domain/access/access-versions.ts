@@ -19,3 +19,5 @@ export const FIX_SERIES = 4;
 export const FORGOTTEN_KEYS = 5;
 /** One command adds a user with an email address, under an id that the service chooses. */
 export const ADDED_USERS = 5;
+/** Visitors become principals by themselves, and sessions have the time of their sign-in. */
+export const SIGN_UPS = 5;

@@ -1,6 +1,18 @@
 import { Role } from "../contract/context.ts";
-import { ascii, bool, data, enumeration, enumOf, group, setOf, u32, u53, utf8 } from "../contract/fields.ts";
-import { SIGN_INS as since } from "./access-versions.ts";
+import {
+  ascii,
+  bool,
+  data,
+  enumeration,
+  enumOf,
+  group,
+  laterFields,
+  setOf,
+  u32,
+  u53,
+  utf8,
+} from "../contract/fields.ts";
+import { SIGN_INS as since, SIGN_UPS } from "./access-versions.ts";
 
 const principalId = u32("the principal; 0 if the identity is linked to none");
 const kind = enumOf("IdentityKind", "kind of the identity");
@@ -14,6 +26,12 @@ const sessionId = ascii(
   64,
   "name of the session; the sign-in proof contains it, so each proof starts only one session",
 );
+
+/**
+ * Principals that have signed up have ids from here on. An operator may open an account for a low id before its principal
+ * exists, and no stranger must get that id.
+ */
+export const FIRST_SIGNED_UP_ID = 1_000_000_000;
 
 const people =
   Role.Trader | Role.MarketMaker | Role.Operator | Role.Viewer | Role.Clerk | Role.Usher | Role.Organiser;
@@ -38,6 +56,14 @@ export const signInPart = {
       grantsAccess: true,
       reply: "IdentityStored",
       fields: { principalId: u32("the principal"), kind, identity, label, publicKey },
+    },
+    SignUp: {
+      id: 13,
+      since: SIGN_UPS,
+      doc: "Adds a trader for a visitor whose identity a gateway has verified. A tenth of the principals is kept for operators to add.",
+      roles: Role.Gateway,
+      reply: "PrincipalStored",
+      fields: { kind, name: utf8(100, "display name"), identity, label, publicKey },
     },
     UnlinkIdentity: {
       id: 7,
@@ -132,6 +158,7 @@ export const signInPart = {
         endsAt: u53("time at which the session ends", "microseconds since 1970"),
         identity,
         name: utf8(100, "name of the principal; empty without one"),
+        ...laterFields(SIGN_UPS, { beganAtUs: u53("time of the sign-in", "microseconds since 1970") }),
       },
     },
   },

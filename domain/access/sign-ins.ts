@@ -11,7 +11,7 @@ import {
 } from "../contract/services/state/stored-entity.ts";
 import { Holdings, isWithinShare } from "../contract/values/shares.ts";
 import { type Decoder, encoders, IdentityKind, RejectionCode } from "./access-messages.ts";
-import { SHARES, SIGN_INS } from "./access-versions.ts";
+import { SHARES, SIGN_INS, SIGN_UPS } from "./access-versions.ts";
 import { hexText } from "../contract/values/hex.ts";
 
 /** Principal as far as a sign-in needs it. */
@@ -48,6 +48,8 @@ const browserSessions = new StoredEntity("browserSession", {
   isEnded: flag,
   /** Principal whose share the session uses. */
   holderId: since(SHARES, number, 0),
+  /** 0 if it is unknown. */
+  beganAtUs: since(SIGN_UPS, number, 0),
 });
 type BrowserSession = Readonly<Omit<StoredIn<typeof browserSessions>, "nth">>;
 
@@ -132,7 +134,8 @@ export class SignIns {
       ({ endsAt }) => endsAt <= context.now || this.sessions.size >= browserSessionsMax,
     );
     const endsAt = context.now + lifetimeS * 1_000_000;
-    const session = { sessionId, ...named, endsAt, isEnded: false, holderId };
+    const beganAtUs = context.version >= SIGN_UPS ? context.now : 0;
+    const session = { sessionId, ...named, endsAt, isEnded: false, holderId, beganAtUs };
     this.addSession(session);
     this.answerSession(session, context);
   }
@@ -234,12 +237,18 @@ export class SignIns {
   }
 
   private answerSession(session: BrowserSession, context: Context): void {
-    const { kind, identity, endsAt } = session;
+    const { kind, identity, endsAt, beganAtUs } = session;
     const principalId = this.ownerOf(session);
     const { roles = 0, isEnabled = false, name = "" } = this.owners.get(principalId) ?? {};
-    this.sessionDetails
-      .reply(context)
-      .set({ principalId, roles: isEnabled ? roles : 0, kind, endsAt, identity, name });
+    this.sessionDetails.reply(context).set({
+      principalId,
+      roles: isEnabled ? roles : 0,
+      kind,
+      endsAt,
+      identity,
+      name,
+      ...(beganAtUs > 0 && { beganAtUs }),
+    });
   }
 
   private answerChange(principalId: number, context: Context): void {

@@ -79,38 +79,54 @@ export function accessKeySource(cluster: GatewayCluster): KeySource {
  */
 export const keyRoute: FastifyPluginAsync<{ readonly secretBox: SecretBox }> = async (app, { secretBox }) => {
   const { cluster } = app;
+  const createKey = keyFactory(cluster, secretBox);
   app.post("/keys", {
     schema: KEY_ROUTE_SCHEMA,
     config: { access: KEY_MAKERS },
     onRequest: redirectToLeader(cluster.requests),
     handler: async (request) => {
-      const {
-        principalId,
-        keyId = `key-${randomBytes(8).toString("hex")}`,
-        publicKey,
-        ...limits
-      } = request.body as KeyRequest;
-      const maker = makerOf(request.principal!, request.body as KeyRequest);
-      const secret = publicKey === undefined ? randomBytes(SECRET_BYTES).toString("hex") : undefined;
-      const proof = secret === undefined ? storedPublicKey(publicKey!) : Buffer.from(secret);
-      const sealed = Buffer.from(secretBox.seal(keyId, proof));
-      const encryptedSecret = sealed.toString("base64");
-      const newKey = { principalId, keyId, encryptedSecret };
-      // A copy of the request must not make another key: with its signature as idempotency key, a new secret is a
-      // conflict.
-      await cluster.send(maker, CREATE_COMMAND, newKey, signatureKey(request));
-      if (Object.keys(limits).length > 0) {
-        try {
-          await cluster.send(maker, LIMIT_COMMAND, { keyId, ...limits });
-        } catch (error) {
-          await cluster.send(maker, REVOKE_COMMAND, { keyId });
-          throw error;
-        }
-      }
-      return { keyId, ...(secret === undefined ? {} : { secret }) }; // Only now can a program use the key, so it never had more rights.
+      const wanted = request.body as KeyRequest;
+      return createKey(makerOf(request.principal!, wanted), wanted, signatureKey(request));
     },
   });
 };
+
+/** Makes an API key in the name of an operator. @param signature from `signatureKey` */
+export type KeyFactory = (
+  maker: LimitedCaller,
+  wanted: KeyRequest,
+  signature: string | undefined,
+) => Promise<{ readonly keyId: string; readonly secret?: string }>;
+
+declare module "fastify" {
+  interface FastifyInstance {
+    /** Undefined if the application has no access service. */
+    createKey: KeyFactory | undefined;
+  }
+}
+
+export function keyFactory(cluster: GatewayCluster, secretBox: SecretBox): KeyFactory {
+  return async (maker, wanted, signature) => {
+    const { principalId, keyId = `key-${randomBytes(8).toString("hex")}`, publicKey, ...limits } = wanted;
+    const secret = publicKey === undefined ? randomBytes(SECRET_BYTES).toString("hex") : undefined;
+    const proof = secret === undefined ? storedPublicKey(publicKey!) : Buffer.from(secret);
+    const sealed = Buffer.from(secretBox.seal(keyId, proof));
+    const encryptedSecret = sealed.toString("base64");
+    const newKey = { principalId, keyId, encryptedSecret };
+    // A copy of the request must not make another key: with its signature as idempotency key, a new secret is a
+    // conflict.
+    await cluster.send(maker, CREATE_COMMAND, newKey, signature);
+    if (Object.keys(limits).length > 0) {
+      try {
+        await cluster.send(maker, LIMIT_COMMAND, { keyId, ...limits });
+      } catch (error) {
+        await cluster.send(maker, REVOKE_COMMAND, { keyId });
+        throw error;
+      }
+    }
+    return { keyId, ...(secret === undefined ? {} : { secret }) }; // Only now can a program use the key, so it never had more rights.
+  };
+}
 
 const KEY_MAKERS: Requirement = {
   roles: Role.Operator,

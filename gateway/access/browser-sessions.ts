@@ -2,7 +2,7 @@ import { randomBytes, randomUUID } from "node:crypto";
 import { Role } from "@lockstep/domain/contract/context";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import type { Caller } from "../cluster-port.ts";
-import { RejectedError } from "../problem.ts";
+import { Problem, RejectedError } from "../problem.ts";
 import type { GatewayCluster } from "../requests/gateway-cluster.ts";
 import { patiently } from "../requests/patiently.ts";
 import type { SecretBox } from "./secret-box.ts";
@@ -22,7 +22,14 @@ export interface BrowserSession extends Identity {
   readonly name: string;
   /** Microseconds since 1970. */
   readonly endsAt: number;
+  /** Absent for a session that began before version 5. */
+  readonly beganAtUs?: number;
 }
+
+export type SignInListener = (session: BrowserSession, request: FastifyRequest) => Promise<void>;
+
+/** Time for which a sign-in confirms what a stolen session must not do. */
+const FRESH_MS = 300_000;
 
 /** More random bytes than the name of an API key has room for, so that no key can have a session's name. */
 const NAME_BYTES = 32;
@@ -56,6 +63,7 @@ export class BrowserSessions {
   readonly #cluster: GatewayCluster;
   readonly #secretBox: SecretBox;
   readonly #cookie: SessionCookie;
+  readonly #listeners: SignInListener[] = [];
 
   constructor(cluster: GatewayCluster, secretBox: SecretBox) {
     this.#cluster = cluster;
@@ -85,6 +93,22 @@ export class BrowserSessions {
     });
   }
 
+  /** @throws Problem SIGN_IN_AGAIN unless the sign-in of this session is recent */
+  async checkFresh(sessionId: string, nowMs: number): Promise<void> {
+    const found = await known(() =>
+      patiently(() => this.#cluster.query(GATEWAY, "access.browser-session", { sessionId })),
+    );
+    const { beganAtUs = 0 } = (found?.body ?? {}) as Partial<BrowserSession>;
+    if (nowMs - beganAtUs / 1_000 > FRESH_MS) {
+      throw new Problem("SIGN_IN_AGAIN", "Sign in again to confirm this.");
+    }
+  }
+
+  /** Adds a step to each sign-in. If it throws, the browser gets no session. */
+  onSignIn(listener: SignInListener): void {
+    this.#listeners.push(listener);
+  }
+
   /**
    * Begins a session after a proof, and ends the browser's former one.
    *
@@ -98,10 +122,11 @@ export class BrowserSessions {
     lifetimeS: number,
   ): Promise<BrowserSession> {
     const fields = { sessionId, kind, identity, lifetimeS };
-    const session = await this.#send("access.begin-browser-session", fields);
+    const session = (await this.#send("access.begin-browser-session", fields)) as BrowserSession;
+    for (const listener of this.#listeners) await listener(session, request);
     await this.#end(this.idOf(request), false);
     this.#cookie.write(request, reply, sessionId, lifetimeS);
-    return session as unknown as BrowserSession;
+    return session;
   }
 
   /** Signs the user out: in this browser, or everywhere. */

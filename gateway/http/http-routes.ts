@@ -197,7 +197,7 @@ function isForwarded(request: FastifyRequest): boolean {
   return forward === "true";
 }
 
-function idempotencyKeyOf(request: FastifyRequest): string | undefined {
+export function idempotencyKeyOf(request: FastifyRequest): string | undefined {
   const key = request.headers["idempotency-key"];
   if (key === undefined) return undefined;
   const text = String(key);

@@ -11,6 +11,7 @@ export type KeyRights = JsonNamesOf<Contract, "KeyRights">;
 export type Roles = JsonNamesOf<Contract, "Roles">;
 
 export interface CreatePrincipal extends JsonOf<Contract, "CreatePrincipal"> {}
+export interface SignUp extends JsonOf<Contract, "SignUp"> {}
 export interface AddUser extends JsonOf<Contract, "AddUser"> {}
 export interface ChangePrincipal extends JsonOf<Contract, "ChangePrincipal"> {}
 export interface CreateApiKey extends JsonOf<Contract, "CreateApiKey"> {}

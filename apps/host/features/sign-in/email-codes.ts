@@ -14,6 +14,8 @@ export interface EmailProof {
   readonly sessionId: string;
   readonly kind: "mail";
   readonly identity: string;
+  /** Name of a visitor who signs up. */
+  readonly name?: string;
 }
 
 export interface EmailCode {
@@ -41,10 +43,10 @@ export class EmailCodes {
     this.#links = new SignedText({ name: "link by mail", secret, lifetimeS: CODE_S, now });
   }
 
-  make(mail: string): EmailCode {
+  make(mail: string, name?: string): EmailCode {
     const sessionId = newSessionId();
     const letters = Array.from({ length: CODE_LENGTH }, () => LETTERS[randomInt(LETTERS.length)]).join("");
-    const proof = `${sessionId}.${Buffer.from(mail).toString("base64url")}`;
+    const proof = `${sessionId}.${Buffer.from(name === undefined ? mail : `${mail} ${name}`).toString("base64url")}`;
     return {
       code: `${letters.slice(0, CODE_LENGTH / 2)}-${letters.slice(CODE_LENGTH / 2)}`,
       link: this.#links.sign(proof),
@@ -74,8 +76,7 @@ export class EmailCodes {
   }
 }
 
-const proofOf = (sessionId: string, mail: string): EmailProof => ({
-  sessionId,
-  kind: "mail",
-  identity: Buffer.from(mail, "base64url").toString(),
-});
+function proofOf(sessionId: string, encoded: string): EmailProof {
+  const [identity, ...words] = Buffer.from(encoded, "base64url").toString().split(" "); // No address has a space.
+  return { sessionId, kind: "mail", identity, ...(words.length > 0 && { name: words.join(" ") }) };
+}

@@ -1,11 +1,21 @@
-import { type BrowserSessions, GATEWAY, newSessionId } from "@lockstep/gateway/access/browser-sessions";
+import {
+  type BrowserSessions,
+  GATEWAY,
+  type Identity,
+  newSessionId,
+} from "@lockstep/gateway/access/browser-sessions";
 import { SessionCookie } from "@lockstep/gateway/access/session-cookie";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import { patiently } from "@lockstep/gateway/requests/patiently";
-import type { AuthenticationResponseJSON, RegistrationResponseJSON } from "@simplewebauthn/server";
+import type {
+  AuthenticationResponseJSON,
+  GenerateRegistrationOptionsOpts,
+  RegistrationResponseJSON,
+} from "@simplewebauthn/server";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { SIGN_IN, SIGNED_IN } from "./route-options.ts";
+import { SIGN_IN, SIGN_UP, SIGNED_IN } from "./route-options.ts";
 import { SIGNED_IN_S } from "./session-routes.ts";
+import { visitorName } from "./sign-up.ts";
 import { findIdentity } from "./stored-identity.ts";
 
 /** Time in which a person answers the browser's question. */
@@ -14,6 +24,7 @@ const CHALLENGE_S = 600;
 /**
  * Sign-in by passkey: `POST /v1/session/passkey-challenge`, then `POST /v1/session/passkey` with the browser's answer.
  * `POST /v1/passkeys/challenge` and `POST /v1/passkeys {label, response}` add a passkey for the signed-in user.
+ * `POST /v1/session/new-passkey-challenge {name}` and `POST /v1/session/new-passkey {name, response}` sign a visitor up.
  *
  * The challenge is the name of the session that it can begin. The browser keeps it in a signed cookie, so that any node
  * checks the answer.
@@ -59,8 +70,24 @@ export function passkeyRoutes(
     return {};
   });
 
+  app.post("/v1/session/new-passkey-challenge", SIGN_IN, async (request, reply) => {
+    const name = visitorName(request);
+    const challenge = newSessionId();
+    additions.write(request, reply, `${VISITOR}.${challenge}`);
+    return creationOptions(request, { challenge, userName: name });
+  });
+
+  app.post("/v1/session/new-passkey", SIGN_UP, async (request, reply) => {
+    const name = visitorName(request);
+    const { challenge: sessionId, ...passkey } = await createdPasskey(request, VISITOR);
+    // A registration is not signed, so it proves nothing about a passkey that exists: that is rejected as taken.
+    await patiently(() => app.cluster.send(GATEWAY, "access.sign-up", { ...passkey, name }, sessionId));
+    await sessions.begin(request, reply, { ...passkey, sessionId }, SIGNED_IN_S).catch(refuse);
+    return {};
+  });
+
   app.post("/v1/passkeys/challenge", SIGNED_IN, async (request, reply) => {
-    const { generateRegistrationOptions } = await library();
+    await app.signInPolicy?.beforeNewPasskey?.(request);
     const { principalId } = request.principal!;
     const challenge = newSessionId();
     additions.write(request, reply, `${principalId}.${challenge}`);
@@ -69,25 +96,41 @@ export function passkeyRoutes(
       app.cluster.query(request.principal, "access.identities", { principalId }),
     ]);
     const { identities } = owned as { identities: { kind: string; identity: string }[] };
-    return generateRegistrationOptions({
-      rpName: await title(),
-      rpID: siteOf(request).rpID,
+    return creationOptions(request, {
       userName: String(person["name"]),
       userID: bytesOf(Buffer.from(`principal ${principalId}`).toString("base64")),
       challenge,
       excludeCredentials: identities.flatMap(({ kind, identity: id }) =>
         kind === "passkey" ? [{ id }] : [],
       ),
-      authenticatorSelection: { residentKey: "required", userVerification: "preferred" },
     });
   });
 
   app.post("/v1/passkeys", SIGNED_IN, async (request) => {
+    const { principalId } = request.principal!;
+    const { challenge: _challenge, ...passkey } = await createdPasskey(request, principalId);
+    await patiently(() => app.cluster.send(GATEWAY, "access.link-identity", { ...passkey, principalId }));
+    return {};
+  });
+
+  async function creationOptions(
+    request: FastifyRequest,
+    user: Omit<GenerateRegistrationOptionsOpts, "rpName" | "rpID">,
+  ): Promise<object> {
+    return (await library()).generateRegistrationOptions({
+      ...user,
+      rpName: await title(),
+      rpID: siteOf(request).rpID,
+      authenticatorSelection: { residentKey: "required", userVerification: "preferred" },
+    });
+  }
+
+  /** Checks the browser's answer to these options. */
+  async function createdPasskey(request: FastifyRequest, principalId: number): Promise<NewPasskey> {
     const { label = "", response } = (request.body ?? {}) as {
       label?: string;
       response: RegistrationResponseJSON;
     };
-    const { principalId } = request.principal!;
     const [owner, challenge = ""] = additions.read(request)?.split(".") ?? [];
     if (Number(owner) !== principalId) {
       throw new Problem("UNAUTHENTICATED", "The request timed out. Try again.");
@@ -104,11 +147,18 @@ export function passkeyRoutes(
     if (registrationInfo === undefined) throw new Problem("UNAUTHENTICATED", UNKNOWN);
     const { id: identity, publicKey } = registrationInfo.credential;
     const key = Buffer.from(publicKey).toString("base64");
-    const passkey = { principalId, kind: "passkey", identity, label, publicKey: key };
-    await patiently(() => app.cluster.send(GATEWAY, "access.link-identity", passkey));
-    return {};
-  });
+    return { challenge, kind: "passkey", identity, label, publicKey: key };
+  }
 }
+
+interface NewPasskey extends Identity {
+  readonly challenge: string;
+  readonly label: string;
+  readonly publicKey: string;
+}
+
+/** Stands for the principal of a visitor who has none yet. */
+const VISITOR = 0;
 
 const UNKNOWN = "This passkey is not registered with this site.";
 

@@ -17,5 +17,11 @@ const rateLimit = { max: ATTEMPTS_IN_TEN_MINUTES, timeWindow: TEN_MINUTES_MS, ke
 /** Options of routes by which people sign in. */
 export const SIGN_IN: object = { ...OWN_PAGES, config: { access: "public", rateLimit } };
 
+/** Options of the route that adds a user without an email. Nothing else makes such a user cost the visitor anything. */
+export const SIGN_UP: object = {
+  ...OWN_PAGES,
+  config: { access: "public", rateLimit: { ...rateLimit, max: 10 } },
+};
+
 /** Options of routes that add a way to sign in. An API key must not: the new way would outlast it and its limits. */
 export const SIGNED_IN: object = { ...OWN_PAGES, config: { access: { right: "session" }, rateLimit } };

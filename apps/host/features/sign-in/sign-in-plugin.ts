@@ -24,6 +24,7 @@ export function signInHooks({ application, options }: NodeSetup): NodeHooks {
       return link && `${link} in a browser, within an hour: create the first operator`;
     },
     async addRoutes(app) {
+      app.decorate("signInPolicy", { isSignUpOpen: false });
       const { mailer, nodeUrls = () => [] } = app;
       const provider = providerOf(options);
       const title = (await business?.siteName?.(site!)) ?? (business ?? application).name;

@@ -4,6 +4,8 @@ import { type Signal, signal } from "@preact/signals";
 export interface SignInMethods {
   readonly mail: boolean;
   readonly passkey: boolean;
+  /** True if visitors may create an account. */
+  readonly signUp?: boolean;
   /** Host of the identity provider. */
   readonly provider?: string;
 }
@@ -51,7 +53,7 @@ export async function ask(method: string, path: string, body?: object): Promise<
       ? {}
       : { headers: { "content-type": "application/json" }, body: JSON.stringify(body) }),
   });
-  const answer = (await reply.json()) as { readonly detail?: string };
-  if (!reply.ok) throw new Error(answer.detail ?? reply.statusText);
+  const answer = (await reply.json()) as { readonly detail?: string; readonly code?: string };
+  if (!reply.ok) throw Object.assign(new Error(answer.detail ?? reply.statusText), { code: answer.code });
   return answer;
 }

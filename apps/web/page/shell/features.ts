@@ -15,6 +15,8 @@ export interface Screen {
   readonly isForStaff?: boolean;
   /** Roles for which the page opens on this screen, and not on the first one that they can use. */
   readonly homeOf?: readonly string[];
+  /** True if the page opens on it after a sign-up. */
+  readonly isForNewUsers?: boolean;
   /** Component of a screen in the first bundle; others are loaded when they are opened. */
   readonly component?: ComponentType;
   readonly load?: () => Promise<ComponentType>;

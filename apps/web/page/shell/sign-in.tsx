@@ -1,15 +1,18 @@
-import { type Signal, signal, useSignal } from "@preact/signals";
+import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { TextField } from "../controls/text-field.tsx";
 import { ask, type SignInMethods, signInMethods } from "../session/person.ts";
 import { enter, refusal, signIn } from "../session/session.ts";
-import { askForCode, signInByEmail, signInByPasskey } from "../session/sign-in-steps.ts";
+import { askForCode, signInByEmail, signInByPasskey, signUpByPasskey } from "../session/sign-in-steps.ts";
 import { submitted, typedInto } from "../controls/bound.ts";
+import { features } from "./features.ts";
 
 const key = signal("");
 const secret = signal("");
 const email = signal("");
 const code = signal("");
+const name = signal("");
+const isSignUp = signal(false);
 /** Address that a code was sent to; empty before that. */
 const asked = signal("");
 const isBusy = signal(false);
@@ -36,6 +39,9 @@ async function attempt(step: () => Promise<unknown>): Promise<void> {
 const prove = (step: () => Promise<unknown>): Promise<void> =>
   attempt(async () => {
     await step();
+    const first = features.flatMap(({ screens }) => screens).find((screen) => screen.isForNewUsers);
+    if (isSignUp.peek() && first !== undefined) location.hash = first.name;
+    [asked.value, code.value, isSignUp.value] = ["", "", false];
     await enter();
   });
 
@@ -45,7 +51,13 @@ export function SignIn(): JSX.Element {
   return (
     <main class="sign-in">
       <div class="panel">
-        <h1>{setupLink === undefined ? "Sign in" : "Create the first operator"}</h1>
+        <h1>
+          {setupLink !== undefined
+            ? "Create the first operator"
+            : isSignUp.value
+              ? "Create an account"
+              : "Sign in"}
+        </h1>
         {setupLink !== undefined && <SetupForm link={setupLink} />}
         {setupLink === undefined && signInMethods.value !== undefined && (
           <ForPeople signInMethods={signInMethods.value} />
@@ -65,7 +77,6 @@ export function SignIn(): JSX.Element {
 }
 
 function SetupForm(props: { readonly link: string }): JSX.Element {
-  const name = useSignal("");
   const create = (): Promise<unknown> =>
     ask("POST", "/v1/session/setup", {
       link: props.link,
@@ -84,7 +95,7 @@ function SetupForm(props: { readonly link: string }): JSX.Element {
 }
 
 function ForPeople({
-  signInMethods: { mail: hasEmail, passkey, provider },
+  signInMethods: { mail: hasEmail, passkey, provider, signUp },
 }: {
   readonly signInMethods: SignInMethods;
 }): JSX.Element {
@@ -92,21 +103,33 @@ function ForPeople({
   const hasName = !/^[\d.]+$|^\[/.test(location.hostname);
   return (
     <>
+      {isSignUp.value && asked.value === "" && <Field label="Your name" value={name} autoComplete="name" />}
       {hasEmail && <EmailForm />}
       {passkey && hasName && (
         <button
           type="button"
           class="action"
           disabled={isBusy.value}
-          onClick={() => void prove(signInByPasskey)}
+          onClick={() =>
+            void prove(() => (isSignUp.peek() ? signUpByPasskey(name.peek()) : signInByPasskey()))
+          }
         >
-          Use a passkey
+          {isSignUp.value ? "Create a passkey" : "Use a passkey"}
         </button>
       )}
-      {provider !== undefined && (
+      {provider !== undefined && !isSignUp.value && (
         <a class="action" href={`/v1/session/provider?page=${encodeURIComponent(location.pathname)}`}>
           Continue with {provider}
         </a>
+      )}
+      {signUp === true && (
+        <button
+          type="button"
+          class="link-button"
+          onClick={() => ([isSignUp.value, asked.value] = [!isSignUp.peek(), ""])}
+        >
+          {isSignUp.value ? "I have an account" : "Create an account"}
+        </button>
       )}
     </>
   );
@@ -134,7 +157,7 @@ function EmailForm(): JSX.Element {
     if (asked.peek() !== "") void prove(() => signInByEmail({ code: code.peek() }));
     else {
       void attempt(async () => {
-        await askForCode(email.peek());
+        await askForCode(email.peek(), isSignUp.peek() ? name.peek() : undefined);
         asked.value = email.peek().trim();
       });
     }
@@ -145,7 +168,11 @@ function EmailForm(): JSX.Element {
         <Field label="Email address" value={email} autoComplete="email" />
       ) : (
         <>
-          <p role="status">If {asked.value} belongs to a user, we have sent a code to it.</p>
+          <p role="status">
+            {isSignUp.value
+              ? `We have sent a code to ${asked.value}.`
+              : `If ${asked.value} belongs to a user, we have sent a code to it.`}
+          </p>
           <Field label="Sign-in code" value={code} autoComplete="one-time-code" />
         </>
       )}
