@@ -37,6 +37,19 @@ export type EntryKind = "incoming" | "outgoing" | "pending" | "collective";
 export interface StatementLine extends BankEntry {
   readonly kind: EntryKind;
   readonly decimal: string;
+  /** True for a credit that is `pending`, or `outgoing` because it returns a payment. */
+  readonly isCredit?: true;
+}
+
+/** The bank account that a statement is about. */
+export interface StatedAccount {
+  readonly iban: string | undefined;
+  /** Booked balance at the end of a day, which is written as `2027-01-31`. The decimal may have a minus sign. */
+  readonly closing?: {
+    readonly day: string;
+    readonly decimal: string;
+    readonly currency: string | undefined;
+  };
 }
 
 /** Reasons for which a row is not booked, as staff read them. */
@@ -61,6 +74,8 @@ export interface SkippedRow {
 export interface Rows {
   readonly lines: readonly StatementLine[];
   readonly skipped: readonly SkippedRow[];
+  /** One for each statement of a camt or MT940 file. */
+  readonly accounts?: readonly StatedAccount[];
 }
 
 /** Most rows of an upload, in all its files. */

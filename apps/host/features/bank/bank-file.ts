@@ -8,15 +8,16 @@ import {
   type Rows,
   ROWS_MAX,
   type SkippedRow,
+  type StatedAccount,
   type StatementLine,
   tooManyRows,
 } from "./bank-entry.ts";
-import { linesInCamt } from "./camt-file.ts";
+import { rowsInCamt } from "./camt-file.ts";
 import { detectColumns } from "./column-detection.ts";
 import type { Layouts, TablePreview } from "./column-mapping.ts";
 import { rowsInTable } from "./csv-file.ts";
 import { tableIn } from "./csv-table.ts";
-import { isMt940, linesInMt940 } from "./mt940-file.ts";
+import { accountsInMt940, isMt940, linesInMt940 } from "./mt940-file.ts";
 import { withOccurrences } from "./transfer-identity.ts";
 
 export interface Upload {
@@ -57,9 +58,9 @@ export function readStatement({ bytes, layouts }: Upload): Statement {
     if (!(error instanceof BankFileError || error instanceof TextFileError)) throw error;
     problem = reader.fileName === "" ? error.message : `${reader.fileName}: ${error.message}`;
   }
-  const { lines, formats, firstTable, table, skipped } = reader;
+  const { lines, formats, firstTable, table, skipped, accounts } = reader;
   return problem === undefined
-    ? { lines, formats: [...formats], table: firstTable, skipped, problem }
+    ? { lines, formats: [...formats], table: firstTable, skipped, accounts, problem }
     : { lines: [], formats: [...formats], table, skipped: [], problem };
 }
 
@@ -67,6 +68,7 @@ class StatementReader {
   readonly lines: StatementLine[] = [];
   readonly formats = new Set<string>();
   readonly skipped: SkippedRow[] = [];
+  readonly accounts: StatedAccount[] = [];
   firstTable: TablePreview | undefined;
   /** Table and name in the archive of the file that is being read. */
   table: TablePreview | undefined;
@@ -90,7 +92,8 @@ class StatementReader {
     }
   }
 
-  private add({ lines, skipped }: Rows): void {
+  private add({ lines, skipped, accounts = [] }: Rows): void {
+    for (const account of accounts) this.accounts.push(account);
     const incoming = withOccurrences(lines.filter(isIncoming));
     const inFile = (place = ""): string => [this.fileName, place].filter(Boolean).join(", ");
     for (const line of [...incoming, ...lines.filter((each) => !isIncoming(each))]) {
@@ -119,8 +122,11 @@ class StatementReader {
     if (format === "CSV") return this.rowsInCsv(text, rowsMax);
     // Counted before a parser builds its tree.
     if (text.split(/<(?:\w{1,20}:)?Ntry>|:61:/, rowsMax + 2).length > rowsMax + 1) throw tooManyRows();
-    const lines = format === "camt" ? linesInCamt(text) : linesInMt940(text);
-    return { lines: lines.map((line, at) => ({ ...line, place: `entry ${at + 1}` })), skipped: [] };
+    const rows =
+      format === "camt"
+        ? rowsInCamt(text)
+        : { lines: linesInMt940(text), skipped: [], accounts: accountsInMt940(text) };
+    return { ...rows, lines: rows.lines.map((line, at) => ({ ...line, place: `entry ${at + 1}` })) };
   }
 
   private rowsInCsv(text: string, rowsMax: number): Rows {

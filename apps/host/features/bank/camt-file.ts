@@ -1,10 +1,12 @@
 import { type X2jOptions, XMLParser, XMLValidator } from "fast-xml-parser";
-import { checkBalances, exact, totalOf } from "./balances.ts";
+import { checkBalances, exact, exactText, totalOf } from "./balances.ts";
 import {
   type BankEntry,
   BankFileError,
   type EntryKind,
   isIncoming,
+  type Rows,
+  type StatedAccount,
   type StatementLine,
 } from "./bank-entry.ts";
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
@@ -34,7 +36,7 @@ const MESSAGES = [
 ] as const;
 
 /** Reads an ISO 20022 account report, statement or notification. @throws BankFileError */
-export function linesInCamt(text: string): StatementLine[] {
+export function rowsInCamt(text: string): Rows {
   const fault = XMLValidator.validate(text.trimStart());
   if (fault !== true) throw new BankFileError(`This is not a complete XML file: ${fault.err.msg}`);
   const documents = at(new XMLParser(PARSER_OPTIONS).parse(text) as Node, "Document");
@@ -46,7 +48,20 @@ export function linesInCamt(text: string): StatementLine[] {
   }
   const lines = lists.flatMap((list) => at(list, "Ntry")).flatMap(linesOf);
   for (const list of lists) checkList(list);
-  return lines;
+  return { lines, skipped: [], accounts: lists.map(accountOf) };
+}
+
+export const linesInCamt = (text: string): StatementLine[] => [...rowsInCamt(text).lines];
+
+function accountOf(list: Node): StatedAccount {
+  const iban = ibanIn(textAt(list, "Acct", "Id", "IBAN"));
+  const balance = at(list, "Bal").find((each) => textAt(each, "Tp", "CdOrPrtry", "Cd") === "CLBD");
+  if (balance === undefined) return { iban };
+  const day = (textAt(balance, "Dt", "Dt") || textAt(balance, "Dt", "DtTm")).slice(0, 10);
+  return {
+    iban,
+    closing: { day, decimal: exactText(signed(balance)), currency: currencyOf(at(balance, "Amt")[0]) },
+  };
 }
 
 /** Checks a list that has an opening and a closing booked balance. */
@@ -123,10 +138,12 @@ function lineOf(entry: Node, transfer: Node, amount: Node, nth: number): Stateme
     payer: textOf(payer),
     text: joined([...remittance, ...added]),
   };
+  const kind = kindOf(entry, transfer);
   return {
     ...written,
     id: idOf([reference, `${nth}`, ...Object.values(written)]),
-    kind: kindOf(entry, transfer),
+    kind,
+    ...(kind !== "incoming" && signed(entry, amount, transfer) > 0n && { isCredit: true }),
     decimal: decimalIn(amount),
     iban: ibanIn(textAt(transfer, "RltdPties", "DbtrAcct", "Id", "IBAN")),
     text: joined([

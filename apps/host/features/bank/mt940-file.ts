@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import { unbalanced } from "./balances.ts";
-import { BankFileError, type StatementLine } from "./bank-entry.ts";
+import { BankFileError, type StatedAccount, type StatementLine } from "./bank-entry.ts";
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
 import { idOf } from "./transfer-identity.ts";
 import { decimalOf } from "./written-amount.ts";
@@ -46,6 +46,21 @@ export function linesInMt940(text: string): StatementLine[] {
     );
   }
   return statementsIn(text).flatMap(parse).map(lineOf);
+}
+
+/** Reads the account and the final balance of each statement, from a file that `linesInMt940` accepts. */
+export function accountsInMt940(text: string): StatedAccount[] {
+  return statementsIn(text).map((fields) => {
+    const all = fields.join("\n");
+    const iban = ibanIn(/^:25[A-Z]?:(.*)/m.exec(all)?.[1] ?? "");
+    const [, mark, date, currency, digits] = /^:62F:([CD])(\d{6})([A-Z]{3})?(\d+(?:,\d*)?)/m.exec(all) ?? [];
+    if (date === undefined) return { iban };
+    const day = `20${date.match(/../g)!.join("-")}`;
+    return {
+      iban,
+      closing: { day, decimal: `${mark === "D" ? "-" : ""}${decimalOf(digits!, ",")}`, currency },
+    };
+  });
 }
 
 /** Splits a file into statements, as lists of fields. Banks put lines of their own, and SWIFT its blocks, around them. */
@@ -126,6 +141,7 @@ function lineOf(transaction: Transaction): StatementLine {
     ...written,
     id: idOf(Object.values(written)),
     kind: amount > 0 && !isReversal ? "incoming" : "outgoing",
+    ...(amount > 0 && isReversal && { isCredit: true }),
     iban: ACCOUNT.map((name) => ibanIn(structuredDetails[name]?.split("/", 1)[0] ?? "")).find(Boolean),
     decimal: decimalOf(written.amount, ".")!,
     purpose: purpose.replace(/^SVWZ\+/, ""),

@@ -1,4 +1,5 @@
 import type { BankAccount } from "@lockstep/domain/contract/values/iban";
+import { writeDecimal } from "@lockstep/gateway/client/units/decimals";
 
 /** A SEPA credit transfer, which is always in euros. */
 export interface CreditTransfer {
@@ -11,9 +12,12 @@ export interface TransferBatch {
   readonly id: string;
   readonly from: BankAccount;
   readonly createdAt: Date;
+  /** Euros by default. In another currency, `cents` are its minor units, and the transfers are not SEPA's. */
+  readonly currency?: { readonly code: string; readonly decimals: number };
   readonly transfers: readonly (CreditTransfer & { readonly id: string; readonly purpose: string })[];
 }
 
+const EURO = { code: "EUR", decimals: 2 };
 const NAME_LENGTH_MAX = 70;
 const PURPOSE_LENGTH_MAX = 140;
 /** Letters that Unicode does not decompose. */
@@ -50,21 +54,23 @@ export function epcCode({ to, cents }: CreditTransfer, reference: string): strin
     "",
     name,
     to.iban,
-    `EUR${euros(cents)}`,
+    `EUR${writeDecimal(cents, EURO.decimals)}`,
     "",
     reference.replaceAll(" ", ""),
   ].join("\n");
 }
 
 /** Writes transfers as a pain.001.001.09 file, for upload to online banking. The bank is asked to book each by itself. */
-export function pain001({ id, from, createdAt, transfers }: TransferBatch): string {
+export function pain001({ id, from, createdAt, transfers, currency = EURO }: TransferBatch): string {
+  const isSepa = currency.code === EURO.code;
+  const written = (amount: number): string => writeDecimal(amount, currency.decimals);
   const total = transfers.reduce((sum, { cents }) => sum + cents, 0);
-  const totals = `<NbOfTxs>${transfers.length}</NbOfTxs><CtrlSum>${euros(total)}</CtrlSum>`;
+  const totals = `<NbOfTxs>${transfers.length}</NbOfTxs><CtrlSum>${written(total)}</CtrlSum>`;
   const entries = transfers.map(
     (transfer) => `
       <CdtTrfTxInf>
         <PmtId><EndToEndId>${latin(transfer.id, 35)}</EndToEndId></PmtId>
-        <Amt><InstdAmt Ccy="EUR">${euros(transfer.cents)}</InstdAmt></Amt>
+        <Amt><InstdAmt Ccy="${currency.code}">${written(transfer.cents)}</InstdAmt></Amt>
         ${party("Cdtr", transfer.to)}
         <RmtInf><Ustrd>${latin(transfer.purpose, PURPOSE_LENGTH_MAX)}</Ustrd></RmtInf>
       </CdtTrfTxInf>`,
@@ -83,11 +89,11 @@ export function pain001({ id, from, createdAt, transfers }: TransferBatch): stri
       <PmtMtd>TRF</PmtMtd>
       <BtchBookg>false</BtchBookg>
       ${totals}
-      <PmtTpInf><SvcLvl><Cd>SEPA</Cd></SvcLvl></PmtTpInf>
+      <PmtTpInf><SvcLvl><Cd>${isSepa ? "SEPA" : "NURG"}</Cd></SvcLvl></PmtTpInf>
       <ReqdExctnDt><Dt>${createdAt.toISOString().slice(0, 10)}</Dt></ReqdExctnDt>
       ${party("Dbtr", from)}
       <DbtrAgt><FinInstnId><Othr><Id>NOTPROVIDED</Id></Othr></FinInstnId></DbtrAgt>
-      <ChrgBr>SLEV</ChrgBr>${entries.join("")}
+      <ChrgBr>${isSepa ? "SLEV" : "SHAR"}</ChrgBr>${entries.join("")}
     </PmtInf>
   </CstmrCdtTrfInitn>
 </Document>
@@ -98,8 +104,6 @@ function party(role: "Dbtr" | "Cdtr", { holder, iban }: BankAccount): string {
   const account = `<${role}Acct><Id><IBAN>${latin(iban, 34)}</IBAN></Id></${role}Acct>`;
   return `<${role}><Nm>${latin(holder, NAME_LENGTH_MAX)}</Nm></${role}>${account}`;
 }
-
-const euros = (cents: number): string => `${Math.floor(cents / 100)}.${String(cents % 100).padStart(2, "0")}`;
 
 /** Reduces a text to the characters that every SEPA bank must accept, none of which needs escaping in XML. */
 function latin(text: string, lengthMax: number): string {
