@@ -59,6 +59,8 @@ export interface Feature<
   readonly numbers?: Application["numbers"];
   /** Set by `defineExtension`: where its requests go with partitions. */
   readonly partitions?: PartitionRouting;
+  /** True if it cannot work across partitions, which then run without it. */
+  readonly needsOneLog?: boolean;
   /** Lists the projections that its events go into. All features share the `statement` of accounts. */
   readonly projections?: (shared: { readonly statement: Projection }) => readonly Projection[];
   /** Writes the lines of that statement for its own events. */

@@ -10,7 +10,10 @@ export { defineEffects, EffectThrottled } from "./features/effects/effect-functi
 export type {
   CommandContext,
   QueryContext,
+  Refusal,
 } from "@lockstep/domain/contract/services/declaration/declaration";
+export type { Fields } from "@lockstep/domain/contract/contract";
+export type { FieldValues } from "@lockstep/domain/contract/contract-types";
 
 // Applications and their features.
 export type { Application, Demo, FirstStepsAt } from "./application.ts";

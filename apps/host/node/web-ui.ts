@@ -5,12 +5,13 @@ import { type PageOptions, pagePlugin } from "@lockstep/web/page-plugin";
 import { servicesModuleOf } from "../application.ts";
 import type { ApplicationDefinition } from "../feature.ts";
 
-/** Serves the products' screens, the application's own, and generated forms for its extensions. */
+/** Serves the products' screens, the application's own, and generated forms for extensions without prebuilt screens. */
 export function webUi(definition: ApplicationDefinition, options: PageOptions = {}): GatewayPlugin[] {
   const { features, ui = [] } = definition;
   const compiled = (file: string): string =>
     fileURLToPath(new URL(file.replace(/\.tsx?$/, ".js"), servicesModuleOf(definition).url));
   const contracts = features
+    .filter((feature) => feature.screens === undefined)
     .flatMap((feature) => feature.extends?.contract ?? [])
     .filter(
       ({ commands, queries, events }) => Object.keys({ ...commands, ...queries, ...events }).length > 0,

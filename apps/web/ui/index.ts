@@ -4,4 +4,4 @@ export { addPanel, addScreen, type PanelDefinition, type ScreenDefinition } from
 export { Button, Choice, Form, TextField } from "./forms.tsx";
 export { Facts, Panel, Table } from "./layout.tsx";
 export { formatAmount, formatTime, parseAmount, type Session, useSession } from "./session.ts";
-export { type QueryState, type TypedClient, typedClient } from "./typed-client.ts";
+export { type QueryState, refreshQueries, type TypedClient, typedClient } from "./typed-client.ts";

@@ -31,7 +31,7 @@ export function typedClient<
     command: (...request) =>
       current()
         .command(...request)
-        .finally(() => commandCount.value++),
+        .finally(refreshQueries),
     query: (...request) => current().query(...request),
     subscribe: (...request) => current().subscribe(...request),
     useQuery,
@@ -41,6 +41,11 @@ export function typedClient<
 
 const REFRESH_MS = 2_000;
 const commandCount = signal(0);
+
+/** Makes each `useQuery` ask again, after a change that did not go through `command`. */
+export function refreshQueries(): void {
+  commandCount.value++;
+}
 
 /** Each sign-in makes a new client. Components are mounted only while there is one. */
 const current = (): LockstepClient<Api> => client.peek() as unknown as LockstepClient<Api>;

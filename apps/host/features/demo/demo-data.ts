@@ -15,8 +15,8 @@ const DEVELOPER_NAME = "Developer";
 export interface FeatureDemo {
   /** Sends its commands, always in the same order; see `Demo.fill`. */
   fill(data: DemoData): Promise<void>;
-  /** True when the last item that `fill` creates exists. */
-  isComplete(channel: ClientChannel): Promise<boolean>;
+  /** True when the last item that `fill` creates exists. Absent for a part that the demo of an earlier release lacks. */
+  isComplete?(channel: ClientChannel): Promise<boolean>;
   /** Bots that keep its data moving. */
   readonly bots?: {
     /** Name of their principal, if this is the first feature with bots. */
@@ -71,9 +71,10 @@ type Deposits = readonly (readonly [assetId: number, amount: number])[];
 
 /** Joins the parts of an application's features, in their order. */
 export function demoOf(parts: readonly FeatureDemo[]): Demo {
+  const last = parts.findLast((part) => part.isComplete !== undefined);
   const bots = parts.flatMap((part) => part.bots ?? []);
   return {
-    isThere: async (channel) => (await parts.at(-1)!.isComplete(channel)) || (await hasOtherUses(channel)),
+    isThere: async (channel) => (await last?.isComplete?.(channel)) === true || (await hasOtherUses(channel)),
     async fill(channel, nowUs) {
       if (!(await createPrincipals(channel, bots[0]?.name))) {
         console.warn(

@@ -41,7 +41,13 @@ export const layers: readonly Layer[] = [
       "internals/architecture.md#A card purchase",
     ],
   },
-  { name: "binance", folders: ["apps/binance"], uses: ["trading"], docs: ["exchange/bots.md"] },
+  {
+    name: "customers",
+    folders: ["apps/customers"],
+    uses: ["trading"],
+    docs: ["exchange/customers.md", "exchange/back-office.md"],
+  },
+  { name: "binance", folders: ["apps/binance"], uses: ["trading", "customers"], docs: ["exchange/bots.md"] },
   {
     name: "fix",
     folders: ["apps/fix"],
@@ -51,7 +57,7 @@ export const layers: readonly Layer[] = [
   {
     name: "demo",
     folders: ["apps/exchange", "apps/partitions", "apps/client", "loadtest"],
-    uses: ["trading", "theatre", "binance", "fix"],
+    uses: ["trading", "theatre", "customers", "binance", "fix"],
     docs: [
       "getting-started/first-steps.md",
       "operating/partitions.md",
@@ -72,7 +78,7 @@ export interface Product {
 
 export const products: Readonly<Record<string, Product>> = {
   trading: {
-    layers: ["trading", "binance", "fix"],
+    layers: ["trading", "customers", "binance", "fix"],
     application: "apps/trading",
     readme: "apps/trading/README.md",
   },

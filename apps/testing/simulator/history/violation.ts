@@ -42,6 +42,8 @@ export type Invariant =
   | "commands take effect in the order of their calls"
   | "our books equal the provider's"
   | "money is conserved"
+  | "a sign-up makes one customer"
+  | "exactly the debtors are blocked"
   | "pairs equal collateral"
   | "no account stays below its maintenance margin"
   | "a view equals a fresh query"

@@ -8,7 +8,10 @@ export interface AnyDeclaration {
   readonly doc: string;
   readonly state: Readonly<Record<string, FieldDefinition | AnyTable>>;
   readonly commands?: Readonly<
-    Record<string, AnyRequest & { readonly example?: Readonly<Record<string, unknown>> }>
+    Record<
+      string,
+      AnyRequest & { readonly example?: Readonly<Record<string, unknown>>; readonly movesMoney?: boolean }
+    >
   >;
   readonly queries?: Readonly<Record<string, AnyRequest>>;
   readonly events?: Readonly<Record<string, AnyEvent>>;

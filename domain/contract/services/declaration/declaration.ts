@@ -91,6 +91,8 @@ export interface Behaviour<
     readonly [Name in CN]: Request & {
       /** Fields in JSON that the documentation shows as an example. */
       readonly example?: Readonly<Record<string, unknown>>;
+      /** Whether API keys need the right to move money. By default they do if an extension uses such a command. */
+      readonly movesMoney?: boolean;
       /** Changes the state, and returns the reply or a rejection. After a rejection or an exception, nothing has changed. */
       handle(
         fields: FieldValues<N, Part<C, Name>>,

@@ -60,7 +60,7 @@ export function declaredContract(declaration: AnyDeclaration, numbers: Numbers):
       roles,
       reply: replyNameOf(of),
       ...(example === undefined ? {} : { example }),
-      ...(declaration.movesMoney === true && { movesMoney: true as const }),
+      ...((command.movesMoney ?? declaration.movesMoney) === true && { movesMoney: true as const }),
     })),
     queries: mapped(queries, ({ roles, ...query }, of) => ({
       ...message(of, query.doc, query.fields),

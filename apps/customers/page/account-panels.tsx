@@ -1,0 +1,146 @@
+// An account's money, as both its owner and staff see it.
+import type { JSX } from "preact";
+import type { Replied } from "../api.ts";
+import {
+  codeOf,
+  command,
+  type Customer,
+  Form,
+  formatAmount,
+  formatTime,
+  LAST_ROW,
+  Panel,
+  Table,
+  usePages,
+  useQuery,
+} from "./kit.tsx";
+
+type Deposit = Replied<"customers.customer-deposits">["deposits"][number];
+type Withdrawal = Replied<"customers.customer-withdrawals">["withdrawals"][number];
+interface OfAccount {
+  readonly accountId: number;
+}
+
+const DEPOSIT_STATUSES: Readonly<Record<Deposit["status"], string>> = {
+  pending: "Pending",
+  held: "On hold: needs a higher level",
+  credited: "Credited",
+  reversed: "Reversed",
+};
+const WITHDRAWAL_STATUSES: Readonly<Record<Withdrawal["status"], string>> = {
+  awaitingApproval: "Awaiting approval",
+  paying: "Processing",
+  unknown: "Under review",
+  completed: "Completed",
+  failed: "Failed",
+  cancelled: "Cancelled",
+  returned: "Returned",
+};
+
+export function Debts({ debts }: Pick<Customer, "debts">): JSX.Element {
+  return (
+    <>
+      {debts.map(({ differenceId, amount, assetId, reference }) => (
+        <p key={differenceId} class="complaint">
+          Deposit {reference} was reversed, and {formatAmount(amount, assetId)} of it is owed. The account is
+          blocked until that is paid in.
+        </p>
+      ))}
+    </>
+  );
+}
+
+export function Balances({ accountId }: OfAccount): JSX.Element {
+  return (
+    <Panel title="Balances">
+      <Table
+        rows={useQuery("accounts.balances", { accountId }).data?.balances}
+        empty="No funds yet."
+        columns={{
+          Asset: ({ assetId }) => codeOf(assetId),
+          Free: ({ free, assetId }) => formatAmount(free, assetId),
+          "In orders and withdrawals": ({ held, assetId }) => formatAmount(held, assetId),
+        }}
+      />
+    </Panel>
+  );
+}
+
+export function Deposits({ accountId }: OfAccount): JSX.Element {
+  const [beforeId, pages] = usePages<string>();
+  const rows = useQuery("customers.customer-deposits", { accountId, beforeId }).data?.deposits;
+  const step = (name: string, timeUs: number | undefined) =>
+    timeUs !== undefined && (
+      <div class="dim">
+        {name} {formatTime(timeUs)}
+      </div>
+    );
+  return (
+    <Panel title="Deposits">
+      <Table
+        rows={rows}
+        empty="No deposits yet."
+        columns={{
+          Amount: ({ amount, assetId, reference }) => (
+            <>
+              {formatAmount(amount, assetId)}
+              <div class="dim long">{reference}</div>
+            </>
+          ),
+          Status: ({ status }) => DEPOSIT_STATUSES[status],
+          Steps: (row) => (
+            <>
+              {step("seen", row.seenAtUs)}
+              {step("credited", row.creditedAtUs)}
+              {step("reversed", row.reversedAtUs)}
+            </>
+          ),
+        }}
+      />
+      {pages(rows?.at(LAST_ROW)?.depositId)}
+    </Panel>
+  );
+}
+
+export function Withdrawals({ accountId }: OfAccount): JSX.Element {
+  const [beforeId, pages] = usePages<string>();
+  const rows = useQuery("customers.customer-withdrawals", { accountId, beforeId }).data?.withdrawals;
+  const status = ({ status: name, note, withdrawalId }: Withdrawal): JSX.Element => (
+    <>
+      <div>{WITHDRAWAL_STATUSES[name]}</div>
+      <div class="dim long">{note}</div>
+      {name === "awaitingApproval" && (
+        <Form
+          actions={{ Cancel: () => command("accounts.cancel-withdrawal", { accountId, withdrawalId }) }}
+        />
+      )}
+    </>
+  );
+  return (
+    <Panel title="Withdrawals">
+      <Table
+        rows={rows}
+        keyOf={(row) => row.withdrawalId}
+        empty="No withdrawals yet."
+        columns={{
+          Amount: ({ amount, feeAmount, assetId }) => (
+            <>
+              {formatAmount(amount, assetId)}
+              <div class="dim">fee {formatAmount(feeAmount, assetId)}</div>
+            </>
+          ),
+          To: (row) => (
+            <>
+              <div class="long">{row.address}</div>
+              <div class="dim">
+                No. {row.withdrawalId}, {formatTime(row.requestedAtUs)}
+              </div>
+            </>
+          ),
+          Status: status,
+        }}
+      />
+      {pages(rows?.at(LAST_ROW)?.withdrawalId)}
+    </Panel>
+  );
+}

@@ -1,0 +1,263 @@
+import { markets } from "@lockstep/trading/page/markets.ts";
+import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { Balances, Debts, Deposits, Withdrawals } from "../account-panels.tsx";
+import {
+  Choice,
+  command,
+  type Customer,
+  Facts,
+  Failure,
+  Form,
+  formatAmount,
+  formatTime,
+  LAST_ROW,
+  Panel,
+  query,
+  Table,
+  TextField,
+  useAssetChoice,
+  usePages,
+  useQuery,
+  useSession,
+  useText,
+} from "../kit.tsx";
+
+interface OfAccount {
+  readonly accountId: number;
+}
+
+const PAGE = { pageSize: 20 };
+
+export const AccountLink = ({ accountId }: OfAccount): JSX.Element => (
+  <a href={`#back-office/${accountId}`}>Account {accountId}</a>
+);
+
+export function CustomerSearch(): JSX.Element {
+  const typed = useText();
+  const [text, search] = useState("");
+  return (
+    <Panel title="Customers">
+      <Form actions={{ Find: async () => search(typed.value) }}>
+        <TextField label="Search" placeholder="name, email, account or reference" {...typed} />
+      </Form>
+      <Found key={text} text={text} />
+    </Panel>
+  );
+}
+
+function Found({ text }: { readonly text: string }): JSX.Element {
+  const [beforeId, pages] = usePages<number>();
+  const { data, error } = useQuery("customers.find-customers", { text, beforeId });
+  const levels = useQuery("customers.verification-levels", {}).data?.levels;
+  return (
+    <>
+      <Failure error={error} />
+      <Table
+        rows={data?.customers}
+        empty="No customer found."
+        columns={{
+          Name: ({ accountId, name, mail }) => (
+            <>
+              <a class="long" href={`#back-office/${accountId}`}>
+                {name}
+              </a>
+              <div class="dim long">{mail}</div>
+            </>
+          ),
+          Account: (row) => row.accountId,
+          Level: ({ level, isSuspended }) =>
+            `${levels?.find((each) => each.level === level)?.name ?? level}${isSuspended ? ", suspended" : ""}`,
+          Joined: (row) => formatTime(row.joinedAtUs),
+        }}
+      />
+      {pages(data?.customers.at(LAST_ROW)?.accountId)}
+    </>
+  );
+}
+
+export function CustomerDetails(account: OfAccount): JSX.Element {
+  const { data: customer, error } = useQuery("customers.customer", account);
+  return (
+    <>
+      {customer === undefined ? <Failure error={error} /> : <Standing {...customer} />}
+      <Balances {...account} />
+      <Orders {...account} />
+      <Deposits {...account} />
+      <Withdrawals {...account} />
+      <Movements {...account} />
+      <SignIns {...account} />
+      <Actions {...account} />
+    </>
+  );
+}
+
+function Standing(customer: Customer): JSX.Element {
+  const { accountId, principalId, name, mail, levelName, isSuspended, debts } = customer;
+  const levels = useQuery("customers.verification-levels", {}).data?.levels ?? [];
+  const [level, setLevel] = useState(customer.level);
+  const [levelNote, note] = [useText(), useText()];
+  const measures = {
+    [isSuspended ? "End suspension" : "Suspend"]: () =>
+      command("customers.suspend-customer", { accountId, isSuspended: !isSuspended, note: note.value }),
+    ...(debts.length > 0 && { "Collect debts": () => command("customers.collect-debts", { accountId }) }),
+  };
+  const status = isSuspended ? "Suspended" : debts.length > 0 ? "Blocked" : "Active";
+  return (
+    <Panel title={name}>
+      <Facts
+        values={{
+          Email: mail || "none",
+          Account: accountId,
+          Principal: principalId,
+          Level: levelName,
+          Status: status,
+        }}
+      />
+      <Debts debts={debts} />
+      <Form
+        actions={{
+          "Set level": () => command("customers.set-level", { accountId, level, note: levelNote.value }),
+        }}
+      >
+        <Choice
+          label="Level"
+          options={levels.map((each) => [each.level, each.name] as const)}
+          value={level}
+          onChange={setLevel}
+        />
+        <TextField label="Note" placeholder="such as a case number" {...levelNote} />
+      </Form>
+      <Form isIrreversible actions={measures}>
+        <TextField label="Reason" {...note} />
+      </Form>
+    </Panel>
+  );
+}
+
+function Orders({ accountId }: OfAccount): JSX.Element {
+  const marketOf = (marketId: number) => markets.value.find((each) => each.marketId === marketId);
+  return (
+    <Panel title="Open orders">
+      <Table
+        rows={useQuery("exchange.open-orders", { accountId }).data?.orders}
+        empty="None."
+        columns={{
+          Market: ({ marketId }) => marketOf(marketId)?.symbol,
+          Side: (order) => order.side,
+          Price: ({ marketId, priceTicks }) =>
+            priceTicks ? marketOf(marketId)?.units.priceText(priceTicks) : "Market",
+          Remaining: ({ marketId, remainingLots }) => marketOf(marketId)?.units.quantityText(remainingLots),
+        }}
+      />
+    </Panel>
+  );
+}
+
+function Movements({ accountId }: OfAccount): JSX.Element {
+  const [asset, choice] = useAssetChoice([...useSession().assets.values()]);
+  return (
+    <Panel title="Movements">
+      {choice}
+      {asset && <Statement key={asset.assetId} accountId={accountId} assetId={asset.assetId} />}
+    </Panel>
+  );
+}
+
+function Statement({ accountId, assetId }: OfAccount & { readonly assetId: number }): JSX.Element {
+  const [cursor, pages] = usePages<string>();
+  const { data, error } = useQuery("accounts.statement", { accountId, assetId, cursor, ...PAGE });
+  const inWords = (reason: string): string => reason.replaceAll(/[A-Z]/g, " $&").toLowerCase();
+  return (
+    <>
+      <Failure error={error} />
+      <Table
+        rows={data?.changes}
+        empty="None."
+        columns={{
+          Time: (row) => formatTime(row.timeUs),
+          Reason: (row) => (
+            <>
+              {row.extension === "customers" && row.reason.startsWith("transfer")
+                ? "withdrawal fee"
+                : inWords(row.reason)}{" "}
+              {row.withdrawalId}
+              <div class="dim long">{row.reference}</div>
+            </>
+          ),
+          Change: (row) => formatAmount(row.change, assetId),
+          Balance: ({ balance }) => balance !== undefined && formatAmount(balance, assetId),
+        }}
+      />
+      {pages(data?.cursor)}
+    </>
+  );
+}
+
+function SignIns({ accountId }: OfAccount): JSX.Element {
+  const [cursor, pages] = usePages<string>();
+  const { data, error } = useQuery("customers.sign-ins", { accountId, cursor, ...PAGE });
+  return (
+    <Panel title="Sign-ins">
+      <Failure error={error} />
+      <Table
+        rows={data?.rows}
+        empty="None."
+        columns={{
+          Time: (row) => formatTime(row.timeUs),
+          Method: ({ method }) => (method === "mail" ? "email" : method),
+          Network: (row) => row.network,
+        }}
+      />
+      {pages(data?.cursor)}
+    </Panel>
+  );
+}
+
+export function Actions({ accountId }: OfAccount): JSX.Element {
+  const [cursor, pages] = usePages<string>();
+  const { data, error } = useQuery("customers.actions", { accountId, cursor, ...PAGE });
+  return (
+    <Panel title={accountId === 0 ? "Actions that concern no single customer" : "Actions"}>
+      <Failure error={error} />
+      <Table
+        rows={data?.rows}
+        empty="None."
+        columns={{
+          Time: (row) => formatTime(row.timeUs),
+          By: ({ principalId }) =>
+            principalId === 0 ? (
+              "Verification provider"
+            ) : (
+              <PrincipalName key={principalId} principalId={principalId} />
+            ),
+          Action: ({ action, note }) => (
+            <>
+              {action}
+              <div class="dim long">{note}</div>
+            </>
+          ),
+        }}
+      />
+      {pages(data?.cursor)}
+    </Panel>
+  );
+}
+
+/** Customers choose their names, so the id stays beside it. */
+export function PrincipalName({ principalId }: { readonly principalId: number }): JSX.Element {
+  const [name, setName] = useState("");
+  useEffect(
+    () =>
+      void query("access.principal", { principalId }).then(
+        (found) => setName(found.name),
+        () => setName("Principal"),
+      ),
+    [],
+  );
+  return (
+    <>
+      {name} <span class="dim">({principalId})</span>
+    </>
+  );
+}

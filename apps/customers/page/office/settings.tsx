@@ -1,0 +1,185 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Replied } from "../../api.ts";
+import {
+  AmountField,
+  Choice,
+  codeOf,
+  command,
+  Form,
+  type Method,
+  optionalAmount,
+  Panel,
+  TextField,
+  typedAmount,
+  useAssetChoice,
+  useQuery,
+  useSession,
+  useText,
+} from "../kit.tsx";
+
+type Level = Replied<"customers.verification-levels">["levels"][number];
+
+const RIGHTS = {
+  mayDeposit: "Deposit",
+  mayTrade: "Trade",
+  mayWithdraw: "Withdraw",
+  isTrusted: "Transfer, and use unsaved destinations",
+};
+const NEW_LEVEL = {
+  name: "",
+  mayDeposit: true,
+  mayTrade: true,
+  mayWithdraw: true,
+  isTrusted: false,
+  limits: [],
+};
+const LEVELS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+export function Settings(): JSX.Element {
+  const methods = useQuery("customers.funding-methods", {}).data?.methods;
+  const approvals = useQuery("accounts.withdrawal-limits", {}).data?.limits;
+  const levels = useQuery("customers.verification-levels", {}).data?.levels;
+  const [asset, choice] = useAssetChoice([...useSession().assets.values()]);
+  const [level, setLevel] = useState(1);
+  if (methods === undefined || approvals === undefined || levels === undefined) return <p class="dim">…</p>;
+  const isOfAsset = (row: { readonly assetId: number }): boolean => row.assetId === asset?.assetId;
+  const levelAt = (number: number): Level =>
+    levels.find((each) => each.level === number) ?? { ...NEW_LEVEL, level: number };
+  return (
+    <>
+      <Panel title="Funding method">
+        {choice ?? <p class="dim">Create an asset on the Markets screen first.</p>}
+        {asset && (
+          <MethodForm
+            key={asset.assetId}
+            assetId={asset.assetId}
+            method={methods.find(isOfAsset)}
+            approvalAmount={approvals.find(isOfAsset)?.amount}
+          />
+        )}
+      </Panel>
+      <Panel title="Verification levels">
+        <Choice
+          label="Level"
+          options={LEVELS.map(
+            (number) => [number, `${number} ${levelAt(number).name || "(not defined)"}`] as const,
+          )}
+          value={level}
+          onChange={setLevel}
+        />
+        <LevelForm key={level} saved={levelAt(level)} methods={methods} />
+      </Panel>
+    </>
+  );
+}
+
+function MethodForm({
+  assetId,
+  method,
+  approvalAmount,
+}: {
+  readonly assetId: number;
+  readonly method: Method | undefined;
+  readonly approvalAmount: number | undefined;
+}): JSX.Element {
+  const [iban, holder] = [useText(method?.iban), useText(method?.holder)];
+  const [fee, minimum] = [
+    useText(typedAmount(method?.feeAmount, assetId)),
+    useText(typedAmount(method?.minimumAmount, assetId)),
+  ];
+  const [feeAccount, delay] = [
+    useText(String(method?.feeAccountId || "")),
+    useText(String(method?.delayS ?? 86_400)),
+  ];
+  const approval = useText(typedAmount(approvalAmount ?? (method === undefined ? 0 : undefined), assetId));
+  const save = async (): Promise<void> => {
+    if (!/^\d+$/.test(delay.value.trim())) throw new Error("Enter the wait as a whole number of seconds.");
+    const amount = optionalAmount(approval.value, assetId);
+    const amounts = {
+      feeAmount: optionalAmount(fee.value, assetId),
+      minimumAmount: optionalAmount(minimum.value, assetId),
+    };
+    await command("customers.set-funding-method", {
+      assetId,
+      iban: iban.value,
+      holder: holder.value,
+      ...amounts,
+      feeAccountId: Number(feeAccount.value),
+      delayS: Number(delay.value),
+    });
+    await command("accounts.set-withdrawal-limit", { assetId, amount });
+  };
+  return (
+    <Form actions={{ [method === undefined ? "Open deposits and withdrawals" : "Save method"]: save }}>
+      <TextField label="IBAN" placeholder="empty: a provider holds it" {...iban} />
+      <TextField label="Account holder" {...holder} />
+      <AmountField label="Withdrawal fee" assetId={assetId} placeholder="none" {...fee} />
+      <TextField label="Fee account" placeholder="number" {...feeAccount} />
+      <AmountField label="Minimum withdrawal" assetId={assetId} placeholder="none" {...minimum} />
+      <AmountField label="Approval above, per day" assetId={assetId} placeholder="never" {...approval} />
+      <TextField label="New destinations wait" unit="seconds" {...delay} />
+    </Form>
+  );
+}
+
+function LevelForm({
+  saved,
+  methods,
+}: {
+  readonly saved: Level;
+  readonly methods: readonly Method[];
+}): JSX.Element {
+  const [level, setLevel] = useState(saved);
+  const [typed, setTyped] = useState<Readonly<Record<string, string>>>({});
+  const limit = (assetId: number, kind: "depositAmount" | "withdrawalAmount") => ({
+    assetId,
+    placeholder: "no limit",
+    value:
+      typed[kind + assetId] ??
+      typedAmount(saved.limits.find((each) => each.assetId === assetId)?.[kind], assetId),
+    onInput: (text: string) => setTyped({ ...typed, [kind + assetId]: text }),
+  });
+  const save = async (): Promise<void> => {
+    const limits = methods.map(({ assetId }) => {
+      const [depositAmount, withdrawalAmount] = [
+        limit(assetId, "depositAmount"),
+        limit(assetId, "withdrawalAmount"),
+      ].map(({ value }) => optionalAmount(value, assetId));
+      return {
+        assetId,
+        ...(depositAmount !== undefined && { depositAmount }),
+        ...(withdrawalAmount !== undefined && { withdrawalAmount }),
+      };
+    });
+    const others = saved.limits.filter((each) => !methods.some(({ assetId }) => assetId === each.assetId));
+    await command("customers.define-level", { ...level, limits: [...limits, ...others] });
+  };
+  return (
+    <Form actions={{ "Save level": save }}>
+      <TextField label="Name" value={level.name} onInput={(name) => setLevel({ ...level, name })} />
+      {methods.flatMap(({ assetId }) => [
+        <AmountField
+          key={assetId}
+          label={`Daily ${codeOf(assetId)} deposits`}
+          {...limit(assetId, "depositAmount")}
+        />,
+        <AmountField
+          key={-assetId}
+          label={`Daily ${codeOf(assetId)} withdrawals`}
+          {...limit(assetId, "withdrawalAmount")}
+        />,
+      ])}
+      {(Object.keys(RIGHTS) as (keyof typeof RIGHTS)[]).map((right) => (
+        <label key={right} class="check">
+          <input
+            type="checkbox"
+            checked={level[right]}
+            onChange={({ currentTarget }) => setLevel({ ...level, [right]: currentTarget.checked })}
+          />
+          {RIGHTS[right]}
+        </label>
+      ))}
+    </Form>
+  );
+}

@@ -1,0 +1,184 @@
+// Who is a customer, and what staff and the verification provider decide about them.
+import { FIRST_SIGNED_UP_ID } from "@lockstep/domain/access/sign-in-part";
+import { bool, group, optional, type Refusal, u32, utf8, whenAbsent } from "@lockstep/host/index";
+import { creditHeldDeposits } from "./deposits.ts";
+import { BY_GATEWAY, BY_STAFF, command, query, record, type Writing } from "./handlers.ts";
+import {
+  accountId,
+  assetId,
+  customerFields,
+  differenceId,
+  events,
+  level,
+  levelFields,
+  mail,
+  money,
+  name,
+  note,
+  PAGE_ROWS,
+  time,
+} from "./model.ts";
+import { accountIn } from "./references.ts";
+import { debtsOf, levelAt, levelOf, settle } from "./standing.ts";
+
+const { principalId } = customerFields;
+const { method, network } = events.SignedIn.fields;
+const { name: levelName, ...rights } = levelFields;
+
+export const customerCommands = {
+  NoteSignIn: command({
+    ...BY_GATEWAY,
+    doc: "Records a customer's sign-in. The first one after a sign-up opens the account, so a sign-up that was interrupted completes itself.",
+    fields: { principalId, name, mail, method, network },
+    handle({ principalId, name, mail, method, network }, context) {
+      const { state, now, send, publish } = context;
+      let accountId = state.customers.find("byPrincipal", { principalId }).at(0)?.[0];
+      if (accountId === undefined) {
+        if (principalId < FIRST_SIGNED_UP_ID) return;
+        ({ accountId } = send("accounts.open-account", { ownerPrincipalId: principalId }));
+        state.customers.set(accountId, { principalId, name, mail, joinedAtUs: now });
+        settle(context, accountId);
+      }
+      state.customers.get(accountId)!.mail ||= mail;
+      publish("SignedIn", { accountId, method, network });
+    },
+  }),
+
+  EnrolCustomer: command({
+    ...BY_STAFF,
+    doc: "Makes the owner of an existing account a customer, or corrects a customer's name, address for notices and level.",
+    fields: { accountId, name, mail, level },
+    handle({ accountId, name, mail, level }, context) {
+      const { state, now, ask, reject } = context;
+      const { ownerPrincipalId: principalId } = ask("accounts.account", { accountId });
+      const [ownId = accountId, before] = state.customers.find("byPrincipal", { principalId }).at(0) ?? [];
+      if (ownId !== accountId) return reject("AlreadyACustomer", ownId);
+      if (name.trim() === "") return reject("NoAccountHolder");
+      state.customers.set(accountId, { joinedAtUs: now, ...before, principalId, name, mail: mail.trim() });
+      record(
+        context,
+        accountId,
+        before === undefined ? "Enrolled the customer" : "Changed the details",
+        mail,
+      );
+      return setLevel(context, { accountId, level, note: "" }, now);
+    },
+  }),
+
+  SetLevel: command({
+    ...BY_STAFF,
+    doc: "Sets a customer's verification level, and credits the held deposits that it allows.",
+    fields: { accountId, level, note },
+    handle: (decision, context) => setLevel(context, decision, context.now),
+  }),
+
+  ReportVerification: command({
+    ...BY_GATEWAY,
+    doc: "Sets a level that the verification provider has decided, unless there is a later decision.",
+    fields: { accountId, level, note, decidedAtUs: time("time of the decision") },
+    reply: { isApplied: bool("false for a repeated or outdated decision") },
+    handle({ decidedAtUs, ...decision }, context) {
+      const { levelAtUs = -1 } = context.state.customers.get(decision.accountId) ?? {};
+      if (decidedAtUs <= levelAtUs) return { isApplied: false };
+      return setLevel(context, decision, decidedAtUs) ?? { isApplied: true };
+    },
+  }),
+
+  SuspendCustomer: command({
+    ...BY_STAFF,
+    doc: "Blocks a customer's trading and withdrawals and cancels their orders, or ends that.",
+    fields: { accountId, isSuspended: whenAbsent(true, bool("false to end the suspension")), note },
+    handle({ accountId, isSuspended, note }, context) {
+      const customer = context.state.customers.get(accountId);
+      if (customer === undefined) return context.reject("NotACustomer", accountId);
+      customer.isSuspended = isSuspended;
+      customer.isLocked ||= !isSuspended; // This also ends a suspension by the accounts service.
+      record(context, accountId, isSuspended ? "Suspended the customer" : "Ended the suspension", note);
+      settle(context, accountId);
+    },
+  }),
+
+  CollectDebts: command({
+    doc: "Pays a customer's debts from free money that has not come as a deposit, such as a transfer.",
+    fields: { accountId },
+    handle({ accountId }, context) {
+      if (!context.state.customers.has(accountId)) return context.reject("NotACustomer", accountId);
+      record(context, accountId, "Collected debts");
+      settle(context, accountId);
+    },
+  }),
+};
+
+export const customerQueries = {
+  Customer: query({
+    doc: "Returns a customer with the rights of their level, and their debts.",
+    fields: { accountId },
+    reply: {
+      accountId,
+      ...customerFields,
+      levelName,
+      ...rights,
+      debts: group(PAGE_ROWS, "reversed deposits that were spent", {
+        differenceId,
+        assetId,
+        amount: money("the rest"),
+        reference: utf8(128, "reference of the deposit"),
+      }),
+    },
+    handle({ accountId }, context) {
+      const customer = context.state.customers.get(accountId);
+      if (customer === undefined) return context.reject("NotACustomer", accountId);
+      const { name: levelName, ...rules } = levelOf(context, accountId);
+      const isSuspended =
+        customer.isSuspended ||
+        (!customer.isLocked && context.ask("accounts.account", { accountId }).suspended);
+      return {
+        accountId,
+        ...customer,
+        isSuspended,
+        levelName,
+        ...rules,
+        debts: debtsOf(context, accountId).slice(0, PAGE_ROWS),
+      };
+    },
+  }),
+
+  FindCustomers: query({
+    doc: "Finds customers by part of their name or email address, or by their account or deposit reference.",
+    fields: {
+      text: utf8(254, "search text; empty for all"),
+      beforeId: optional(u32("last account of the previous page")),
+    },
+    reply: { customers: group(PAGE_ROWS, "customers, newest first", { accountId, ...customerFields }) },
+    handle({ text, beforeId }, { state }) {
+      const words = folded(text).split(/\s+/).filter(Boolean);
+      const namedId = accountIn(text) ?? Number(text);
+      const found = state.customers
+        .range({ lt: beforeId }, { reverse: true, ...(words.length === 0 && { limit: PAGE_ROWS }) })
+        .filter(
+          ([id, { name, mail }]) =>
+            id === namedId || words.every((word) => folded(`${name} ${mail}`).includes(word)),
+        );
+      return { customers: found.slice(0, PAGE_ROWS).map(([accountId, row]) => ({ accountId, ...row })) };
+    },
+  }),
+};
+
+function setLevel(
+  context: Writing,
+  { accountId, level, note }: { readonly accountId: number; readonly level: number; readonly note: string },
+  decidedAtUs: number,
+): Refusal | undefined {
+  const customer = context.state.customers.get(accountId);
+  const rules = levelAt(context, level);
+  if (customer === undefined) return context.reject("NotACustomer", accountId);
+  if (rules === undefined) return context.reject("UnknownLevel", level);
+  customer.level = level;
+  customer.levelAtUs = Math.max(customer.levelAtUs, decidedAtUs);
+  record(context, accountId, `Set the level to ${rules.name}`, note);
+  creditHeldDeposits(context, accountId);
+  settle(context, accountId);
+  return undefined;
+}
+
+const folded = (text: string): string => text.normalize("NFKD").replaceAll(/\p{M}/gu, "").toLowerCase();

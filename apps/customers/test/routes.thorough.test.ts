@@ -1,0 +1,186 @@
+import { randomBytes } from "node:crypto";
+import { HttpClient } from "@lockstep/gateway/client";
+import { stopProcesses } from "@lockstep/test-kit/processes/program";
+import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
+import { until } from "@lockstep/test-kit/until";
+import { trading } from "@lockstep/trading/feature";
+import { access, accounts, type ApplicationNode, defineApplication } from "lockstep";
+import { Webhook } from "standardwebhooks";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { startNodeInProcess } from "../../host/test/node-in-process.ts";
+import { customers, depositAddresses } from "../feature.ts";
+import { BankAccount, CUSTOMER_IBAN, VENUE_IBAN } from "../testing/bank-account.ts";
+import { Mailbox } from "../testing/visitor.ts";
+
+const [EUR, BTC] = [1, 2];
+const SECRET = randomBytes(32).toString("base64");
+const mailbox = new Mailbox();
+const provider = depositAddresses(async ({ accountId, assetCode }) => `${assetCode}-${accountId}`);
+const features = [accounts, mailbox.feature, trading, access, customers, provider];
+const application = defineApplication({ name: "test", description: "", module: import.meta.url, features });
+
+let node: ApplicationNode;
+let operator: HttpClient<AnyApi>;
+const connect = (key: string, secret?: string) =>
+  new HttpClient<AnyApi>({ urls: [node.url], key, ...(secret && { secret }) });
+const codeOf = (request: Promise<unknown>): Promise<string> =>
+  request.then(
+    () => "OK",
+    ({ code }: { code: string }) => code,
+  );
+
+beforeAll(async () => {
+  vi.stubEnv("LOCKSTEP_VERIFICATION_SECRET", SECRET);
+  node = await startNodeInProcess(application, { demo: false, history: false, signUp: true });
+  operator = connect("dev");
+  await operator.command("access.create-principal", { principalId: 1, name: "Staff", roles: ["operator"] });
+  for (const code of ["EUR", "BTC"]) await operator.command("accounts.create-asset", { code, decimals: 2 });
+  await operator.command("accounts.open-account", { ownerPrincipalId: 2 });
+  await operator.command("customers.set-funding-method", {
+    assetId: EUR,
+    iban: VENUE_IBAN,
+    holder: "Venue",
+    delayS: 0,
+  });
+  await operator.command("customers.set-funding-method", { assetId: BTC });
+});
+afterAll(async () => {
+  vi.unstubAllEnvs();
+  await node.stop();
+  await stopProcesses();
+});
+
+async function signUp(name: string, level = 1) {
+  const { key, secret } = await mailbox.signIn(node.url, `${name}@example.org`, name);
+  const browser = connect(key, secret);
+  const own: { accountId: number }[] = (await browser.query("accounts.my-accounts", {})).accounts;
+  const { accountId } = own[0]!;
+  if (level > 0) await operator.command("customers.set-level", { accountId, level });
+  const newKey = async (...rights: string[]) => {
+    const made = await browser.command("customers.create-key", { accountId, rights });
+    return Object.assign(connect(made.keyId, made.secret), { keyId: made.keyId as string });
+  };
+  return {
+    browser,
+    accountId,
+    own,
+    newKey,
+    destination: { accountId, assetId: EUR, address: CUSTOMER_IBAN },
+  };
+}
+
+test("a visitor gets one new account, however often they sign up, and no account that waits for its owner", async () => {
+  const [first, again] = [await signUp("ann", 0), await signUp("ANN", 0)];
+  expect([first.own, again.own]).toEqual([[{ accountId: 2, suspended: true }], first.own]);
+});
+
+test("without the option, nobody signs up", async () => {
+  const closed = await startNodeInProcess(application, { demo: false, history: false });
+  onTestFinished(() => closed.stop());
+  await expect(mailbox.signIn(closed.url, "eve@example.org", "Eve")).rejects.toThrow(
+    /does not take sign-ups/,
+  );
+});
+
+test("an old session can neither withdraw nor add a destination, key or passkey", async () => {
+  const { browser, accountId, destination } = await signUp("ben");
+  const clock = vi
+    .spyOn(node.gateway.app.authenticator, "nowMs", "get")
+    .mockReturnValue(Date.now() + 301_000);
+  onTestFinished(() => clock.mockRestore());
+  const requests = [
+    browser.command("customers.withdraw", { ...destination, amount: 100 }),
+    browser.command("customers.save-destination", { ...destination, holder: "Thief" }),
+    browser.command("customers.create-key", { accountId, rights: ["moveMoney"] }),
+    browser.command("passkeys.challenge", {}),
+  ];
+  expect(new Set(await Promise.all(requests.map(codeOf)))).toEqual(new Set(["SIGN_IN_AGAIN"]));
+});
+
+test("a key withdraws only with that right, and adds no destination or key", async () => {
+  const [{ browser, accountId, destination, newKey }, other] = [await signUp("cem"), await signUp("dee")];
+  const [trader, payer] = [await newKey("read", "trade"), await newKey("moveMoney")];
+  const requests = [
+    trader.command("customers.withdraw", { ...destination, amount: 100 }),
+    payer.command("customers.withdraw", { ...other.destination, amount: 100 }),
+    payer.command("customers.save-destination", { ...destination, holder: "Thief" }),
+    payer.command("customers.create-key", { accountId, rights: ["read"] }),
+    other.browser.command("customers.create-key", { accountId, rights: ["read"] }),
+    browser.command("customers.set-level", { accountId, level: 1 }),
+    browser.command("mails.code", { mail: "thief@example.org" }),
+  ];
+  expect(new Set(await Promise.all(requests.map(codeOf)))).toEqual(new Set(["FORBIDDEN"]));
+  expect(await codeOf(other.browser.command("customers.revoke-key", { keyId: payer.keyId }))).toBe(
+    "INVALID_PARAMETER",
+  );
+  expect(await codeOf(payer.command("customers.withdraw", { ...destination, amount: 100 }))).toBe(
+    "NOT_ENOUGH_TO_WITHDRAW",
+  );
+  await browser.command("customers.revoke-key", { keyId: payer.keyId });
+  expect(await codeOf(payer.command("customers.withdraw", { ...destination, amount: 100 }))).toBe(
+    "UNKNOWN_KEY",
+  );
+});
+
+test("a provider's key reports deposits to its addresses, and changes no setting", async () => {
+  const { browser, accountId } = await signUp("fay");
+  const wallet = { accountId, assetId: BTC };
+  const { keyId, secret } = await operator.command("keys", { principalId: 1, rights: ["moveMoney"] });
+  const [custodian, address] = [connect(keyId, secret), `BTC-${accountId}`];
+  await browser.command("customers.request-deposit-address", wallet);
+  await until(
+    async () => (await browser.query("customers.deposit-instructions", wallet)).address === address,
+    "the address",
+  );
+  await custodian.command("customers.report-deposit", {
+    address,
+    assetId: BTC,
+    amount: 5,
+    reference: "tx",
+    status: "credited",
+  });
+  expect(await browser.query("accounts.balance", wallet)).toMatchObject({ free: 5 });
+  expect(await codeOf(custodian.command("customers.set-funding-method", { assetId: EUR }))).toBe("FORBIDDEN");
+});
+
+test("the verification provider's newest signed decision sets the level", async () => {
+  const { browser, accountId } = await signUp("gil", 0);
+  const decide = async (
+    level: number,
+    agoMs: number,
+    secret = SECRET,
+    sent = new Date(),
+  ): Promise<unknown[]> => {
+    const body = JSON.stringify({ timestamp: new Date(Date.now() - agoMs), data: { accountId, level } });
+    const headers = {
+      "content-type": "application/json",
+      "webhook-id": "case-1",
+      "webhook-timestamp": String(Math.floor(sent.getTime() / 1_000)),
+      "webhook-signature": new Webhook(secret).sign("case-1", sent, body),
+    };
+    const { status } = await fetch(`${node.url}/v1/customers/verification`, {
+      method: "POST",
+      headers,
+      body,
+    });
+    return [status, (await browser.query("customers.customer", { accountId })).level];
+  };
+  expect(await decide(1, 0, randomBytes(32).toString("base64"))).toEqual([401, 0]);
+  expect(await decide(1, 0, SECRET, new Date(0))).toEqual([401, 0]);
+  expect(await decide(1, 0)).toEqual([200, 1]);
+  expect(await decide(0, 60_000)).toEqual([200, 1]);
+});
+
+test("equal transfers are each credited once, from overlapping statements in all formats at the same time", async () => {
+  const { browser, accountId } = await signUp("hal");
+  const [wallet, bank] = [{ accountId, assetId: EUR }, new BankAccount()];
+  const { reference } = await browser.query("customers.deposit-instructions", wallet);
+  const files = (["csv", "camt", "mt940", "camt", "csv"] as const).map((format) => {
+    bank.book(100, reference);
+    return Buffer.from(bank.statement(format)).toString("base64");
+  });
+  await Promise.all(
+    files.map((file) => operator.command("customers.upload-statement", { assetId: EUR, file })),
+  );
+  expect(await browser.query("accounts.balance", wallet)).toMatchObject({ free: 500 });
+});

@@ -1,0 +1,17 @@
+import type { SystemSimulation } from "@lockstep/test-kit/system/scenario";
+import { BOOKS, customersScenario } from "./customers.ts";
+
+export const system: SystemSimulation = {
+  scenarios: [customersScenario],
+  mutants: [
+    {
+      name: "a statement whose second equal transfer of a day passes as known",
+      scenario: "customers",
+      invariant: BOOKS,
+      edits: [
+        { module: "/service/statements.js", from: "row.bankId === bankId", to: "true" },
+        { module: "/service/statements.js", from: ">= occurrence", to: "> 0" },
+      ],
+    },
+  ],
+};
