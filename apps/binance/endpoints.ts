@@ -1,4 +1,12 @@
 import { account, commission, orderLimits, tradeFees } from "./account/account.ts";
+import {
+  coins,
+  depositAddress,
+  depositHistory,
+  fiatOrders,
+  withdraw,
+  withdrawalHistory,
+} from "./account/wallet.ts";
 import type { Endpoint } from "./requests/binance-request.ts";
 import { exchangeInfo, myFilters } from "./markets/exchange-info.ts";
 import { klines } from "./markets/klines.ts";
@@ -79,14 +87,17 @@ const ROWS: readonly Row[] = [
 /** Operations of `/api/v3` and of the WebSocket API. */
 export const spotEndpoints: readonly Endpoint[] = ROWS.map(toEndpoint);
 
-/**
- * Operations of `/sapi/v1` that clients call before they trade. The exchange has neither margin trading nor a wallet.
- */
+/** Operations of `/sapi/v1`: the wallet, and what clients call before they trade. */
 export const walletEndpoints: readonly Endpoint[] = (
   [
     ["GET", "system/status", "public", async () => ({ status: 0, msg: "normal" })],
     ["GET", "asset/tradeFee", "read", tradeFees],
-    ["GET", "capital/config/getall", "read", nothing],
+    ["GET", "capital/config/getall", "read", coins],
+    ["GET", "capital/deposit/address", "read", depositAddress],
+    ["GET", "capital/deposit/hisrec", "read", depositHistory],
+    ["POST", "capital/withdraw/apply", "write", withdraw],
+    ["GET", "capital/withdraw/history", "read", withdrawalHistory],
+    ["GET", "fiat/orders", "read", fiatOrders],
     ["GET", "margin/allPairs", "public", nothing],
     ["GET", "margin/isolated/allPairs", "public", nothing],
   ] as const satisfies readonly Row[]

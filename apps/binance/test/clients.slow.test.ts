@@ -72,6 +72,10 @@ async function fill(): Promise<void> {
     makerFeePpm: 200,
     takerFeePpm: 500,
   });
+  const rights = { mayDeposit: true, mayTrade: true, mayWithdraw: true, isTrusted: true, limits: [] };
+  await send("customers/define-level", { level: 1, name: "Bot", ...rights });
+  const bank = { iban: "DE89370400440532013000", holder: "Venue", feeAmount: 1_00, feeAccountId: 1 };
+  await send("customers/set-funding-method", { assetId: 1, ...bank });
   const terms = {
     type: "limit",
     timeInForce: "goodTillCancelled",
@@ -87,7 +91,15 @@ async function fill(): Promise<void> {
 async function newTrader(principalId: number): Promise<{ readonly KEY: string; readonly SECRET: string }> {
   await send("access/create-principal", { principalId, roles: ["trader"], name: "A bot", subject: "" });
   const { accountId } = await send("accounts/open-account", { ownerPrincipalId: principalId });
-  await send("accounts/deposit", { accountId, assetId: 1, amount: 100_000_00 });
+  await send("customers/enrol-customer", { accountId, name: "A bot", level: 1 });
+  const day = new Date().toISOString().slice(0, 10);
+  await send("customers/book-statement-entry", {
+    accountId,
+    assetId: 1,
+    amount: 100_000_00,
+    day,
+    contentId: principalId,
+  });
   const { keyId, secret } = await send("keys", { principalId });
   return { KEY: String(keyId), SECRET: String(secret) };
 }

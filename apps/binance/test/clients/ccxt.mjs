@@ -129,6 +129,28 @@ await run(
       const { info } = await exchange.fetchBalanceWs(); // It parses balances of futures alone.
       check(info.canTrade && info.balances.length === 2, info);
     },
+    async fetchCurrencies() {
+      const { USD, BTC } = await exchange.fetchCurrencies();
+      check(USD.fee === 1 && USD.withdraw && USD.type === "fiat" && !BTC.deposit, [USD, BTC]);
+    },
+    async fetchDepositAddress() {
+      const { address, tag } = await exchange.fetchDepositAddress("USD");
+      check(address === "DE89370400440532013000" && tag.startsWith("RF"), [address, tag]);
+    },
+    async fetchDeposits() {
+      for (const [deposit] of [await exchange.fetchDeposits(), await exchange.fetchDeposits("USD")]) {
+        check(deposit.amount === 100_000 && deposit.status === "ok", deposit);
+      }
+    },
+    async "withdraw, fetchWithdrawals"() {
+      const { id } = await exchange.withdraw("USD", 25.5, "NL91ABNA0417164300");
+      for (const [found] of [await exchange.fetchWithdrawals(), await exchange.fetchWithdrawals("USD")]) {
+        check(
+          found.id === id && found.amount === 24.5 && found.fee.cost === 1 && found.status === "pending",
+          found,
+        );
+      }
+    },
     async "cancelAllOrders (DELETE openOrders)"() {
       await place(60_000);
       await place(60_001);
