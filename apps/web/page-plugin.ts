@@ -38,7 +38,7 @@ export interface PageOptions {
  * Serves a built page and, below `/assets/`, the files of all built pages.
  *
  * @param content the features whose screens the page has, by the names of their folders in `apps`; `"contract"` for
- *   the page that is generated from the cluster's contracts; `"exchange"` for the screens of all features in the build
+ *   the page that is generated from the cluster's contracts; `"exchange"` for the screens of the products in the build
  */
 export function pagePlugin(
   content: PageContent,
@@ -97,7 +97,7 @@ async function readPage(
   const built = await readEntries();
   if (built?.scripts["ui"] === undefined) return {}; // `npm start` may still be replacing an earlier release's page.
   const { screens, scripts } = built;
-  const names = content === "exchange" ? Object.keys(screens) : content;
+  const names = content === "exchange" ? ["theatre", "trading"].filter((name) => name in screens) : content;
   if (!names.every((name) => Object.hasOwn(screens, name))) return {};
   const { entries, head, scriptSources } = uiFiles.additions(built);
   const all = [

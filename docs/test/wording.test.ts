@@ -25,7 +25,8 @@ const RETIRED: readonly (readonly [paraphrase: RegExp, term: string])[] = [
 /** Texts that keep a retired term, because programs or stored data depend on them. */
 const FIXED_TEXTS: readonly string[] = [
   "given back", // A column of the CSV that `lockstep takings` prints.
-  "too many mails were waiting", // Stored in the ticket office's state.
+  "sign-in by mail", // A secret is derived from it.
+"too many mails were waiting", // Stored in the ticket office's state.
 ];
 
 /** Imports by which a source declares options of a command line, or messages and fields of a contract. */

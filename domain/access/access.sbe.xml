@@ -164,6 +164,13 @@
     <data name="label" id="4" description="label for the identity, such as the name of a phone; may be empty" type="utf8Max100"/>
     <data name="publicKey" id="5" description="public key of a passkey, in COSE format; empty for other kinds" type="dataMax1024"/>
   </sbe:message>
+  <sbe:message name="SignUp" id="13" description="Adds a trader for a visitor whose identity a gateway has verified. A tenth of the principals is kept for operators to add." sinceVersion="5" blockLength="1">
+    <field name="kind" id="1" description="kind of the identity" type="IdentityKind"/>
+    <data name="name" id="2" description="display name" type="utf8Max100"/>
+    <data name="identity" id="3" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
+    <data name="label" id="4" description="label for the identity, such as the name of a phone; may be empty" type="utf8Max100"/>
+    <data name="publicKey" id="5" description="public key of a passkey, in COSE format; empty for other kinds" type="dataMax1024"/>
+  </sbe:message>
   <sbe:message name="UnlinkIdentity" id="7" description="Removes an identity. Sessions that began with it lose the principal's roles at once. Operators may remove any, others their own." sinceVersion="3" blockLength="1">
     <field name="kind" id="1" description="kind of the identity" type="IdentityKind"/>
     <data name="identity" id="2" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
@@ -318,13 +325,14 @@
       <data name="label" id="3" description="label for the identity, such as the name of a phone; may be empty" type="utf8Max100"/>
     </group>
   </sbe:message>
-  <sbe:message name="BrowserSessionDetails" id="66" description="A browser session." sinceVersion="3" blockLength="14">
+  <sbe:message name="BrowserSessionDetails" id="66" description="A browser session." sinceVersion="3" blockLength="22">
     <field name="principalId" id="1" description="the principal; 0 if the identity is linked to none" type="u32"/>
     <field name="roles" id="2" description="the actions that the principal may take; none for a disabled one" type="Roles"/>
     <field name="kind" id="3" description="kind of the identity" type="IdentityKind"/>
     <field name="endsAt" id="4" description="time at which the session ends (microseconds since 1970)" type="u53"/>
-    <data name="identity" id="5" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
-    <data name="name" id="6" description="name of the principal; empty without one" type="utf8Max100"/>
+    <field name="beganAtUs" id="5" description="time of the sign-in (microseconds since 1970)" type="u53Optional" presence="optional" sinceVersion="5"/>
+    <data name="identity" id="6" description="the email address; the id of the passkey; or the provider's issuer, a space and its subject" type="utf8Max500"/>
+    <data name="name" id="7" description="name of the principal; empty without one" type="utf8Max100"/>
   </sbe:message>
   <sbe:message name="FixSessionState" id="220" description="The session is open." sinceVersion="3" blockLength="52">
     <field name="epoch" id="1" description="number of times that the session was opened; only the last gateway may record" type="u32"/>

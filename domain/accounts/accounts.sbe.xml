@@ -17,6 +17,7 @@
     </enum>
     <type name="u53Optional" primitiveType="uint64" presence="optional" maxValue="9007199254740991"/>
     <type name="ascii128" primitiveType="char" length="128" characterEncoding="US-ASCII"/>
+    <type name="u32Optional" primitiveType="uint32" presence="optional"/>
     <composite name="utf8Max200">
       <type name="length" primitiveType="uint32" maxValue="200"/>
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
@@ -27,7 +28,6 @@
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
     </composite>
     <type name="ascii32Optional" primitiveType="char" length="32" presence="optional" characterEncoding="US-ASCII"/>
-    <type name="u32Optional" primitiveType="uint32" presence="optional"/>
     <type name="idOptional" primitiveType="uint64" presence="optional" maxValue="9007199254740991" semanticType="id"/>
     <composite name="groupSizeMax2000">
       <type name="blockLength" primitiveType="uint16"/>
@@ -135,11 +135,19 @@
     <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
     <field name="reference" id="4" description="id of the payment at the bank or provider, unique among all deposits" type="ascii128"/>
   </sbe:message>
-  <sbe:message name="RequestWithdrawal" id="10" description="Holds free money of an account, and has the provider pay it out. Beyond the day's limit it waits for an approval." sinceVersion="4" blockLength="16">
+  <sbe:message name="ReverseDeposit" id="15" description="Takes back free money of a deposit that the bank or provider has reversed. Withdrawal limits and hooks do not apply." sinceVersion="5" blockLength="144">
     <field name="accountId" id="1" description="the account" type="u32"/>
     <field name="assetId" id="2" description="the asset" type="u32"/>
     <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
-    <data name="destination" id="4" description="destination bank account or address, in the provider's format" type="utf8Max200"/>
+    <field name="reference" id="4" description="reference of the deposit" type="ascii128"/>
+  </sbe:message>
+  <sbe:message name="RequestWithdrawal" id="10" description="Holds free money of an account, and has the provider pay it out. Beyond the day's limit it waits for an approval." sinceVersion="4" blockLength="21">
+    <field name="accountId" id="1" description="the account" type="u32"/>
+    <field name="assetId" id="2" description="the asset" type="u32"/>
+    <field name="amount" id="3" description="more than zero (minor units of the asset)" type="u53"/>
+    <field name="isManual" id="4" description="true if staff pay it and then resolve it, without the provider; only for extensions" type="bool" presence="optional" sinceVersion="5"/>
+    <field name="requestedBy" id="5" description="the principal that asked for it, and so cannot approve it; only for extensions" type="u32Optional" presence="optional" sinceVersion="5"/>
+    <data name="destination" id="6" description="destination bank account or address, in the provider's format" type="utf8Max200"/>
   </sbe:message>
   <sbe:message name="ApproveWithdrawalRequest" id="11" description="Lets the provider pay a withdrawal that awaits an approval. The principal that requested it may not approve it." sinceVersion="4" blockLength="8">
     <field name="withdrawalId" id="1" description="the withdrawal" type="id"/>
@@ -149,7 +157,7 @@
     <field name="withdrawalId" id="2" description="the withdrawal" type="id"/>
     <data name="note" id="3" description="reason, for the owner of the account" type="utf8Max300"/>
   </sbe:message>
-  <sbe:message name="ResolveWithdrawal" id="13" description="Records what the provider reports: an unknown withdrawal has completed or failed, or a completed one was returned." sinceVersion="4" blockLength="9">
+  <sbe:message name="ResolveWithdrawal" id="13" description="Records what the provider reports: an unknown or manual withdrawal has completed or failed, or a completed one was returned." sinceVersion="4" blockLength="9">
     <field name="withdrawalId" id="1" description="the withdrawal" type="id"/>
     <field name="status" id="2" description="completed, failed or returned" type="WithdrawalStatus"/>
     <data name="note" id="3" description="the provider's reference of the payment, or the reason why it was not made" type="utf8Max300"/>

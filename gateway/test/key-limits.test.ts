@@ -32,7 +32,7 @@ const TABLE: readonly Row[] = [
     right: "moveMoney",
     roles: ["operator"],
     requests: {
-      accounts: "deposit credit-deposit resolve-withdrawal hold-funds release-funds issue-asset redeem-asset",
+      accounts: "deposit credit-deposit reverse-deposit resolve-withdrawal hold-funds release-funds issue-asset redeem-asset",
     },
   },
   { right: "moveMoney", roles: ["operator", "clerk"], requests: { accounts: "withdraw" } },
@@ -68,7 +68,7 @@ const TABLE: readonly Row[] = [
   { right: "read", roles: [], requests: { access: "api-key browser-session" } }, // For gateways alone.
 ];
 /** Commands that no key can send with any right: only gateways may, or people for themselves. */
-const OF_PEOPLE = ["unlink-identity", "begin-browser-session", "end-browser-session"].map(
+const OF_PEOPLE = ["unlink-identity", "sign-up", "begin-browser-session", "end-browser-session"].map(
   (name) => `access.${name}`,
 );
 

@@ -212,7 +212,7 @@ const requestsOf = ({ exchange, caller }: BinanceRequest): Requests => new Reque
 async function coinsOf(request: BinanceRequest): Promise<Coin[]> {
   if (request.exchange.cluster.catalog.protocol("customers") === undefined) return [];
   const own = requestsOf(request);
-  const { methods = [] } = (await unless([INACTIVE], own.ask("customers.funding-methods", {}))) ?? {};
+  const { methods = [] } = (await unless(INACTIVE, own.ask("customers.funding-methods", {}))) ?? {};
   if (methods.length === 0) return [];
   const assets = await allAssets({ query: (path, fields) => own.ask(path, fields as never) });
   return assets.map((asset) => ({ ...asset, ...methods.find(({ assetId }) => assetId === asset.assetId) }));

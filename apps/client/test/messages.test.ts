@@ -8,7 +8,8 @@ import { kioskContract } from "../../../gateway/test/fixtures/kiosk-contract.ts"
 import type { exchange, LockstepApi } from "../index.ts";
 
 const { protocols, projections = [] } = application;
-const all = [...protocols, ...projections.map(({ protocol }) => protocol)];
+// An extension gets its types from `ExtendedApi`.
+const all = [...protocols, ...projections.map(({ protocol }) => protocol)].filter(({ contract }) => !contract.name.startsWith("customers"));
 
 test.each(all.map(({ contract }) => contract))("each message and enum of $name has its name", (contract) => {
   const path = ["../../gateway", "../trading", "../theatre"]

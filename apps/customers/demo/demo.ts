@@ -1,4 +1,5 @@
-import { builtInRejections, REJECTED_TEMPLATE_ID } from "@lockstep/domain/contract/contract";
+import {  REJECTED_TEMPLATE_ID } from "@lockstep/domain/contract/contract";
+import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { ClientChannel } from "@lockstep/domain/contract/service";
 import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
@@ -50,7 +51,7 @@ async function send(channel: ClientChannel, name: string, fields: object): Promi
   const reply = viewOf(await channel.request(protocol.contract.schemaId, buffer.copy()));
   if (reply.getUint16(2, true) !== REJECTED_TEMPLATE_ID) return;
   const { code } = protocol.at(reply, 0)!.toJson(reply, 0);
-  if (code !== builtInRejections.Unsupported.code) {
+  if (code !== SystemRejection.UNKNOWN_SCHEMA) {
     throw new Error(`the demo's ${name} was rejected with code ${String(code)}`);
   }
 }

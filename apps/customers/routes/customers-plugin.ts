@@ -37,7 +37,7 @@ function followSignIns(
       method: kind,
       network: networkOf(request.ip),
     };
-    await unless([INACTIVE], new Requests(cluster, GATEWAY).send("customers.note-sign-in", signIn));
+    await unless(INACTIVE, new Requests(cluster, GATEWAY).send("customers.note-sign-in", signIn));
   });
 
   // Otherwise a stolen session could add a passkey, and confirm anything with it.
@@ -45,7 +45,7 @@ function followSignIns(
     const own = new Requests(cluster, request.principal);
     for (const { accountId } of (await own.ask("accounts.my-accounts", {})).accounts) {
       const customer = await unless(
-        [INACTIVE, "NOT_A_CUSTOMER"],
+        [...INACTIVE, "NOT_A_CUSTOMER"],
         own.ask("customers.customer", { accountId }),
       );
       if (customer !== undefined) return checkFresh(request);

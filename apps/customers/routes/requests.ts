@@ -82,13 +82,13 @@ export async function unless<Answer>(
   try {
     return await request;
   } catch (error) {
-    if (error instanceof RejectedError && codes.includes(error.code)) return undefined;
+    if ((error instanceof RejectedError || error instanceof Problem) && codes.includes(error.code)) return undefined;
     throw error;
   }
 }
 
-/** Rejection of every request while the extension is not active. */
-export const INACTIVE = "UNSUPPORTED";
+/** Answers to well-formed requests while the extension is not activated yet, or removed. */
+export const INACTIVE: readonly string[] = ["INVALID_MESSAGE", "UNKNOWN_SCHEMA"];
 
 /** Describes a route for validation and for `/docs`. */
 export function routeSchema(

@@ -156,9 +156,9 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
       { times: 1 },
     );
 
-  async function look(page: Page, name: string): Promise<void> {
+  async function look(page: Page, name: string, heights: readonly [phone: number, desktop: number]): Promise<void> {
     for (const width of [390, 1_440]) {
-      await page.setViewportSize({ width, height: width === 390 ? 2_000 : 1_400 });
+      await page.setViewportSize({ width, height: heights[width === 390 ? 0 : 1] });
       expect(await page.locator("main").evaluate((main) => main.scrollWidth)).toBeLessThanOrEqual(width);
       if (arePicturesWanted) await page.screenshot({ path: join(docs, `${name}-${width}.png`) });
     }
@@ -226,7 +226,7 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     await fact(report, "Owed to account holders").getByText("751.00 EUR").waitFor();
     await report.getByText("No open differences.").waitFor();
     await ann.getByText("Completed").waitFor();
-    await look(ann, "wallet");
+    await look(ann, "wallet", [1_850, 1_400]);
 
     bank.takeBack(payout!);
     bank.takeBack(deposit);
@@ -234,7 +234,7 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     await ann.getByText("Returned by the bank").waitFor();
     await ann.getByText("301.00 EUR of it is owed").waitFor();
     await report.getByText(/Debt from a reversed deposit: .301.00 EUR/).waitFor();
-    await look(staff, "back-office");
+    await look(staff, "back-office", [1_300, 950]);
     await tab(staff, "Account 2");
     await panel(staff, "Movements").getByText("deposit reversed").first().waitFor();
   });

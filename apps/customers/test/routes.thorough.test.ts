@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { HttpClient } from "@lockstep/gateway/client";
-import { stopProcesses } from "@lockstep/test-kit/processes/program";
+import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
 import { until } from "@lockstep/test-kit/until";
 import { trading } from "@lockstep/trading/feature";
@@ -80,6 +80,19 @@ test("without the option, nobody signs up", async () => {
   await expect(mailbox.signIn(closed.url, "eve@example.org", "Eve")).rejects.toThrow(
     /does not take sign-ups/,
   );
+});
+
+test("users sign in and add passkeys before the extension is activated", async () => {
+const data = makeDirectory();
+const before = await startNodeInProcess(defineApplication({ ...application, features: features.slice(0, 4) }), { data, demo: false });
+await new HttpClient({ urls: [before.url], key: "dev" }).command("access.add-user", { name: "Ida", mail: "ida@example.org", roles: ["trader"] });
+await new HttpClient({ urls: [before.url], key: "dev" }).command("accounts.open-account", { ownerPrincipalId: 2 });
+await before.stop();
+const upgraded = await startNodeInProcess(application, { data, demo: false, activate: "manual" });
+onTestFinished(() => upgraded.stop());
+const browser = new HttpClient<AnyApi>({ urls: [upgraded.url], ...(await mailbox.signIn(upgraded.url, "ida@example.org")) });
+await expect(browser.query("customers.funding-methods", {})).rejects.toThrow(/not active yet/);
+expect(await codeOf(browser.command("passkeys.challenge", {}))).toBe("OK");
 });
 
 test("an old session can neither withdraw nor add a destination, key or passkey", async () => {

@@ -26,7 +26,7 @@ type Scenario = ScenarioOf<typeof scenario>;
 const staff = { principalId: 1, roles: Role.Operator };
 const colleague = { principalId: 2, roles: Role.Operator };
 const ann = { principalId: 7, roles: Role.Trader };
-const freshAnn = { principalId: 7, roles: Role.Trader | Role.Gateway, session: 2 };
+const freshAnn = { principalId: 7, roles: Role.Trader | Role.Gateway, session: "fresh" };
 const [HOUSE, ANN, EUR, GOLD] = [1, 2, 1, 2];
 const euros = { accountId: ANN, assetId: EUR };
 const VERIFIED = {
@@ -78,7 +78,7 @@ function venue({ given, when, answer, effect, after }: Scenario) {
 }
 
 const inVenue = (play: (steps: Scenario & ReturnType<typeof venue>) => void) => (): void =>
-  scenario((each) => play({ ...each, ...venue(each) }));
+  scenario((each) => play(Object.assign(each, venue(each))));
 
 describe("a level", () => {
   test(
@@ -283,7 +283,7 @@ describe("a withdrawal", () => {
       enter(500);
       given(staff, "SetWithdrawalLimit", { assetId: EUR, amount: 0 });
       given(staff, "ApproveWithdrawal", { ...euros, amount: 500 });
-      const freshStaff = { ...staff, roles: Role.Operator | Role.Gateway, session: 2 };
+      const freshStaff = { ...staff, roles: Role.Operator | Role.Gateway, session: "fresh" };
       const { withdrawalId } = given(freshStaff, "StartWithdrawal", {
         ...euros,
         amount: 100,

@@ -32,7 +32,7 @@ const TABLE: readonly (readonly [Rule, channels: string])[] = [
   [
     needs(["operator"], "read"),
     `accounts.balances accounts.withdrawals exchange.orders exchange.balances exchange.order-names
-      exchange.worked-orders ticketing.payments`,
+      exchange.worked-orders ticketing.payments customers.deposits customers.records`,
   ],
   [needs(OFFICE, "read"), "ticketing.books ticketing.customer"],
   [(holder) => needs(OFFICE, "read")(holder) && undefined, "ticketing.orders"],

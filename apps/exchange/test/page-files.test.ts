@@ -18,7 +18,7 @@ const filesOf = (html: string): string[] =>
   Array.from(html.matchAll(/(?:src|href)="(\/assets\/[^"]+)"/g), ([, path]) => path!);
 
 test("the first load is at most 47 KB, before the parts that come later", async () => {
-  const files = filesOf(await served(["trading", "theatre"]));
+  const files = filesOf(await served(["trading", "theatre", "customers"]));
   expect(files.length).toBeGreaterThan(2);
   const bytes = files.reduce((sum, path) => sum + statSync(join(builtPage, `${path}.gz`)).size, 0);
   expect(bytes).toBeLessThan(47_000);

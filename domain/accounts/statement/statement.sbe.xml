@@ -43,6 +43,7 @@
       <validValue name="Refund" description="refund of tickets">7</validValue>
       <validValue name="TradeBusted" description="reversal of a trade that an operator busted">8</validValue>
       <validValue name="WithdrawalReturned" description="withdrawal that came back">9</validValue>
+      <validValue name="DepositReversed" description="deposit that the bank or provider took back">10</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
       <validValue name="Forbidden" description="Your roles do not allow this request.">1</validValue>
