@@ -26,7 +26,7 @@ const RETIRED: readonly (readonly [paraphrase: RegExp, term: string])[] = [
 const FIXED_TEXTS: readonly string[] = [
   "given back", // A column of the CSV that `lockstep takings` prints.
   "sign-in by mail", // A secret is derived from it.
-"too many mails were waiting", // Stored in the ticket office's state.
+  "too many mails were waiting", // Stored in the ticket office's state.
 ];
 
 /** Imports by which a source declares options of a command line, or messages and fields of a contract. */

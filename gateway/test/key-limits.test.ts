@@ -32,7 +32,8 @@ const TABLE: readonly Row[] = [
     right: "moveMoney",
     roles: ["operator"],
     requests: {
-      accounts: "deposit credit-deposit reverse-deposit resolve-withdrawal hold-funds release-funds issue-asset redeem-asset",
+      accounts:
+        "deposit credit-deposit reverse-deposit resolve-withdrawal hold-funds release-funds issue-asset redeem-asset",
     },
   },
   { right: "moveMoney", roles: ["operator", "clerk"], requests: { accounts: "withdraw" } },

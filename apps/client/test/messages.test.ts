@@ -9,7 +9,9 @@ import type { exchange, LockstepApi } from "../index.ts";
 
 const { protocols, projections = [] } = application;
 // An extension gets its types from `ExtendedApi`.
-const all = [...protocols, ...projections.map(({ protocol }) => protocol)].filter(({ contract }) => !contract.name.startsWith("customers"));
+const all = [...protocols, ...projections.map(({ protocol }) => protocol)].filter(
+  ({ contract }) => !contract.name.startsWith("customers"),
+);
 
 test.each(all.map(({ contract }) => contract))("each message and enum of $name has its name", (contract) => {
   const path = ["../../gateway", "../trading", "../theatre"]

@@ -1,4 +1,4 @@
-import {  REJECTED_TEMPLATE_ID } from "@lockstep/domain/contract/contract";
+import { REJECTED_TEMPLATE_ID } from "@lockstep/domain/contract/contract";
 import { SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import type { ClientChannel } from "@lockstep/domain/contract/service";

@@ -88,5 +88,11 @@ export function usePages<Cursor>(): [Cursor | undefined, (next: Cursor | undefin
 export const LAST_ROW = 49;
 
 export function Failure({ error }: { readonly error: Error | undefined }): JSX.Element | null {
-  return error === undefined ? null : <p class="warning">{error.message}</p>;
+  if (error === undefined) return null;
+  const isInactive = (error as { readonly code?: string }).code === "UNKNOWN_SCHEMA";
+  return (
+    <p class="warning">
+      {isInactive ? "An operator must first run: lockstep upgrade activate customers 1" : error.message}
+    </p>
+  );
 }

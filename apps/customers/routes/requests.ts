@@ -82,7 +82,9 @@ export async function unless<Answer>(
   try {
     return await request;
   } catch (error) {
-    if ((error instanceof RejectedError || error instanceof Problem) && codes.includes(error.code)) return undefined;
+    if ((error instanceof RejectedError || error instanceof Problem) && codes.includes(error.code)) {
+      return undefined;
+    }
     throw error;
   }
 }

@@ -156,7 +156,11 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
       { times: 1 },
     );
 
-  async function look(page: Page, name: string, heights: readonly [phone: number, desktop: number]): Promise<void> {
+  async function look(
+    page: Page,
+    name: string,
+    heights: readonly [phone: number, desktop: number],
+  ): Promise<void> {
     for (const width of [390, 1_440]) {
       await page.setViewportSize({ width, height: heights[width === 390 ? 0 : 1] });
       expect(await page.locator("main").evaluate((main) => main.scrollWidth)).toBeLessThanOrEqual(width);

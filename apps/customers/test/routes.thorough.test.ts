@@ -83,16 +83,28 @@ test("without the option, nobody signs up", async () => {
 });
 
 test("users sign in and add passkeys before the extension is activated", async () => {
-const data = makeDirectory();
-const before = await startNodeInProcess(defineApplication({ ...application, features: features.slice(0, 4) }), { data, demo: false });
-await new HttpClient({ urls: [before.url], key: "dev" }).command("access.add-user", { name: "Ida", mail: "ida@example.org", roles: ["trader"] });
-await new HttpClient({ urls: [before.url], key: "dev" }).command("accounts.open-account", { ownerPrincipalId: 2 });
-await before.stop();
-const upgraded = await startNodeInProcess(application, { data, demo: false, activate: "manual" });
-onTestFinished(() => upgraded.stop());
-const browser = new HttpClient<AnyApi>({ urls: [upgraded.url], ...(await mailbox.signIn(upgraded.url, "ida@example.org")) });
-await expect(browser.query("customers.funding-methods", {})).rejects.toThrow(/not active yet/);
-expect(await codeOf(browser.command("passkeys.challenge", {}))).toBe("OK");
+  const data = makeDirectory();
+  const before = await startNodeInProcess(
+    defineApplication({ ...application, features: features.slice(0, 4) }),
+    { data, demo: false },
+  );
+  await new HttpClient({ urls: [before.url], key: "dev" }).command("access.add-user", {
+    name: "Ida",
+    mail: "ida@example.org",
+    roles: ["trader"],
+  });
+  await new HttpClient({ urls: [before.url], key: "dev" }).command("accounts.open-account", {
+    ownerPrincipalId: 2,
+  });
+  await before.stop();
+  const upgraded = await startNodeInProcess(application, { data, demo: false, activate: "asked" });
+  onTestFinished(() => upgraded.stop());
+  const browser = new HttpClient<AnyApi>({
+    urls: [upgraded.url],
+    ...(await mailbox.signIn(upgraded.url, "ida@example.org")),
+  });
+  expect(await codeOf(browser.query("customers.funding-methods", {}))).toBe("UNKNOWN_SCHEMA");
+  expect(await codeOf(browser.command("passkeys.challenge", {}))).toBe("OK");
 });
 
 test("an old session can neither withdraw nor add a destination, key or passkey", async () => {

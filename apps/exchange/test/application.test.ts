@@ -17,13 +17,16 @@ test("services and projections have the order of the released builds, which is p
     "accounts",
     "exchange",
     "ticketing",
-    "access", "customers"]);
+    "access",
+    "customers",
+  ]);
   expect(application.services().map(({ schemaId }) => schemaId)).toEqual([1, 2, 3, 4, 394]);
   expect(application.projections!.map(({ name }) => name)).toEqual([
     "exchange-history",
     "statement",
     "positions",
-    "ticketing-history", "customers-history",
+    "ticketing-history",
+    "customers-history",
   ]);
 });
 

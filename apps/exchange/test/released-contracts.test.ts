@@ -24,7 +24,11 @@ function partsOf(members: Readonly<Record<string, Versioned>> = {}): readonly un
     .map(([name, { fields }]) => [name, partsOf(fields)]);
 }
 
-test.each(Object.keys(RELEASED).map((name) => [name, application.protocols.find(({ contract }) => contract.name === name)!.contract] as const))(
+test.each(
+  Object.keys(RELEASED).map(
+    (name) => [name, application.protocols.find(({ contract }) => contract.name === name)!.contract] as const,
+  ),
+)(
   "%s marks each message and field that is newer than version 2: without since, stored data would not open",
   (name, { commands, queries, replies, events, timers }: Contract) => {
     const parts = [commands, queries, replies, events, timers].map((section) => partsOf(section as never));

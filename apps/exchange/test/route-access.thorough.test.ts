@@ -62,15 +62,18 @@ const TABLE: readonly (readonly [Rule, routes: string])[] = [
   [() => undefined, "GET /v1/ws /ws /ws/* /stream /stream/ws/* /ws-api/v3"],
   [({ isSession = false }) => isSession, "POST /v1/passkeys/challenge"],
   [({ isSession }) => (isSession ? undefined : false), "POST /v1/passkeys"],
-// Sign-up is closed here, and no user has come by it.
-[noOne, "POST /v1/session/new-passkey-challenge /v1/session/new-passkey /v1/mails/code /v1/mails"],
-[everyone, "GET /v1/customers/provider"],
-[needs(["operator"], "moveMoney"), "POST /v1/customers/withdraw"],
-[({ isSession, role }) => isSession === true && role === "operator", "POST /v1/customers/save-destination"],
-[({ isSession, role }) => isSession === true && role === "operator" && undefined, "POST /v1/customers/create-key"],
-[({ isSession, role }) => isSession === true && TRADERS.includes(role!), "POST /v1/customers/revoke-key"],
-[needs(["operator"], "moveMoney"), "POST /v1/customers/upload-statement"],
-[needs(["operator"], "moveMoney"), "GET /v1/customers/payment-file"],
+  // Sign-up is closed here, and no user has come by it.
+  [noOne, "POST /v1/session/new-passkey-challenge /v1/session/new-passkey /v1/mails/code /v1/mails"],
+  [everyone, "GET /v1/customers/provider"],
+  [needs(["operator"], "moveMoney"), "POST /v1/customers/withdraw"],
+  [({ isSession, role }) => isSession === true && role === "operator", "POST /v1/customers/save-destination"],
+  [
+    ({ isSession, role }) => isSession === true && role === "operator" && undefined,
+    "POST /v1/customers/create-key",
+  ],
+  [({ isSession, role }) => isSession === true && TRADERS.includes(role!), "POST /v1/customers/revoke-key"],
+  [needs(["operator"], "moveMoney"), "POST /v1/customers/upload-statement"],
+  [needs(["operator"], "moveMoney"), "GET /v1/customers/payment-file"],
   [({ role, limit }) => role === "operator" && limit === undefined, "POST /v1/keys"],
   [
     ({ role, limit }) => role === "operator" && limit === undefined,
@@ -190,9 +193,9 @@ const WRONG_BINANCE_SIGNATURE = '"code":-1022';
 
 const FIELDS: Readonly<Record<string, object>> = {
   "/v1/keys": { principalId: 2 },
-"/v1/customers/withdraw": { accountId: 1, assetId: 1, amount: 1, address: "x" },
-"/v1/customers/save-destination": { accountId: 1, assetId: 1, address: "x" },
-"/v1/customers/create-key": { accountId: 1, rights: ["read"] },
+  "/v1/customers/withdraw": { accountId: 1, assetId: 1, amount: 1, address: "x" },
+  "/v1/customers/save-destination": { accountId: 1, assetId: 1, address: "x" },
+  "/v1/customers/create-key": { accountId: 1, rights: ["read"] },
   "/v1/ticketing/scan": { code: "x" },
   "/v1/ticketing/prove": { accountId: 1, proof: "x" },
   "/v1/ticketing/proof-challenge": { accountId: 1 },

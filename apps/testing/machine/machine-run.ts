@@ -213,8 +213,10 @@ export class MachineRun {
     try {
       if (isOfHistory(this.tested, message)) {
         // A test may list only the protocols that it uses, and so lack those that guard other projections.
-const projections = this.tested.projections!.filter(({ protocol }) => protocol.contract.schemaId === view.getUint16(4, true));
-const guard = historyGuards({ ...this.tested, projections })(view);
+        const projections = this.tested.projections!.filter(
+          ({ protocol }) => protocol.contract.schemaId === view.getUint16(4, true),
+        );
+        const guard = historyGuards({ ...this.tested, projections })(view);
         const verdict = guard && this.machine.query(viewOf(guard), 0, guard.byteLength, principalId, roles);
         if (verdict && viewOf(verdict).getUint16(2, true) === REJECTED_TEMPLATE_ID) return verdict.slice();
         return this.history!.query(message, principalId, roles, this.nowUs).slice();
