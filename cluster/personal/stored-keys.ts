@@ -116,11 +116,17 @@ export function carryKeyrings(sources: readonly string[], into: string): void {
   }
 }
 
-/** Copies the first keyring into memory, and fills its holes from the others. */
+/** Copies the first keyring into memory, fills its holes from the others, and destroys the keys that any has destroyed. */
 function merged(copies: readonly Keyring[], into: string): Keyring {
   const keyring = Keyring.from(into, copies[0].bytesOf());
   for (const copy of copies) {
     for (const page of keyring.damagedPages) keyring.absorb(page, copy.bytesOf(page));
+  }
+  for (const copy of copies.slice(1)) {
+    keyring.destroy({
+      count: copy.storedCount,
+      isDestroyed: (number) => copy.key(number) === undefined && !copy.isHole(number),
+    });
   }
   return keyring;
 }

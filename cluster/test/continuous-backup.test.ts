@@ -6,6 +6,7 @@ import { DAY_MS, listBases, readManifest } from "../backup/bases.ts";
 import { fetchKeyrings, sendKeyring } from "../backup/keyring-copy.ts";
 import { chunkName, firstIndexOf, listChunksFrom } from "../backup/log-chunks.ts";
 import { Keyring } from "../personal/keyring.ts";
+import { carryKeyrings } from "../personal/stored-keys.ts";
 import { BackedUpMember } from "./backup-rig.ts";
 
 let store: MemoryObjectStore;
@@ -155,4 +156,15 @@ test("an erased key leaves the store, and the late write of a deposed leader doe
   await sendKeyring(store, keyring, () => true);
   expect([...store.objects.values()].some((bytes) => Buffer.from(bytes).includes(key))).toBe(false);
   expect(await store.list("keys/")).toHaveLength(3);
+});
+
+test("an erasure that only a surviving disk knows holds in a restore with that disk", () => {
+  const [disk, backup, into] = [makeDirectory(), makeDirectory(), makeDirectory()];
+  const keyring = Keyring.create(disk);
+  carryKeyrings([disk], backup);
+  keyring.destroy({ count: 3, isDestroyed: (number) => number === 2 });
+  keyring.save();
+  carryKeyrings([backup, disk], into);
+  const copy = Keyring.open(into, keyring.id)!;
+  expect([1, 2, 3].map((number) => copy.key(number))).toEqual([keyring.key(1), undefined, keyring.key(3)]);
 });
