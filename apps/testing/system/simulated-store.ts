@@ -40,8 +40,9 @@ export class SimulatedStore {
     const caller = current!;
     const { host = caller.host } = this.#trouble;
     const condition = host === caller.host ? this.#trouble.condition : "good";
-    const isHit = this.#random.chance(0.4);
-    const delayUs = 1_000 + this.#random.below(condition === "slow" && isHit ? 4 * TIMEOUT_US : 50_000);
+    // Most reads succeed, so that a node gets as far as its next write.
+    const isHit = this.#random.chance(method === "get" || method === "list" ? 0.05 : 0.35);
+    const delayUs = 1_000 + this.#random.below(condition === "slow" && isHit ? 5 * TIMEOUT_US : 50_000);
     this.world.count("requests to the store");
     return new Promise((resolve, reject) => {
       caller.post(condition === "down" ? delayUs : TIMEOUT_US, () =>

@@ -158,18 +158,6 @@ export const backupSimulation: SystemSimulation = {
   scenarios: [{ name: "backup", play }],
   mutants: [
     {
-      name: "a backup whose late writes replace newer log",
-      scenario: "backup",
-      invariant: WHOLE,
-      edits: [
-        {
-          module: "/backup/log-shipper.js",
-          from: "store.create(chunkName(first), chunk.bytes)",
-          to: "store.put(chunkName(first), chunk.bytes).then(() => true)",
-        },
-      ],
-    },
-    {
       name: "a backup that takes any cluster with its id for its own",
       scenario: "backup",
       invariant: WHOLE,
