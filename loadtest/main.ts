@@ -2,6 +2,8 @@ import { writeFileSync } from "node:fs";
 import { Command, Option } from "commander";
 import { measureSustained, sustainedText } from "./binary/sustained.ts";
 import { type AgainstOptions, againstLoads, againstText, measureAgainst } from "./against/against.ts";
+import { backupCostText, measureBackupCost } from "./backup/backup-cost.ts";
+import { disasterText, measureDisaster } from "./backup/disaster.ts";
 import { collect, integer, integers, minutes, mix, seconds } from "./bench/arguments.ts";
 import { type Measure, type Report, reportOf } from "./bench/bench.ts";
 import { type BinaryReport, measureBinary } from "./binary/binary.ts";
@@ -280,6 +282,28 @@ withNodes(load("failover", measureFailover, failoverText))
   .option("--rate <commands>", "commands offered a second", integer(1, 100_000), 2_000)
   .option("--pause", "pause the leader for three seconds instead of killing it")
   .option("--log <url>", "keep the log on NATS servers: nats://host:4222");
+
+timed(load("backup", measureBackupCost, backupCostText))
+  .description("throughput and latency with and without a continuous backup to SeaweedFS")
+  .option("--nodes <n>", "number of nodes", integer(1, 5), 3)
+  .option(
+    "--rates <commands...>",
+    "commands offered a second; 0 for a closed loop",
+    integers(0, 5_000_000),
+    [1_000, 50_000, 0],
+  )
+  .option("--rounds <n>", "number of alternating rounds", integer(1, 100), 3);
+
+load("disaster", measureDisaster, disasterText)
+  .description("delete all disks under load, restore from SeaweedFS, and count what is missing")
+  .option("--nodes <n>", "number of nodes", integer(1, 5), 3)
+  .option("--rounds <n>", "number of disasters", integer(0, 100), 10)
+  .option(
+    "--count-seconds <n>",
+    "also count requests to the store for this long, idle and under load",
+    integer(0, 3_600),
+    0,
+  );
 
 withNodes(load("soak", measureSoak, soakText))
   .description(

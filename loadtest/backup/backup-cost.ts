@@ -1,0 +1,151 @@
+import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { pause, until } from "@lockstep/test-kit/until";
+import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
+import { historyOffNode, startCluster } from "../bench/cluster-processes.ts";
+import { machineLine } from "../bench/machine.ts";
+import { milliseconds, thousands } from "../bench/report.ts";
+import { RunGenerator } from "../bench/run-generator.ts";
+import { table } from "../bench/table.ts";
+import { drawLap } from "../orders/market-orders.ts";
+import { OrderFlow } from "../orders/order-flow.ts";
+import { setUpVenue } from "../orders/venue-setup.ts";
+import { startStore } from "./backup-store.ts";
+
+export interface BackupCostOptions {
+  readonly nodes: number;
+  /** Commands a second; 0 for a closed loop. */
+  readonly rates: readonly number[];
+  readonly rounds: number;
+  readonly seconds: number;
+  readonly warmupSeconds: number;
+  readonly nodeFlags: readonly string[];
+}
+
+interface Round {
+  readonly committedPerSecond: number;
+  readonly p99Us: number;
+  readonly lagSeconds: number;
+}
+
+export interface BackupCostReport extends Report<BackupCostOptions> {
+  readonly loads: readonly {
+    readonly rate: number;
+    readonly off: readonly Round[];
+    readonly on: readonly Round[];
+  }[];
+}
+
+interface Venue {
+  readonly cluster: ClusterProcesses;
+  generatorAt(rate: number): RunGenerator;
+}
+
+/** Loads two clusters in turn, one with a backup. They keep no history, whose catching up would disturb the other's round. */
+export async function measureBackupCost(
+  options: BackupCostOptions,
+  bench: Bench,
+): Promise<FiguresOf<BackupCostReport>> {
+  const store = await startStore();
+  const venues = {
+    off: await openVenue(options, bench, []),
+    on: await openVenue(options, bench, ["--backup", store.urlOf("cost")]),
+  };
+  const loads = options.rates.map((rate) => ({ rate, off: [] as Round[], on: [] as Round[] }));
+  for (const load of loads) {
+    for (let round = 0; round < options.rounds; round++) {
+      bench.tell(`${nameOf(load.rate)}, round ${round + 1}`);
+      const sides = ["off", "on"] as const;
+      for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
+        load[side].push(await measureRound(venues[side], load.rate, options));
+      }
+    }
+  }
+  await venues.on.cluster.stop();
+  await store.program.kill();
+  return { loads };
+}
+
+export function backupCostText({ machine, options, loads }: BackupCostReport): string {
+  const rows = loads.flatMap(({ rate, off, on }) => {
+    const row = (name: string, rounds: readonly Round[]): string[] => [
+      `${nameOf(rate)}, ${name}`,
+      ...cells(rounds, off, "committedPerSecond", thousands),
+      ...cells(rounds, off, "p99Us", milliseconds),
+      Math.max(...rounds.map(({ lagSeconds }) => lagSeconds)).toFixed(1),
+    ];
+    return [row("off", off), row("on", on)];
+  });
+  return [
+    `machine    ${machineLine(machine)}`,
+    `method     nodes: ${options.nodes}, without history; SeaweedFS on the same cores; medians of ${options.rounds} alternating rounds of ${options.seconds} s`,
+    table(["", "committed/s", "range", "ratio", "p99", "range", "ratio", "lag s"], rows),
+  ].join("\n");
+}
+
+const nameOf = (rate: number): string => (rate === 0 ? "peak" : `${thousands(rate)}/s`);
+
+function cells(
+  rounds: readonly Round[],
+  baseline: readonly Round[],
+  figure: keyof Round,
+  text: (value: number) => string,
+): string[] {
+  const [own, other] = [rounds, baseline].map((all) =>
+    all.map((each) => each[figure]).toSorted((a, b) => a - b),
+  );
+  const middle = own.length >> 1;
+  return [
+    text(own[middle]),
+    `${text(own[0])} to ${text(own.at(-1)!)}`,
+    (own[middle] / other[middle]).toFixed(2),
+  ];
+}
+
+async function openVenue(
+  { nodes, nodeFlags }: BackupCostOptions,
+  { workplace }: Bench,
+  args: readonly string[],
+): Promise<Venue> {
+  const program = { ...historyOffNode, args: [...historyOffNode.args, "--archive", "none", ...args] };
+  const cluster = await startCluster(workplace, nodes, nodeFlags, program);
+  const client = cluster.client();
+  const lap = drawLap(100, 2_000, { adds: 60, cancels: 30, takers: 10 });
+  const flow = new OrderFlow(lap, await setUpVenue(client, { markets: 100, accounts: 1_000 }));
+  const generatorAt = (rate: number): RunGenerator =>
+    new RunGenerator({ client, flow, runCommands: 512, window: 64_512, rate: rate || undefined });
+  await generatorAt(0).open();
+  return { cluster, generatorAt };
+}
+
+async function measureRound(
+  venue: Venue,
+  rate: number,
+  { seconds, warmupSeconds }: BackupCostOptions,
+): Promise<Round> {
+  const { cluster } = venue;
+  const leader = await cluster.leader();
+  const look = async () => {
+    const reply = await cluster.ask(leader, { ask: "status" }, 30_000);
+    if (!("status" in reply)) throw new Error("the leader gives no status");
+    return { ...reply.status, atMs: performance.now() };
+  };
+  const generator = venue.generatorAt(rate);
+  generator.start();
+  await pause(warmupSeconds);
+  const before = await look();
+  generator.reset();
+  await pause(seconds);
+  const { p99 } = generator.latency.summary();
+  const after = await look();
+  await generator.stop();
+  const { commitPosition } = await look();
+  await until(
+    async () => ((await look()).backup?.position ?? Infinity) >= commitPosition,
+    "the backup catches up",
+  );
+  return {
+    committedPerSecond: (1_000 * (after.commitPosition - before.commitPosition)) / (after.atMs - before.atMs),
+    p99Us: p99,
+    lagSeconds: after.backup?.lagSeconds ?? 0,
+  };
+}
