@@ -13,5 +13,6 @@ export function withoutAddresses(
     keyring: status.keyring?.problem === undefined ? undefined : { problem: "see lockstep status" },
     links: undefined,
     effects: undefined,
+    backup: undefined,
   };
 }
