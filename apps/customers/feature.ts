@@ -21,7 +21,11 @@ export const customers: typeof customersExtension = {
   needsOneLog: true, // A block must stop a customer's orders in all markets at once.
   screens: "customers",
   options: [
-    { flags: "--sign-up", help: "let visitors create an account; the demo always does", shared: "presence" },
+    {
+      flags: "--sign-up",
+      help: "let visitors create an account; a local demo always does",
+      shared: "presence",
+    },
     {
       flags: "--verification-secret-file <path>",
       help: "file with the secret that signs the verification provider's callbacks; or set LOCKSTEP_VERIFICATION_SECRET",

@@ -12,8 +12,9 @@ import { verificationRoute } from "./verification-route.ts";
 import { walletRoutes } from "./wallet-routes.ts";
 
 export const customersPlugin: GatewayPlugin = async (app) => {
-  const { demo, production, signUp = false } = app.nodeOptions;
-  const isDemo = demo && !production;
+  const { demo, production, host, signUp = false } = app.nodeOptions;
+  // The demo lets anybody sign up and make money, so it is for this machine alone.
+  const isDemo = demo && !production && /^(localhost|127\.[\d.]+|::1)$/.test(host);
   app.effects.provideDefault(await customersExtension.effects!());
   followSignIns(app, signUp || isDemo);
   walletRoutes(app);

@@ -128,10 +128,10 @@ export const levelFields = {
 export const methodFields = {
   iban: utf8(60, "the venue's bank account; empty if a provider holds the asset"),
   holder,
-  feeAmount: whenAbsent(0, money("fee that is deducted from each withdrawal")),
-  minimumAmount: whenAbsent(0, money("smallest withdrawal, with its fee")),
-  feeAccountId: whenAbsent(0, u32("account that gets the fees")),
-  delayS: whenAbsent(86_400, u32("wait before a new destination can be used", "seconds")),
+  feeAmount: money("fee that is deducted from each withdrawal"),
+  minimumAmount: money("smallest withdrawal, with its fee"),
+  feeAccountId: u32("account that gets the fees"),
+  delayS: u32("wait before a new destination can be used", "seconds"),
 };
 
 export const customerFields = {

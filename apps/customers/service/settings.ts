@@ -1,12 +1,13 @@
 // The venue's verification levels, and the way in and out of each asset.
 import { ibanIn } from "@lockstep/domain/contract/values/iban";
-import { group } from "@lockstep/host/index";
+import { bool, group, optional, utf8 } from "@lockstep/host/index";
 import { addToTotals, ledgerTotal, OPENING_DAY } from "./books.ts";
 import { assetOf, BY_STAFF, command, query, record } from "./handlers.ts";
 import { assetId, level, levelFields, methodFields, METHODS_MAX } from "./model.ts";
 import { levelAt } from "./standing.ts";
 
 const LEVELS_MAX = 10;
+const NEW_METHOD = { iban: "", holder: "", feeAmount: 0, minimumAmount: 0, feeAccountId: 0, delayS: 86_400 };
 
 export const settingCommands = {
   DefineLevel: command({
@@ -26,12 +27,27 @@ export const settingCommands = {
 
   SetFundingMethod: command({
     ...BY_STAFF,
-    doc: "Lets customers deposit and withdraw an asset, through a bank account or else through the provider.",
-    fields: { assetId, ...methodFields },
-    handle({ assetId, ...method }, context) {
+    doc: "Lets customers deposit and withdraw an asset, through a bank account or else through the provider. Absent fields keep their values.",
+    fields: {
+      assetId,
+      iban: utf8(60, "the venue's bank account"),
+      holder: methodFields.holder,
+      isProvider: optional(bool("true to remove the bank account, so that the provider holds the asset")),
+      feeAmount: optional(methodFields.feeAmount),
+      minimumAmount: optional(methodFields.minimumAmount),
+      feeAccountId: optional(methodFields.feeAccountId),
+      delayS: optional(methodFields.delayS),
+    },
+    handle({ assetId, isProvider, ...given }, context) {
       const { state, ask, reject } = context;
+      const changes = Object.entries(given).filter(([, value]) => value !== undefined && value !== "");
+      const method = {
+        ...(state.methods.get(assetId) ?? NEW_METHOD),
+        ...(isProvider === true && { iban: "" }),
+        ...Object.fromEntries(changes),
+      };
       const asset = assetOf(context, assetId);
-      const iban = method.iban.trim() === "" ? "" : ibanIn(method.iban);
+      const iban = method.iban === "" ? "" : ibanIn(method.iban);
       if (asset === undefined) return reject("NoFundingMethod");
       if (iban === undefined) return reject("BadPayoutIban");
       if (iban !== "" && method.holder.trim() === "") return reject("NoAccountHolder");

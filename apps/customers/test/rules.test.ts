@@ -402,3 +402,15 @@ test(
     expect(counts).toEqual([1, 1, 1, 1, 1, 0]);
   }),
 );
+
+test(
+  "a change of a funding method keeps what it does not name",
+  inVenue(({ given, answer }) => {
+    given(staff, "SetFundingMethod", { assetId: EUR, delayS: 5, iban: "", holder: "" });
+    expect(answer(ann, "FundingMethods").methods[0]).toMatchObject({
+      iban: VENUE_IBAN,
+      feeAmount: 10,
+      delayS: 5,
+    });
+  }),
+);

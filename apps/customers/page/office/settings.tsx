@@ -97,12 +97,13 @@ function MethodForm({
     if (!/^\d+$/.test(delay.value.trim())) throw new Error("Enter the wait as a whole number of seconds.");
     const amount = optionalAmount(approval.value, assetId);
     const amounts = {
-      feeAmount: optionalAmount(fee.value, assetId),
-      minimumAmount: optionalAmount(minimum.value, assetId),
+      feeAmount: optionalAmount(fee.value, assetId) ?? 0,
+      minimumAmount: optionalAmount(minimum.value, assetId) ?? 0,
     };
     await command("customers.set-funding-method", {
       assetId,
       iban: iban.value,
+      isProvider: iban.value === "",
       holder: holder.value,
       ...amounts,
       feeAccountId: Number(feeAccount.value),
