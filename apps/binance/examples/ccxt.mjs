@@ -6,6 +6,7 @@ const ws = http.replace("http", "ws");
 export const exchange = new ccxt.pro.binanceus({
   apiKey: process.env.KEY ?? "dev",
   secret: process.env.SECRET ?? "any",
+  options: { fetchCurrencies: true },
   urls: {
     api: {
       public: `${http}/api/v3`,

@@ -123,10 +123,14 @@ export function Withdrawals({ accountId }: OfAccount): JSX.Element {
         keyOf={(row) => row.withdrawalId}
         empty="No withdrawals yet."
         columns={{
-          Amount: ({ amount, feeAmount, assetId }) => (
+          Amount: ({ amount, feeAmount, assetId, status: name }) => (
             <>
               {formatAmount(amount, assetId)}
-              <div class="dim">fee {formatAmount(feeAmount, assetId)}</div>
+              <div class="dim">
+                {name === "failed" || name === "cancelled"
+                  ? "no fee"
+                  : `fee ${formatAmount(feeAmount, assetId)}`}
+              </div>
             </>
           ),
           To: (row) => (

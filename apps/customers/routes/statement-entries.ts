@@ -1,6 +1,6 @@
 // Turns an uploaded statement into commands, in a worker thread. A row that is in doubt stops the whole file.
 import { createHash } from "node:crypto";
-import { printedIban } from "@lockstep/domain/contract/values/iban";
+import { ibanIn, printedIban } from "@lockstep/domain/contract/values/iban";
 import { cutToBytes } from "@lockstep/domain/contract/values/text";
 import { BankFileError, SKIP_REASONS, type StatementLine } from "@lockstep/host/features/bank/bank-entry";
 import { readStatement, type Statement } from "@lockstep/host/features/bank/bank-file";
@@ -25,6 +25,8 @@ export interface StatementTask {
 type Entry = Sent<"customers.book-statement-entry">;
 
 const ENTRIES_MAX = 5_000;
+/** Headings that certainly do not mean the other party's account. */
+const OWN_ACCOUNT_COLUMN = /^((IBAN )?Auftragskonto|IBAN\/BBAN|Rekening|Own (account|IBAN))$/i;
 
 export function readEntries(task: StatementTask): UploadedStatement {
   const { file, mapping } = task.upload;
@@ -45,16 +47,16 @@ export function readEntries(task: StatementTask): UploadedStatement {
 }
 
 function commandsOf(
-  { lines, skipped: rows, accounts = [] }: Statement,
+  { lines, skipped: rows, accounts = [], table }: Statement,
   task: StatementTask,
 ): UploadedStatement {
   const { assetId, code, iban } = task.account;
   if (iban === "") throw new BankFileError(`A provider holds ${code}, so it has no bank statements.`);
-  const other = accounts.find((each) => (each.iban ?? iban) !== iban)?.iban;
+  const ownAt = table?.names.findIndex((name) => OWN_ACCOUNT_COLUMN.test(name)) ?? -1;
+  const named = [...accounts.map(({ name }) => name), ...(table?.rows.map((row) => row[ownAt] ?? "") ?? [])];
+  const other = named.find((name) => !mayBe(name, iban));
   if (other !== undefined) {
-    throw new BankFileError(
-      `This statement is of ${printedIban(other)}, but ${code} is in ${printedIban(iban)}.`,
-    );
+    throw new BankFileError(`This statement is of ${other}, but ${code} is in ${printedIban(iban)}.`);
   }
   if (lines.length > ENTRIES_MAX) {
     throw new BankFileError(`The statement has more than ${ENTRIES_MAX} entries. Download a shorter period.`);
@@ -117,6 +119,12 @@ function commandsOf(
   const rank = ({ day, amount, withdrawalId }: Entry): string =>
     `${day} ${amount < 0 ? 1 : withdrawalId === undefined ? 0 : 2}`;
   return { entries: entries.toSorted((one, next) => rank(one).localeCompare(rank(next))), balances, skipped };
+}
+
+/** An IBAN contains the national account number, which statements write as `37040044/532013000EUR`. */
+function mayBe(written: string, iban: string): boolean {
+  const numbers = written.replaceAll(/[\s.]/g, "").match(/[1-9]\d{4,}/g) ?? [];
+  return (ibanIn(written) ?? iban) === iban && iban.includes(numbers.at(-1) ?? "");
 }
 
 function checkedDay(day: string, place: string, { nowUs }: StatementTask): string {

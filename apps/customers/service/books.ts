@@ -81,8 +81,13 @@ export function compare(context: Readable, assetId: number, day: string): Compar
   const sum = (rows: readonly Sides[], side: "bankAmount" | "ledgerAmount", lastDay: string = "9"): number =>
     rows.reduce((total, row) => (row.day <= lastDay ? total + row[side] : total), 0);
 
-  const reported = totals.findLast((row) => row.day <= day && row.balance !== undefined);
-  const bankGap = reported === undefined ? 0 : reported.balance! - sum(all, "bankAmount", reported.day);
+  const balances = totals.filter((row) => row.day <= day && row.balance !== undefined);
+  const gapOf = (row: Readonly<Row<"days">>): number => row.balance! - sum(all, "bankAmount", row.day);
+  const reported = balances.at(-1);
+  const bankGap = reported === undefined ? 0 : gapOf(reported);
+  // A gap has the day on which it first showed, so that accepting it clears all reports since.
+  const gapDay =
+    bankGap === 0 ? day : balances[balances.findLastIndex((row) => gapOf(row) !== bankGap) + 1]!.day;
   const ledgerGap = ledgerTotal(context, assetId) - sum(all, "ledgerAmount");
   const gap = { assetId, accountId: 0, text: "", bankAmount: 0, ledgerAmount: 0 };
   const gaps = [
@@ -90,7 +95,7 @@ export function compare(context: Readable, assetId: number, day: string): Compar
       ...gap,
       differenceId: `bank-gap-${bankGap}`,
       cause: Cause.BankGap,
-      day: reported?.day ?? day,
+      day: gapDay,
       bankAmount: bankGap,
     },
     { ...gap, differenceId: `ledger-gap-${ledgerGap}`, cause: Cause.LedgerGap, day, ledgerAmount: ledgerGap },

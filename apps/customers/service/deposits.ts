@@ -190,10 +190,8 @@ export function receive(context: Changing, depositId: number, day: string): void
 }
 
 export function creditHeldDeposits(context: Changing, accountId: number): void {
-  const held = context.state.deposits
-    .find("byAccount", { accountId })
-    .filter(([, { status }]) => status === Held);
-  for (const [depositId, deposit] of held.slice(0, PAGE_ROWS)) {
+  const held = context.state.deposits.find("byAmount", { accountId, status: Held }, { limit: PAGE_ROWS });
+  for (const [depositId, deposit] of held) {
     if (isAllowed(context, deposit)) credit(context, depositId);
   }
 }
@@ -243,9 +241,11 @@ function isAllowed(context: Changing, { accountId, assetId, amount }: Payment): 
   const { mayDeposit, limits } = levelOf(context, accountId);
   const limit = limits.find((each) => each.assetId === assetId)?.depositAmount;
   if (!mayDeposit || limit === undefined) return mayDeposit;
-  const today = context.state.deposits
-    .find("byAccount", { accountId })
-    .filter(([, row]) => row.assetId === assetId && (row.creditedAtUs ?? -1) >= startOfDay(context.now));
+  const today = context.state.deposits.find("byCredit", {
+    accountId,
+    assetId,
+    creditedAtUs: { gte: startOfDay(context.now) },
+  });
   return today.reduce((sum, [, row]) => sum + row.amount, amount) <= limit;
 }
 

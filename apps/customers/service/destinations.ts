@@ -39,6 +39,7 @@ export const destinationCommands = {
       const [address, holder] = [addressIn(given.address, method), given.holder.trim()];
       if (address === undefined) return reject(method.iban === "" ? "BadPayoutAddress" : "BadPayoutIban");
       if (method.iban !== "" && holder === "") return reject("NoAccountHolder");
+      if (method.iban !== "" && !/[A-Za-z]/.test(holder)) return reject("HolderNotInLatin");
       if (customer.mail === "") return reject("NoEmailForNotices");
       const known = findDestination(context, { accountId, assetId, address });
       if (known !== undefined && known[1].holder === holder) return { destinationId: known[0], ...known[1] };

@@ -190,6 +190,7 @@ export const differenceFields = {
   text: utf8(300, "reference or text of the payment"),
 };
 
+/** A command copies and checks each row that it finds, so every search of a command has an index that narrows it. */
 export const state = {
   levels: table(level, levelFields),
   methods: table(assetId, methodFields),
@@ -210,6 +211,8 @@ export const state = {
   deposits: table(depositId, depositFields, {
     byAccount: ["accountId"],
     byReference: ["reference"],
+    byAmount: ["accountId", "status", "assetId", "amount"],
+    byCredit: ["accountId", "assetId", "creditedAtUs"],
     byStatus: ["status"],
   }),
   destinations: table(destinationId, destinationFields, { byAccount: ["accountId"] }),
@@ -221,7 +224,14 @@ export const state = {
       isManual: bool("true if it is paid by file"),
       batchId,
     },
-    { byAccount: ["accountId"], byStatus: ["status", "assetId", "isManual", "batchId"], byAge: ["status"] },
+    {
+      byAccount: ["accountId"],
+      byStatus: ["status", "assetId", "isManual", "batchId"],
+      byAge: ["status"],
+      byClientId: ["accountId", "clientId"],
+      byRequest: ["accountId", "assetId", "requestedAtUs"],
+      byOwnStatus: ["accountId", "assetId", "status"],
+    },
   ),
   batches: table(batchId, { createdAtUs: time("time of the export") }),
   entries: table(
@@ -229,13 +239,14 @@ export const state = {
     {
       day,
       contentId: u53("fingerprint of its content"),
+      occurrence: u32("counts the entries with this content, from 1"),
       bankId: u53("fingerprint of the bank's reference, or 0"),
     },
-    { byContent: ["contentId"], byDay: ["day"] },
+    { byContent: ["contentId"], byBankId: ["contentId", "bankId"], byDay: ["day"] },
   ),
   differences: table(differenceId, differenceFields, {
     byAsset: ["assetId", "day"],
-    byAccount: ["accountId", "cause"],
+    byAccount: ["accountId", "cause", "bankAmount"],
   }),
   days: table(
     utf8(30, "asset and day"),
@@ -297,6 +308,7 @@ export const rejections = {
   NoFeeAccount: "A fee needs an account that gets it.",
   BadPayoutIban: "This is not a valid IBAN. Check it for typing errors.",
   NoAccountHolder: "Enter the name of the account holder.",
+  HolderNotInLatin: "Write the account holder in Latin letters, as banks need it.",
   BadPayoutAddress: "An address consists of letters, digits and punctuation, without spaces.",
   NoEmailForNotices: "Add an email address first: we tell you of each new destination.",
   TooManySavedDestinations: "You can save 20 destinations. Remove one first.",
@@ -316,7 +328,8 @@ export const rejections = {
   DepositNotHeld: "The deposit is not held.",
   BadBookingDay: "The day must be a date such as 2027-01-31, and for a booking within the last 400 days.",
   UnknownDifference: "This difference does not exist, or was resolved.",
-  NotAssignable: "Only an unassigned entry can be assigned, to either an account or a withdrawal.",
+  NotAssignable:
+    "Assign an unassigned entry to either an account or a withdrawal, or a loss on a withdrawal to an account.",
   DepositStillHeld: "Release a held deposit, or send it back with the customer's reference.",
   ReasonNeeded: "Enter a reason.",
   FundingRecordsFull: "The limit of[ {value}] records is reached.",

@@ -80,13 +80,23 @@ export const paymentFileQueries = {
 };
 
 export function forgetEndedBatch(context: Changing, { assetId, batchId }: Row<"withdrawals">): void {
-  if (batchId !== 0 && unpaid(context, assetId, batchId).length === 0) context.state.batches.delete(batchId);
+  if (batchId !== 0 && unpaid(context, assetId, batchId, 1).length === 0)
+    context.state.batches.delete(batchId);
 }
 
 type Rows = [number, Readonly<Row<"withdrawals">>][];
 
-const unpaid = ({ state }: Pick<Reading, "state">, assetId: number, batchId: number): Rows =>
-  state.withdrawals.find("byStatus", { status: PayoutStatus.Paying, assetId, isManual: true, batchId });
+const unpaid = (
+  { state }: Pick<Reading, "state">,
+  assetId: number,
+  batchId: number,
+  limit: number = Infinity,
+): Rows =>
+  state.withdrawals.find(
+    "byStatus",
+    { status: PayoutStatus.Paying, assetId, isManual: true, batchId },
+    { limit },
+  );
 
 const exportable = (context: Reading, assetId: number): Rows =>
   unpaid(context, assetId, 0).filter(

@@ -6,7 +6,7 @@
  * - Nothing is booked on a guess: an entry needs a reference, and to end a payment also its exact amount. All others wait for staff.
  */
 import { bool, enumOf, optional, u32, u53, whenAbsent } from "@lockstep/host/index";
-import { book } from "./books.ts";
+import { addToTotals, book } from "./books.ts";
 import { dayOf, isBookable, keptSince } from "./days.ts";
 import { addDeposit, charge, makeRoom, receive, reverse } from "./deposits.ts";
 import { BY_STAFF, command, record, type Row, type Values, type Writing } from "./handlers.ts";
@@ -28,6 +28,7 @@ import {
 } from "./model.ts";
 import { depositReference, payoutReference } from "./references.ts";
 
+const LAST = { reverse: true, limit: 1 };
 const DIFFERENCES_MAX = 100_000;
 /** Time after which a pending transfer that the bank has not booked counts as reversed. */
 const PENDING_US = 14 * DAY_US;
@@ -68,7 +69,8 @@ export const statementCommands = {
 
       const entryId = context.nextId();
       const { assetId, day, amount, text, contentId, bankId } = entry;
-      state.entries.set(entryId, { day, contentId, bankId });
+      state.entries.set(entryId, { day, contentId, bankId, occurrence: countOf(context, contentId) + 1 });
+      const accountId = state.customers.has(entry.accountId ?? 0) ? entry.accountId! : 0;
       const booking = entry.isPending ? notePending(context, entry) : match(context, entry);
       if (booking === Booking.Unassigned) {
         book(context, `entry-${entryId}`, {
@@ -76,6 +78,7 @@ export const statementCommands = {
           day,
           cause: Cause.Unassigned,
           bankAmount: amount,
+          accountId,
           text,
         });
       }
@@ -85,17 +88,26 @@ export const statementCommands = {
 
   AssignEntry: command({
     ...BY_STAFF,
-    doc: "Books an unassigned entry as a customer's deposit or reversal, or as the payment or return of a withdrawal.",
+    doc: "Books an unassigned entry as a customer's deposit or reversal, or as the payment or return of a withdrawal. Also charges a customer with a loss on a withdrawal.",
     fields: { differenceId, accountId: optional(accountId), withdrawalId: optional(withdrawalId), note },
     reply: { booking },
     handle({ differenceId, accountId, withdrawalId, note }, context) {
       const { state, reject } = context;
       const entry = state.differences.get(differenceId);
       if (entry === undefined) return reject("UnknownDifference");
-      if (entry.cause !== Cause.Unassigned || (accountId === undefined) === (withdrawalId === undefined)) {
+      const { cause, bankAmount, ledgerAmount } = entry;
+      const isLoss =
+        (cause === Cause.Payout || cause === Cause.Return) &&
+        bankAmount !== 0 &&
+        bankAmount < ledgerAmount &&
+        accountId !== undefined;
+      if (
+        (cause !== Cause.Unassigned && !isLoss) ||
+        (accountId === undefined) === (withdrawalId === undefined)
+      )
         return reject("NotAssignable");
-      }
-      const transfer = { assetId: entry.assetId, day: entry.day, amount: entry.bankAmount };
+      const transfer = { assetId: entry.assetId, day: entry.day, amount: bankAmount - ledgerAmount };
+      addToTotals(context, { ...entry, bankAmount: ledgerAmount }); // The part on which both sides agree.
       state.differences.delete(differenceId);
       if (accountId === undefined) {
         const row = state.withdrawals.get(withdrawalId!);
@@ -105,7 +117,7 @@ export const statementCommands = {
       }
       if (!state.customers.has(accountId)) return reject("NotACustomer", accountId);
       record(context, accountId, `Assigned ${differenceId} to the customer`, note);
-      const booking = bookForCustomer(context, transfer, accountId);
+      const booking = isLoss ? Booking.Unassigned : bookForCustomer(context, transfer, accountId);
       if (booking !== Booking.Unassigned) return { booking };
       const { assetId, day, amount } = transfer;
       charge(
@@ -126,13 +138,17 @@ export function expirePending({ key }: { readonly key: number }, context: Writin
 }
 
 /** Equal transfers of one day differ only in the bank's reference, which CSV and MT940 lack. Without it, their number decides. */
-function isKnown({ state }: Writing, { contentId, occurrence, bankId }: Entry): boolean {
-  const equals = state.entries.find("byContent", { contentId }).map(([, row]) => row);
-  if (bankId === 0) return equals.length >= occurrence;
-  const same = equals.find((row) => row.bankId === bankId) ?? equals.find((row) => row.bankId === 0);
+function isKnown(context: Writing, { contentId, occurrence, bankId }: Entry): boolean {
+  if (bankId === 0) return countOf(context, contentId) >= occurrence;
+  const find = (id: number): Row<"entries"> | undefined =>
+    context.state.entries.find("byBankId", { contentId, bankId: id }, LAST).at(0)?.[1];
+  const same = find(bankId) ?? find(0);
   if (same !== undefined) same.bankId = bankId;
   return same !== undefined;
 }
+
+const countOf = ({ state }: Writing, contentId: number): number =>
+  state.entries.find("byContent", { contentId }, LAST).at(0)?.[1].occurrence ?? 0;
 
 function match(context: Writing, entry: Entry): Result {
   const { state } = context;
@@ -149,13 +165,14 @@ function match(context: Writing, entry: Entry): Result {
 
 function bookForCustomer(context: Writing, transfer: Transfer, accountId: number): Result {
   const { amount, day } = transfer;
-  const find = (status: number): number | undefined =>
-    equalDeposits(context, transfer, accountId).find(([, row]) => row.status === status)?.[0];
+  const find = (status: Row<"deposits">["status"]): number | undefined =>
+    equalDeposit(context, transfer, accountId, status)?.[0];
   if (amount > 0) {
     const depositId = find(DepositStatus.Pending) ?? newDeposit(context, transfer, accountId);
     context.cancel("PendingDepositExpires", depositId);
     record(context, accountId, `Booked deposit ${depositId} from a statement`);
     receive(context, depositId, day);
+    reverseIfReported(context, transfer, accountId, depositId);
     return Booking.Deposit;
   }
   const depositId = find(DepositStatus.Held) ?? find(DepositStatus.Credited);
@@ -163,6 +180,23 @@ function bookForCustomer(context: Writing, transfer: Transfer, accountId: number
   record(context, accountId, `Booked the reversal of deposit ${depositId} from a statement`);
   reverse(context, depositId, day);
   return Booking.Reversal;
+}
+
+/** The statement with a deposit's reversal may have come first. */
+function reverseIfReported(
+  context: Writing,
+  { assetId, day, amount }: Transfer,
+  accountId: number,
+  depositId: number,
+): void {
+  const { differences } = context.state;
+  const [differenceId, debit] =
+    differences
+      .find("byAccount", { accountId, cause: Cause.Unassigned, bankAmount: -amount })
+      .find(([, row]) => row.assetId === assetId && row.day >= day) ?? [];
+  if (debit === undefined) return;
+  differences.delete(differenceId!);
+  reverse(context, depositId, debit.day);
 }
 
 /** Books the bank's side. The ledger's follows in `afterWithdrawal`; where the status allows none, the difference stays open. */
@@ -191,7 +225,10 @@ function notePending(context: Writing, entry: Entry): Result {
   const { state, now, schedule } = context;
   const { accountId = 0, amount } = entry;
   if (amount < 0 || !state.customers.has(accountId)) return Booking.Pending;
-  if (!equalDeposits(context, entry, accountId).some(([, { seenAtUs }]) => seenAtUs > now - PENDING_US)) {
+  const equals = Object.values(DepositStatus).map(
+    (status) => equalDeposit(context, entry, accountId, status)?.[1],
+  );
+  if (!equals.some((row) => row !== undefined && row.seenAtUs > now - PENDING_US)) {
     schedule("PendingDepositExpires", now + PENDING_US, newDeposit(context, entry, accountId));
   }
   return Booking.Pending;
@@ -204,12 +241,13 @@ function newDeposit(context: Writing, { assetId, amount }: Transfer, accountId: 
   return depositId;
 }
 
-function equalDeposits(
+function equalDeposit(
   { state }: Writing,
   { assetId, amount }: Transfer,
   accountId: number,
-): [number, Row<"deposits">][] {
+  status: Row<"deposits">["status"],
+): [number, Row<"deposits">] | undefined {
   return state.deposits
-    .find("byAccount", { accountId }, { reverse: true })
-    .filter(([, row]) => row.assetId === assetId && row.amount === Math.abs(amount));
+    .find("byAmount", { accountId, status, assetId, amount: Math.abs(amount) }, LAST)
+    .at(0);
 }

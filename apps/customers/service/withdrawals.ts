@@ -64,9 +64,7 @@ export const withdrawalCommands = {
       if (address === undefined) return reject(isManual ? "BadPayoutIban" : "BadPayoutAddress");
 
       const [knownId, known] =
-        (clientId === "" ? [] : state.withdrawals.find("byAccount", { accountId })).find(
-          ([, row]) => row.clientId === clientId,
-        ) ?? [];
+        (clientId === "" ? [] : state.withdrawals.find("byClientId", { accountId, clientId })).at(0) ?? [];
       if (known !== undefined) {
         const isSame =
           known.assetId === assetId && known.address === address && known.amount + known.feeAmount === gross;
@@ -181,8 +179,11 @@ export function afterWithdrawal(changed: ChangedWithdrawal, context: Changing): 
 /** Ends the withdrawals that certainly have not reached the bank or provider. */
 export function stopUnpaid({ state, commit }: Changing, accountId: number, assetId: number): void {
   const note = "A deposit was reversed";
-  for (const [withdrawalId, row] of state.withdrawals.find("byAccount", { accountId })) {
-    if (row.assetId !== assetId) continue;
+  for (const [withdrawalId, row] of state.withdrawals.find("byOwnStatus", {
+    accountId,
+    assetId,
+    status: { lte: Paying },
+  })) {
     if (row.status === AwaitingApproval) {
       commit("accounts.cancel-withdrawal", { accountId, withdrawalId, note });
     }
@@ -210,8 +211,7 @@ function checkAmount(
   const limit = limits.find((each) => each.assetId === assetId)?.withdrawalAmount;
   if (limit === undefined) return undefined;
   const rest = state.withdrawals
-    .find("byAccount", { accountId })
-    .filter(([, row]) => row.assetId === assetId && row.requestedAtUs >= startOfDay(now))
+    .find("byRequest", { accountId, assetId, requestedAtUs: { gte: startOfDay(now) } })
     .filter(([, { status }]) => status !== Failed && status !== Cancelled)
     .reduce((left, [, row]) => left - row.amount - row.feeAmount, limit);
   return gross > rest ? reject("OverLevelLimit", Math.max(0, rest)) : undefined;

@@ -414,3 +414,39 @@ test(
     });
   }),
 );
+
+test(
+  "a reversal finds its deposit when that statement comes later",
+  inVenue(({ enter, deposits, free, open }) => {
+    expect([enter(-500), enter(500)]).toEqual([Booking.Unassigned, Booking.Deposit]);
+    expect([deposits(), free(), open()]).toEqual([[Reversed], 0, []]);
+  }),
+);
+
+test(
+  "staff charge a customer whom the bank has paid twice",
+  inVenue(({ given, enter, withdraw, last, report, free }) => {
+    enter(500);
+    withdraw(100);
+    for (const amount of [-90, -90]) enter(amount, { withdrawalId: last().withdrawalId });
+    given(staff, "AssignEntry", {
+      differenceId: report().differences[0]!.differenceId,
+      accountId: ANN,
+      note: "",
+    });
+    expect([free(), report()]).toMatchObject([310, { bankAmount: 320, owedAmount: 320, differences: [] }]);
+  }),
+);
+
+test(
+  "an opening balance that is accepted on a later day clears the earlier ones",
+  inVenue(({ given, after, enter, report }) => {
+    const first = report().day;
+    after("48h");
+    enter(0);
+    for (const day of [first, report().day])
+      given(staff, "ReportBalance", { assetId: EUR, day, balance: 70 });
+    given(staff, "AcceptDifference", { assetId: EUR, differenceId: "bank-gap-70", note: "Opening" });
+    expect([report({ day: first }).differences, report().differences]).toEqual([[], []]);
+  }),
+);

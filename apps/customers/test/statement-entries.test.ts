@@ -88,3 +88,16 @@ test("a mistyped reference, or two, name no account", () => {
     undefined,
   ]);
 });
+
+test.each([
+  ["37040044/0532013000EUR", true],
+  [`${VENUE_IBAN}EUR`, true],
+  ["10010010/0999888777", false],
+  [CUSTOMER_IBAN, false],
+])("a statement of the account %s is read: %s", (name, isRead) => {
+  const files = [
+    bank.statement("mt940").replace(VENUE_IBAN, name),
+    `Auftragskonto;Buchungstag;Verwendungszweck;Betrag\n${name};04.01.2027;Miete;12,50`,
+  ];
+  expect(files.map((file) => read(file).problem === undefined)).toEqual([isRead, isRead]);
+});

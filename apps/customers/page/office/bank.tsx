@@ -135,6 +135,12 @@ function Open({
             "Assign to withdrawal": () =>
               command("customers.assign-entry", { differenceId, withdrawalId: number.value.trim(), note }),
           }),
+          ...((cause === "payout" || cause === "return") &&
+            bankAmount !== 0 &&
+            bankAmount < ledgerAmount && {
+              "Charge the customer": () =>
+                command("customers.assign-entry", { differenceId, accountId, note }),
+            }),
           [cause === "debt" ? "Write off" : "Accept"]: accept,
         };
   const facts = {

@@ -223,7 +223,7 @@ class Business {
     await this.#sendFiles();
     await this.#upload("camt");
     for (const { differenceId, cause, text } of (await this.#report(this.venue.euro)).differences) {
-      // A reversal whose statement came before that of its deposit.
+      // A reversal whose deposit an equal one has taken, because their statements came out of order.
       const { accountId } = this.customers.find(({ reference }) => reference === text) ?? {};
       if (cause === "unassigned" && accountId !== undefined) {
         await operator.command("customers.assign-entry", { differenceId, accountId });

@@ -43,7 +43,8 @@ export interface StatementLine extends BankEntry {
 
 /** The bank account that a statement is about. */
 export interface StatedAccount {
-  readonly iban: string | undefined;
+  /** IBAN or national account number, as the bank writes it; may be empty. */
+  readonly name: string;
   /** Booked balance at the end of a day, which is written as `2027-01-31`. The decimal may have a minus sign. */
   readonly closing?: {
     readonly day: string;

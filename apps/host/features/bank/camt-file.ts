@@ -54,12 +54,12 @@ export function rowsInCamt(text: string): Rows {
 export const linesInCamt = (text: string): StatementLine[] => [...rowsInCamt(text).lines];
 
 function accountOf(list: Node): StatedAccount {
-  const iban = ibanIn(textAt(list, "Acct", "Id", "IBAN"));
+  const name = textAt(list, "Acct", "Id", "IBAN") || textAt(list, "Acct", "Id", "Othr", "Id");
   const balance = at(list, "Bal").find((each) => textAt(each, "Tp", "CdOrPrtry", "Cd") === "CLBD");
-  if (balance === undefined) return { iban };
+  if (balance === undefined) return { name };
   const day = (textAt(balance, "Dt", "Dt") || textAt(balance, "Dt", "DtTm")).slice(0, 10);
   return {
-    iban,
+    name,
     closing: { day, decimal: exactText(signed(balance)), currency: currencyOf(at(balance, "Amt")[0]) },
   };
 }

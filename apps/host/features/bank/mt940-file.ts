@@ -52,12 +52,12 @@ export function linesInMt940(text: string): StatementLine[] {
 export function accountsInMt940(text: string): StatedAccount[] {
   return statementsIn(text).map((fields) => {
     const all = fields.join("\n");
-    const iban = ibanIn(/^:25[A-Z]?:(.*)/m.exec(all)?.[1] ?? "");
+    const name = /^:25[A-Z]?:(.*)/m.exec(all)?.[1] ?? "";
     const [, mark, date, currency, digits] = /^:62F:([CD])(\d{6})([A-Z]{3})?(\d+(?:,\d*)?)/m.exec(all) ?? [];
-    if (date === undefined) return { iban };
+    if (date === undefined) return { name };
     const day = `20${date.match(/../g)!.join("-")}`;
     return {
-      iban,
+      name,
       closing: { day, decimal: `${mark === "D" ? "-" : ""}${decimalOf(digits!, ",")}`, currency },
     };
   });
