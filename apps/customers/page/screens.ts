@@ -5,7 +5,7 @@ const load = () => import("./customers-part.ts");
 
 addFeature({
   name: "customers",
-  title: "Money",
+  title: "Funds",
   screens: [
     {
       name: "wallet",
