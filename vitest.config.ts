@@ -46,8 +46,8 @@ export default defineConfig({
     // One more than two cores: tests of processes wait a good deal.
     maxWorkers: 3,
     // Speed is not tested: on a busy machine nothing but a hang fails.
-    testTimeout: isSlowRun ? 600_000 : 60_000,
-    hookTimeout: isSlowRun ? 600_000 : 60_000,
+    testTimeout: isSlowRun ? 900_000 : 120_000,
+    hookTimeout: isSlowRun ? 900_000 : 120_000,
     expect: { poll: { timeout: 50_000, interval: 5 } },
   },
 });

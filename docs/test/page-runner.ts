@@ -10,6 +10,8 @@ import { type Snippet, snippetsOf } from "./page-snippets.ts";
 /** Commands that run until Ctrl-C. */
 const SERVER = /^(npm start|npm run saleroom|npx lockstep (start|dev)|npm run lockstep -- dev \S+)$/;
 const OUTPUT_SECONDS_MAX = 120;
+/** A first start compiles. */
+const START_SECONDS_MAX = 500;
 
 /**
  * Follows a page as a reader does. It runs each `sh` block, applies each `diff` block, writes each block that names its
@@ -111,6 +113,7 @@ export class PageRunner {
     await until(
       () => /Ctrl-C|Save a change/.test(output) || server.exitCode !== null,
       () => `${line}:\n${output}`,
+      START_SECONDS_MAX,
     );
     if (server.exitCode !== null) throw new Error(`${line} has ended:\n${output}`);
   }

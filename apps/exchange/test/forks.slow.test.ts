@@ -21,6 +21,10 @@ const COPY_COMPILED = `mkdir -p node_modules/.cache
   for at in node_modules/.cache/tests $(git ls-files '*/package.json' | sed 's,package.json$,dist,'); do
     test -d "$at" || test ! -d "${repositoryRoot}/$at" || cp -a "${repositoryRoot}/$at" "$at"
   done`;
+/** A copy takes a fraction of an installation's time. */
+const COPY_INSTALLED = `for at in . * apps/*; do
+    test ! -d "${repositoryRoot}/$at/node_modules" || cp -a "${repositoryRoot}/$at/node_modules" "$at"
+  done; rm -rf node_modules/.*cache`;
 const COMMITTER = {
   GIT_AUTHOR_NAME: "Fork",
   GIT_AUTHOR_EMAIL: "fork@example.org",
@@ -38,6 +42,10 @@ const shell = (line: string): Promise<string> => folder.runIn(clone, "sh", "-c",
 describe("the trading fork", () => {
   test("is made by the README's commands, which work as printed in a fresh clone", async () => {
     const [reader, trying, changing] = await readerOf("README.md", "Fork or extend it", "lockstep");
+    // `npm start` has to install what is missing, and to compile from scratch.
+    await folder.seedInstallations(
+      `test ! -f package-lock.json || { ${COPY_INSTALLED}; rm -r node_modules/commander; }`,
+    );
     await reader.follow(trying);
     await reader.stop();
     await reader.follow(changing);
@@ -61,10 +69,9 @@ describe("the theatre fork", () => {
   test("is made, starts, and merges a later release, as its page says", async () => {
     const page = "docs/getting-started/fork.md";
     const [reader, forking, merging] = await readerOf(page, "Merge a later release", "my-venue");
-    // The trading fork has shown that a fresh clone installs its packages. This page would do so twice more.
-    // The fork compiles from scratch. The worktree of the later release, whose `.git` is a file, only runs `keep`.
+    // The trading fork has shown that a fresh clone installs and compiles. This page would do so twice more.
     await folder.seedInstallations(
-      `test ! -f package-lock.json || for at in . * apps/*; do test ! -d "${repositoryRoot}/$at/node_modules" || cp -a "${repositoryRoot}/$at/node_modules" "$at"; done; rm -rf node_modules/.*cache; test ! -f .git || { ${COPY_COMPILED}; }`,
+      `test ! -f package-lock.json || { ${COPY_INSTALLED}; ${COPY_COMPILED}; rm -r apps/theatre/dist; }`,
     );
     await reader.follow(forking);
     await expectToServe("shows", "on sale");
@@ -136,9 +143,9 @@ async function readerOf(page: string, heading: string, into: string): Promise<[P
   return [reader, before!, after!];
 }
 
-/** Compiles and starts an application as a fresh clone of the fork would. */
+/** Compiles and starts an application without the output and the data that it had before the fork. */
 async function startAfresh(application: string): Promise<void> {
-  await shell(`rm -rf data */dist apps/*/dist && npx tsc -b ${application}`);
+  await shell(`rm -rf data ${application}/dist && npx tsc -b ${application}`);
   onTestFinished(() => folder.stopNodes());
   await folder.startNodes(clone, `${application}/dist/main.js`);
 }
