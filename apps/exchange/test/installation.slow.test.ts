@@ -152,7 +152,9 @@ test("the package's modules and their types are found in every way that ESM has"
     "host/run-application",
     "test-kit/test-kit",
   ];
-  expect(await folder.run("npx", "--yes", "publint@0.3.25", packed)).toContain("All good!");
+  expect(
+    await folder.run("npx", "--yes", "publint@0.3.25", "node_modules/lockstep", "--pack", "false"),
+  ).toContain("All good!");
   const judge = ["@arethetypeswrong/cli@0.18.5", packed, "--profile", "esm-only"];
   expect(await folder.run("npx", "--yes", ...judge, "--entrypoints", ...modules)).toContain("🟢 (ESM)");
 });

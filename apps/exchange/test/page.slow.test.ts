@@ -21,6 +21,8 @@ describe.skipIf(!hasBrowser)("the page of the exchange and the ticket office tog
       "Trade",
       "Time machine",
       "Markets",
+      "Wallet",
+      "Back office",
       "Office",
       "Orders",
       "Money",

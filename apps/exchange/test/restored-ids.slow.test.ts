@@ -16,7 +16,8 @@ const COUNTED = {
   otherOrderId: [],
   tradeId: [],
   workedOrderId: [],
-  withdrawalId: [],
+  /** All of these come from `nextId`. */
+  withdrawalId: ["depositId", "destinationId", "batchId", "differenceId"],
   holdId: [],
   ticketId: ["firstTicketId"],
   issue: [],
@@ -29,7 +30,7 @@ const COUNTED = {
 } as const;
 /** Ids that callers choose, at random, by hand or as a fingerprint, and those of the few things that operators set up again. */
 const NOT_COUNTED =
-  "clientOrderId connectionId groupId keyId sessionId principalId ownerPrincipalId clerkPrincipalId chartId " +
+  "clientId clientOrderId  connectionId groupId keyId sessionId principalId ownerPrincipalId clerkPrincipalId chartId " +
   "sectionNumber showId showSectionId seriesId marketId assetId baseAssetId quoteAssetId transferId layoutId";
 
 type Ids = Record<keyof typeof COUNTED, readonly unknown[]>;

@@ -46,6 +46,8 @@ describe.skipIf(!hasBrowser)("the staff's page of a theatre that shares its node
       "Trade",
       "Time machine",
       "Markets",
+      "Wallet",
+      "Back office",
       "Cluster",
       "Effects",
     ]);

@@ -302,7 +302,15 @@ describe.skipIf(!hasBrowser)("the exchange's page, in a browser in front of thre
   test("no screen shows anything of the theatre", async () => {
     const page = await openQuietMarket(exchange);
     const links = page.getByRole("navigation", { name: "Screens" }).getByRole("link");
-    expect(await links.allInnerTexts()).toEqual(["Trade", "Time machine", "Markets", "Cluster", "Effects"]);
+    expect(await links.allInnerTexts()).toEqual([
+      "Trade",
+      "Time machine",
+      "Markets",
+      "Wallet",
+      "Back office",
+      "Cluster",
+      "Effects",
+    ]);
     for (const [screen, sign] of [
       ["Trade", "in sync"],
       ["Time machine", "State changes"],
