@@ -82,11 +82,12 @@ export function bankRoutes(app: FastifyInstance): void {
     ),
     config: OF_STAFF,
     async handler({ query, principal }) {
-      if (app.effects.isPaused)
+      if (app.effects.isPaused) {
         throw new Problem(
           "EFFECTS_PAUSED",
           "This is a restored cluster, whose original may have paid these. Upload the statements, and resume its effects first.",
         );
+      }
       const requests = requestsOf(principal!);
       const [account, batchId] = [
         await requests.methodOf(Number(query.assetId)),

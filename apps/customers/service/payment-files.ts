@@ -80,8 +80,9 @@ export const paymentFileQueries = {
 };
 
 export function forgetEndedBatch(context: Changing, { assetId, batchId }: Row<"withdrawals">): void {
-  if (batchId !== 0 && unpaid(context, assetId, batchId, 1).length === 0)
+  if (batchId !== 0 && unpaid(context, assetId, batchId, 1).length === 0) {
     context.state.batches.delete(batchId);
+  }
 }
 
 type Rows = [number, Readonly<Row<"withdrawals">>][];

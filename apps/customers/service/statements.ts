@@ -104,8 +104,9 @@ export const statementCommands = {
       if (
         (cause !== Cause.Unassigned && !isLoss) ||
         (accountId === undefined) === (withdrawalId === undefined)
-      )
+      ) {
         return reject("NotAssignable");
+      }
       const transfer = { assetId: entry.assetId, day: entry.day, amount: bankAmount - ledgerAmount };
       addToTotals(context, { ...entry, bankAmount: ledgerAmount }); // The part on which both sides agree.
       state.differences.delete(differenceId);

@@ -214,7 +214,7 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     await panel(ann, "Saved destinations").getByText("Now").waitFor();
     await ann.getByLabel("Amount").fill("250");
     await ageSession(ann, "withdraw");
-    await pressTwice(panel(ann, "Withdraw EUR"), "Withdraw");
+    await pressTwice(panel(ann, "Withdraw EUR"), "Request withdrawal");
     await press(ann, "Email me a code");
     await ann.getByLabel("Sign-in code").fill(await nextCode());
     await press(ann, "Confirm");

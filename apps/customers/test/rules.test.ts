@@ -444,8 +444,9 @@ test(
     const first = report().day;
     after("48h");
     enter(0);
-    for (const day of [first, report().day])
+    for (const day of [first, report().day]) {
       given(staff, "ReportBalance", { assetId: EUR, day, balance: 70 });
+    }
     given(staff, "AcceptDifference", { assetId: EUR, differenceId: "bank-gap-70", note: "Opening" });
     expect([report({ day: first }).differences, report().differences]).toEqual([[], []]);
   }),

@@ -138,6 +138,7 @@ await run(
       check(address === "DE89370400440532013000" && tag.startsWith("RF"), [address, tag]);
     },
     async fetchDeposits() {
+      exchange.enableRateLimit = false; // ccxt would wait half a minute after each list of fiat orders.
       for (const [deposit] of [await exchange.fetchDeposits(), await exchange.fetchDeposits("USD")]) {
         check(deposit.amount === 100_000 && deposit.status === "ok", deposit);
       }

@@ -50,7 +50,7 @@ export function Withdraw({
       {address === undefined ? (
         <p class="dim">Save a destination first.</p>
       ) : (
-        <Form isIrreversible actions={{ Withdraw: withdraw }}>
+        <Form isIrreversible actions={{ "Request withdrawal": withdraw }}>
           <Choice
             label="To"
             options={saved.map((each) => [each.address, `${each.holder} ${each.address}`] as const)}
