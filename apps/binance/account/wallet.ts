@@ -41,7 +41,7 @@ export async function coins(request: BinanceRequest): Promise<object[]> {
   const all = request.caller.limits?.may("read") === false ? [] : await coinsOf(request);
   if (all.length === 0 || (await own.ask("accounts.my-accounts", {})).accounts.length === 0) return [];
   const accountId = await request.accountId();
-  const customer = await unless(["NOT_A_CUSTOMER"], own.ask("customers.customer", { accountId }));
+  const customer = await unless(["NOT_ENROLLED"], own.ask("customers.customer", { accountId }));
   const { balances } = await own.ask("accounts.balances", { accountId });
   return all.map((asset) => {
     const { assetId, code: coin, iban, feeAmount = 0, minimumAmount = 0 } = asset;

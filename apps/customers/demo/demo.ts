@@ -52,6 +52,6 @@ async function send(channel: ClientChannel, name: string, fields: object): Promi
   if (reply.getUint16(2, true) !== REJECTED_TEMPLATE_ID) return;
   const { code } = protocol.at(reply, 0)!.toJson(reply, 0);
   if (code !== SystemRejection.UNKNOWN_SCHEMA) {
-    throw new Error(`the demo's ${name} was rejected with code ${String(code)}`);
+    throw new Error(`the demo's ${name} was rejected with code ${Number(code)}`);
   }
 }

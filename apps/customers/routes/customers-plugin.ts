@@ -46,7 +46,7 @@ function followSignIns(
     const own = new Requests(cluster, request.principal);
     for (const { accountId } of (await own.ask("accounts.my-accounts", {})).accounts) {
       const customer = await unless(
-        [...INACTIVE, "NOT_A_CUSTOMER"],
+        [...INACTIVE, "NOT_ENROLLED"],
         own.ask("customers.customer", { accountId }),
       );
       if (customer !== undefined) return checkFresh(request);

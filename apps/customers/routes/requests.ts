@@ -24,7 +24,7 @@ export class Requests {
   ) {}
 
   /** Sends a command that takes effect once. */
-  send<Path extends keyof Commands & string>(
+  send<Path extends keyof Commands>(
     path: Path,
     fields: Commands[Path]["fields"],
     idempotencyKey: string | SignatureKey = randomUUID(),
@@ -35,14 +35,14 @@ export class Requests {
   }
 
   /** Sends a command that is safe to repeat, and so uses none of the caller's idempotency keys. */
-  report<Path extends keyof Commands & string>(
+  report<Path extends keyof Commands>(
     path: Path,
     fields: Commands[Path]["fields"],
   ): Promise<Commands[Path]["reply"]> {
     return patiently(async () => (await this.cluster.send(this.caller, path, fields)).body as never);
   }
 
-  ask<Path extends keyof Queries & string>(
+  ask<Path extends keyof Queries>(
     path: Path,
     fields: Queries[Path]["fields"],
   ): Promise<Queries[Path]["reply"]> {

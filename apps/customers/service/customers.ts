@@ -52,7 +52,7 @@ export const customerCommands = {
       const { state, now, ask, reject } = context;
       const { ownerPrincipalId: principalId } = ask("accounts.account", { accountId });
       const [ownId = accountId, before] = state.customers.find("byPrincipal", { principalId }).at(0) ?? [];
-      if (ownId !== accountId) return reject("AlreadyACustomer", ownId);
+      if (ownId !== accountId) return reject("AlreadyEnrolled", ownId);
       if (name.trim() === "") return reject("NoAccountHolder");
       state.customers.set(accountId, { joinedAtUs: now, ...before, principalId, name, mail: mail.trim() });
       record(
@@ -90,7 +90,7 @@ export const customerCommands = {
     fields: { accountId, isSuspended: whenAbsent(true, bool("false to end the suspension")), note },
     handle({ accountId, isSuspended, note }, context) {
       const customer = context.state.customers.get(accountId);
-      if (customer === undefined) return context.reject("NotACustomer", accountId);
+      if (customer === undefined) return context.reject("NotEnrolled", accountId);
       customer.isSuspended = isSuspended;
       customer.isLocked ||= !isSuspended; // This also ends a suspension by the accounts service.
       record(context, accountId, isSuspended ? "Suspended the customer" : "Ended the suspension", note);
@@ -102,7 +102,7 @@ export const customerCommands = {
     doc: "Pays a customer's debts from free money that has not come as a deposit, such as a transfer.",
     fields: { accountId },
     handle({ accountId }, context) {
-      if (!context.state.customers.has(accountId)) return context.reject("NotACustomer", accountId);
+      if (!context.state.customers.has(accountId)) return context.reject("NotEnrolled", accountId);
       record(context, accountId, "Collected debts");
       settle(context, accountId);
     },
@@ -127,7 +127,7 @@ export const customerQueries = {
     },
     handle({ accountId }, context) {
       const customer = context.state.customers.get(accountId);
-      if (customer === undefined) return context.reject("NotACustomer", accountId);
+      if (customer === undefined) return context.reject("NotEnrolled", accountId);
       const { name: levelName, ...rules } = levelOf(context, accountId);
       const isSuspended =
         customer.isSuspended ||
@@ -171,7 +171,7 @@ function setLevel(
 ): Refusal | undefined {
   const customer = context.state.customers.get(accountId);
   const rules = levelAt(context, level);
-  if (customer === undefined) return context.reject("NotACustomer", accountId);
+  if (customer === undefined) return context.reject("NotEnrolled", accountId);
   if (rules === undefined) return context.reject("UnknownLevel", level);
   customer.level = level;
   customer.levelAtUs = Math.max(customer.levelAtUs, decidedAtUs);

@@ -90,7 +90,7 @@ export const depositCommands = {
       if (accountId === undefined || accountId !== (named.accountId ?? accountId)) {
         return reject("UnknownDepositAddress");
       }
-      if (!state.customers.has(accountId)) return reject("NotACustomer", accountId);
+      if (!state.customers.has(accountId)) return reject("NotEnrolled", accountId);
 
       const [depositId = nextId(), known] = state.deposits.find("byReference", { reference }).at(0) ?? [];
       if (known === undefined && !makeRoom(context)) return reject("FundingRecordsFull", ROWS_MAX);
@@ -257,7 +257,7 @@ function change({ state, publish }: Changing, depositId: number, changes: Partia
 
 function checkMayDeposit(context: Reading, { accountId, assetId }: Wallet): Refusal | undefined {
   const { state, reject } = context;
-  if (!state.customers.has(accountId)) return reject("NotACustomer", accountId);
+  if (!state.customers.has(accountId)) return reject("NotEnrolled", accountId);
   if (!state.methods.has(assetId)) return reject("NoFundingMethod");
   if (debtsOf(context, accountId).some((debt) => debt.assetId === assetId)) return undefined;
   const { mayDeposit, limits } = levelOf(context, accountId);

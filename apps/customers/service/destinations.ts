@@ -33,7 +33,7 @@ export const destinationCommands = {
     handle({ accountId, assetId, ...given }, context) {
       const { state, nextId, start, reject } = context;
       const [customer, method] = [state.customers.get(accountId), state.methods.get(assetId)];
-      if (customer === undefined) return reject("NotACustomer", accountId);
+      if (customer === undefined) return reject("NotEnrolled", accountId);
       if (method === undefined) return reject("NoFundingMethod");
       if (!levelOf(context, accountId).mayWithdraw) return reject("LevelTooLow");
       const [address, holder] = [addressIn(given.address, method), given.holder.trim()];

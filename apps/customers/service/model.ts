@@ -290,8 +290,8 @@ export const events = {
 };
 
 export const rejections = {
-  NotACustomer: "[Account {value}|The account] is not a customer's. An operator can enrol it.",
-  AlreadyACustomer: "The owner of this account is already a customer[, with account {value}].",
+  NotEnrolled: "[Account {value}|The account] is not a customer's. An operator can enrol it.",
+  AlreadyEnrolled: "The owner of this account is already a customer[, with account {value}].",
   UnknownLevel: "[Level {value}|The level] is not defined.",
   LevelInUse: "Customers have this level, so its right to trade cannot change. Move them to another level.",
   BadLevel:
@@ -303,7 +303,7 @@ export const rejections = {
   NoFundingMethod: "This asset cannot be deposited or withdrawn.",
   OtherFundingMethod: "Statements are for assets in a bank account, and providers' reports for the others.",
   TooManyFundingMethods: "At most 200 assets can have a funding method.",
-  NotABankCurrency:
+  NoBankCurrency:
     "A bank account needs an asset with a three-letter currency code and at most three decimals.",
   NoFeeAccount: "A fee needs an account that gets it.",
   BadPayoutIban: "This is not a valid IBAN. Check it for typing errors.",

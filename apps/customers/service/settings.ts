@@ -52,7 +52,7 @@ export const settingCommands = {
       if (iban === undefined) return reject("BadPayoutIban");
       if (iban !== "" && method.holder.trim() === "") return reject("NoAccountHolder");
       if (iban !== "" && !(/^[A-Z]{3}$/.test(asset.code) && asset.decimals <= 3)) {
-        return reject("NotABankCurrency");
+        return reject("NoBankCurrency");
       }
       if (method.feeAmount > 0) {
         ask("accounts.account", { accountId: method.feeAccountId }, () => reject("NoFeeAccount"));

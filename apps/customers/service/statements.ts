@@ -116,7 +116,7 @@ export const statementCommands = {
         record(context, row.accountId, `Assigned ${differenceId} to withdrawal ${withdrawalId}`, note);
         return { booking: bookPayout(context, transfer, withdrawalId!) };
       }
-      if (!state.customers.has(accountId)) return reject("NotACustomer", accountId);
+      if (!state.customers.has(accountId)) return reject("NotEnrolled", accountId);
       record(context, accountId, `Assigned ${differenceId} to the customer`, note);
       const booking = isLoss ? Booking.Unassigned : bookForCustomer(context, transfer, accountId);
       if (booking !== Booking.Unassigned) return { booking };

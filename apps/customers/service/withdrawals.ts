@@ -56,7 +56,7 @@ export const withdrawalCommands = {
     handle({ accountId, assetId, amount: gross, clientId, ...given }, context) {
       const { state, now, principalId, send, commit, publish, reject } = context;
       const [customer, method] = [state.customers.get(accountId), state.methods.get(assetId)];
-      if (customer === undefined) return reject("NotACustomer", accountId);
+      if (customer === undefined) return reject("NotEnrolled", accountId);
       if (method === undefined) return reject("NoFundingMethod");
       const { feeAmount, feeAccountId } = method;
       const isManual = method.iban !== "";

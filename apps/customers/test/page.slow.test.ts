@@ -229,6 +229,7 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     const report = panel(staff, "Reconciliation");
     await fact(report, "Owed to account holders").getByText("751.00 EUR").waitFor();
     await report.getByText("No open differences.").waitFor();
+    expect(await fact(report, "Difference").innerText()).toBe("0.00 EUR");
     await ann.getByText("Completed").waitFor();
     await look(ann, "wallet", [1_850, 1_400]);
 

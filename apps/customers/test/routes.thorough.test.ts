@@ -107,6 +107,17 @@ test("users sign in and add passkeys before the extension is activated", async (
   expect(await codeOf(browser.command("passkeys.challenge", {}))).toBe("OK");
 });
 
+test("a trader who is no customer adds passkeys as before", async () => {
+  const { principalId } = await operator.command("access.add-user", {
+    name: "Jo",
+    mail: "jo@example.org",
+    roles: ["trader"],
+  });
+  await operator.command("accounts.open-account", { ownerPrincipalId: principalId });
+  const { key, secret } = await mailbox.signIn(node.url, "jo@example.org");
+  expect(await codeOf(connect(key, secret).command("passkeys.challenge", {}))).toBe("OK");
+});
+
 test("an old session can neither withdraw nor add a destination, key or passkey", async () => {
   const { browser, accountId, destination } = await signUp("ben");
   const clock = vi
