@@ -71,7 +71,7 @@ function headerIn(rows: readonly Row[], separator: string): Header {
   const counts = rows.map((row) =>
     hasAmount(row)
       ? 0
-      : row.cells.filter((cell) => NAME_PATTERNS.some((name) => name.test(plain(cell)))).length,
+      : row.cells.map(plain).filter((cell) => NAME_PATTERNS.some((name) => name.test(cell))).length,
   );
   const knownCount = Math.max(0, ...counts);
   const widths = rows.map(({ cells }) => cells.filter(Boolean).length);
