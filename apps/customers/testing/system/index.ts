@@ -9,8 +9,11 @@ export const system: SystemSimulation = {
       scenario: "customers",
       invariant: BOOKS,
       edits: [
-        { module: "/service/statements.js", from: "row.bankId === bankId", to: "true" },
-        { module: "/service/statements.js", from: ">= occurrence", to: "> 0" },
+        {
+          module: "/service/statements.js",
+          from: "|| isKnown(context, entry)",
+          to: "|| countOf(context, entry.contentId) > 0",
+        },
       ],
     },
   ],

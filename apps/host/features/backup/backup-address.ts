@@ -18,7 +18,7 @@ export const isUrl = (text: string): boolean => /^[a-z][a-z\d+.-]+:\//i.test(tex
 export function parseBackupAddress(text: string): BackupAddress {
   if (text.startsWith("file://")) return { directory: fileURLToPath(text) };
   if (text.trim() !== "" && !isUrl(text.trim())) return { directory: fromHome(text) };
-  const [, bucket, path = "", query] = /^s3:\/\/([^/?]+)([^?]*)(?:\?(.*))?$/i.exec(text.trim()) ?? [];
+  const [, bucket, path = "", query] = /^s3:\/\/([^/?]+)(\/[^?]*)?(?:\?(.*))?$/i.exec(text.trim()) ?? [];
   if (bucket === undefined) {
     throw new RangeError(
       "a backup is at s3://bucket/prefix or in a directory; for a store other than AWS, add ?endpoint=https://host",
@@ -48,5 +48,6 @@ export function parseBackupAddress(text: string): BackupAddress {
 
 /** Returns the address of one partition within the backup of all. */
 export function partitionBackup(text: string, partition: number): string {
-  return text.replace(isUrl(text) ? /\/*(?=\?|$)/ : /\/*$/, `/partition-${partition}`);
+  const [place = "", ...query] = isUrl(text) ? text.split("?") : [text];
+  return [`${place}${place.endsWith("/") ? "" : "/"}partition-${partition}`, ...query].join("?");
 }
