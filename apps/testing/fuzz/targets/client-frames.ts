@@ -27,6 +27,7 @@ import { ACCEPTED, type Target } from "../target.ts";
  */
 export function clientFrames(isProven: boolean): Target {
   const services = new ServiceTable(application.services());
+  for (const { service } of services.all) services.setVersion(service.schemaId, 1); // This adds the extensions.
   const validate = (view: DataView, offset: number, length: number): string | undefined =>
     services.validate(view, offset, length, () => NEWEST_VERSION);
   const builder = new BatchBuilder();
