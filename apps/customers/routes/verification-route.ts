@@ -1,10 +1,10 @@
-import { createHmac } from "node:crypto";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { cutToBytes } from "@lockstep/domain/contract/values/text";
 import { GATEWAY } from "@lockstep/gateway/access/browser-sessions";
 import { equalInConstantTime } from "@lockstep/gateway/access/request-signature";
 import type {} from "@lockstep/gateway/http-server"; // request.rawBody
 import { Problem } from "@lockstep/gateway/problem";
+import { signatureOf } from "@lockstep/host/features/webhooks/standard-webhooks";
 import { secretOf } from "@lockstep/host/node/options/secret";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Requests } from "./requests.ts";
@@ -65,11 +65,8 @@ function checkSignature({ headers, rawBody }: FastifyRequest, secret: Uint8Array
   const [id, sentS, signatures] = ["id", "timestamp", "signature"].map((name) =>
     String(headers[`webhook-${name}`] ?? ""),
   ) as [string, string, string];
-  const expected = createHmac("sha256", secret)
-    .update(`${id}.${sentS}.`)
-    .update(rawBody ?? "")
-    .digest("base64");
-  if (!signatures.split(" ").some((each) => equalInConstantTime(`v1,${expected}`, each))) {
+  const expected = signatureOf(secret, id, sentS, rawBody ?? "");
+  if (!signatures.split(" ").some((each) => equalInConstantTime(expected, each))) {
     throw new Problem("SIGNATURE_MISMATCH", "The header webhook-signature does not match the request.");
   }
   if (Math.abs(Number(sentS) * 1_000 - nowMs) <= WINDOW_MS) return id;

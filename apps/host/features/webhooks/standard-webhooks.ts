@@ -28,6 +28,16 @@ export function secretText(secret: Uint8Array): string {
   return `whsec_${Buffer.from(secret).toString("base64")}`;
 }
 
+/** Signs a message, for the header `webhook-signature`. */
+export function signatureOf(
+  secret: Uint8Array,
+  id: string,
+  timestamp: string,
+  body: string | Uint8Array,
+): string {
+  return `v1,${createHmac("sha256", secret).update(`${id}.${timestamp}.`).update(body).digest("base64")}`;
+}
+
 /**
  * Names the delivery of an event, so that the receiver can ignore a repetition. The effect's key would not do: a restored cluster
  * queues events again that the original has delivered. Its own events repeat places, but at a later time.
@@ -51,12 +61,11 @@ export async function postWebhook({
   signal,
 }: WebhookRequest): Promise<void> {
   const timestamp = String(Math.floor(Date.now() / 1_000));
-  const signature = createHmac("sha256", secret).update(`${id}.${timestamp}.${body}`).digest("base64");
   const headers = {
     "content-type": "application/json",
     "webhook-id": id,
     "webhook-timestamp": timestamp,
-    "webhook-signature": `v1,${signature}`,
+    "webhook-signature": signatureOf(secret, id, timestamp, body),
   };
   const response = await fetch(url, { method: "POST", headers, body, signal, redirect: "manual" });
   await response.body?.cancel();
