@@ -1,15 +1,6 @@
-import {
-  chmodSync,
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  statSync,
-  symlinkSync,
-} from "node:fs";
+import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync, statSync, symlinkSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { SCOPE, workspacesOf } from "./parts.ts";
+import { manifestOf, SCOPE, workspacesOf } from "./parts.ts";
 
 const CLI = "apps/cli/dist/main.js";
 /** Workspaces that no node runs, unless one is the clone's application. */
@@ -19,17 +10,6 @@ const OF_WORKSPACE =
   /^(package\.json|main\.ts|dist\/page\/.+|dist\/(?!testing\/).+\.js(\.map)?)$|\.numbers\.json$/;
 const TYPES_AND_MAPS = /\.(d\.[cm]?ts|[cm]?[jt]s\.map)$/;
 
-type Versions = Readonly<Record<string, string>>;
-
-interface Manifest {
-  readonly name: string;
-  readonly config?: { readonly application: string };
-  readonly dependencies?: Versions;
-  readonly optionalDependencies?: Versions;
-  readonly peerDependencies?: Versions;
-  readonly peerDependenciesMeta?: Readonly<Record<string, { readonly optional?: boolean }>>;
-}
-
 /**
  * Copies the files of the container image, in the layout of a clone: compiled code, the web UI, and the libraries that
  * they depend on. A file that is none of these stays behind, whatever lies in the clone.
@@ -37,7 +17,7 @@ interface Manifest {
  * @param root of a built clone
  */
 export function writeImage(root: string, to: string): { files: number; bytes: number } {
-  const application = `apps/examples/${manifestIn(root).config?.application}`;
+  const application = `apps/examples/${manifestOf(root).config?.application}`;
   const workspaces = workspacesOf(root)
     .map((folder) => relative(root, folder))
     .filter((folder) => folder === application || !FOR_DEVELOPMENT.test(folder));
@@ -72,7 +52,7 @@ export function writeImage(root: string, to: string): { files: number; bytes: nu
     bytes += size;
   }
   for (const folder of workspaces) {
-    const { name } = manifestIn(join(root, folder));
+    const { name } = manifestOf(join(root, folder));
     link(`node_modules/${name}`, folder);
     if (name.startsWith(SCOPE)) link(`node_modules/lockstep/${name.slice(SCOPE.length)}`, folder);
   }
@@ -82,10 +62,10 @@ export function writeImage(root: string, to: string): { files: number; bytes: nu
 
 /** Lists the installed libraries that workspaces need at run time, directly or not. */
 function librariesFor(root: string, workspaces: readonly string[]): string[] {
-  const own = new Set(workspacesOf(root).map((folder) => manifestIn(folder).name));
+  const own = new Set(workspacesOf(root).map((folder) => manifestOf(folder).name));
   const folders = new Set([".", ...workspaces]);
   for (const folder of folders) {
-    const manifest = manifestIn(join(root, folder));
+    const manifest = manifestOf(join(root, folder));
     const { dependencies, optionalDependencies = {}, peerDependencies = {}, peerDependenciesMeta } = manifest;
     const peers = Object.keys(peerDependencies).filter((name) => !peerDependenciesMeta?.[name]?.optional);
     for (const name of [...Object.keys({ ...dependencies, ...optionalDependencies }), ...peers]) {
@@ -114,8 +94,4 @@ function filesIn(folder: string, below = ""): string[] {
     if (entry.isFile()) return [path];
     return entry.isDirectory() && path !== "node_modules" ? filesIn(folder, path) : [];
   });
-}
-
-function manifestIn(folder: string): Manifest {
-  return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Manifest;
 }

@@ -26,11 +26,16 @@ export interface Part {
   readonly peers: Readonly<Record<string, string>>;
 }
 
+type Versions = Readonly<Record<string, string>>;
+
 interface Manifest {
   readonly name: string;
   readonly workspaces?: readonly string[];
-  readonly dependencies?: Readonly<Record<string, string>>;
-  readonly peerDependencies?: Readonly<Record<string, string>>;
+  readonly config?: { readonly application: string };
+  readonly dependencies?: Versions;
+  readonly optionalDependencies?: Versions;
+  readonly peerDependencies?: Versions;
+  readonly peerDependenciesMeta?: Readonly<Record<string, { readonly optional?: boolean }>>;
 }
 
 /** @param root of the clone, or of the files of a commit */
@@ -79,7 +84,7 @@ export function workspacesOf(root: string): string[] {
   return folders.filter((folder) => existsSync(join(folder, "package.json")));
 }
 
-function manifestOf(folder: string): Manifest {
+export function manifestOf(folder: string): Manifest {
   return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Manifest;
 }
 
