@@ -17,7 +17,7 @@ import {
 
 type Deposit = Replied<"customers.customer-deposits">["deposits"][number];
 type Withdrawal = Replied<"customers.customer-withdrawals">["withdrawals"][number];
-interface OfAccount {
+export interface OfAccount {
   readonly accountId: number;
 }
 

@@ -1,7 +1,7 @@
 import { markets } from "@lockstep/trading/page/markets.ts";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { Balances, Debts, Deposits, Withdrawals } from "../account-panels.tsx";
+import { Balances, Debts, Deposits, type OfAccount, Withdrawals } from "../account-panels.tsx";
 import {
   Choice,
   command,
@@ -22,10 +22,6 @@ import {
   useSession,
   useText,
 } from "../kit.tsx";
-
-interface OfAccount {
-  readonly accountId: number;
-}
 
 const PAGE = { pageSize: 20 };
 
