@@ -1,5 +1,5 @@
 import { access, accounts, defineApplication, email } from "lockstep";
-import { binance, fix, trading } from "lockstep/trading";
+import { binance, customers, fix, trading } from "lockstep/trading";
 import { dailyLimit } from "./daily-limit.ts";
 import { makerRebates } from "./maker-rebates.ts";
 import { strategyId } from "./strategy-id.ts";
@@ -9,6 +9,6 @@ export const application = defineApplication({
   name: "trading",
   description: "An exchange with three extensions.",
   module: import.meta.url,
-  features: [accounts, email, trading, access, binance, fix, dailyLimit, makerRebates, strategyId],
+  features: [accounts, email, trading, access, binance, fix, customers, dailyLimit, makerRebates, strategyId],
   ui: ["./daily-limit-ui.tsx"],
 });
