@@ -12,7 +12,7 @@ const HER = /zwetschge/i;
 /** Commands that print nothing of a cluster's data: they start, change or describe something, or print figures of nodes. */
 const WITHOUT_DATA =
   `start create dev generate help hold buy release announce queue contract status transfer-leader skip node init
-  members numbers upgrade create-key revoke-key recover backtest keyring simulate`.split(/\s+/);
+  members numbers upgrade create-key revoke-key recover backtest keyring simulate doctor`.split(/\s+/);
 
 test("after an erasure no command of the CLI prints the guest, and none writes her into a file", async () => {
   const [data, out] = [makeDirectory(), makeDirectory()];
