@@ -1,13 +1,8 @@
 import type { EventStretch, EventTaker } from "@lockstep/cluster/history/event-taker";
 import { LAST_STEP } from "@lockstep/cluster/history/history";
 import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
-import type { Replayable } from "@lockstep/cluster/time-travel/past";
-import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
-import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
-import { Ledger } from "@lockstep/domain/accounts/ledger";
-import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
-import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
-import { createExchange } from "@lockstep/domain/exchange/exchange-service";
+import { loadApplication } from "@lockstep/host/node/application-folder";
+import { replayableOf } from "@lockstep/host/node/versions/service-versions";
 import { snapshotNode, startCluster } from "../bench/cluster-processes.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
 import { type VenueSize, setUpVenue } from "../orders/venue-setup.ts";
@@ -31,16 +26,6 @@ const LAP_COMMANDS = 2_000;
 const RUN_COMMANDS = 512;
 /** Commands that are sent together. Their events are about a stretch of a running node's history. */
 const PORTION_COMMANDS = 4_096;
-
-/** Services that the flow uses. */
-const exchange: Replayable = {
-  services() {
-    const ledger = new Ledger();
-    return [createAccounts(ledger), createExchange(ledger, CoreMemory.reserve())];
-  },
-  version: exchangeContract.version,
-  versions: [accountsContract, exchangeContract].map(({ schemaId, version }) => ({ schemaId, version })),
-};
 
 /** Flow whose opening continues with as many commands as the caller allows. */
 class PortionedFlow extends OrderFlow {
@@ -90,13 +75,15 @@ export async function replayFlow(
   take: (stretch: EventStretch) => void,
 ): Promise<void> {
   const taker: EventTaker = { cursor: { position: 0, step: LAST_STEP }, take, beginAfter: () => {} };
-  await takeMissedEvents({
+  const machine = await takeMissedEvents({
     directory,
-    application: exchange,
+    application: replayableOf(await loadApplication("exchange"), directory),
     taker,
     throughPosition: lastPosition,
     leaveOutThrough: 0,
     onProgress: () => Promise.resolve(),
     notice: () => {},
   });
+  if (machine?.appliedPosition !== lastPosition)
+    throw new Error(`the replay ended before position ${lastPosition}`);
 }
