@@ -1,6 +1,7 @@
 import { pause } from "@lockstep/test-kit/until";
 import { mainThreadSeconds } from "../watches/main-thread.ts";
 import { LatencyRecorder, type LatencySummary } from "./latency.ts";
+import { measuredPeriod } from "./measured-period.ts";
 import { type ProcessUsage, usageDuring } from "./process-usage.ts";
 
 /** Connection whose window is full while it runs. */
@@ -53,7 +54,7 @@ export async function measureLoops(
   refused.clear();
   const [answeredBefore, threadBefore] = [answered(), mainThreadSeconds(server.pid)];
   const { wallSeconds, usages } = await usageDuring([server.pid, process.pid], () =>
-    typeof seconds === "number" ? pause(seconds) : seconds(),
+    typeof seconds === "number" ? measuredPeriod(seconds, answered) : seconds(),
   );
   const commands = answered() - answeredBefore;
   const threadSeconds = mainThreadSeconds(server.pid) - threadBefore;

@@ -25,6 +25,7 @@ import { measureDiskSync } from "../baselines/disk-sync.ts";
 import { DiskWatch } from "../watches/disk-watch.ts";
 import type { Pauses } from "../watches/pauses.ts";
 import { type ProcessUsage, usageDuring } from "../bench/process-usage.ts";
+import { measuredPeriod } from "../bench/measured-period.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
 import { countedBetween, readTcpCounters } from "../watches/tcp-counters.ts";
 import { readPauses, watchPausesFlag } from "../watches/watched-pauses.ts";
@@ -281,7 +282,7 @@ async function measureLoad(
   const tcpBefore = readTcpCounters();
   const stagesBefore = await readStages(client);
   const before = await readPosition(client);
-  const { usages } = await usageDuring(pids, () => pause(seconds));
+  const { usages } = await usageDuring(pids, () => measuredPeriod(seconds, () => generator.answered));
   const after = await readPosition(client);
   const tcp = countedBetween(tcpBefore, readTcpCounters());
   const toMs = performance.timeOrigin + performance.now();

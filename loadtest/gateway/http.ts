@@ -220,7 +220,12 @@ class Target {
       },
     };
     const before = mainThreadSeconds(this.pid);
-    const { wallSeconds, usages } = await usageDuring([this.pid], () => this.send(options));
+    const giveUpMs = performance.now() + 60_000;
+    const { wallSeconds, usages } = await usageDuring([this.pid], async () => {
+      // A run in which the server stalled throughout has measured nothing.
+      do await this.send(options);
+      while (this.requests + this.errors === 0 && performance.now() < giveUpMs);
+    });
     this.threadSeconds += mainThreadSeconds(this.pid) - before;
     this.wallSeconds += wallSeconds;
     this.cpuSeconds += usages[0]?.cpuSeconds ?? 0;

@@ -2,6 +2,7 @@ import { pause } from "@lockstep/test-kit/until";
 import { deviceWritesDuring } from "../bench/device-writes.ts";
 import { LatencyRecorder, type LatencySummary } from "../bench/latency.ts";
 import { usageDuring } from "../bench/process-usage.ts";
+import { measuredPeriod } from "../bench/measured-period.ts";
 
 export interface SteadyOptions {
   /** Commands a second. */
@@ -64,7 +65,7 @@ export async function measureSteadyLoad(
   const device = await deviceWritesDuring(target.directory, async () => {
     answeredBefore = answered;
     latency.reset();
-    const { usages } = await usageDuring(target.pids, () => pause(seconds));
+    const { usages } = await usageDuring(target.pids, () => measuredPeriod(seconds, () => answered));
     const commands = answered - answeredBefore;
     const cpuUsByServer = usages.flatMap((usage) => (usage ? [(usage.cpuSeconds * 1e6) / commands] : []));
     const cpuUs = cpuUsByServer.reduce((sum, each) => sum + each, 0) / target.pids.length;

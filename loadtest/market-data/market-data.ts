@@ -8,6 +8,7 @@ import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
 import { type ProcessUsage, usageDuring } from "../bench/process-usage.ts";
+import { measuredPeriod } from "../bench/measured-period.ts";
 import { RunGenerator, type CommandFlow } from "../bench/run-generator.ts";
 import type { Book } from "./book-copy.ts";
 import { Subscribers, type SubscribersTally } from "./subscribers.ts";
@@ -129,7 +130,8 @@ async function measure(
     await subscribers?.reset();
     const pids = [cluster.programOf(1).pid, subscribers?.pid ?? 0, process.pid];
     const transfersBefore = transfers.answered;
-    const { wallSeconds, usages } = await usageDuring(pids, () => pause(options.seconds));
+    const answers = async (): Promise<number> => (await subscribers?.tally())?.changes ?? orders.answered;
+    const { wallSeconds, usages } = await usageDuring(pids, () => measuredPeriod(options.seconds, answers));
     const transfersPerSecond = (transfers.answered - transfersBefore) / wallSeconds;
     const heard = await subscribers?.tally();
     const orderLatencyUs = orders.latency.summary();
