@@ -1,4 +1,5 @@
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from "node:crypto";
+import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { BackupDamagedError, OWNER } from "./backup-records.ts";
 import type { ListRange, ObjectStore } from "./object-store.ts";
@@ -9,8 +10,10 @@ const HEADER_BYTES = MAGIC.length + SALT_BYTES;
 const TAG_BYTES = 16;
 /** Each object has a key of its own, so the nonce may be constant, and the number of objects has no limit. */
 const NONCE = Buffer.alloc(12);
+/** Shrinks a log of orders to a quarter, in the time that the request's signature alone would take to hash all of it. */
+const FASTEST = { params: { [constants.BROTLI_PARAM_QUALITY]: 0 } };
 
-/** Encrypts objects with AES-256-GCM. The key depends on the name, so that no object can pass for another. */
+/** Compresses objects, and encrypts them with AES-256-GCM. The key depends on the name, so that no object can pass for another. */
 export class EncryptedStore implements ObjectStore {
   constructor(
     private readonly store: ObjectStore,
@@ -29,7 +32,7 @@ export class EncryptedStore implements ObjectStore {
       this.keyOf(name, bytes.subarray(0, HEADER_BYTES)),
       NONCE,
     );
-    const plain = decipher
+    const compressed = decipher
       .setAuthTag(bytes.subarray(-TAG_BYTES))
       .update(bytes.subarray(HEADER_BYTES, -TAG_BYTES));
     try {
@@ -42,7 +45,7 @@ export class EncryptedStore implements ObjectStore {
         "the backup was encrypted with another key: check --backup-key-file",
       );
     }
-    return plain;
+    return brotliDecompressSync(compressed);
   }
 
   put(name: string, bytes: Uint8Array): Promise<void> {
@@ -64,7 +67,12 @@ export class EncryptedStore implements ObjectStore {
   private encrypt(name: string, bytes: Uint8Array): Buffer {
     const header = Buffer.concat([MAGIC, randomBytes(SALT_BYTES)]);
     const cipher = createCipheriv("aes-256-gcm", this.keyOf(name, header), NONCE);
-    return Buffer.concat([header, cipher.update(bytes), cipher.final(), cipher.getAuthTag()]);
+    return Buffer.concat([
+      header,
+      cipher.update(brotliCompressSync(bytes, FASTEST)),
+      cipher.final(),
+      cipher.getAuthTag(),
+    ]);
   }
 
   private keyOf(name: string, header: Uint8Array): Buffer {

@@ -29,3 +29,9 @@ test("an encrypted object is refused with another key, under another name, and w
     await expect(store.get("one")).rejects.toThrow("one is damaged");
   }
 });
+
+test("an object is compressed before it is encrypted", async () => {
+  const plain = new MemoryObjectStore();
+  await new EncryptedStore(plain, "key").put("one", Buffer.alloc(100_000, "an order"));
+  expect(plain.objects.get("one")!.length).toBeLessThan(1_000);
+});
