@@ -1,5 +1,4 @@
 import { randomBytes } from "node:crypto";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { NO_POINT } from "../log/log-store.ts";
 import type { Logger } from "../node/ports.ts";
 import { snapshotDirectory, snapshotPath } from "../snapshots/snapshot-file.ts";
@@ -19,10 +18,11 @@ import {
 } from "./bases.ts";
 import type { LogShipper } from "./log-shipper.ts";
 import type { ObjectStore } from "./object-store.ts";
+import { TurnShare } from "./turn-share.ts";
 
 /** Far below S3's 5 GB for one request, so that no multipart upload is needed, or left unfinished. */
 const PART_BYTES = 8_388_608;
-/** Most that is read between two turns of the node. */
+/** Most that is read at once. */
 const SLICE_BYTES = 262_144;
 const EXPIRE_MS = 3_600_000;
 /** Least time between two copies of the history, which is also the pause after a failed one. */
@@ -156,7 +156,8 @@ export class BaseShipper {
   }
 
   private async *read(snapshot: SnapshotInfo): AsyncGenerator<Uint8Array> {
-    for (let offset = 0; offset < snapshot.bytes; await nextTurn()) {
+    const share = new TurnShare();
+    for (let offset = 0; offset < snapshot.bytes; await share.yieldIfUsed()) {
       const slice = this.options.source.snapshots!.read(snapshot, offset, SLICE_BYTES);
       if (slice === undefined || slice.length === 0) {
         throw new Error(

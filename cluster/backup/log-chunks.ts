@@ -1,9 +1,9 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import { Batch } from "../log/batches/batch.ts";
 import type { LogPoint, LogStore } from "../log/log-store.ts";
 import { decodeRecord, encodeRecord, getRequired } from "./backup-records.ts";
 import type { ObjectStore } from "./object-store.ts";
+import { TurnShare } from "./turn-share.ts";
 
 /*
  * A chunk is an object with consecutive committed batches, then its ChunkEnd as JSON, then that text's u32 length.
@@ -16,9 +16,6 @@ import type { ObjectStore } from "./object-store.ts";
 export const LOG_FOLDER = "log/";
 const INDEX_END = 10 ** 15 - 1;
 const CHUNK_BYTES_MAX = 8_388_608;
-/** Most that is read between two turns of the node. */
-const SLICE_BYTES = 262_144;
-const SLICE_BATCHES = 32;
 /** Room for a ChunkEnd. */
 const END_BYTES_MAX = 512;
 const PAGE_NAMES = 1_000;
@@ -51,7 +48,7 @@ export function chunkName(firstIndex: number): string {
 
 export const firstIndexOf = (name: string): number => INDEX_END - Number(name.replaceAll(/\D/g, ""));
 
-/** Makes chunks of a running node's log, one at a time, in slices so short that commands do not wait for them. */
+/** Makes chunks of a running node's log, one at a time, between its turns. */
 export class ChunkBuilder {
   /** Size of the last chunk, which predicts the next. */
   private lastBytes = 0;
@@ -73,9 +70,14 @@ export class ChunkBuilder {
       lastAt = length;
       length += batch.length;
     };
-    for (let next = firstIndex; next <= applied.index && length < CHUNK_BYTES_MAX; await nextTurn()) {
+    const share = new TurnShare();
+    for (
+      let next = firstIndex;
+      next <= applied.index && length < CHUNK_BYTES_MAX;
+      await share.yieldIfUsed()
+    ) {
       if (next < this.log.firstIndex) return undefined;
-      next = this.log.read(next, SLICE_BYTES, add, Math.min(applied.index, next + SLICE_BATCHES - 1));
+      next = this.log.read(next, Infinity, add, next);
     }
     this.lastBytes = length;
     const { index, term, hash, firstPosition, count, clusterTimeUs } = new Batch(

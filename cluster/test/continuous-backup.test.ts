@@ -32,6 +32,19 @@ async function restored(position?: number): Promise<[number, number]> {
   return [point.position, last];
 }
 
+test("a busy node sends its log in a few of its long turns, however many batches they have appended", async () => {
+  let turns = 0;
+  let next = setImmediate(function turn() {
+    turns++;
+    vi.advanceTimersByTime(100);
+    next = setImmediate(turn);
+  });
+  await leader.commit(1_000).round();
+  clearImmediate(next);
+  expect(await restored()).toEqual([0, 1_003]);
+  expect(turns).toBeLessThan(5);
+});
+
 test("a deposed leader and its successor store each batch once", async () => {
   const successor = new BackedUpMember(store, leader.batches);
   await successor.commit(2).round();
