@@ -19,7 +19,7 @@ const FEW_TESTS = "docs/ apps/host/test/pack apps/testing/test/fuzz";
  */
 const COPY_COMPILED = `mkdir -p node_modules/.cache
   for at in node_modules/.cache/tests $(git ls-files '*/package.json' | sed 's,package.json$,dist,'); do
-    test -d "$at" || test ! -d "${repositoryRoot}/$at" || cp -a "${repositoryRoot}/$at" "$at"
+    test ! -d "${repositoryRoot}/$at" || ls "$at" 2>/dev/null | grep -qvx package.json || cp -aT "${repositoryRoot}/$at" "$at"
   done`;
 /** A copy takes a fraction of an installation's time. */
 const COPY_INSTALLED = `for at in . * apps/*; do
