@@ -30,7 +30,7 @@ process.on("message", (request: SubscribersRequest) => {
       (error: unknown) => answer({ failed: String(error) }),
     );
   } else if (request.do === "reset") {
-    tally();
+    reset();
     answer({ opened: subscribers.length });
   } else if (request.do === "tally") answer({ tally: tally() });
   else if (request.do === "compare") answer({ compared: compare(request.books) });
@@ -93,7 +93,7 @@ function hear(subscriber: Subscriber, message: BookMessage, size: number): void 
 function tally(): SubscribersTally {
   const sum = (of: (copy: BookCopy) => number): number =>
     subscribers.reduce((total, { copy }) => total + of(copy), 0);
-  const taken: SubscribersTally = {
+  return {
     messages,
     bytes,
     levels: sum(({ levels }) => levels),
@@ -104,11 +104,13 @@ function tally(): SubscribersTally {
     errors,
     intervalUs: intervals.summary(),
   };
+}
+
+function reset(): void {
   messages = bytes = closed = errors = 0;
   intervals.reset();
   for (const { copy } of subscribers) copy.levels = copy.changes = copy.gaps = copy.resyncs = 0;
   for (const subscriber of subscribers) subscriber.heardMs = 0;
-  return taken;
 }
 
 function compare(books: Readonly<Record<number, Book>>): {
