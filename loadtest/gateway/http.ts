@@ -1,4 +1,5 @@
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
+import { until } from "@lockstep/test-kit/until";
 import autocannon from "autocannon";
 import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
 import { measureDiskSync } from "../baselines/disk-sync.ts";
@@ -220,12 +221,14 @@ class Target {
       },
     };
     const before = mainThreadSeconds(this.pid);
-    const giveUpMs = performance.now() + 60_000;
-    const { wallSeconds, usages } = await usageDuring([this.pid], async () => {
-      // A run in which the server stalled throughout has measured nothing.
-      do await this.send(options);
-      while (this.requests + this.errors === 0 && performance.now() < giveUpMs);
-    });
+    // A run in which the server stalled throughout has measured nothing.
+    const isAnswered = async (): Promise<boolean> => {
+      await this.send(options);
+      return this.requests + this.errors > 0;
+    };
+    const { wallSeconds, usages } = await usageDuring([this.pid], () =>
+      until(isAnswered, "an answer during the measurement", 60),
+    );
     this.threadSeconds += mainThreadSeconds(this.pid) - before;
     this.wallSeconds += wallSeconds;
     this.cpuSeconds += usages[0]?.cpuSeconds ?? 0;
