@@ -3,23 +3,21 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { MemoryLog, MemoryLogDisk } from "@lockstep/cluster/log/memory-log";
 import { startNode } from "@lockstep/cluster/node/start-node";
-import { createAccounts } from "@lockstep/domain/accounts/accounts-service";
-import { Ledger } from "@lockstep/domain/accounts/ledger";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { encoders, OrderStatus } from "@lockstep/domain/exchange/exchange-messages";
-import { CoreMemory } from "@lockstep/domain/exchange/core/core-memory";
-import { createExchange } from "@lockstep/domain/exchange/exchange-service";
 import { openNodeLog } from "@lockstep/host/features/jetstream/node-log";
 import type { Service } from "@lockstep/domain/contract/context";
 import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
+import { bareExchange } from "./bare-exchange.ts";
 
 /**
  * Process with a node without a gateway, for baselines. By default its one service answers every command of the exchange
  * with the same reply and does nothing else: this measures the cluster itself. With --exchange it is the exchange; with
- * --log-off it writes nothing, which shows the cost of the disk. With --log its log is on NATS servers.
+ * --log-off it writes nothing, which shows the cost of the disk. With --log its log is on NATS servers. With --latest
+ * the exchange runs in its latest version instead of version 1.
  *
  *     node baseline-node.js --node ID --members ID=HOST:GATEWAY:CLIENT:PEER,… --data DIRECTORY [--exchange] [--log-off]
- *     [--log URL]
+ *     [--log URL] [--latest]
  */
 const { values } = parseArgs({
   options: {
@@ -27,6 +25,7 @@ const { values } = parseArgs({
     members: { type: "string" },
     data: { type: "string" },
     exchange: { type: "boolean" },
+    latest: { type: "boolean" },
     "log-off": { type: "boolean" },
     log: { type: "string" },
   },
@@ -57,11 +56,6 @@ const echo: Service = {
   loadSnapshot: () => {},
 };
 
-function exchange(): Service[] {
-  const ledger = new Ledger();
-  return [createAccounts(ledger), createExchange(ledger, CoreMemory.reserve())];
-}
-
 /** Batches kept for followers, behind the newest one that is applied. */
 const KEPT_BATCHES = 4_096;
 
@@ -86,7 +80,8 @@ const running = await startNode({
   listen: cluster.find((member) => member.nodeId === nodeId)!.clientAddress,
   members: cluster,
   initToken: 1,
-  services: () => (values.exchange === true ? exchange() : [echo]),
+  services: () => (values.exchange === true ? bareExchange.services() : [echo]),
+  ...(values.latest === true && { version: bareExchange.version, versions: bareExchange.versions ?? [] }),
   ...(log === undefined ? {} : { sharedLog: log.shared }),
   ...(values["log-off"] === true
     ? {

@@ -62,6 +62,9 @@ export const echoNode: NodeProgram = {
 /** Program of nodes with the real services, but without writes to the disk. */
 export const logOffNode: NodeProgram = { ...echoNode, args: ["--exchange", "--log-off"] };
 
+/** Program of nodes whose log `bareExchange` replays. */
+export const bareExchangeNode: NodeProgram = { ...echoNode, args: ["--exchange", "--latest"] };
+
 /** Starts all nodes with empty logs, on free ports, and waits for a leader. */
 export async function startCluster(
   workplace: Workplace,

@@ -1,9 +1,8 @@
 import type { EventStretch, EventTaker } from "@lockstep/cluster/history/event-taker";
 import { LAST_STEP } from "@lockstep/cluster/history/history";
 import { takeMissedEvents } from "@lockstep/cluster/history/missed-events";
-import { loadApplication } from "@lockstep/host/node/application-folder";
-import { replayableOf } from "@lockstep/host/node/versions/service-versions";
-import { snapshotNode, startCluster } from "../bench/cluster-processes.ts";
+import { bareExchange } from "../baselines/bare-exchange.ts";
+import { bareExchangeNode, startCluster } from "../bench/cluster-processes.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
 import { type VenueSize, setUpVenue } from "../orders/venue-setup.ts";
 import { drawLap } from "../orders/market-orders.ts";
@@ -44,11 +43,7 @@ class PortionedFlow extends OrderFlow {
 
 /** Sends the order flow to a node without history and snapshots, and stops the node. */
 export async function recordFlow(workplace: Workplace, size: FlowSize): Promise<RecordedFlow> {
-  const program = snapshotNode(0);
-  const cluster = await startCluster(workplace, 1, [], {
-    ...program,
-    args: [...program.args, "--no-history"],
-  });
+  const cluster = await startCluster(workplace, 1, [], bareExchangeNode);
   const client = cluster.client();
   const flow = new PortionedFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS), await setUpVenue(client, size));
   const generator = new RunGenerator({
@@ -77,13 +72,14 @@ export async function replayFlow(
   const taker: EventTaker = { cursor: { position: 0, step: LAST_STEP }, take, beginAfter: () => {} };
   const machine = await takeMissedEvents({
     directory,
-    application: replayableOf(await loadApplication("exchange"), directory),
+    application: bareExchange,
     taker,
     throughPosition: lastPosition,
     leaveOutThrough: 0,
     onProgress: () => Promise.resolve(),
     notice: () => {},
   });
-  if (machine?.appliedPosition !== lastPosition)
+  if (machine?.appliedPosition !== lastPosition) {
     throw new Error(`the replay ended before position ${lastPosition}`);
+  }
 }
