@@ -24,10 +24,10 @@ test("an extension is added by a rolling upgrade, outlives its leader, and leave
   const askLeader = async (request: Parameters<ClusterProcesses["ask"]>[1]): Promise<unknown> =>
     cluster.ask(await cluster.leader(), request);
   const snapshotEverywhere = async (): Promise<void> => {
-    await askLeader({ ask: "snapshot" });
     const position = await cluster.commitPosition();
+    await askLeader({ ask: "snapshot" });
     const has = async (nodeId: number): Promise<boolean> =>
-      ((await cluster.status(nodeId))?.snapshot?.position ?? 0) >= position - 3;
+      ((await cluster.status(nodeId))?.snapshot?.position ?? 0) >= position;
     for (const nodeId of cluster.nodeIds) await until(() => has(nodeId), `a snapshot of node ${nodeId}`);
   };
   /** Bids 120,000.00 USD, which is above the daily limit. */
