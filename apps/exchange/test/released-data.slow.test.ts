@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import { BUNDLE_FOLDER } from "@lockstep/host/node/bundle/bundle";
 import { expect, test } from "vitest";
 
 test.for(["cd98dec", "0731baa", "dccc272", "067cce7"])(
@@ -11,7 +12,7 @@ test.for(["cd98dec", "0731baa", "dccc272", "067cce7"])(
     // The data lie beside the checkout, with a script that tests a build on them.
     const script = resolve(repositoryRoot, `../shared/released/${release}/data/check.sh`);
     if (!existsSync(script)) context.skip(`no test data in ${relative(repositoryRoot, script)}`);
-    const env = { ...process.env, LOCKSTEP: process.env["TEST_BUNDLE"] };
+    const env = { ...process.env, LOCKSTEP: BUNDLE_FOLDER };
     const { status, stdout, stderr } = spawnSync("bash", [script], {
       cwd: repositoryRoot,
       env,

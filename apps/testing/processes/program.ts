@@ -1,9 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { appendFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, relative, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { threadOptions } from "@lockstep/cluster/thread-options";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import { stubOf } from "@lockstep/host/node/bundle/bundle";
 import { until } from "../until.ts";
 import type { CommandLine } from "./node-network.ts";
 import { descendantsOf, killDescendant } from "./process-tree.ts";
@@ -187,10 +188,9 @@ export class Program {
   }
 }
 
-/** Finds a program in the slow tests' bundle (test/bundled-programs.ts). @returns the path itself if it is not there */
+/** Finds a program in the bundle (test/bundled-programs.ts). @returns the path itself if it is not there */
 function bundled(path: string): string {
-  const copy = join(process.env["TEST_BUNDLE"] ?? repositoryRoot, relative(repositoryRoot, path));
-  return existsSync(copy) ? copy : path;
+  return existsSync(stubOf(path)) ? stubOf(path) : path;
 }
 
 /** Runs `npm run lockstep -- …`, without npm. */

@@ -1,0 +1,38 @@
+import { existsSync, readdirSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { applicationFolder, DEFAULT_APPLICATION, repositoryRoot } from "../../node/application-folder.ts";
+import { openBundle } from "../../node/bundle/bundle.ts";
+import { writeBytecode } from "./write-bytecode.ts";
+
+/**
+ * Last step of a build: brings the bundle up to date, for the application of `npm start` and for any compiled modules
+ * that the arguments name.
+ */
+const apps = join(repositoryRoot, "apps");
+const modules = new Set(
+  [
+    join(applicationFolder(DEFAULT_APPLICATION), "dist/application.js"),
+    // Modules that a node imports by a computed URL.
+    join(apps, "host/dist/run-application.js"),
+    join(apps, "partitions/dist/main.js"),
+    join(apps, "partitions/dist/application.js"),
+    ...readdirSync(apps).map((name) => join(apps, name, "dist/feature.js")),
+    ...process.argv.slice(2).map((path) => resolve(path)),
+  ].filter((path) => existsSync(path)),
+);
+
+try {
+  const bundle = openBundle();
+  if (
+    bundle !== undefined &&
+    [...modules].every((path) => pathToFileURL(path).href in bundle.index.entries)
+  ) {
+    writeBytecode(bundle.index.chunks, (name) => bundle.chunks.part(name)!);
+  } else {
+    const { writeBundle } = await import("./write-bundle.ts");
+    await writeBundle([...modules]);
+  }
+} catch (error) {
+  console.error(`Nodes will start more slowly, because bundling failed: ${(error as Error).message}`);
+}
