@@ -53,7 +53,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/contract/values/text.ts": "33caa5e325ca 28a1b455d57d",
   "domain/contract/values/utc-text.ts": "a546753f0ebe 53068c45a0f2",
   "domain/contract/values/wall-clock.ts": "d10e0116680b c03b2574cc65",
-  "domain/contract/wire/schema/contract-schema.ts": "5eaca405b431 33f33db62be3",
+  "domain/contract/wire/schema/contract-schema.ts": "392239bda5c3 170371a9c953",
   "domain/contract/wire/schema/field-order.ts": "512ec3d68276 fc9608c96ba7",
   "domain/contract/wire/schema/fixed-layouts.ts": "9df1e9eafe16 6e7732f03da4",
   "domain/contract/wire/schema/names.ts": "d006493e972d 971bf9d07e5d",

@@ -39,6 +39,16 @@ export interface Scalar<V extends Value = Value> {
 type ByteOrder = Schema["byteOrder"];
 
 export function scalarOf(type: Encoding | Enumeration | FlagSet, order: ByteOrder): Scalar {
+  if (!scalars[order].has(type)) scalars[order].set(type, newScalar(type, order));
+  return scalars[order].get(type)!;
+}
+
+const scalars: Readonly<Record<ByteOrder, WeakMap<object, Scalar>>> = {
+  littleEndian: new WeakMap(),
+  bigEndian: new WeakMap(),
+};
+
+function newScalar(type: Encoding | Enumeration | FlagSet, order: ByteOrder): Scalar {
   if (type.kind === "enum") {
     return type.semanticType === "Boolean" ? booleanScalar(type, order) : enumScalar(type, order);
   }

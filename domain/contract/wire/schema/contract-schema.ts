@@ -75,7 +75,7 @@ function schemaOf(
   const typeOf = (field: BlockField): Type => {
     if (field.kind === "enum") return enums.get(field.of) as Enumeration;
     if (field.kind === "set") return sets.get(field.of) as FlagSet;
-    return encodingOf(field);
+    return sharedEncodingOf(field);
   };
   const messages = definitions.map(([name, definition]) => message(name, definition, typeOf));
   return {
@@ -115,20 +115,27 @@ function block(
   let id = 0;
   for (const [name, definition] of Object.entries(definitions)) {
     id++;
-    const common = { name, id, doc: docOf(definition), since: definition.since ?? 0 };
+    const doc = docOf(definition);
+    const since = definition.since ?? 0;
     if (definition.kind === "group") {
       groups.push({
-        ...common,
+        name,
+        id,
+        doc,
+        since,
         dimension: dimension(definition.entriesMax),
         ...block(definition.fields, typeOf),
       });
     } else if (definition.kind === "utf8" || definition.kind === "data") {
-      data.push({ ...common, encoding: varData(definition.kind, storedBytesMax(definition)) });
+      data.push({ name, id, doc, since, encoding: varData(definition.kind, storedBytesMax(definition)) });
     } else {
       const type = typeOf(definition);
       const offset = definition.offset ?? blockLength;
       fields.push({
-        ...common,
+        name,
+        id,
+        doc,
+        since,
         offset,
         type,
         presence: definition.optional === true ? "optional" : "required",
@@ -152,7 +159,19 @@ function fallback(type: Type, value: number | bigint | boolean | string): number
   return value;
 }
 
-function encodingOf(field: Exclude<BlockField, { kind: "enum" } | { kind: "set" }>): Encoding | Enumeration {
+type PlainField = Exclude<BlockField, { kind: "enum" } | { kind: "set" }>;
+
+/** Thousands of fields have a few dozen encodings. If they share them, they also share their scalars and their shapes. */
+const encodings = new Map<string, Encoding | Enumeration>();
+
+function sharedEncodingOf(field: PlainField): Encoding | Enumeration {
+  const size = field.kind === "ascii" ? `${field.length} ${field.unicodeSince}` : "";
+  const key = `${field.kind} ${field.optional} ${size}`;
+  if (!encodings.has(key)) encodings.set(key, encodingOf(field));
+  return encodings.get(key)!;
+}
+
+function encodingOf(field: PlainField): Encoding | Enumeration {
   if (field.kind === "bool") return booleanType;
   const presence = field.optional === true ? "optional" : "required";
   const suffix = field.optional === true ? "Optional" : "";
