@@ -1,4 +1,4 @@
-import { execFileSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { SHORT_RUN_OPTIONS } from "../v8-options.ts";
@@ -15,6 +15,7 @@ export default function bundlePrograms(): void {
   // Bytecode is for one set of V8 options.
   for (const options of [[], SHORT_RUN_OPTIONS]) {
     const args = [...options, "apps/host/dist/tools/bundle/main.js", ...programs];
-    execFileSync(process.execPath, args, { cwd: root, stdio: "inherit" });
+    const { stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" });
+    if (stderr !== "") throw new Error(stderr); // A build only warns.
   }
 }

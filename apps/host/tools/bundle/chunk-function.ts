@@ -15,7 +15,7 @@ const EXPORT_DEFAULT = "export default";
  * @throws Error if the module needs a live binding
  */
 export function chunkFunction(chunk: string, url: string): string {
-  const code = chunk.trimEnd().replace(/export \{\};$/, "");
+  const code = chunk.trimEnd().replaceAll(/^#!.*|export \{\};$/g, "");
   const { module } = parseSync("chunk.js", code);
   const exported = module.staticExports.flatMap(({ entries }) => entries);
   const edits: (readonly [Span, string])[] = [
@@ -32,7 +32,7 @@ export function chunkFunction(chunk: string, url: string): string {
   }
   body += code.slice(copied);
   const variables = new Set(code.match(/(?<=^let )[\w$]+/gm));
-  const members = exported.map((each) => exportText(each, variables));
+  const members = exported.map((each) => exportText(code, each, variables));
   return `(async function (${IMPORT}) { "use strict"; ${body}\nreturn { ${members.join(", ")} }; })`;
 }
 
@@ -56,11 +56,13 @@ function importText({ moduleRequest, entries }: StaticImport): string {
   return `const { ${pattern.join(", ")} } = ${module}${namespace ? `, ${namespace.localName.value} = ${module}` : ""};`;
 }
 
-function exportText(entry: StaticExportEntry, variables: ReadonlySet<string>): string {
+function exportText(code: string, entry: StaticExportEntry, variables: ReadonlySet<string>): string {
   const { moduleRequest, importName, localName, exportName } = entry;
   if (variables.has(localName.name!)) throw new Error(`${localName.name} is exported, but is not a constant`);
   const name = exportName.name ?? "default";
   if (moduleRequest === null) return `${name}: ${localName.name ?? DEFAULT}`;
+  // The parser describes the export of an imported name as if it had that import's `from`.
+  if (moduleRequest.end < entry.start) return `${name}: ${code.slice(entry.start, entry.end).split(" ")[0]}`;
   const module = imported(moduleRequest.value);
   return importName.name === null ? `...${module}` : `${name}: ${module}.${importName.name}`;
 }
