@@ -18,6 +18,13 @@ test("every file keeps to the import table and calls nothing that is banned", ()
   expect(files.flatMap((file) => violations(file, readFileSync(file, "utf8")))).toEqual([]);
 });
 
+test("no node takes the first page of assets, markets or balances for the whole list", () => {
+  const firstPage =
+    /"(accounts\.(assets|conservation)|exchange\.markets)", \{\}|"accounts\.balances", \{ \w+ \}/;
+  const ofNodes = files.filter((path) => !/\/(demo|testing|page)[/.]|^loadtest\//.test(path));
+  expect(ofNodes.filter((path) => firstPage.test(readFileSync(path, "utf8")))).toEqual([]);
+});
+
 describe("layers", () => {
   const dependencies = readDependencies();
 

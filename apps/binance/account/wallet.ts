@@ -5,7 +5,7 @@ import { INACTIVE, type Method, Requests, unless, vouchedFor } from "@lockstep/c
 import { Role } from "@lockstep/domain/contract/context";
 import { isSessionId } from "@lockstep/gateway/access/browser-sessions";
 import { type Asset, readAmount, writeAmount } from "@lockstep/gateway/client";
-import { allAssets } from "@lockstep/gateway/client/units/all-rows";
+import { allAssets, allBalances } from "@lockstep/gateway/client/units/all-rows";
 import { Problem } from "@lockstep/gateway/problem";
 import { BinanceError, illegal, missing } from "../requests/binance-error.ts";
 import type { BinanceRequest } from "../requests/binance-request.ts";
@@ -42,7 +42,7 @@ export async function coins(request: BinanceRequest): Promise<object[]> {
   if (all.length === 0 || (await own.ask("accounts.my-accounts", {})).accounts.length === 0) return [];
   const accountId = await request.accountId();
   const customer = await unless(["NOT_ENROLLED"], own.ask("customers.customer", { accountId }));
-  const { balances } = await own.ask("accounts.balances", { accountId });
+  const balances = await allBalances((page) => own.ask("accounts.balances", { accountId, ...page }));
   return all.map((asset) => {
     const { assetId, code: coin, iban, feeAmount = 0, minimumAmount = 0 } = asset;
     const { free = 0, held = 0 } = balances.find((each) => each.assetId === assetId) ?? {};

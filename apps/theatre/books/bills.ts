@@ -2,6 +2,7 @@ import type { ticketing, ticketingHistory } from "../client/index.ts";
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import type { Venue } from "../site/venue.ts";
 import { type Html, html } from "@lockstep/host/features/pages/html";
+import { allAssets } from "@lockstep/gateway/client/units/all-rows";
 import type { Language, Texts } from "../site/language.ts";
 import { type Office, unlessInactive } from "../site/office.ts";
 import type { Asset } from "../site/programme.ts";
@@ -52,7 +53,7 @@ export class Bills {
     const { invoiceNumber, paymentId, writtenAt, recipient, holds, amount, dueAmount = amount } = invoice;
     const credits =
       (await unlessInactive(this.#office.query("ticketing.credit-notes", { paymentId })))?.lines ?? [];
-    const asset = assetOf((await this.#office.query("accounts.assets", {})).assets, invoice.assetId);
+    const asset = assetOf(await allAssets(this.#office), invoice.assetId);
     const shows = await showNames(
       this.#office,
       [...holds, ...credits].map(({ showId }) => showId),
@@ -100,7 +101,7 @@ export class Bills {
 
   async receipts(receipts: readonly Receipt[]): Promise<Html[]> {
     const language = this.#language;
-    const { assets } = await this.#office.query("accounts.assets", {});
+    const assets = await allAssets(this.#office);
     const shows = await showNames(
       this.#office,
       receipts.map(({ showId }) => showId),

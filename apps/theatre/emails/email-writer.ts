@@ -249,10 +249,9 @@ export class EmailWriter {
 
   /** Names the show of a refund. One for a whole payment of several shows names the order in its place. */
   async #refund({ noted, order, language }: Occasion, key: (typeof ABOUT_REFUNDS)[string]): Promise<Written> {
-    const { programme, staff } = this.#site;
+    const { programme } = this.#site;
     const performance = noted.showId === 0 ? undefined : await programme.performance(noted.showId);
-    const { assets } = await staff.query("accounts.assets", {});
-    const asset = performance?.asset ?? assets.find(({ assetId }) => assetId === noted.assetId)!;
+    const asset = performance?.asset ?? (await programme.asset(noted.assetId));
     const show = performance?.show.name ?? language.say("yourOrder", { number: order?.orderId ?? "" });
     const values = { show, amount: language.money(noted.amount, asset) };
     return {

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { RejectedError } from "@lockstep/gateway/problem";
+import { allAssets } from "@lockstep/gateway/client/units/all-rows";
 import type { Receipt } from "../books/bills.ts";
 import { showNames } from "../books/show-names.ts";
 import { readOrder } from "../site/guest-orders.ts";
@@ -33,8 +34,8 @@ export async function moneyFacts(
       delay(CATCH_UP_MS_MAX, undefined, { ref: false }),
     ]);
   }
-  const [{ assets }, owed, unpaid, { clerks }, { accounts }] = await Promise.all([
-    office.query("accounts.assets", {}),
+  const [assets, owed, unpaid, { clerks }, { accounts }] = await Promise.all([
+    allAssets(office),
     office.query("ticketing.owed-money", {}),
     office.query("ticketing.open-invoices", {}),
     hasHistory ? office.query("ticketing.clerk-cash", clock.day(day), ROWS_THERE) : { clerks: [] },

@@ -1,5 +1,6 @@
 import type { ticketingHistory } from "../client/index.ts";
 import { csvTable } from "@lockstep/gateway/http/csv";
+import { allAssets } from "@lockstep/gateway/client/units/all-rows";
 import { allPages } from "../books/all-pages.ts";
 import { showNames } from "../books/show-names.ts";
 import type { Office } from "../site/office.ts";
@@ -37,7 +38,7 @@ export async function monthFile(
   clock: VenueClock,
 ): Promise<string> {
   const period = { accountId, ...clock.month(month) };
-  const { assets } = await office.query("accounts.assets", {});
+  const assets = await allAssets(office);
   const receiptPages = await allPages((paging) =>
     office.query("ticketing.receipts", { ...period, ...paging }),
   );

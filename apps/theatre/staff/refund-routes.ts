@@ -3,6 +3,7 @@ import { type BankAccount, ibanIn } from "@lockstep/domain/contract/values/iban"
 import { Problem } from "@lockstep/gateway/problem";
 import { pain001 } from "@lockstep/host/features/bank/sepa";
 import { staffPages } from "@lockstep/host/features/pages/staff-pages";
+import { allAssets } from "@lockstep/gateway/client/units/all-rows";
 import { type Office, officeFor, unlessInactive } from "../site/office.ts";
 import { bookkeeperOf, BOX_OFFICE } from "./money-access.ts";
 import { type Refund, transferable } from "./refund-section.ts";
@@ -52,9 +53,9 @@ export function refundRoutes(
 
   app.post<RefundRoute>("/staff/money/sepa-files", formFor("trade"), async (request, reply) => {
     const books = bookkeeperOf(request);
-    const [{ refunds }, { assets }] = await Promise.all([
+    const [{ refunds }, assets] = await Promise.all([
       books.query("ticketing.owed-money", {}),
-      books.query("accounts.assets", {}),
+      allAssets(books),
     ]);
     const due = transferable(refunds, assets);
     for (const { refundId, amount } of due) {

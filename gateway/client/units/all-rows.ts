@@ -1,6 +1,6 @@
 import { ID_PAGE_ROWS, type IdPage } from "@lockstep/domain/contract/values/id-pages";
 import type { accounts, LockstepApi } from "../lockstep-api.ts";
-import type { Requester } from "../requests/requester.ts";
+import type { QueryOptions, Requester } from "../requests/requester.ts";
 
 /** Reads all pages of a list by id, each at its own moment. */
 export async function allRows<Row>(
@@ -16,9 +16,10 @@ export async function allRows<Row>(
 
 export function allAssets(
   client: Pick<Requester<LockstepApi>, "query">,
+  options?: QueryOptions,
 ): Promise<accounts.AssetList["assets"]> {
   return allRows(
-    async (page) => (await client.query("accounts.assets", page)).assets,
+    async (page) => (await client.query("accounts.assets", page, options)).assets,
     (row) => row.assetId,
   );
 }

@@ -6,6 +6,7 @@ import { type Office, unlessInactive } from "../../site/office.ts";
 import type { BankEntry } from "@lockstep/host/features/bank/bank-entry";
 import { identityOf, paymentsOf, withOccurrences } from "@lockstep/host/features/bank/transfer-identity";
 import { amountIn, minorUnitsOf } from "@lockstep/host/features/bank/written-amount";
+import { allAssets } from "@lockstep/gateway/client/units/all-rows";
 
 /** A transfer has paid its invoices, was read before or recorded by hand, came too late for the seats, or needs a clerk for this reason. */
 export type TransferResult =
@@ -92,8 +93,8 @@ class Matcher {
   ) {}
 
   static async open(office: Office, isPreview: boolean): Promise<Matcher> {
-    const [{ assets }, { invoices }, waiting, settings] = await Promise.all([
-      office.query("accounts.assets", {}),
+    const [assets, { invoices }, waiting, settings] = await Promise.all([
+      allAssets(office),
       office.query("ticketing.open-invoices", {}),
       openTransfers(office),
       unlessInactive(office.query("ticketing.venue-settings", {})),

@@ -1,3 +1,4 @@
+import { allAssets } from "@lockstep/gateway/client/units/all-rows";
 import { type Office, unlessUnknown } from "../../site/office.ts";
 
 /** Facts about a payment that a guest reads on the page of the payment service. */
@@ -31,7 +32,7 @@ export async function readOrder(office: Office, paymentId: string): Promise<Orde
   const { accountId, assetId, amount, holds, isRestored } = await office.query("ticketing.payment", {
     paymentId,
   });
-  const { assets } = await office.query("accounts.assets", {});
+  const assets = await allAssets(office);
   const { code, decimals } = assets.find((asset) => asset.assetId === assetId)!;
   const expected = WITHOUT_DECIMALS.includes(code) ? 0 : WITH_THREE_DECIMALS.includes(code) ? 3 : 2;
   if (!/^[A-Z]{3}$/.test(code) || decimals !== expected) {

@@ -10,6 +10,7 @@ import { StatementThread } from "@lockstep/host/features/bank/statement-thread";
 import { paymentsIn } from "@lockstep/host/features/bank/transfer-reference";
 import { matchTransfers, openTransfers, previewTransfers } from "../../payments/bank/match-transfers.ts";
 import { amountIn } from "@lockstep/host/features/bank/written-amount";
+import { allAssets } from "@lockstep/gateway/client/units/all-rows";
 import { type Office, unlessInactive, unlessUnknown } from "../../site/office.ts";
 import { bookkeeperOf, BOX_OFFICE, mayRead } from "../money-access.ts";
 import { acceptForms, FORM_ROUTE, once, textOf } from "../staff-forms.ts";
@@ -178,8 +179,8 @@ async function storedLayouts(office: Office): Promise<Layouts | undefined> {
 
 /** Undefined until version 4. */
 async function bankFacts(office: Office, transferId?: string): Promise<BankFacts | undefined> {
-  const [{ assets }, { invoices }, list] = await Promise.all([
-    office.query("accounts.assets", {}),
+  const [assets, { invoices }, list] = await Promise.all([
+    allAssets(office),
     office.query("ticketing.open-invoices", {}),
     openTransfers(office, transferId),
   ]);
