@@ -332,7 +332,7 @@ export interface FieldCommon {
 export const builtInRejections: Readonly<
   Record<"Forbidden" | "Skipped" | "Unsupported" | "Overloaded", RejectionDefinition>
 > = {
-  Forbidden: { code: 1, doc: "Your roles do not allow this request." },
+  Forbidden: { code: 1, doc: "Your roles do not allow this request[, and you do not own account {value}]." },
   Skipped: { code: 2, doc: "The service failed on this command, and an operator skipped it." },
   Unsupported: { code: 3, doc: "The active version of the service does not support this request yet." },
   Overloaded: {

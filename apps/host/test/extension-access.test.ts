@@ -79,7 +79,7 @@ test("a request with roles needs no rule, and with a rule the caller needs both"
     given(operator, "OpenAccount", { ownerPrincipalId: owner.principalId });
     when(trader, "Earn", { accountId: 1 }).expect("EarnReply");
     when(owner, "Spend", { accountId: 1 }).expect("SpendReply");
-    when(owner, "Spend", { accountId: 2 }).expectRejection("Forbidden");
+    when(owner, "Spend", { accountId: 2 }).expectRejection("Forbidden", 2);
     when({ ...owner, roles: Role.Viewer }, "Spend", { accountId: 1 }).expectRejection("Forbidden");
   });
 });

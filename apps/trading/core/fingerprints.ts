@@ -24,7 +24,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/accounts/owed-money.ts": "9a73ff19d6fe 6cbf57490459",
   "domain/accounts/withdrawal-limits.ts": "c9fc69460487 f18434b059e4",
   "domain/contract/context.ts": "bee20d6323f5 bdd6bd81c6b4",
-  "domain/contract/contract.ts": "f9fa9df4a9b9 a53f69bc87fa",
+  "domain/contract/contract.ts": "fabec9bfc030 5fe4e6d35343",
   "domain/contract/define-contract.ts": "c60fe634e3ef 00aa8f85c248",
   "domain/contract/errors/coded-error.ts": "32b2ac7f14f8 7ae70b1f5bf7",
   "domain/contract/errors/contract-error.ts": "f08b8864c5c1 26912fd41525",

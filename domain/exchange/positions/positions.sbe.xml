@@ -30,7 +30,7 @@
       <validValue name="Month">4</validValue>
     </enum>
     <enum name="RejectionCode" description="Reason for the rejection of a request." encodingType="uint16">
-      <validValue name="Forbidden" description="Your roles do not allow this request.">1</validValue>
+      <validValue name="Forbidden" description="Your roles do not allow this request, and you do not own account {value}.">1</validValue>
       <validValue name="Skipped" description="The service failed on this command, and an operator skipped it.">2</validValue>
       <validValue name="Unsupported" description="The active version of the service does not support this request yet.">3</validValue>
       <validValue name="Overloaded" description="Too many requests ({value}) are in flight. Nothing has changed; retry later.">4</validValue>

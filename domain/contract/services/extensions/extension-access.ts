@@ -88,10 +88,10 @@ export function withAccessChecks(
       const { version, principalId, roles } = context as QueryContext<{}, {}, {}>;
       const { rule = "everyone" } = byVersion.findLast(({ since }) => since <= version) ?? {};
       if (rule === "everyone" || (roles & Role.Operator) !== 0) return handle(fields, context);
+      if (rule !== "owner") return (roles & rule) === 0 ? FORBIDDEN : handle(fields, context);
       const { accountId = 0 } = fields as { readonly accountId?: number };
-      const isAllowed =
-        rule === "owner" ? principalId !== 0 && ownerOf(accountId) === principalId : (roles & rule) !== 0;
-      return isAllowed ? handle(fields, context) : FORBIDDEN;
+      const isOwner = principalId !== 0 && ownerOf(accountId) === principalId;
+      return isOwner ? handle(fields, context) : new Refusal("Forbidden", accountId);
     };
   };
   const allChecked = (requests: Requests = {}): Requests =>
