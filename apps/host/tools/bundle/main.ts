@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { applicationFolder, DEFAULT_APPLICATION, repositoryRoot } from "../../node/application-folder.ts";
@@ -10,15 +10,20 @@ import { writeBytecode } from "./write-bytecode.ts";
  * that the arguments name.
  */
 const apps = join(repositoryRoot, "apps");
+const started = applicationFolder(DEFAULT_APPLICATION);
+const named = process.argv.slice(2).map((path) => resolve(path));
+// Only `launch` looks for a bundle.
+if (named.length === 0 && !readFileSync(join(started, "main.ts"), "utf8").includes("launch(")) process.exit();
+
 const modules = new Set(
   [
-    join(applicationFolder(DEFAULT_APPLICATION), "dist/application.js"),
+    join(started, "dist/application.js"),
     // Modules that a node imports by a computed URL.
     join(apps, "host/dist/run-application.js"),
     join(apps, "partitions/dist/main.js"),
     join(apps, "partitions/dist/application.js"),
     ...readdirSync(apps).map((name) => join(apps, name, "dist/feature.js")),
-    ...process.argv.slice(2).map((path) => resolve(path)),
+    ...named,
   ].filter((path) => existsSync(path)),
 );
 
