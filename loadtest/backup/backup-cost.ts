@@ -3,6 +3,7 @@ import { pause, until } from "@lockstep/test-kit/until";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { historyOffNode, startCluster } from "../bench/cluster-processes.ts";
 import { machineLine } from "../bench/machine.ts";
+import { readProcessUsage } from "../bench/process-usage.ts";
 import { milliseconds, thousands } from "../bench/report.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
 import { table } from "../bench/table.ts";
@@ -25,6 +26,9 @@ interface Round {
   readonly committedPerSecond: number;
   readonly p99Us: number;
   readonly lagSeconds: number;
+  /** CPU time per command, of all nodes together and of the store; NaN where the system does not report it. */
+  readonly nodesCpuNs: number;
+  readonly storeCpuNs: number;
 }
 
 export interface BackupCostReport extends Report<BackupCostOptions> {
@@ -56,7 +60,7 @@ export async function measureBackupCost(
       bench.tell(`${nameOf(load.rate)}, round ${round + 1}`);
       const sides = ["off", "on"] as const;
       for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
-        load[side].push(await measureRound(venues[side], load.rate, options));
+        load[side].push(await measureRound(venues[side], store.program.pid, load.rate, options));
       }
     }
   }
@@ -72,13 +76,32 @@ export function backupCostText({ machine, options, loads }: BackupCostReport): s
       ...cells(rounds, off, "committedPerSecond", thousands),
       ...cells(rounds, off, "p99Us", milliseconds),
       Math.max(...rounds.map(({ lagSeconds }) => lagSeconds)).toFixed(1),
+      ...cells(rounds, off, "nodesCpuNs", thousands),
+      cells(rounds, off, "storeCpuNs", thousands)[0],
     ];
     return [row("off", off), row("on", on)];
   });
   return [
     `machine    ${machineLine(machine)}`,
     `method     nodes: ${options.nodes}, without history; SeaweedFS on the same cores; medians of ${options.rounds} alternating rounds of ${options.seconds} s`,
-    table(["", "committed/s", "range", "ratio", "p99", "range", "ratio", "lag s"], rows),
+    "CPU time   in ns per command, of all nodes together and of the store",
+    table(
+      [
+        "",
+        "committed/s",
+        "range",
+        "ratio",
+        "p99",
+        "range",
+        "ratio",
+        "lag s",
+        "nodes' CPU",
+        "range",
+        "ratio",
+        "store's CPU",
+      ],
+      rows,
+    ),
   ].join("\n");
 }
 
@@ -119,6 +142,7 @@ async function openVenue(
 
 async function measureRound(
   venue: Venue,
+  storePid: number,
   rate: number,
   { seconds, warmupSeconds }: BackupCostOptions,
 ): Promise<Round> {
@@ -127,7 +151,8 @@ async function measureRound(
   const look = async () => {
     const reply = await cluster.ask(leader, { ask: "status" }, 30_000);
     if (!("status" in reply)) throw new Error("the leader gives no status");
-    return { ...reply.status, atMs: performance.now() };
+    const nodesCpuNs = cpuNsOf(cluster.nodeIds.map((nodeId) => cluster.programOf(nodeId).pid));
+    return { ...reply.status, atMs: performance.now(), nodesCpuNs, storeCpuNs: cpuNsOf([storePid]) };
   };
   const generator = venue.generatorAt(rate);
   generator.start();
@@ -143,9 +168,16 @@ async function measureRound(
     async () => ((await look()).backup?.position ?? Infinity) >= commitPosition,
     "the backup catches up",
   );
+  const commands = after.commitPosition - before.commitPosition;
   return {
-    committedPerSecond: (1_000 * (after.commitPosition - before.commitPosition)) / (after.atMs - before.atMs),
+    committedPerSecond: (1_000 * commands) / (after.atMs - before.atMs),
     p99Us: p99,
     lagSeconds: after.backup?.lagSeconds ?? 0,
+    nodesCpuNs: (after.nodesCpuNs - before.nodesCpuNs) / commands,
+    storeCpuNs: (after.storeCpuNs - before.storeCpuNs) / commands,
   };
+}
+
+function cpuNsOf(pids: readonly number[]): number {
+  return pids.reduce((sum, pid) => sum + 1e9 * (readProcessUsage(pid)?.cpuSeconds ?? NaN), 0);
 }
