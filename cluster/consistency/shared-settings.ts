@@ -11,6 +11,8 @@ export interface SharedSetting {
   readonly fingerprint: string;
   /** A node with another value serves no client. Without this flag, `status` only warns. */
   readonly isRequired: boolean;
+  /** True for a required setting on which the log's content depends, so that it cannot be rotated. */
+  readonly isPermanent?: boolean;
 }
 
 /** Required setting, as a member announces it. */
@@ -33,7 +35,7 @@ interface SettingsCheckParts {
   readonly voters: () => readonly number[];
 }
 
-/** Setting in which this node is wrong, and the members that differ from it. */
+/** Setting in which this node is wrong, and the members that differ from it; none if only its log does. */
 export interface SettingDifference {
   readonly name: string;
   readonly nodeIds: readonly number[];
@@ -43,6 +45,9 @@ export interface SettingDifference {
  * Compares the required settings with those of the connected members. Where they differ, a confirmed value wins, even
  * against two new disks; then the value of more members. Without a winner, none of them serves. Members of earlier
  * builds announce nothing, and do not count.
+ *
+ * A node that gets the log also gets the confirmed value of each permanent setting, and accepts no other from then on.
+ * Otherwise it would confirm its own, once the members that know better are gone or a recovery has made it the only one.
  */
 export class SettingsCheck {
   private readonly others = new Map<number, readonly AnnouncedSetting[]>();
@@ -76,6 +81,7 @@ export class SettingsCheck {
   compare(): SettingDifference | undefined {
     if (this.isSettled) return undefined;
     const { nodeId, confirmed, voters } = this.parts;
+    this.notePermanent();
     for (const own of this.announced) {
       const claims = [...this.others, [nodeId, [own]] as const].flatMap(([id, settings]) =>
         settings.filter(({ name }) => name === own.name).map((setting) => ({ ...setting, nodeId: id })),
@@ -91,11 +97,33 @@ export class SettingsCheck {
         return { name: own.name, nodeIds: rivals.map((rival) => rival.nodeId).sort((a, b) => a - b) };
       }
       if (own.isConfirmed) continue;
+      if (this.isPermanent(own.name) && own.name in confirmed.stored) return { name: own.name, nodeIds: [] };
       const all = voters();
       const agreeing = sideOf(own).filter((claim) => all.includes(claim.nodeId));
       if (2 * agreeing.length > all.length) confirmed.save(own.name, own.fingerprint);
     }
     this.isSettled = this.announced.every(({ isConfirmed }) => isConfirmed);
     return undefined;
+  }
+
+  /** Stores the values that the others have confirmed, or will: they announce that only in their next greeting. */
+  private notePermanent(): void {
+    const { own, confirmed, voters } = this.parts;
+    for (const { name, isPermanent } of own) {
+      if (isPermanent !== true || name in confirmed.stored) continue;
+      const all = voters();
+      const claims = [...this.others].flatMap(([nodeId, settings]) =>
+        settings.filter((each) => each.name === name).map((setting) => ({ ...setting, nodeId })),
+      );
+      const isMajority = ({ fingerprint }: AnnouncedSetting): boolean =>
+        2 * claims.filter((claim) => claim.fingerprint === fingerprint && all.includes(claim.nodeId)).length >
+        all.length;
+      const known = claims.find(({ isConfirmed }) => isConfirmed) ?? claims.find(isMajority);
+      if (known !== undefined) confirmed.save(name, known.fingerprint);
+    }
+  }
+
+  private isPermanent(name: string): boolean {
+    return this.parts.own.some((each) => each.name === name && each.isPermanent === true);
   }
 }

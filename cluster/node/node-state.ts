@@ -122,8 +122,9 @@ export class NodeState {
       return;
     }
     const { name, nodeIds } = difference;
+    const others = nodeIds.length === 0 ? "its log was written with" : `node ${nodeIds.join(" and node ")}`;
     const text =
-      `SECRET_DIFFERS: this node has another ${name} than node ${nodeIds.join(" and node ")}, and serves no clients. ` +
+      `SECRET_DIFFERS: this node has another ${name} than ${others}, and serves no clients. ` +
       "Copy the cluster's file into its data directory, and restart it.";
     this.misconfigured = { index: this.appliedIndex, position: undefined, setting: name, text };
     logger.error({ nodeIds }, text);

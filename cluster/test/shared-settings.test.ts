@@ -40,6 +40,44 @@ test.each([
   expect(meet(values)).toEqual({ serving, confirmed });
 });
 
+test.each([
+  ["is refused", true, "b", { name: "secret", nodeIds: [] }, "a"],
+  ["is accepted if it is the log's", true, "a", undefined, "a"],
+  ["replaces the old one if it can be rotated", false, "b", undefined, "b"],
+])(
+  "when the last old disk has gone, the secret of two new ones %s",
+  (_, isPermanent, fingerprint, difference, noted) => {
+    const stored: Record<string, string> = {};
+    const check = new SettingsCheck({
+      nodeId: 2,
+      own: [{ name: "secret", fingerprint, isRequired: true, isPermanent }],
+      confirmed: { stored, save: (name, saved) => void (stored[name] = saved) },
+      voters: () => [1, 2, 3],
+    });
+    check.onAnnounced(1, [{ name: "secret", fingerprint: "a", isConfirmed: true }]);
+    check.onAnnounced(3, [{ name: "secret", fingerprint, isConfirmed: false }]);
+    check.compare();
+    check.forget(1);
+    expect([check.compare(), stored["secret"]]).toEqual([difference, noted]);
+  },
+);
+
+test("the odd one of a new cluster notes the others' permanent secret, although it differs in another one first", () => {
+  const stored: Record<string, string> = {};
+  const settingsOf = (fingerprint: string) =>
+    ["rotated", "permanent"].map((name) => ({
+      name,
+      fingerprint,
+      isRequired: true,
+      isPermanent: name === "permanent",
+      isConfirmed: false,
+    }));
+  const confirmed = { stored, save: (name: string, saved: string) => void (stored[name] = saved) };
+  const check = new SettingsCheck({ nodeId: 3, own: settingsOf("b"), confirmed, voters: () => [1, 2, 3] });
+  for (const nodeId of [1, 2]) check.onAnnounced(nodeId, settingsOf("a"));
+  expect([check.compare()?.name, stored]).toEqual(["rotated", { permanent: "a" }]);
+});
+
 test("a greeting carries the settings behind everything that earlier builds read", () => {
   const hello = {
     versions: { min: 2, max: 2 },
