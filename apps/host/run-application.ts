@@ -29,6 +29,8 @@ export async function runApplication(defined: Application): Promise<void> {
     // First: numbers for an undeclared rename would stay in the file.
     checkLostData(application, parsed.options.data, parsed.kind === "node" ? parsed.options.node : undefined);
     keepNumbers(application, parsed.options.production);
+    // Also for a local cluster, which would otherwise check or create secrets before its nodes take theirs.
+    if (parsed.options.secrets !== undefined) takeSecrets(parsed.options.secrets, parsed.options.data);
     running = await (parsed.kind === "node"
       ? runNode(application, parsed.options)
       : startLocalCluster(application, parsed.options));
@@ -59,7 +61,6 @@ function chosenCore(): CoreChoice {
 /** Runs one node and reports its addresses to the terminal, or to the process that started it. */
 async function runNode(application: Application, options: NodeOptions): Promise<Running> {
   endWithStarter();
-  if (options.secrets !== undefined) takeSecrets(options.secrets, options.data);
   // Imported only here, because it takes half a second to load.
   const { startApplicationNode } = await import("./application-node.ts");
   const running = await startApplicationNode(application, options);

@@ -6,7 +6,7 @@ import { pointText } from "@lockstep/cluster/maintenance/restore-point";
 import type { Application } from "@lockstep/host/application";
 import { CarriedRows } from "@lockstep/host/history/rows/carried-rows";
 import { shellWord, startCommandOf, toolCommandOf } from "@lockstep/host/node/options/command-lines";
-import { copySharedFiles, machinesOf } from "../node-data/application-machine.ts";
+import { checkCopyTarget, copySharedFiles, machinesOf } from "../node-data/application-machine.ts";
 import { pausedText } from "../output/effects-text.ts";
 
 /** The result of `restore` or `recover`. */
@@ -32,6 +32,7 @@ export async function makeCluster(
   const { plan } = recovery;
   const rows = new CarriedRows(application, notice);
   const directory = join(into, `node-${plan.nodeId}`);
+  checkCopyTarget(dirname(resolve(source)), into);
   const clusterId = await recovery.run(
     directory,
     (bound) => randomInt(bound),

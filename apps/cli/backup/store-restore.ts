@@ -7,7 +7,7 @@ import { ForcedRecovery, type RecoveryReach } from "@lockstep/cluster/maintenanc
 import { keyringFault } from "@lockstep/cluster/personal/stored-keys";
 import type { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
-import { writeSharedFiles } from "@lockstep/host/node/files/shared-files";
+import { checkNoOtherSecrets, writeSharedFiles } from "@lockstep/host/node/files/shared-files";
 import { nodeDirectoriesIn } from "@lockstep/host/node/node-addresses";
 import { machinesOf } from "../node-data/application-machine.ts";
 import { progressLines } from "../output/progress.ts";
@@ -44,6 +44,7 @@ export async function restoreFromStores(
       `${taken} already exists: choose another directory, or move it away`,
     );
   }
+  for (const [at, { setup }] of backups.entries()) checkNoOtherSecrets(places[at], setup.files);
   keepFilesPrivate();
   const made: string[] = [];
   const restores: StoreRestore[] = [];

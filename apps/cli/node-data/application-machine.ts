@@ -3,7 +3,12 @@ import { seedOf } from "@lockstep/cluster/members/cluster-id";
 import { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import type { Skips } from "@lockstep/cluster/state-machine/tables/skips";
 import { type Application, versionOf } from "@lockstep/host/application";
-import { readSharedFiles, writeSharedFiles } from "@lockstep/host/node/files/shared-files";
+import { carryFingerprint } from "@lockstep/host/node/files/key-fingerprint";
+import {
+  checkNoOtherSecrets,
+  readSharedFiles,
+  writeSharedFiles,
+} from "@lockstep/host/node/files/shared-files";
 import { serviceVersionsOf } from "@lockstep/host/node/versions/service-versions";
 
 /**
@@ -28,6 +33,13 @@ export function machinesOf(
     });
 }
 
+/** Refuses a target that `copySharedFiles` would refuse, before anything is made there. @throws CodedError SECRET_EXISTS */
+export function checkCopyTarget(from: string, into: string): void {
+  checkNoOtherSecrets(into, readSharedFiles(from));
+}
+
+/** Completes a data directory whose nodes were made from another's, and ties them to its secret. @throws CodedError SECRET_EXISTS */
 export function copySharedFiles(from: string, into: string): void {
   writeSharedFiles(into, readSharedFiles(from));
+  carryFingerprint(from, into);
 }

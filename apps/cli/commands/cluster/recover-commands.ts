@@ -6,6 +6,7 @@ import { keyringFault } from "@lockstep/cluster/personal/stored-keys";
 import { hasPersonalFields } from "@lockstep/domain/contract/wire/schema/personal-rules";
 import type { Application } from "@lockstep/host/application";
 import { noteBackup } from "@lockstep/host/node/files/backup-note";
+import { checkCopiedKey } from "@lockstep/host/node/files/key-fingerprint";
 import { CarriedRows } from "@lockstep/host/history/rows/carried-rows";
 import { shellWord } from "@lockstep/host/node/options/command-lines";
 import { fromHome } from "@lockstep/host/node/options/home-path";
@@ -14,7 +15,7 @@ import { type Command, Option } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { exactTimeOf } from "../../input/exact-time-option.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
-import { copySharedFiles, machinesOf } from "../../node-data/application-machine.ts";
+import { checkCopyTarget, copySharedFiles, machinesOf } from "../../node-data/application-machine.ts";
 import { checkDirectory, isNodeDirectory, nodeDirectoryIn } from "../../node-data/node-directory.ts";
 import { isNodeRunning } from "../../connection/running-node.ts";
 import {
@@ -69,6 +70,8 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       }
       const data = await cluster.nodeDirectory();
       checkDirectory(data);
+      checkCopiedKey(dirname(resolve(data)));
+      checkCopyTarget(dirname(resolve(data)), into);
       const directory = join(into, basename(resolve(data)));
       const rows = history ? new CarriedRows(application, notice) : undefined;
       const report = await backUp({

@@ -13,7 +13,7 @@ import { shellWord, startCommandOf } from "@lockstep/host/node/options/command-l
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
-import { copySharedFiles, machinesOf } from "../../node-data/application-machine.ts";
+import { checkCopyTarget, copySharedFiles, machinesOf } from "../../node-data/application-machine.ts";
 import {
   commandsIn,
   type DecodedCommand,
@@ -183,6 +183,7 @@ function addLogCopyCommands(log: Command, cluster: NamedCluster): void {
         const carried = new CarriedRows(application, (message) => console.error(message));
         return { from: existsSync(own) ? own : before, carried }; // All members have the same rows.
       };
+      checkCopyTarget(dirname(resolve(before)), into);
       const directories = await importLog(parseLogAddress(from, logNameOf(application, id)), into, keptOf);
       copySharedFiles(dirname(resolve(before)), into);
       const state = await stateOf(directories[0]!);

@@ -1,8 +1,10 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { keepFilesPrivate } from "@lockstep/cluster/log/disk/private-files";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { SecretBox } from "@lockstep/gateway/access/secret-box";
+import { fingerprintIn, fingerprintNotesIn, hasNodeData, KEY_FILE, KEY_LOSS } from "./key-fingerprint.ts";
+import { differingSecrets, readSecrets, SECRET_FILES } from "./secret-files.ts";
 
 /**
  * Opens the key that seals the secrets of API keys: one file for all nodes, beside their directories.
@@ -15,31 +17,59 @@ export function openSecretBox(dataDirectory: string): SecretBox {
 }
 
 export function secretBoxPath(dataDirectory: string): string {
-  return join(dataDirectory, "api-keys.secret");
+  return join(dataDirectory, KEY_FILE);
 }
-
-/** Secret files that all nodes of a cluster share. `lockstep init` creates them. */
-const FILES = ["client-secret", "api-keys.secret"];
 
 /**
  * Copies the cluster's secrets into the data directory, from a directory where a container platform mounts them.
+ * It says so if it replaces one, and writes nothing if the nodes' data needs another `api-keys.secret`.
  *
- * @throws SecretsMissingError, and the system's errors
+ * @throws CodedError SECRETS_MISSING or SECRET_DIFFERS, and the system's errors
  */
 export function takeSecrets(from: string, dataDirectory: string): void {
   keepFilesPrivate();
-  const found = FILES.filter((name) => existsSync(join(from, name)));
-  if (found.length === 0) {
+  const secrets = readSecrets(from);
+  if (Object.keys(secrets).length === 0) {
     throw new CodedError(
       "SECRETS_MISSING",
-      `${from} has neither ${FILES.join(" nor ")}: create them for all nodes of a cluster with lockstep init`,
+      `${from} has neither ${SECRET_FILES.join(" nor ")}: create them for all nodes of a cluster with lockstep init`,
     );
   }
+  if (KEY_FILE in secrets) checkMountedKey(from, dataDirectory);
+  const replaced = differingSecrets(dataDirectory, secrets);
   mkdirSync(dataDirectory, { recursive: true });
-  for (const name of found) {
+  for (const [name, text] of Object.entries(secrets)) {
     // A copy would keep the mount's mode, which in Kubernetes is read-only and readable by the group.
     const unfinished = join(dataDirectory, `${name}.${process.pid}`);
-    writeFileSync(unfinished, readFileSync(join(from, name)), { mode: 0o600, flush: true });
+    writeFileSync(unfinished, text, { mode: 0o600, flush: true });
     renameSync(unfinished, join(dataDirectory, name));
+    if (replaced.includes(name)) {
+      console.error(`--secrets: ${join(dataDirectory, name)} was replaced with the file in ${from}`);
+    }
   }
+}
+
+function checkMountedKey(from: string, data: string): void {
+  const mounted = fingerprintIn(from);
+  const notes = fingerprintNotesIn(data);
+  const objecting = notes.filter(({ stored }) => stored[KEY_FILE] !== mounted).map(({ path }) => path);
+  const own = fingerprintIn(data);
+  // Data of an earlier release has no fingerprint, so the file beside it is the only evidence.
+  if (
+    hasNodeData(data) &&
+    own !== undefined &&
+    own !== mounted &&
+    (notes.length === 0 || objecting.length > 0)
+  ) {
+    objecting.push(secretBoxPath(data));
+  }
+  if (objecting.length === 0) return;
+  const hasIt = own !== undefined && notes.every(({ stored }) => stored[KEY_FILE] === own);
+  const source = hasIt ? secretBoxPath(data) : "another node or a backup";
+  throw new CodedError(
+    "SECRET_DIFFERS",
+    `${secretBoxPath(from)} is not the file with which the data in ${data} was made, so nothing was changed. ` +
+      `Give --secrets the cluster's file, from ${source}. ` +
+      `Only to give that file up, delete ${objecting.join(" and ")}: ${KEY_LOSS}`,
+  );
 }

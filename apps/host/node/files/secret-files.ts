@@ -1,0 +1,19 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { KEY_FILE } from "./key-fingerprint.ts";
+
+/** Secret files that all nodes of a cluster share. `lockstep init` creates them. */
+export const SECRET_FILES: readonly string[] = ["client-secret", KEY_FILE];
+
+/** Reads those that a directory has, by name. */
+export function readSecrets(directory: string): Record<string, string> {
+  const names = SECRET_FILES.filter((name) => existsSync(join(directory, name)));
+  return Object.fromEntries(names.map((name) => [name, readFileSync(join(directory, name), "utf8")]));
+}
+
+/** Names the secrets of a directory that would be lost if these texts were written there. */
+export function differingSecrets(directory: string, texts: Readonly<Record<string, string>>): string[] {
+  return Object.entries(readSecrets(directory))
+    .filter(([name, text]) => name in texts && texts[name].trim() !== text.trim())
+    .map(([name]) => name);
+}
