@@ -14,6 +14,8 @@ export interface PartitionsOptions {
   /** Addresses of partitions that run elsewhere. */
   readonly link: readonly LinkOption[];
   readonly data: string;
+  /** Directory with the secrets of all partitions, and so of their gateway. */
+  readonly secrets?: string | undefined;
   readonly host: string;
   readonly ports: FirstPorts;
   readonly production: boolean;
@@ -58,6 +60,11 @@ export function parsePartitionsOptions(argv: readonly string[]): PartitionsOptio
       "directory for the partitions' data, one folder per partition",
       fromHome,
       "data",
+    )
+    .option(
+      "--secrets <directory>",
+      "directory to copy client-secret and api-keys.secret from at each start",
+      fromHome,
     )
     .option("--host <address>", "address to listen on", "127.0.0.1")
     .option(

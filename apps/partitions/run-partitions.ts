@@ -1,7 +1,9 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { runPrograms } from "@lockstep/host/features/demo/demo-program";
-import { openSecretBox } from "@lockstep/host/node/files/key-file";
+import { openSecretBox, takeSecrets } from "@lockstep/host/node/files/key-file";
+import { checkKeyFile } from "@lockstep/host/node/files/key-file-check";
+import { hasNodeData } from "@lockstep/host/node/files/key-fingerprint";
 import { checkPlaces } from "@lockstep/host/node/local-cluster/local-ports";
 import type { Running } from "@lockstep/host/node/local-cluster/signals";
 import { answerWhileStarting } from "@lockstep/host/node/start-page";
@@ -19,6 +21,7 @@ export async function runPartitions(options: PartitionsOptions): Promise<Running
   const isLoopback = host === "localhost" || host === "::1" || host.startsWith("127.");
   const developmentKey = production || !isLoopback ? undefined : "dev";
   await checkPlaces(whole, join(data, linkName(1)), [["--port", [{ host, port: ports.gateway }]]]);
+  prepareSecrets(options);
   console.log(
     `Lockstep is starting ${count} partitions; in a few seconds it is at http://${host}:${ports.gateway}/`,
   );
@@ -51,6 +54,15 @@ export async function runPartitions(options: PartitionsOptions): Promise<Running
     kill: () => local?.signal("SIGKILL"),
     reopenLog: () => local?.signal("SIGUSR1"),
   };
+}
+
+/** The gateway opens the secrets while the nodes still start, so they have to be the right ones before either does. */
+function prepareSecrets({ link, data, partitions, secrets }: PartitionsOptions): void {
+  const ofPartitions = Array.from({ length: partitions }, (_, at) => join(data, linkName(at + 1)));
+  for (const directory of link.length === 0 ? ofPartitions : [data]) {
+    if (secrets !== undefined) takeSecrets(secrets, directory);
+    if (hasNodeData(directory)) checkKeyFile(directory);
+  }
 }
 
 function startTraders(url: string): void {
