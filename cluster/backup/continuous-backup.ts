@@ -13,7 +13,7 @@ export class ContinuousBackup {
   private readonly log: LogShipper;
   private readonly bases: BaseShipper;
   private readonly running = new Map<Task, Promise<void>>();
-  private readonly problems = new Map<Task, string>();
+  private readonly problems = new Map<Task, NodeJS.ErrnoException>();
   private timers: NodeJS.Timeout[] = [];
   private verifiedAt: string | undefined;
 
@@ -29,11 +29,14 @@ export class ContinuousBackup {
 
   get figures(): BackupFigures {
     const { log, bases, problems, verifiedAt } = this;
+    const problem = problems.get("log") ?? problems.get("bases") ?? problems.get("verification");
     return {
       lagSeconds: Math.round(Math.max(log.lagMs, bases.lagMs) / 100) / 10,
       position: this.sentPosition,
-      verifiedAt,
-      problem: problems.get("log") ?? problems.get("bases") ?? problems.get("verification"),
+      // The verification may be another cluster's, until the backup is proven to be this one's.
+      verifiedAt: log.backupId === undefined ? undefined : verifiedAt,
+      problem: problem?.message,
+      problemCode: problem?.code,
     };
   }
 
@@ -73,11 +76,12 @@ export class ContinuousBackup {
     const onSuccess = (): void => {
       if (problems.delete(task) && problems.size === 0) logger.info({}, "the backup works again");
     };
-    const onFailure = ({ message }: Error): void => {
-      if (![...problems.values()].includes(message)) {
+    const onFailure = (error: Error): void => {
+      const { message } = error;
+      if (![...problems.values()].some((each) => each.message === message)) {
         logger.error({}, `the backup fails, and is retried: ${message}`);
       }
-      problems.set(task, message);
+      problems.set(task, error);
     };
     const done = work()
       .then(onSuccess, onFailure)

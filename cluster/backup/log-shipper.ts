@@ -1,3 +1,4 @@
+import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { Batch } from "../log/batches/batch.ts";
 import type { Logger } from "../node/ports.ts";
 import { BackupClaim } from "./backup-claim.ts";
@@ -29,7 +30,7 @@ export interface LogShipperOptions {
 export class LogShipper {
   /** End of the backup's log, as far as this node knows. */
   end: ChunkEnd | undefined;
-  /** Changes if somebody empties the store, and the backup begins again. */
+  /** Undefined until the backup is proven to be this cluster's. Changes if somebody empties the store, and the backup begins again. */
   backupId: string | undefined;
   private readonly claim: BackupClaim;
   private readonly chunks: ChunkBuilder;
@@ -66,6 +67,7 @@ export class LogShipper {
       this.wasSending = role === "leader";
     } catch (error) {
       this.provenMs = -Infinity;
+      if (error instanceof CodedError && error.code === "BACKUP_TAKEN") this.end = this.backupId = undefined;
       throw error;
     }
   }
@@ -118,7 +120,10 @@ export class LogShipper {
     }
     // A damaged keyring does not hold up the log, but it counts as lag.
     if (areKeysDue && keys.keyring === undefined) {
-      throw new Error("this node's keyring is damaged, so erasures do not reach the backup");
+      throw new CodedError(
+        "BACKUP_KEYRING",
+        "this node's keyring is damaged, so erasures do not reach the backup",
+      );
     }
     this.completeMs = beganMs;
   }

@@ -136,6 +136,8 @@ export interface BackupFigures {
   readonly verifiedAt?: string | undefined;
   /** Why the last attempt has failed. */
   readonly problem?: string | undefined;
+  /** Code of that error, such as `BACKUP_TAKEN`, if it has one. */
+  readonly problemCode?: string | undefined;
 }
 
 /** State of a node's history. */

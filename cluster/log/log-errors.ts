@@ -63,7 +63,7 @@ export class WrongDirectoryError extends CodedError {
     super(
       "WRONG_DIRECTORY",
       `${directory} belongs to ${what} ${stored}, but the configuration says ${what} ${configured}: ` +
-        `correct the configuration, or start with an empty directory`,
+        `${what === "cluster" ? `start it with --cluster ${stored}` : "correct the configuration"}, or start with an empty directory`,
     );
   }
 }

@@ -1,9 +1,9 @@
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
 import { vi } from "vitest";
 import type { BackupSource, HistorySource } from "../backup/backup-source.ts";
-import { BaseShipper } from "../backup/base-shipper.ts";
+import { BaseShipper, type BaseShipperOptions } from "../backup/base-shipper.ts";
 import { DAY_MS } from "../backup/bases.ts";
-import { LogShipper } from "../backup/log-shipper.ts";
+import { LogShipper, type LogShipperOptions } from "../backup/log-shipper.ts";
 import type { ObjectStore } from "../backup/object-store.ts";
 import { Batch, BATCH_HEADER_BYTES, BatchKind, sealBatch } from "../log/batches/batch.ts";
 import { NO_POINT } from "../log/log-store.ts";
@@ -14,6 +14,8 @@ import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 /** A member as its backup sees it, under a fake clock. Each batch has one command, so indexes are positions. */
 export class BackedUpMember {
   role: "leader" | "follower" = "leader";
+  keys: ReturnType<BackupSource["keys"]>;
+  readonly options: LogShipperOptions & BaseShipperOptions;
   readonly shipper: LogShipper;
   private readonly bases: BaseShipper;
   private readonly snapshots: SnapshotInfo[] = [];
@@ -45,15 +47,18 @@ export class BackedUpMember {
       role: () => this.role,
       applied: () => ({ index: batches.length, position: batches.length, outputDigest: undefined }),
       clusterTimeMs: () => Date.now(),
-      keys: () => undefined,
+      keys: () => this.keys,
     };
-    const shared = { store, source, logger: SILENT_LOGGER };
-    this.shipper = new LogShipper({
-      ...shared,
+    this.options = {
+      store,
+      source,
+      logger: SILENT_LOGGER,
+      retentionMs: 3 * DAY_MS,
       directory: makeDirectory(),
       setup: { application: "test", commit: "", files: {} },
-    });
-    this.bases = new BaseShipper({ ...shared, retentionMs: 3 * DAY_MS }, this.shipper);
+    };
+    this.shipper = new LogShipper(this.options);
+    this.bases = new BaseShipper(this.options, this.shipper);
   }
 
   commit(count: number): this {

@@ -2,7 +2,9 @@ import { MemoryObjectStore } from "@lockstep/test-kit/memory/memory-object-store
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, afterEach, beforeEach, expect, test, vi } from "vitest";
 import { basesFor, readLog } from "../backup/backup-reader.ts";
+import { encodeRecord, VERIFIED } from "../backup/backup-records.ts";
 import { DAY_MS, listBases, readManifest } from "../backup/bases.ts";
+import { ContinuousBackup } from "../backup/continuous-backup.ts";
 import { fetchKeyrings, sendKeyring } from "../backup/keyring-copy.ts";
 import { chunkName, firstIndexOf, listChunksFrom } from "../backup/log-chunks.ts";
 import { Keyring } from "../personal/keyring.ts";
@@ -64,6 +66,23 @@ test.each([
   const before = structuredClone(store.objects);
   await expect(fill(new BackedUpMember(store)).round()).rejects.toThrow("belongs to another cluster");
   expect(store.objects).toEqual(before);
+});
+
+test("only the cluster that owns a backup reports its verification", async () => {
+  const verifiedAt = "2026-01-31T09:30:00.000Z";
+  await store.put(VERIFIED, encodeRecord({ verifiedAt }));
+  const figuresOf = async ({ options }: BackedUpMember): Promise<object> => {
+    const backup = new ContinuousBackup(options);
+    backup.start();
+    await backup.stop();
+    return backup.figures;
+  };
+  expect(await figuresOf(leader)).toMatchObject({ verifiedAt, problem: undefined });
+  expect(await figuresOf(new BackedUpMember(store).commit(5))).toMatchObject({
+    verifiedAt: undefined,
+    position: 0,
+    problemCode: "BACKUP_TAKEN",
+  });
 });
 
 test("a store that ignores conditions is refused", async () => {

@@ -37,7 +37,7 @@ export function isContinuousBackup(url: string): boolean {
 
 /** Opens the backup at a URL, or those of all partitions there. @throws CodedError NO_BACKUP, BACKUP_KEY or BACKUP_STORE */
 export async function openBackups(url: string, keyFile: string | undefined): Promise<StoredBackup[]> {
-  const key = readBackupKey(keyFile);
+  const key = readBackupKey(keyFile, "read");
   const open = async (partition?: number): Promise<StoredBackup[]> => {
     const store = await openStore({
       url: partition === undefined ? url : partitionBackup(url, partition),

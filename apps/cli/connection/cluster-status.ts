@@ -24,6 +24,15 @@ export type NodeReport =
   | (NodeStatus & Partial<StateDigest> & { readonly health: string; readonly lag: number })
   | (NodeAddress & { readonly health: string; readonly role: "unreachable"; readonly leaderId: 0 });
 
+/** For members that all wait with empty directories. Waiting longer does not help them. */
+export const EMPTY_CLUSTER_ADVICE: string =
+  "if the disks were lost, run lockstep restore (docs/operating/backup.md); for a new cluster, start all members with the same --init";
+
+/** True for a node that has never been part of a cluster. */
+export function isEmptyNode({ term, lastPosition, leaderId }: NodeStatus): boolean {
+  return term === 0 && lastPosition === 0 && leaderId === 0;
+}
+
 /** Asks all members of the first node's cluster, ordered by node number. */
 export async function statusOfAll(cluster: NamedCluster): Promise<NodeReport[]> {
   const { client, status } = await cluster.connect();
@@ -142,6 +151,9 @@ function secretWarnings(nodes: readonly NodeReport[]): string[] {
 /** Gives advice when no node leads. Only a node knows of lost disks, and reports them in its own health. */
 function leaderWarnings(nodes: readonly NodeReport[]): string[] {
   if (nodes.some(({ leaderId }) => leaderId !== 0)) return [];
+  if (nodes.every((node) => node.role !== "unreachable" && isEmptyNode(node))) {
+    return [`WARNING: no member has any data, so commands are refused: ${EMPTY_CLUSTER_ADVICE}`];
+  }
   const silent = nodes.filter(({ role }) => role === "unreachable").map(({ nodeId }) => nodeId);
   const up = nodes.length - silent.length;
   const advice =

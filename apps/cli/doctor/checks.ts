@@ -1,3 +1,4 @@
+import { EMPTY_CLUSTER_ADVICE, isEmptyNode } from "../connection/cluster-status.ts";
 import type { Examination, ExaminedNode, TimedDeployment } from "./examination.ts";
 
 export interface Finding {
@@ -45,7 +46,7 @@ const error = (problem: string, fix: string): Finding => ({ level: "error", node
 const warning = (problem: string, fix: string): Finding => ({ ...error(problem, fix), level: "warning" });
 
 const CHECKS: Readonly<Record<string, readonly Rule[]>> = {
-  members: [silentMembers, eachNode(health), eachNode(unexamined), eachDeployment(bootstrap)],
+  members: [silentMembers, healthOfAll, eachNode(unexamined), eachDeployment(bootstrap)],
   production: [eachDeployment(production)],
   tls: [eachNode(peerTls), eachDeployment(publicTls)],
   "public-url": [eachDeployment(publicAddress)],
@@ -87,6 +88,16 @@ function silentMembers({ unreachable }: Examination): Finding[] {
   return unreachable
     .filter((node) => node.health !== OTHER_SECRET)
     .map((node) => ({ ...error(node.health, "start the node, or replace it"), nodeIds: [node.nodeId] }));
+}
+
+function isEmptyCluster({ nodes, unreachable }: Examination): boolean {
+  return unreachable.length === 0 && nodes.every(isEmptyNode);
+}
+
+function healthOfAll(examination: Examination): Finding[] {
+  if (!isEmptyCluster(examination)) return eachNode(health)(examination);
+  const nodeIds = examination.nodes.map(({ nodeId }) => nodeId);
+  return [{ ...error("no member has any data", EMPTY_CLUSTER_ADVICE), nodeIds }];
 }
 
 function health(node: ExaminedNode): Finding | undefined {
@@ -257,7 +268,9 @@ function keyring(node: ExaminedNode): Finding | undefined {
     : warning("it has repaired its keyring since its start", "unless its disk is new, check the disk");
 }
 
-function inactiveVersions({ versions }: Examination): Finding[] {
+function inactiveVersions(examination: Examination): Finding[] {
+  const { versions } = examination;
+  if (isEmptyCluster(examination)) return [];
   if (typeof versions === "string") {
     return [
       warning(
@@ -276,12 +289,21 @@ function inactiveVersions({ versions }: Examination): Finding[] {
     );
 }
 
+/** Fixes for the failures of a backup that are not the store's, by error code. */
+const BACKUP_FIXES: Readonly<Partial<Record<string, string>>> = {
+  BACKUP_TAKEN:
+    "if this cluster has lost its data, stop it and run lockstep restore URL; otherwise restart with a new prefix in --backup",
+  BACKUP_KEY: "restart with the backup's key, or with a new prefix in --backup",
+  BACKUP_DAMAGED: "restart with a new prefix in --backup",
+  BACKUP_KEYRING: "repair the keyring: docs/building/personal-data.md",
+};
+
 function backupLag({ backup }: ExaminedNode): Finding | undefined {
   if (backup === undefined) {
     return error("there is no continuous backup", "restart with --backup URL --backup-key-file FILE");
   }
-  const { lagSeconds, problem } = backup;
-  const fix = "check the store, its credentials and the backup key";
+  const { lagSeconds, problem, problemCode = "" } = backup;
+  const fix = BACKUP_FIXES[problemCode] ?? "check the store and its credentials";
   if (problem !== undefined) return error(`the backup fails: ${problem}`, fix);
   return lagSeconds <= BACKUP_LAG_SECONDS_MAX
     ? undefined
@@ -290,6 +312,8 @@ function backupLag({ backup }: ExaminedNode): Finding | undefined {
 
 function backupVerification({ nodes, nowMs }: Examination): Finding[] {
   if (nodes.every(({ backup }) => backup === undefined)) return [];
+  // To verify another cluster's backup would prove nothing.
+  if (nodes.some(({ backup }) => backup?.problemCode === "BACKUP_TAKEN")) return [];
   const verifiedMs = Math.max(
     ...nodes.map(({ backup }) => (backup?.verifiedAt === undefined ? 0 : Date.parse(backup.verifiedAt))),
   );

@@ -68,6 +68,11 @@ test("status has advice for a cluster without a leader", () => {
   expect(statusText(application, [report(1, contracts), ...lost.slice(1)])).not.toContain("no node leads");
 });
 
+test("status advises a restore if no member has data", () => {
+  const empty = { ...report(1, contracts), term: 0, lastPosition: 0, leaderId: 0 } as NodeReport;
+  expect(statusText(application, [empty])).toMatch(/no member has any data.*lockstep restore/);
+});
+
 test("status names quarantined nodes with their position, and repaired nodes", () => {
   const text = "QUARANTINED: position 12 (index 4) is the first that it did not answer as node 1 did";
   const quarantine = { index: 4, position: 12, text };

@@ -100,6 +100,35 @@ test("a backup that no node has seen verified for two days is an error", () => {
   ]);
 });
 
+test.each([
+  ["BACKUP_STORE", "check the store"],
+  ["EACCES", "check the store"],
+  ["BACKUP_KEY", "the backup's key"],
+  ["BACKUP_DAMAGED", "a new prefix"],
+  ["BACKUP_KEYRING", "repair the keyring"],
+])("a backup that fails with %s has the fix: %s", (problemCode, fix) => {
+  const backup = { lagSeconds: 9, position: 0, problem: "it fails", problemCode };
+  expect(found(cluster({ backup }))).toEqual([expect.stringContaining(fix)]);
+});
+
+test("another cluster's prefix calls for a restore or a new prefix, and not for a verification", () => {
+  const backup = { lagSeconds: 9, position: 0, problem: "it is taken", problemCode: "BACKUP_TAKEN" };
+  expect(found(cluster({ backup }, [1, 2, 3]))).toEqual([
+    expect.stringMatching(/lockstep restore.*new prefix/),
+  ]);
+});
+
+test("a restore is advised if all members are empty, and only then", () => {
+  const empty = { term: 0, lastPosition: 0, leaderId: 0, health: "knows no leader" };
+  const all = { ...cluster(empty, [1, 2, 3]), versions: "no node leads" };
+  const lone = { ...all, nodes: all.nodes.slice(0, 1) };
+  for (const each of [all, lone]) expect(found(each)).toEqual([expect.stringContaining("lockstep restore")]);
+  const unreachable = [{ nodeId: 2, health: "no answer within 5 seconds" }];
+  for (const each of [cluster(empty), { ...lone, unreachable }]) {
+    expect(found(each).join()).not.toContain("restore");
+  }
+});
+
 test("a version that all voters support comes with the command that activates it", () => {
   const services = [{ name: "access", active: 4, possible: 5, supported: {} }];
   const versions = { active: 4, possible: 5, members: [], services };

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { parseBackupAddress, partitionBackup } from "../features/backup/backup-address.ts";
+import { readBackupKey } from "../features/backup/open-store.ts";
 
 test.each([
   ["s3://bucket", { bucket: "bucket", prefix: "" }],
@@ -28,4 +29,12 @@ test("each partition has a folder in the prefix", () => {
     "s3://bucket/a/partition-2?endpoint=http://s3.example/",
   );
   expect(partitionBackup("/srv/backup/", 1)).toBe("/srv/backup/partition-1");
+});
+
+test("the advice for a file that is no key never overwrites one", () => {
+  const { pathname } = new URL(import.meta.url);
+  expect(() => readBackupKey(pathname, "read")).toThrow(
+    /Only the key that the nodes had can read this backup$/,
+  );
+  expect(() => readBackupKey(pathname, "write")).toThrow("(set -C; openssl rand -hex 32 > backup.key)");
 });

@@ -66,7 +66,7 @@ function checkCluster(own: OwnIdentity, peer: PeerIdentity): void {
   throw new PeerError(
     "PEER_WRONG_CLUSTER",
     `node ${peer.nodeId} belongs to cluster ${peer.clusterId}, and node ${own.nodeId} to cluster ${own.clusterId}: ` +
-      `correct the addresses, or the data directory that one of them was started with`,
+      `correct the addresses, or the --cluster or data directory that one of them was started with`,
   );
 }
 

@@ -25,7 +25,7 @@ export async function backupHooks(
   { application, options, directory, logger }: NodeSetup,
   url: string,
 ): Promise<NodeHooks> {
-  const store = new ThreadedStore({ url, key: readBackupKey(options.backupKeyFile) });
+  const store = new ThreadedStore({ url, key: readBackupKey(options.backupKeyFile, "write") });
   await refuseForeignBackup(store, options.cluster).catch((error: unknown) => {
     store.close();
     throw error;

@@ -23,8 +23,13 @@ export async function openStore({ url, key }: StoreAccess): Promise<ObjectStore>
   return new EncryptedStore(store, key);
 }
 
-/** Reads the key. No node creates it: it would be lost with the disks. @throws CodedError BACKUP_KEY or SECRET_FILE */
-export function readBackupKey(path: string | undefined): string {
+/**
+ * Reads the key. No node creates it: it would be lost with the disks.
+ *
+ * @param use only a writer may begin a new backup, and so have any use for a new key
+ * @throws CodedError BACKUP_KEY or SECRET_FILE
+ */
+export function readBackupKey(path: string | undefined, use: "read" | "write"): string {
   const variable = "LOCKSTEP_BACKUP_KEY";
   const key = secretOf({ option: "--backup-key-file", path, variable })?.trim();
   if (key !== undefined && KEY.test(key)) return key;
@@ -32,8 +37,10 @@ export function readBackupKey(path: string | undefined): string {
     key === undefined
       ? `backups are encrypted: name the key with --backup-key-file, or set ${variable}`
       : `${path ?? variable} is no backup key, which is one line of at least 32 hex or base64 characters`;
-  throw new CodedError(
-    "BACKUP_KEY",
-    `${fault}. For a new backup, create one: openssl rand -hex 32 > backup.key`,
-  );
+  // With noclobber, the command fails if the file exists: that may be the only key of a backup.
+  const advice =
+    use === "read"
+      ? "Only the key that the nodes had can read this backup"
+      : "An existing backup needs its own key. For a new one: (set -C; openssl rand -hex 32 > backup.key)";
+  throw new CodedError("BACKUP_KEY", `${fault}. ${advice}`);
 }

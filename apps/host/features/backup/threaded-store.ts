@@ -69,10 +69,12 @@ export class ThreadedStore implements ObjectStore {
   }
 }
 
-/** Lists the memory that is moved to the other thread. Small buffers may share Node's pool, and are copied. */
+/** Lists the memory that is moved to the other thread. Small buffers may share Node's pool, and are copied. Shared memory needs neither. */
 export function movable(values: readonly unknown[]): ArrayBuffer[] {
   return values.flatMap((value) =>
-    value instanceof Uint8Array && value.buffer.byteLength > Buffer.poolSize
+    value instanceof Uint8Array &&
+    !(value.buffer instanceof SharedArrayBuffer) &&
+    value.buffer.byteLength > Buffer.poolSize
       ? (value.buffer as ArrayBuffer)
       : [],
   );

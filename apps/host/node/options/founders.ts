@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { StateFile } from "@lockstep/cluster/log/disk/state-file";
+import { restoredPositionOf } from "@lockstep/cluster/maintenance/restore-note";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { nodeDirectoriesIn } from "../node-addresses.ts";
 
@@ -42,13 +43,15 @@ function addedSince(states: readonly { nodeId: number; incarnation: number }[]):
  */
 export function checkNoOtherNode(directory: string, nodeId: number, clusterId: number): void {
   const states = nodeDirectoriesIn(directory)
-    .map((each) => join(each, "state"))
-    .filter((path) => StateFile.exists(path))
-    .map((path) => StateFile.read(path));
-  const other = states.find((state) => state.clusterId === clusterId);
+    .filter((each) => StateFile.exists(join(each, "state")))
+    .map((each) => ({ ...StateFile.read(join(each, "state")), directory: each }));
+  // A restored node has a new id, which whoever forgets --node may well forget too.
+  const other = states.find(
+    (state) => state.clusterId === clusterId || restoredPositionOf(state.directory) !== undefined,
+  );
   if (other === undefined || states.some((state) => state.nodeId === nodeId)) return;
   throw new CodedError(
     "OTHER_NODE",
-    `${directory} has the data of node ${other.nodeId}, and none of node ${nodeId}: start it with --node ${other.nodeId}`,
+    `${directory} has the data of node ${other.nodeId}, and none of node ${nodeId}: start it with --node ${other.nodeId}${other.clusterId === clusterId ? "" : ` --cluster ${other.clusterId}`}`,
   );
 }
