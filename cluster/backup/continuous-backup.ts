@@ -24,7 +24,7 @@ export class ContinuousBackup {
 
   /** Position after which the node should keep its log. */
   get sentPosition(): number {
-    return this.log.end?.position ?? 0;
+    return this.log.position;
   }
 
   get figures(): BackupFigures {

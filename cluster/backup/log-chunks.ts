@@ -50,21 +50,24 @@ export const firstIndexOf = (name: string): number => INDEX_END - Number(name.re
 
 /** Makes chunks of a running node's log, one at a time, between its turns. */
 export class ChunkBuilder {
-  /** Size of the last chunk, which predicts the next. */
-  private lastBytes = 0;
+  /**
+   * Memory of every chunk, shared with the store's thread. V8 answers some tens of megabytes of new buffers with a full
+   * collection, and under load those cost a node more than compression and encryption together.
+   */
+  private bytes: Buffer = Buffer.alloc(0);
 
   constructor(private readonly log: Pick<LogStore, "firstIndex" | "read">) {}
 
-  /** @returns undefined if the log was trimmed meanwhile */
+  /** @returns a chunk whose bytes are valid until the next call; undefined if the log was trimmed meanwhile */
   async build(firstIndex: number, applied: AppliedPoint, chainStart: number): Promise<Chunk | undefined> {
-    let bytes = Buffer.allocUnsafeSlow(Math.ceil(1.25 * this.lastBytes));
+    let { bytes } = this;
     let [lastAt, length] = [0, 0];
     const add = (batch: Uint8Array): void => {
       const needed = length + batch.length + END_BYTES_MAX;
       if (needed > bytes.length) {
-        const grown = Buffer.allocUnsafeSlow(2 * needed);
+        const grown = Buffer.from(new SharedArrayBuffer(2 * needed));
         bytes.copy(grown, 0, 0, length);
-        bytes = grown;
+        this.bytes = bytes = grown;
       }
       bytes.set(batch, length);
       lastAt = length;
@@ -79,7 +82,6 @@ export class ChunkBuilder {
       if (next < this.log.firstIndex) return undefined;
       next = this.log.read(next, Infinity, add, next);
     }
-    this.lastBytes = length;
     const { index, term, hash, firstPosition, count, clusterTimeUs } = new Batch(
       bytes.subarray(lastAt, length),
     );

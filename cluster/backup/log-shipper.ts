@@ -5,7 +5,14 @@ import { BackupClaim } from "./backup-claim.ts";
 import { type BackupSetup, encodeRecord, SETUP } from "./backup-records.ts";
 import type { BackupSource } from "./backup-source.ts";
 import { sendKeyring } from "./keyring-copy.ts";
-import { type AppliedPoint, ChunkBuilder, type ChunkEnd, chunkName } from "./log-chunks.ts";
+import {
+  type AppliedPoint,
+  ChunkBuilder,
+  type ChunkEnd,
+  chunkName,
+  firstIndexOf,
+  LOG_FOLDER,
+} from "./log-chunks.ts";
 import type { ObjectStore } from "./object-store.ts";
 
 /** Interval at which a follower looks how far the backup is, if its own log has grown. */
@@ -14,7 +21,7 @@ const FOLLOW_MS = 10_000;
 const HELP_MS = 5_000;
 /** Time for which a node that lacks the next batch waits for a member that has it. */
 const GAP_MS = 15_000;
-/** Interval at which the leader checks what it believes of the store, and deletes late copies of erased keys. */
+/** Interval at which a node checks what it believes of the store, and the leader deletes late copies of erased keys. */
 const RECHECK_MS = 60_000;
 
 export interface LogShipperOptions {
@@ -36,6 +43,8 @@ export class LogShipper {
   private readonly chunks: ChunkBuilder;
   /** When the store last confirmed `end`; -Infinity after anything unexpected. */
   private provenMs = -Infinity;
+  /** When a follower last saw, by a name alone, that the leader keeps up, and up to which position. */
+  private glance = { atMs: -Infinity, position: 0 };
   /** When the backup last had all that this node had applied. */
   private completeMs = performance.now();
   private gapSinceMs: number | undefined;
@@ -51,6 +60,11 @@ export class LogShipper {
   /** Age of the oldest change that may be missing. A follower counts from when its next look is due. */
   get lagMs(): number {
     return Math.max(0, performance.now() - this.completeMs);
+  }
+
+  /** Position up to which the backup is known to have the log. */
+  get position(): number {
+    return this.end === undefined ? 0 : Math.max(this.end.position, this.glance.position);
   }
 
   /**
@@ -79,12 +93,30 @@ export class LogShipper {
 
   private async follow(): Promise<void> {
     const isIdle = this.provenMs > -Infinity && this.unsentMs() === 0;
-    if (!isIdle && performance.now() - this.provenMs >= FOLLOW_MS) {
+    const isDue = performance.now() - Math.max(this.provenMs, this.glance.atMs) >= FOLLOW_MS;
+    if (!isIdle && isDue && !(await this.seesRecentChunk())) {
       // A follower that cannot tell, because it is behind the backup, has nothing that the backup lacks.
       if (!(await this.prove())) this.provenMs = performance.now();
       else if (this.end !== undefined && this.unsentMs() > HELP_MS) return this.send();
     }
     this.completeMs = performance.now();
+  }
+
+  /**
+   * Tells from the newest chunk's name whether the leader keeps up. A proof would download and decompress that chunk, which
+   * under load has megabytes. Nothing is ever written on this evidence.
+   */
+  private async seesRecentChunk(): Promise<boolean> {
+    const { store, source } = this.options;
+    if (this.end === undefined || performance.now() - this.provenMs >= RECHECK_MS) return false;
+    const [newest] = await store.list(LOG_FOLDER, { limit: 1 });
+    const index = newest === undefined ? 0 : firstIndexOf(newest);
+    const isInLog = index >= source.log.firstIndex && index <= source.applied().index;
+    if (index <= this.end.index || !isInLog) return false;
+    const { ageMs, firstPosition } = this.batchAt(index);
+    if (ageMs > HELP_MS) return false;
+    this.glance = { atMs: performance.now(), position: firstPosition - 1 };
+    return true;
   }
 
   private async prove(): Promise<boolean> {
@@ -95,6 +127,7 @@ export class LogShipper {
     if (proof.id !== this.backupId || !this.wasSending) this.isSetupSent = false;
     this.backupId = proof.id;
     this.end = proof.end;
+    this.glance = { atMs: -Infinity, position: 0 };
     this.sentKeys = undefined;
     this.provenMs = performance.now();
     return true;
@@ -156,8 +189,17 @@ export class LogShipper {
     const next = (this.end?.index ?? 0) + 1;
     if (next > source.applied().index) return 0;
     if (next < source.log.firstIndex) return Infinity;
-    let timeUs = 0;
-    source.log.read(next, 1, (bytes) => (timeUs = new Batch(bytes).clusterTimeUs), next);
-    return Math.max(1, source.clusterTimeMs() - timeUs / 1_000);
+    return Math.max(1, this.batchAt(next).ageMs);
+  }
+
+  private batchAt(index: number): { ageMs: number; firstPosition: number } {
+    const { source } = this.options;
+    let found = { ageMs: 0, firstPosition: 0 };
+    const visit = (bytes: Uint8Array): void => {
+      const { clusterTimeUs, firstPosition } = new Batch(bytes);
+      found = { ageMs: source.clusterTimeMs() - clusterTimeUs / 1_000, firstPosition };
+    };
+    source.log.read(index, 1, visit, index);
+    return found;
   }
 }

@@ -2,7 +2,8 @@
  * Place of a continuous backup: a port, with the guarantees of S3. An object appears whole or not at all, and reads and
  * lists see every completed write. A call that fails may have taken effect, or may still do so.
  *
- * Names are ASCII, with slashes between folders. A write may detach its bytes, so the caller does not use them again.
+ * Names are ASCII, with slashes between folders. A write may detach its bytes, so the caller does not use them again,
+ * unless they are in shared memory: the store has read those when the call settles, and keeps no reference.
  */
 export interface ObjectStore {
   /** @returns undefined if there is no such object */

@@ -106,6 +106,39 @@ test("a follower sends the log that the leader no longer has", async () => {
   expect(await chunkStarts()).toEqual([1, 4, 10]);
 });
 
+test("a follower downloads a chunk once a minute while the leader keeps up, and helps as soon as it does not", async () => {
+  const follower = Object.assign(new BackedUpMember(store, leader.batches), { role: "follower" });
+  await follower.round();
+  const get = vi.spyOn(store, "get");
+  for (let second = 1; second <= 40; second++) {
+    await leader.commit(1).round();
+    await follower.round(0);
+  }
+  expect([get.mock.calls, follower.shipper.position]).toEqual([[], 42]);
+  await follower.commit(2).round(10_000);
+  expect([await restored(), follower.shipper.position]).toEqual([[0, 45], 45]);
+});
+
+test("the reported position passes an erasure only when the key has left the store", async () => {
+  const keyring = Keyring.create(makeDirectory());
+  const erase = (number: number): BackedUpMember => {
+    keyring.destroy({ count: 5, isDestroyed: () => true }, [number]);
+    return Object.assign(leader, { keys: { stamp: `${number}`, keyring } }).commit(1);
+  };
+  await erase(5).round();
+  const key = Buffer.from(keyring.key(2)!);
+  const isStored = (): boolean =>
+    [...store.objects.values()].some((bytes) => Buffer.from(bytes).includes(key));
+  erase(2);
+  for (const failing of ["list", "put", "remove"] as const) {
+    vi.spyOn(store, failing).mockRejectedValueOnce(new Error("down"));
+    await expect(leader.round()).rejects.toThrow("down");
+    expect([leader.shipper.position, isStored()]).toEqual([4, true]);
+  }
+  await leader.round();
+  expect([leader.shipper.position, isStored()]).toEqual([5, false]);
+});
+
 test("after unsent log was dropped, the backup continues from a snapshot, and a restore into the gap is refused", async () => {
   await leader.commit(5).snapshot().trim().commit(1).round();
   await leader.round(15_000);

@@ -14,6 +14,13 @@ export function testObjectStore(open: () => ObjectStore | Promise<ObjectStore>):
     expect(new TextDecoder().decode(await store.get("log/1/1"))).toBe(`${outcomes.indexOf(true)}`);
   });
 
+  test("shared memory may be used again after its write", async () => {
+    const store = await open();
+    const bytes = new Uint8Array(new SharedArrayBuffer(100_000));
+    for (const value of [1, 2]) await store.create(`log/1/${value}`, bytes.fill(value).subarray(1));
+    expect(Buffer.alloc(bytes.length - 1, 1).equals((await store.get("log/1/1"))!)).toBe(true);
+  });
+
   test("a list is ascending across folders, from any name on", async () => {
     const store = await open();
     for (const name of ["log/3/1", "log/1/2", "logs", "log/1/1", "log/3/0"]) {

@@ -36,7 +36,9 @@ export class SimulatedStore {
     Object.assign(ThreadedStore.prototype, { call: this.#call.bind(this) });
   }
 
-  #call(method: keyof ObjectStore, args: readonly unknown[]): Promise<unknown> {
+  #call(method: keyof ObjectStore, given: readonly unknown[]): Promise<unknown> {
+    // The thread encrypts the bytes before it sends them, so a late request has those of its call.
+    const args = given.map((each) => (each instanceof Uint8Array ? new Uint8Array(each) : each));
     const caller = current!;
     const { host = caller.host } = this.#trouble;
     const condition = host === caller.host ? this.#trouble.condition : "good";
@@ -50,7 +52,7 @@ export class SimulatedStore {
       );
       if (condition === "down") return;
       this.world.outside.post(delayUs, () => {
-        const outcome = (this.direct[method] as (...given: readonly unknown[]) => Promise<unknown>)(...args);
+        const outcome = (this.direct[method] as (...all: readonly unknown[]) => Promise<unknown>)(...args);
         if (!(condition === "loses answers" && isHit)) caller.post(1_000, () => resolve(outcome));
       });
     });
