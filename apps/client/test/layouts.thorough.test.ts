@@ -4,12 +4,13 @@ import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { withContract } from "@lockstep/domain/contract/protocol";
 import { application } from "@lockstep/exchange/application";
 import { Catalog } from "@lockstep/gateway/catalog";
-import { decodeReply, encodeCommand } from "@lockstep/gateway/client/binary/layout-codec";
+import { BinaryCommands } from "@lockstep/gateway/client/binary/binary-commands";
+import { commandEncoder, replyDecoder } from "@lockstep/gateway/client/binary/layout-codec";
 import type { Layouts } from "@lockstep/gateway/client/binary/layouts";
 import { allProtocolsOf } from "@lockstep/host/application";
 import { AnyRequest } from "@lockstep/test-kit/drawing/any-request";
 import { Random } from "@lockstep/test-kit/drawing/random";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
 const catalog = new Catalog(application.protocols);
 const commands = catalog.requests.filter(({ kind }) => kind === "command");
@@ -39,6 +40,7 @@ test("every command that the client encodes has the bytes that a node makes of i
   for (const entry of commands) {
     const { command: layout } = sent(entry.layouts());
     if (layout === undefined) continue;
+    const encode = commandEncoder(layout);
     const protocol = catalog.protocol(entry.service)!;
     const empty = new DataView(Uint8Array.from(layout.empty).buffer);
     const message = protocol.at(empty, 0)!;
@@ -54,7 +56,7 @@ test("every command that the client encodes has the bytes that a node makes of i
         ]);
       const fields = Object.fromEntries(members) as object;
       const bytes = new Uint8Array(layout.empty.length);
-      if (!encodeCommand(layout, fields, new DataView(bytes.buffer), 0)) continue;
+      if (!encode(fields, new DataView(bytes.buffer), 0)) continue;
       encoded.add(entry.name);
       expect([...bytes], `${entry.name} ${JSON.stringify(fields)}`).toEqual([
         ...entry.encode(JSON.parse(JSON.stringify(fields))),
@@ -76,17 +78,45 @@ test("every reply that the client decodes is the one that a node sends as JSON",
     const replies = new AnyRequest<undefined>({ ...contract, commands: contract.replies as never });
     for (const layout of sent(entry.layouts()).replies) {
       const message = entry.replies.find(({ templateId }) => templateId === layout.type % 65_536)!;
+      const decode = replyDecoder(layout);
       for (let nth = 0; nth < 20; nth++) {
         message.encode(replies.of(undefined, message.name, random), buffer);
         if (buffer.view.getUint16(6, true) < layout.version) continue;
         decoded.add(message.name);
-        expect(decodeReply(layout, buffer.view, 0), message.name).toStrictEqual(
+        expect(decode(buffer.view, 0), message.name).toStrictEqual(
           JSON.parse(message.toJsonText(buffer.view, 0)),
         );
       }
     }
   }
   expect([...decoded]).toEqual(expect.arrayContaining(["OrderPlaced", "CancelConfirmed"]));
+});
+
+test("no text in a layout becomes code", () => {
+  const name = '"]; throw 1; `${';
+  const field = {
+    name,
+    at: 0,
+    size: 1,
+    min: 0,
+    max: 1,
+    isId: false,
+    isOptional: false,
+    values: [null, name],
+  };
+  const view = new DataView(new ArrayBuffer(16));
+  const encode = commandEncoder({ empty: [], fields: [{ ...field, absent: name }] });
+  expect(encode({}, view, 0)).toBe(true);
+  expect(replyDecoder({ type: 0, version: 0, fields: [field], groups: [] })(view, 0)).toEqual({
+    [name]: name,
+  });
+});
+
+test("a page keeps its commands in JSON", () => {
+  expect(BinaryCommands.create()).toBeDefined();
+  vi.stubGlobal("document", {});
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(BinaryCommands.create()).toBeUndefined();
 });
 
 test("every request gets the same bytes from its JSON values as from an object, or is refused by both", () => {

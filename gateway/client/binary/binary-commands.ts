@@ -1,5 +1,11 @@
-import { decodeReply, encodeCommand, uniform } from "./layout-codec.ts";
-import type { CommandLayout, Layouts, ReplyLayout } from "./layouts.ts";
+import {
+  canCompile,
+  type CommandEncoder,
+  commandEncoder,
+  type ReplyDecoder,
+  replyDecoder,
+} from "./layout-codec.ts";
+import type { Layouts } from "./layouts.ts";
 
 export type OnReply = (id: number, position: number, reply: object) => void;
 
@@ -14,35 +20,44 @@ const TWO_TO_32 = 4_294_967_296;
 
 /**
  * Encodes frequent commands and decodes their replies, by the layouts that one node has sent. A client loads this module when
- * it needs it, which a page rarely does. Hot path.
+ * it needs it. Hot path.
  */
 export class BinaryCommands {
-  readonly #commands = new Map<string, CommandLayout | undefined>();
-  readonly #replies = new Map<number, ReplyLayout>();
+  /** Encoders by path, with the length of their items. */
+  readonly #commands = new Map<string, { readonly encode: CommandEncoder; readonly length: number }>();
+  readonly #replies = new Map<number, ReplyDecoder>();
   #chunk = new DataView(new ArrayBuffer(0));
+  #chunkBytes = 0;
   #end = 0;
 
+  /** @returns undefined where all commands have to be JSON */
+  static create(): BinaryCommands | undefined {
+    return canCompile() ? new BinaryCommands() : undefined;
+  }
+
   learn(path: string, { command, replies }: Layouts): void {
-    this.#commands.set(path, command);
-    for (const { type, version, fields, groups } of replies) {
-      const entries = groups.map((group) => ({ name: group.name, fields: uniform(group.fields) }));
-      this.#replies.set(type, { type, version, fields: uniform(fields), groups: entries });
-    }
+    for (const reply of replies) this.#replies.set(reply.type, replyDecoder(reply));
+    if (command === undefined) return;
+    this.#commands.set(path, {
+      encode: commandEncoder(command),
+      length: ITEM_HEADER_BYTES + command.empty.length,
+    });
   }
 
   /** @param id also the command's sequence number @returns undefined if the command needs JSON */
   encode(id: number, path: string, fields: object | undefined): EncodedCommand | undefined {
-    const layout = this.#commands.get(path);
-    if (layout === undefined || !fields) return undefined;
-    const length = ITEM_HEADER_BYTES + layout.empty.length;
-    if (this.#end + padded(length) > this.#chunk.byteLength) {
-      this.#chunk = new DataView(new ArrayBuffer(Math.max(CHUNK_BYTES, padded(length))));
+    const command = this.#commands.get(path);
+    if (command === undefined || !fields) return undefined;
+    const { length } = command;
+    if (this.#end + padded(length) > this.#chunkBytes) {
+      this.#chunkBytes = Math.max(CHUNK_BYTES, padded(length));
+      this.#chunk = new DataView(new ArrayBuffer(this.#chunkBytes));
       this.#end = 0;
     }
     const view = this.#chunk;
     const at = this.#end;
     this.#end += padded(length);
-    if (!encodeCommand(layout, fields, view, at + ITEM_HEADER_BYTES)) return undefined;
+    if (!command.encode(fields, view, at + ITEM_HEADER_BYTES)) return undefined;
     view.setUint32(at, length, true);
     view.setUint32(at + 4, NUMBERED_COMMAND, true);
     writeU53(view, at + 8, id);
@@ -52,12 +67,12 @@ export class BinaryCommands {
   /** Reads a binary message of the node, which has only replies whose layouts it has sent. */
   read(frame: ArrayBuffer, onReply: OnReply): void {
     const view = new DataView(frame);
-    for (let at = 0; at < view.byteLength; at += padded(view.getUint32(at, true))) {
+    for (let at = 0, end = frame.byteLength; at < end; at += padded(view.getUint32(at, true))) {
       const message = at + ANSWER_HEADER_BYTES;
-      const layout = this.#replies.get(
+      const decode = this.#replies.get(
         view.getUint16(message + 4, true) * 65_536 + view.getUint16(message + 2, true),
       )!;
-      onReply(readU53(view, at + 8), readU53(view, at + 16), decodeReply(layout, view, message));
+      onReply(readU53(view, at + 8), readU53(view, at + 16), decode(view, message));
     }
   }
 }

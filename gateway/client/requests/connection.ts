@@ -147,8 +147,8 @@ export class Connection {
 
   async #askForLayouts(path: string): Promise<void> {
     const { BinaryCommands } = await import("../binary/binary-commands.ts");
-    this.#binary ??= new BinaryCommands();
-    this.send({ id: 0, layouts: path });
+    this.#binary ??= BinaryCommands.create();
+    if (this.#binary !== undefined) this.send({ id: 0, layouts: path });
   }
 
   /** Sends a binary command together with the others of this turn. Any node with sessions takes it. */
