@@ -9,6 +9,7 @@ import {
   NO_STATUS,
   Outcome,
   type QueryOptions,
+  type SessionRun,
   type SubmitOptions,
   type Subscription,
 } from "@lockstep/domain/contract/cluster-port";
@@ -170,6 +171,11 @@ export class ClusterClient implements ClusterPort {
     if (fault !== undefined) return this.refuse({ listener, tag, outcome: Outcome.Invalid, reason: fault });
     if (this.commands.submit(caller, message, options, adapter, tag)) return;
     this.refuse({ listener, tag, outcome: Outcome.Overloaded, reason: "too many requests are waiting" });
+  }
+
+  submitRun(caller: Caller, run: SessionRun, timeoutMs: number, listener: RunListener): boolean {
+    if (this.isStopped || run.commands.some(({ length }) => sizeFault(length) !== undefined)) return false;
+    return this.commands.submitRun(caller, run, timeoutMs, listener);
   }
 
   query(

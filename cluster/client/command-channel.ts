@@ -1,5 +1,11 @@
 import { readU53, writeU53 } from "@lockstep/domain/contract/values/integers";
-import { type Caller, Outcome, type SubmitOptions } from "@lockstep/domain/contract/cluster-port";
+import { copyShort } from "@lockstep/domain/contract/values/short-copy";
+import {
+  type Caller,
+  Outcome,
+  type SessionRun,
+  type SubmitOptions,
+} from "@lockstep/domain/contract/cluster-port";
 import { SYSTEM_SCHEMA_ID, SystemRejection } from "@lockstep/domain/contract/errors/system-rejections";
 import { assert } from "../assert.ts";
 import {
@@ -127,6 +133,38 @@ export class CommandChannel {
       if (isInOrder) writeU53(run.view, place + 32, sequence.after!);
     }
     run.bytes.set(message, at);
+    this.options.requestFlush();
+    return true;
+  }
+
+  /** Adds commands to this turn's run. Hot path. @returns false when too many wait: none was taken */
+  submitRun(
+    { principalId, roles }: Caller,
+    given: SessionRun,
+    timeoutMs: number,
+    listener: RunListener,
+  ): boolean {
+    const { view, commands, sessionHash, acknowledged } = given;
+    let waitingBytes = this.queuedBytes + (this.open?.length ?? 0);
+    for (const { length } of commands) waitingBytes += COMMAND_HEADER_BYTES + ORDERED_PLACE_BYTES + length;
+    if (waitingBytes > limits.clientQueueBytesMax) return false;
+    assert(sessionHash.byteLength === 16);
+    const hash = new DataView(sessionHash.buffer, sessionHash.byteOffset, 16);
+    const deadlineMs = this.options.nowMs() + timeoutMs;
+    let { after } = given;
+    for (let index = 0; index < commands.length; index++) {
+      const { number, offset, length } = commands[index];
+      const run = this.runWithRoom(length);
+      const flags = sequenceFlags(after, acknowledged);
+      const at = run.claim(principalId, roles, length, deadlineMs, listener, index, flags);
+      const place = at - commandHeaderBytes(flags) + COMMAND_HEADER_BYTES;
+      copyShort(hash, 0, run.view, place, 16);
+      writeU53(run.view, place + 16, number);
+      writeU53(run.view, place + 24, acknowledged);
+      if ((flags & CommandFlag.InOrder) !== 0) writeU53(run.view, place + 32, after);
+      copyShort(view, offset, run.view, at, length);
+      after = number;
+    }
     this.options.requestFlush();
     return true;
   }
@@ -463,16 +501,16 @@ function flagsOf({ idempotency, sequence }: SubmitOptions): number {
     if (after !== undefined && idempotency !== undefined) {
       return CommandFlag.IdempotencyKey | CommandFlag.InOrder;
     }
-    return (
-      CommandFlag.IdempotencyKey |
-      CommandFlag.Sequence |
-      ((after ?? 0) > acknowledged ? CommandFlag.InOrder : 0)
-    );
+    return sequenceFlags(after ?? 0, acknowledged);
   }
   if (idempotency === undefined) return 0;
   const neededUs = (idempotency.neededMs ?? Infinity) * 1_000;
   if (neededUs <= limits.shortKeyKeptUs) return CommandFlag.IdempotencyKey | CommandFlag.ShortKey;
   return CommandFlag.IdempotencyKey | (neededUs <= limits.mediumKeyKeptUs ? CommandFlag.MediumKey : 0);
+}
+
+function sequenceFlags(after: number, acknowledged: number): number {
+  return CommandFlag.IdempotencyKey | CommandFlag.Sequence | (after > acknowledged ? CommandFlag.InOrder : 0);
 }
 
 /** Returns the outcome of each command when its whole run was refused. */

@@ -1,4 +1,4 @@
-import type { Outcome } from "@lockstep/domain/contract/cluster-port";
+import type { Outcome, RunListener } from "@lockstep/domain/contract/cluster-port";
 import { writeU53 } from "@lockstep/domain/contract/values/integers";
 import { assert } from "../assert.ts";
 import {
@@ -10,21 +10,7 @@ import {
 import { FrameType, RUN_OFFSET, writeFrameHeader } from "../client-protocol/frame.ts";
 import { limits } from "../limits.ts";
 
-/**
- * Receives the answers of a run, without an object per command. For load generators and importers; the
- * bytes are valid during the call.
- */
-export interface RunListener {
-  /** @param view holds the reply's SBE message, or a reason in UTF-8, at `offset`, `length` bytes */
-  onRunAnswer(
-    tag: number,
-    outcome: Outcome,
-    view: DataView,
-    offset: number,
-    length: number,
-    position: number,
-  ): void;
-}
+export type { RunListener };
 
 const SMALLEST_BYTES = 2_048;
 const FEWEST_COMMANDS = 32;
@@ -99,7 +85,7 @@ export class OutboundRun {
     const header = commandHeaderBytes(flags);
     const at = this.length;
     const end = (at + header + messageBytes + 7) & ~7;
-    if (end > this.bytes.byteLength) this.grow(end);
+    if (end > this.bytes.length) this.grow(end);
     const { view } = this;
     view.setUint32(end - 4, 0, true); // Padding; the message overwrites the rest.
     view.setUint8(end - 5, 0);

@@ -22,6 +22,16 @@ export interface ClusterPort {
     tag: number,
   ): void;
 
+  /**
+   * Queues commands as `submit` would one after the other, for less work per command. Only for a cluster with
+   * `keepsOrder`; absent where commands have to be sent one by one.
+   *
+   * @param run copied before this returns
+   * @param listener called exactly once for each command, with its index as the tag
+   * @returns false, with nothing done, if `submit` might refuse one of them
+   */
+  submitRun?(caller: Caller, run: SessionRun, timeoutMs: number, listener: RunListener): boolean;
+
   /** Queries the state, without changing it. */
   query(
     caller: Caller,
@@ -83,6 +93,21 @@ export interface Sequence {
   readonly after?: number;
 }
 
+/** Commands of a client session with rising numbers, of which none may overtake the one before. */
+export interface SessionRun extends Omit<Sequence, "number" | "after"> {
+  /** Predecessor of the first command; 0 for none. */
+  readonly after: number;
+  readonly view: DataView;
+  readonly commands: readonly RunCommand[];
+}
+
+/** Sequence number of a command, and the place of its SBE message in the run's view. */
+export interface RunCommand {
+  readonly number: number;
+  readonly offset: number;
+  readonly length: number;
+}
+
 export interface QueryOptions {
   readonly consistency: "linearizable" | "local";
   /** Position that must be applied before the answer (read your own writes on any node). */
@@ -128,6 +153,19 @@ export interface AnswerListener {
    * @param position position of the command; for a query, the applied position it saw; 0 when not applied
    */
   onAnswer(tag: number, outcome: Outcome, bytes: Uint8Array, position: number): void;
+}
+
+/** Receives the answers of a run, without an object per command. The bytes are valid during the call. */
+export interface RunListener {
+  /** @param view holds the reply's SBE message, or a reason in UTF-8, at `offset`, `length` bytes */
+  onRunAnswer(
+    tag: number,
+    outcome: Outcome,
+    view: DataView,
+    offset: number,
+    length: number,
+    position: number,
+  ): void;
 }
 
 export interface EventListener {

@@ -18,9 +18,14 @@ export interface ChainedSequence extends Sequence {
 export class CommandChain {
   #last = 0;
 
+  /** @returns the number of the predecessor that `add` would give; 0 for none */
+  predecessorOf(number: number): number {
+    return this.#last < number ? this.#last : 0;
+  }
+
   /** @returns the number of the predecessor; 0 for none */
   add(number: number): number {
-    const after = this.#last < number ? this.#last : 0;
+    const after = this.predecessorOf(number);
     this.#last = number;
     return after;
   }

@@ -22,7 +22,10 @@ export class PendingAnswers implements AnswerListener {
   /** Counter of each slot's principal, and the requests in flight by counter. Principals rarely have one in common. */
   readonly #counters: Uint16Array;
   readonly #held = new Uint32Array(COUNTERS);
+  /** Number of requests for which each slot stands. */
+  readonly #counts: Uint32Array;
   #freeCount: number;
+  #inFlight = 0;
 
   /** @param capacity most requests in flight, at most 65,536 */
   constructor(capacity: number) {
@@ -34,51 +37,62 @@ export class PendingAnswers implements AnswerListener {
     this.#generations = new Uint32Array(capacity);
     this.#freeSlots = Uint32Array.from({ length: capacity }, (_, slot) => capacity - 1 - slot);
     this.#counters = new Uint16Array(capacity);
+    this.#counts = new Uint32Array(capacity);
     this.#freeCount = capacity;
   }
 
   get inFlight(): number {
-    return this.#handlers.length - this.#freeCount;
+    return this.#inFlight;
   }
 
   /**
    * @param deadlineMs deadline on the clock given to `sweep`
+   * @param count number of requests for which the handler waits; they are in flight until the slot is free
    * @returns the tag for the port; `undefined` when too many requests are in flight
    */
-  open(handler: AnswerHandler, deadlineMs: number, principalId = 0): number | undefined {
+  open(handler: AnswerHandler, deadlineMs: number, principalId = 0, count = 1): number | undefined {
     const counter = principalId % COUNTERS;
-    if (!isWithinShare(this.#held[counter], this.inFlight, this.#handlers.length)) return undefined;
+    const others = count - 1; // The last request must fit behind them.
+    const capacity = this.#handlers.length;
+    if (!isWithinShare(this.#held[counter] + others, this.#inFlight + others, capacity)) return undefined;
     const slot = this.#freeSlots[--this.#freeCount];
     this.#counters[slot] = counter;
-    this.#held[counter]++;
+    this.#counts[slot] = count;
+    this.#held[counter] += count;
+    this.#inFlight += count;
     this.#handlers[slot] = handler;
     this.#deadlinesMs[slot] = deadlineMs;
     return this.#generations[slot] * SLOTS_MAX + slot;
   }
 
   onAnswer(tag: number, outcome: Outcome, bytes: Uint8Array, position: number): void {
+    this.release(tag)?.onAnswer(outcome, bytes, position);
+  }
+
+  /** Frees a slot without an answer. @returns its handler; `undefined` if the sweep has ended the request already */
+  release(tag: number): AnswerHandler | undefined {
     const slot = tag % SLOTS_MAX;
-    if (this.#generations[slot] !== Math.floor(tag / SLOTS_MAX)) return; // The sweep has ended the request already.
-    this.#close(slot, outcome, bytes, position);
+    return this.#generations[slot] === Math.floor(tag / SLOTS_MAX) ? this.#free(slot) : undefined;
   }
 
   /** Ends the requests whose deadline has passed. */
   sweep(nowMs: number): void {
     if (this.inFlight === 0) return;
     for (let slot = 0; slot < this.#handlers.length; slot++) {
-      if (this.#deadlinesMs[slot] <= nowMs) this.#close(slot, Outcome.Unknown, NOTHING, 0);
+      if (this.#deadlinesMs[slot] <= nowMs) this.#free(slot)?.onAnswer(Outcome.Unknown, NOTHING, 0);
     }
   }
 
-  #close(slot: number, outcome: Outcome, bytes: Uint8Array, position: number): void {
+  #free(slot: number): AnswerHandler | undefined {
     const handler = this.#handlers[slot];
-    if (handler === undefined) return;
+    if (handler === undefined) return undefined;
     this.#handlers[slot] = undefined;
     this.#deadlinesMs[slot] = Number.POSITIVE_INFINITY;
-    this.#held[this.#counters[slot]]--;
+    this.#held[this.#counters[slot]] -= this.#counts[slot];
+    this.#inFlight -= this.#counts[slot];
     this.#generations[slot]++; // Wraps at 2^32, as the array does.
     this.#freeSlots[this.#freeCount++] = slot;
-    handler.onAnswer(outcome, bytes, position);
+    return handler;
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Protocol } from "@lockstep/domain/contract/protocol";
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import type { KeyLimits, LimitedCaller } from "../access/key-limits.ts";
 import { RequestRights } from "../access/request-rights.ts";
 import type { PendingAnswers, AnswerHandler } from "./pending-answers.ts";
@@ -7,10 +8,14 @@ import {
   type HistoryDelay,
   Outcome,
   type QueryOptions,
+  type RunCommand,
+  type RunListener,
   type SubmitOptions,
 } from "../cluster-port.ts";
+import type { ChainedSequence } from "./command-chain.ts";
 import { type CommandIdentity, holdPlace, idempotencyHashes } from "./idempotency.ts";
 import type { GatewayLimits } from "../limits.ts";
+import { PendingRun } from "./pending-run.ts";
 import { Problem } from "../problem.ts";
 
 export interface RequestsOptions {
@@ -21,6 +26,15 @@ export interface RequestsOptions {
   readonly forward: boolean;
   /** Returns milliseconds that never go back. */
   readonly monotonicNow: () => number;
+}
+
+/** Commands that a client has sent together. */
+export interface CommandRun {
+  readonly view: DataView;
+  /** At least one; their numbers rise. */
+  readonly commands: readonly RunCommand[];
+  /** Identity of the first command. If that is a place in a session, the others follow it there; else they have none. */
+  readonly identity: CommandIdentity | undefined;
 }
 
 /** Submits commands and queries to the cluster and returns their answers to the requests. */
@@ -88,6 +102,28 @@ export class Requests {
     this.#port.submit(caller, message, options, this.#pendingAnswers, tag);
   }
 
+  /**
+   * Sends commands as `submit` would one after the other. Hot path.
+   *
+   * @param listener called exactly once for each command, with its index as the tag
+   */
+  submitRun(caller: LimitedCaller, run: CommandRun, listener: RunListener): void {
+    const { view, commands, identity } = run;
+    const sequence = typeof identity === "object" && "sessionHash" in identity ? identity : undefined;
+    if (sequence !== undefined && this.#submitTogether(caller, run, sequence, listener)) return;
+    for (const [index, { number, offset, length }] of commands.entries()) {
+      this.submit(
+        caller,
+        bytesAt(view, offset, length),
+        index === 0 ? identity : sequence && { ...sequence, number },
+        {
+          onAnswer: (outcome, bytes, position) =>
+            listener.onRunAnswer(index, outcome, viewOf(bytes), 0, bytes.length, position),
+        },
+      );
+    }
+  }
+
   query(caller: LimitedCaller, message: Uint8Array, read: ReadOptions, handler: AnswerHandler): void {
     const { limits, principalId } = caller;
     if (limits !== undefined) {
@@ -101,6 +137,36 @@ export class Requests {
     const tag = this.#open(principalId, handler);
     if (tag === undefined) return;
     this.#port.query(caller, message, { ...read, ...this.#plainOptions }, this.#pendingAnswers, tag);
+  }
+
+  /** @returns false, with nothing done, unless the port takes runs and nothing stands in the way of any command */
+  #submitTogether(
+    caller: LimitedCaller,
+    { view, commands }: CommandRun,
+    { sessionHash, number, acknowledged, chain }: ChainedSequence,
+    listener: RunListener,
+  ): boolean {
+    const port = this.#port;
+    const { principalId, limits } = caller;
+    if (port.submitRun === undefined || chain === undefined) return false;
+    if (limits !== undefined) {
+      const isRefused = ({ offset, length }: RunCommand): boolean =>
+        this.#rights.refusal(limits, bytesAt(view, offset, length)) !== undefined;
+      if (commands.some(isRefused)) return false;
+    }
+    const pending = new PendingRun(commands.length, listener, () => this.#pendingAnswers.release(tag!));
+    const tag = this.#pendingAnswers.open(pending, this.#deadlineMs(), principalId, commands.length);
+    if (tag === undefined) return false;
+    const run = { sessionHash, acknowledged, after: chain.predecessorOf(number), view, commands };
+    const sender = { principalId, roles: (limits ?? caller).roles };
+    const isTaken = port.submitRun(sender, run, this.#plainOptions.timeoutMs, pending);
+    if (isTaken) chain.add(commands.at(-1)!.number);
+    else this.#pendingAnswers.release(tag);
+    return isTaken;
+  }
+
+  #deadlineMs(): number {
+    return this.#options.monotonicNow() + this.#answerTimeoutMs;
   }
 
   #optionsOf(principalId: number, message: Uint8Array, identity: CommandIdentity | undefined): SubmitOptions {
@@ -144,11 +210,7 @@ export class Requests {
 
   /** @returns `undefined` when too many requests are in flight; the handler has the answer then */
   #open(principalId: number, handler: AnswerHandler): number | undefined {
-    const tag = this.#pendingAnswers.open(
-      handler,
-      this.#options.monotonicNow() + this.#answerTimeoutMs,
-      principalId,
-    );
+    const tag = this.#pendingAnswers.open(handler, this.#deadlineMs(), principalId);
     if (tag === undefined) handler.onAnswer(Outcome.Overloaded, NOTHING, 0);
     return tag;
   }
@@ -168,6 +230,11 @@ class ForbiddenAnswer implements AnswerHandler {
     if (outcome !== Outcome.Replied) this.#handler.onAnswer(outcome, bytes, position);
     else this.#handler.onAnswer(Outcome.Forbidden, Buffer.from(this.#reason), position);
   }
+}
+
+/** Makes a window on a part of a view. */
+export function bytesAt(view: DataView, offset: number, length: number): Uint8Array {
+  return new Uint8Array(view.buffer, view.byteOffset + offset, length);
 }
 
 export type ReadOptions = Omit<QueryOptions, "timeoutMs">;

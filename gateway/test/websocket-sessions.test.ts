@@ -188,3 +188,20 @@ test("each numbered command follows the one before, but neither one that was ref
   ]);
   expect(sent[1]!.idempotency).toBeDefined();
 });
+
+test("binary commands around a faulty one and a retry follow each other as if they had come alone", async () => {
+  node.cluster.statusChanges = { hasClientSessions: true, keepsOrder: true };
+  const client = await open();
+  const faulty = item(RequestKind.Command, FLAG_SEQUENCE, 3, Buffer.alloc(8));
+  client.webSocket.send(
+    Buffer.concat([
+      sessionItem,
+      stockItem(1),
+      stockItem(2),
+      faulty,
+      ...[4, 5, 2, 6].map((id) => stockItem(id)),
+    ]),
+  );
+  expect((await answersOf(client, 7)).map(({ id }) => id)).toEqual([1, 2, 3, 4, 5, 2, 6]);
+  expect(node.cluster.submits.map(({ options }) => options.sequence!.after)).toEqual([0, 1, 2, 4, 0, 2]);
+});

@@ -1,3 +1,4 @@
+import { copyShort } from "@lockstep/domain/contract/values/short-copy";
 import { Problem } from "../problem.ts";
 
 /**
@@ -60,12 +61,15 @@ export class RequestItem {
   view!: DataView;
   offset = 0;
   length = 0;
+  /** Length of the view, whose getter V8 does not inline. */
+  #end = 0;
 
   /** @throws Problem when the item is not whole, or its header is not of the protocol */
   wrap(view: DataView, offset: number): this {
+    if (view !== this.view) this.#end = view.byteLength;
     this.view = view;
     this.offset = offset;
-    const rest = view.byteLength - offset;
+    const rest = this.#end - offset;
     if (rest < REQUEST_HEADER_BYTES) {
       this.length = rest;
       throw malformed(offset, `${rest} bytes are left; an item's header takes ${REQUEST_HEADER_BYTES}`);
@@ -144,19 +148,14 @@ export class AnswerFrame {
   }
 
   add(kind: AnswerKind, id: number, position: number, payload: Uint8Array): void {
-    const start = this.#length;
-    const length = ANSWER_HEADER_BYTES + payload.byteLength;
-    this.#length += alignTo8(length);
-    if (this.#length > this.#bytes.byteLength) this.#grow();
-    const view = this.#view;
-    view.setUint32(start, length, true);
-    view.setUint32(start + 4, kind, true);
-    view.setUint32(start + 8, id, true);
-    view.setUint32(start + 12, id / TWO_TO_32, true);
-    view.setUint32(start + 16, position, true);
-    view.setUint32(start + 20, position / TWO_TO_32, true);
-    this.#bytes.set(payload, start + ANSWER_HEADER_BYTES);
-    if (start + length < this.#length) this.#bytes.fill(0, start + length, this.#length);
+    const at = this.#claim(kind, id, position, payload.length);
+    this.#bytes.set(payload, at);
+  }
+
+  /** Adds a reply from where it lies. Hot path. */
+  addReply(id: number, position: number, view: DataView, offset: number, length: number): void {
+    const at = this.#claim(AnswerKind.Reply, id, position, length);
+    copyShort(view, offset, this.#view, at, length);
   }
 
   /** @returns the message, in bytes of its own; the frame is then empty */
@@ -164,6 +163,23 @@ export class AnswerFrame {
     const message = this.#bytes.slice(0, this.#length);
     this.#length = 0;
     return message;
+  }
+
+  /** Writes an item's header and padding. @returns the offset of its payload */
+  #claim(kind: AnswerKind, id: number, position: number, payloadBytes: number): number {
+    const start = this.#length;
+    const length = ANSWER_HEADER_BYTES + payloadBytes;
+    this.#length += alignTo8(length);
+    if (this.#length > this.#bytes.length) this.#grow();
+    const view = this.#view;
+    view.setUint32(start, length, true);
+    view.setUint32(start + 4, kind, true);
+    view.setUint32(start + 8, id, true);
+    view.setUint32(start + 12, id / TWO_TO_32, true);
+    view.setUint32(start + 16, position, true);
+    view.setUint32(start + 20, position / TWO_TO_32, true);
+    for (let at = start + length; at < this.#length; at++) view.setUint8(at, 0);
+    return start + ANSWER_HEADER_BYTES;
   }
 
   #grow(): void {
@@ -175,7 +191,7 @@ export class AnswerFrame {
 }
 
 function alignTo8(length: number): number {
-  return Math.ceil(length / 8) * 8;
+  return (length + 7) & ~7;
 }
 
 function malformed(offset: number, reason: string): Problem {

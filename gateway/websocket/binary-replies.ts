@@ -1,6 +1,6 @@
 import type { Catalog } from "../catalog.ts";
 import type { Layouts } from "../client/binary/layouts.ts";
-import { AnswerFrame, AnswerKind } from "./binary-frame.ts";
+import { AnswerFrame } from "./binary-frame.ts";
 import type { AtTurnEnd, SessionSocket, TurnEnd } from "./client-socket.ts";
 
 /** Sends the replies to binary commands of a JSON connection as they are, if the client has asked for their layouts. */
@@ -26,11 +26,11 @@ export class BinaryReplies implements AtTurnEnd {
   }
 
   /** Adds a reply to the message of this turn. Hot path. @returns false if the client needs it as JSON */
-  add(id: number, position: number, bytes: Uint8Array): boolean {
-    const type = (bytes[4] + bytes[5] * 256) * 65_536 + bytes[2] + bytes[3] * 256;
-    if (bytes[6] + bytes[7] * 256 < (this.#versions.get(type) ?? Infinity)) return false;
+  add(id: number, position: number, view: DataView, offset: number, length: number): boolean {
+    const type = view.getUint16(offset + 4, true) * 65_536 + view.getUint16(offset + 2, true);
+    if (view.getUint16(offset + 6, true) < (this.#versions.get(type) ?? Infinity)) return false;
     if (this.#frame.isEmpty) this.#turnEnd.add(this);
-    this.#frame.add(AnswerKind.Reply, id, position, bytes);
+    this.#frame.addReply(id, position, view, offset, length);
     return true;
   }
 

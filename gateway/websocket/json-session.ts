@@ -1,19 +1,19 @@
 import type { AnswerHandler } from "../requests/pending-answers.ts";
 import type { Principal } from "../access/authenticator.ts";
 import type { Answer, RequestEntry } from "../catalog.ts";
-import { Outcome } from "../cluster-port.ts";
+import { Outcome, type RunListener } from "../cluster-port.ts";
 import { logIdOf } from "../requests/log-id.ts";
 import { checkIdempotencyKey, type CommandIdentity, holdPlace } from "../requests/idempotency.ts";
 import { hasOtherForms, type Translation } from "../http/field-forms.ts";
 import { Problem, type ProblemBody } from "../problem.ts";
 import { invalidParameter, parseReadOptions } from "../requests/request-options.ts";
-import { outcomeProblem } from "../requests/requests.ts";
+import { bytesAt, outcomeProblem } from "../requests/requests.ts";
 import type { RequestSource } from "../requests/rejection-texts.ts";
 import { toProblem } from "../requests/to-problem.ts";
 import { ChannelSubscription } from "./channel-subscription.ts";
 import { RequestItem, RequestKind } from "./binary-frame.ts";
-import { BinaryCommand, type CommandFrame } from "./binary-command.ts";
 import { BinaryReplies } from "./binary-replies.ts";
+import { BinaryRun } from "./binary-run.ts";
 import { type SessionSocket, CloseCode, type TurnEnd } from "./client-socket.ts";
 import { channelOf, fetchSnapshot } from "./channel-snapshot.ts";
 import { JointSubscription } from "./joint-subscription.ts";
@@ -128,24 +128,25 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   /** Takes a binary message with a session and commands. Each item is refused alone, in JSON. Hot path. */
   #takeItems(view: DataView): void {
     const { catalog, limits } = this.services;
-    const { principal } = this.login;
+    void this.login.principal;
     const item = new RequestItem();
+    const end = view.byteLength;
     let count = 0;
-    for (let offset = 0; offset < view.byteLength; offset = item.wrap(view, offset).nextOffset) count++;
+    for (let offset = 0; offset < end; offset = item.wrap(view, offset).nextOffset) count++;
     if (count > limits.frameItemsMax) {
       throw new Problem(
         "MALFORMED_FRAME",
         `A frame has at most ${limits.frameItemsMax} items. Nothing was applied.`,
       );
     }
-    const frame = {
-      buffer: view.buffer,
-      byteOffset: view.byteOffset,
-      principal,
-      onAnswer: this.#onItemAnswer,
-    };
-    for (let offset = 0; offset < view.byteLength && !this.socket.isClosed; offset = item.nextOffset) {
+    let run: BinaryRun | undefined;
+    for (let offset = 0; offset < end && !this.socket.isClosed; offset = item.nextOffset) {
       const { id, kind } = item.wrap(view, offset);
+      if (run !== undefined && !this.#joins(item, run)) {
+        this.#submitInTurn(run);
+        run = undefined;
+        if (this.socket.isClosed) return;
+      }
       try {
         if (kind === RequestKind.Session) {
           this.sequences.leave();
@@ -158,49 +159,55 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         }
         catalog.check("command", view, item.payloadOffset, item.payloadLength);
         const entry = catalog.commandAt(view, item.payloadOffset)!;
+        if (run !== undefined) {
+          run.add(item, entry);
+          continue;
+        }
         const identity = this.sequences.identityOf(item);
-        if (this.#redirects(id, item.isForwarded, identity)) continue;
-        const { payloadOffset, payloadLength } = item;
-        const command = new BinaryCommand(
-          frame,
-          id,
-          entry,
-          payloadOffset,
-          payloadLength,
-          identity !== undefined,
-        );
-        this.#submitInTurn(id, command.bytes, identity, command);
+        if (!this.#redirects(id, item.isForwarded, identity)) run = new BinaryRun(item, entry, identity);
       } catch (error) {
+        if (run !== undefined) this.#submitInTurn(run);
+        run = undefined;
         this.#sendProblem(id, error);
       }
     }
+    if (run !== undefined) this.#submitInTurn(run);
   }
 
-  /** Hot path. */
-  readonly #onItemAnswer: CommandFrame["onAnswer"] = (command, outcome, bytes, position) => {
-    const { id, entry, frame, hasIdentity } = command;
-    const isPlain = outcome === Outcome.Replied && entry.whenGone() === undefined;
-    if (isPlain && this.#binaryReplies?.add(id, position, bytes) === true) {
-      this.inFlight--;
-      return;
+  /** A command that has to wait, or has no room, is a run of its own: only such a run can be turned away. */
+  #joins(item: RequestItem, run: BinaryRun): boolean {
+    const isFree = this.#sending === undefined && this.hasRoomFor(run.commands.length + 1);
+    return isFree && item.kind === RequestKind.Command && run.isContinuedBy(item);
+  }
+
+  #submitInTurn(run: BinaryRun): void {
+    const id = run.commands[0].number;
+    try {
+      if (this.#sending === undefined) this.#submitRun(run);
+      else this.#sendLater(id, run.identity, () => this.#submitRun(run));
+    } catch (error) {
+      this.#sendProblem(id, error);
     }
-    this.#handler(id, entry, command.bytes, frame.principal, hasIdentity).onAnswer(outcome, bytes, position);
-  };
-
-  #submitInTurn(
-    id: number,
-    bytes: Uint8Array,
-    identity: CommandIdentity | undefined,
-    handler: AnswerHandler,
-  ): void {
-    if (this.#sending === undefined) this.#submit(bytes, identity, handler);
-    else this.#sendLater(id, identity, this.#submit.bind(this, bytes, identity, handler));
   }
 
-  #submit(bytes: Uint8Array, identity: CommandIdentity | undefined, handler: AnswerHandler): undefined {
-    this.admit(1, identity);
-    this.inFlight++;
-    this.services.requests.submit(this.login.principal, bytes, identity, handler);
+  #submitRun(run: BinaryRun): undefined {
+    const { principal } = this.login;
+    const { commands, identity } = run;
+    this.admit(commands.length, identity);
+    this.inFlight += commands.length;
+    const onRunAnswer: RunListener["onRunAnswer"] = (index, outcome, view, offset, length, position) => {
+      const command = commands[index];
+      const { number: id, entry } = command;
+      const isPlain = outcome === Outcome.Replied && entry.whenGone() === undefined;
+      if (isPlain && this.#binaryReplies?.add(id, position, view, offset, length) === true) {
+        this.inFlight--;
+        return;
+      }
+      const request = bytesAt(run.view, command.offset, command.length);
+      const handler = this.#handler(id, entry, request, principal, identity !== undefined);
+      handler.onAnswer(outcome, bytesAt(view, offset, length), position);
+    };
+    this.services.requests.submitRun(principal, run, { onRunAnswer });
   }
 
   /** Refuses bytes that are no message. They may have been meant to name another session. */
@@ -252,11 +259,16 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     const { principal } = this.login;
     const identity = this.#identityOf(idempotencyKey, sequence);
     if (this.#redirects(id, forward, identity)) return;
-    this.#submit(
-      bytes,
-      identity,
-      this.#handler(id, entry, () => parseMessage(data).body, principal, identity !== undefined),
+    this.admit(1, identity);
+    this.inFlight++;
+    const handler = this.#handler(
+      id,
+      entry,
+      () => parseMessage(data).body,
+      principal,
+      identity !== undefined,
     );
+    this.services.requests.submit(principal, bytes, identity, handler);
   }
 
   /**

@@ -1,5 +1,5 @@
 import { type ApplicationNode } from "@lockstep/host/application-node";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { DEVELOPMENT_KEY, startNodeInProcess } from "../../host/test/node-in-process.ts";
 import { inDecimals, LockstepClient, LockstepError, Markets, OrderBook, OwnAccount } from "../index.ts";
 import { application } from "@lockstep/exchange/application";
@@ -161,4 +161,24 @@ test("an account follows money that is held for a withdrawal and released, by ev
   await client.command("accounts.cancel-withdrawal", { accountId: 1, withdrawalId, note: "" });
   await expect.poll(held, soon).toBe(before);
   account.close();
+});
+
+test("a node without a history applies a pipeline of binary orders and cancels in the order of the calls", async () => {
+  const plain = await startNodeInProcess(application, { history: false });
+  onTestFinished(() => plain.stop());
+  await plain.filled;
+  const own = new LockstepClient({ urls: plain.url, key: DEVELOPMENT_KEY });
+  onTestFinished(() => own.close());
+  for (let round = 0; round < 3; round++) {
+    const ids = Array.from({ length: 300 }, (_, nth) => `${9_000_000 + 300 * round + nth}`);
+    const pairs = ids.map((clientOrderId) =>
+      Promise.all([
+        own.command("exchange.place-order", { ...order, clientOrderId, priceTicks: 60_000 }),
+        own.command("exchange.cancel-order", { accountId: 1, clientOrderId }),
+      ]),
+    );
+    for (const [placed, cancelled] of await Promise.all(pairs)) {
+      expect(cancelled.orderId).toBe(placed.orderId);
+    }
+  }
 });
