@@ -11,6 +11,7 @@ import type { SharedSetting } from "../consistency/shared-settings.ts";
 import { FileQuarantineMark } from "../consistency/quarantine.ts";
 import { effectFigures } from "../effects/effect-listing.ts";
 import { HistoryFeed } from "../history/history-feed.ts";
+import { growHeapWhenBusy } from "../heap-growth.ts";
 import { inlineMore } from "../inlining.ts";
 import type { DamagedLog } from "../log/recovery/damaged-log.ts";
 import { DiskSpace, watchDiskSpace } from "../log/disk/disk-space.ts";
@@ -215,6 +216,7 @@ async function startOn(
   }
   agreement?.start();
   const stopWatching = watchDiskSpace(options.dataDirectory, space, logger);
+  const stopGrowing = growHeapWhenBusy(() => node.report.clusterStatus().appliedPosition, processScheduler);
   const stopSkipping = watch?.skipWhenWanted(node, processScheduler);
 
   const ownAddress = addressOf(nodeId);
@@ -224,6 +226,7 @@ async function startOn(
   let stopped: Promise<void> | undefined;
   const stop = async (): Promise<void> => {
     stopWatching();
+    stopGrowing();
     stopSkipping?.();
     await node.stop(DRAIN_MS_MAX);
     courier.stop();
