@@ -12,7 +12,7 @@ export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
   {
     name: "a client that takes the refusal of a repeat for the outcome",
     scenario: "clients",
-    foundBy: 9,
+    foundBy: 11,
     invariant: "what is refused is never applied",
     edits: [
       {
