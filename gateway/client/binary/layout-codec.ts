@@ -16,8 +16,8 @@ const TWO_TO_32 = 4_294_967_296;
 const ID_DIGITS_MAX = 16;
 
 /*
- * Each layout is compiled to a function, in which V8 knows every field's name and place. A loop over the fields took three
- * times as long.
+ * Each layout is compiled to a function, in which V8 knows every field's name and place. A loop over the fields took over twice
+ * as long, and a quarter of the client's time.
  *
  * Invariant: a layout comes from the network, so its values enter the code only through `literal`.
  */
