@@ -119,6 +119,7 @@ export function withHistory(
   };
   return {
     submit: port.submit.bind(port),
+    submitRun: port.submitRun.bind(port),
     subscribe: port.subscribe.bind(port),
     status: port.status.bind(port),
     report: port.report.bind(port),
