@@ -97,7 +97,8 @@ function isInstrumented(): boolean {
 export class Bundle {
   readonly chunks: Archive;
   readonly index: BundleIndex;
-  readonly #bytecode = existsSync(bytecodePath()) ? new Archive(bytecodePath()) : undefined;
+  /** By path: a node may change V8's flags while it starts. */
+  readonly #bytecode = new Map<string, Archive | undefined>();
   readonly #evaluated = new Map<string, Promise<unknown>>();
   readonly #lines = new Map<string, ChunkLines>();
 
@@ -117,7 +118,9 @@ export class Bundle {
   };
 
   async #evaluate(name: string): Promise<unknown> {
-    const script = compileChunk(name, this.chunks.part(name)!, this.#bytecode?.part(name));
+    const path = bytecodePath();
+    if (!this.#bytecode.has(path)) this.#bytecode.set(path, existsSync(path) ? new Archive(path) : undefined);
+    const script = compileChunk(name, this.chunks.part(name)!, this.#bytecode.get(path)?.part(name));
     return (script.runInThisContext() as ChunkFunction)(this.import);
   }
 
