@@ -17,7 +17,15 @@ function askStatement(position: number, ask: NodeHistory["ask"]): { outcome: Out
   const query: ClusterClient["query"] = (_caller, _message, _options, listener, tag) =>
     listener.onAnswer(tag, Outcome.Replied, new Uint8Array(8), APPLIED);
   const port = withHistory(
-    { submit() {}, subscribe() {}, query, status, report() {}, stages() {} } as unknown as ClusterClient,
+    {
+      submit() {},
+      submitRun() {},
+      subscribe() {},
+      query,
+      status,
+      report() {},
+      stages() {},
+    } as unknown as ClusterClient,
     application,
     { figures, ask } as Partial<NodeHistory> as NodeHistory,
   );

@@ -133,8 +133,9 @@ function checkAcyclic(chunks: readonly OutputChunk[]): void {
   const waiting = new Map(chunks.map(({ fileName, imports }) => [fileName, imports]));
   while (waiting.size > 0) {
     const ready = [...waiting].filter(([, imports]) => !imports.some((name) => waiting.has(name)));
-    if (ready.length === 0)
+    if (ready.length === 0) {
       throw new Error(`some of these import each other: ${[...waiting.keys()].join(", ")}`);
+    }
     for (const [name] of ready) waiting.delete(name);
   }
 }
