@@ -31,7 +31,7 @@ test("subscribers of public, private and keyed events resume after a snapshot an
     await command(first.url, "desk/ring", { principalId, room });
   }
   const admin = first.node.connect({ owner: { principalId: 0, roles: 0 } });
-  await admin.ask({ ask: "snapshot" }, "leader");
+  await admin.ask({ ask: "snapshot" }, "leader", 60_000); // The answer waits for a thread of low priority.
   await expect.poll(() => first.node.status().snapshot).toBeDefined();
   admin.stop();
   await first.stop();
