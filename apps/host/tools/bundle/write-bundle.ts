@@ -115,7 +115,8 @@ function originalFiles(entries: Set<string>, stamps: Record<string, string>): Pl
             const id = join(own.dirname, file);
             if (!entries.has(id)) this.emitFile({ type: "chunk", id });
             entries.add(id);
-            return JSON.stringify(stubOf(id));
+            // Somebody may delete the bundle while a node runs.
+            return `[${JSON.stringify(stubOf(id))}, ${JSON.stringify(id)}].find(process.getBuiltinModule("fs").existsSync)`;
           })
           .replaceAll(
             isLibrary(path) ? /\b__(filename|dirname)\b/g : /\bimport\.meta\.(url|filename|dirname)\b/g,
