@@ -269,6 +269,7 @@ async function openSocket(url: string, forwardedFor: string | undefined): Promis
     const timeout = setTimeout(() => fail(`not open after ${OPEN_MAX_MS} ms`), OPEN_MAX_MS);
     socket.onopen = () => {
       clearTimeout(timeout);
+      socket.onerror = () => undefined; // From now on, the owner hears of an error by the close that follows it.
       resolve(socket);
     };
     socket.onerror = (event) => fail((event as { message?: string }).message ?? "refused");

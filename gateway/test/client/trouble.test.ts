@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { Outcome } from "../../cluster-port.ts";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { WebSocketServer } from "ws";
+import { WebSocket, WebSocketServer } from "ws";
 import type { MemoryCluster } from "../memory-cluster.ts";
 import { DEVELOPMENT_KEY, startTestGateway, type TestGateway } from "../test-gateway.ts";
 import {
@@ -231,6 +231,33 @@ test("a node that has gone silent is left", async () => {
   await client.ping();
   expect(client.url).toBe(urls[0]);
   for (let second = 0; second < 7; second++) vi.advanceTimersByTime(1_000);
+  await client.ping();
+  expect(client.url).toBe(url);
+});
+
+/** Reports an error before an abrupt close, as the standard and Node's own WebSocket do, and `ws` does not. */
+class StandardWebSocket extends WebSocket {
+  override emit(name: string | symbol, ...values: unknown[]): boolean {
+    if (name === "close" && values[0] === 1_006) super.emit("error", new Error("closed abruptly"));
+    return super.emit(name, ...values);
+  }
+}
+
+test("a node that dies is left at once, without waiting for its heartbeat", async () => {
+  vi.stubGlobal("WebSocket", StandardWebSocket);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const server = new WebSocketServer({ port: 0, host: "127.0.0.1" });
+  onTestFinished(() => server.close());
+  server.on("connection", (socket) =>
+    socket.on("message", (data: Buffer) => {
+      if (data.includes('"ping"')) socket.terminate();
+      else socket.send(JSON.stringify({ id: "login", type: "loggedIn" }));
+    }),
+  );
+  await once(server, "listening");
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] }); // The watch for silence never runs.
+  onTestFinished(() => void vi.useRealTimers());
+  const client = open({ urls: [`http://127.0.0.1:${(server.address() as AddressInfo).port}`, url] });
   await client.ping();
   expect(client.url).toBe(url);
 });
