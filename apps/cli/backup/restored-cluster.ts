@@ -68,7 +68,7 @@ export function startText({ application, clusterId, into, directory, plan }: Res
   const { nodeId, lastPosition } = plan;
   return (
     `${directory} holds cluster ${clusterId}, a copy of node ${nodeId} alone, up to position ${lastPosition}. Start it\n` +
-    "with the options that the cluster had, such as --production, and these:\n" +
+    "with the options that the cluster had, such as --production and its ports, but without --init and the old --members and --backup. Add these:\n" +
     `  ${startCommandOf(application, `--node ${nodeId} --cluster ${clusterId} --data ${shellWord(into)}`)}\n` +
     `For more nodes, start it with --members ${nodeId}=HOST as well; lockstep members add prints the command that starts each one`
   );
