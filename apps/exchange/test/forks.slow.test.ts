@@ -147,7 +147,7 @@ async function readerOf(page: string, heading: string, into: string): Promise<[P
 async function startAfresh(application: string): Promise<void> {
   await shell(`rm -rf data ${application}/dist && npx tsc -b ${application}`);
   onTestFinished(() => folder.stopNodes());
-  await folder.startNodes(clone, `${application}/dist/main.js`);
+  await folder.startNode(clone, `${application}/dist/main.js`);
 }
 
 async function expectToServe(command: string, answer: string): Promise<void> {

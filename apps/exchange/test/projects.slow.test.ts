@@ -44,7 +44,7 @@ test("npx lockstep create makes a project of its own, without the theatre's libr
   expect(simulated).toMatch(/^services: 1 seeds.* requests with a reply/m);
   expect(simulated).toMatch(/^clients: 1 seeds.* calls applied/m);
 
-  const printed = await folder.startNodes(project, "--enable-source-maps", "dist/main.js");
+  const printed = await folder.startNode(project, "--enable-source-maps", "dist/main.js");
   expect(printed).toContain(`  npx lockstep send add '{"amount":1}'\n  npx lockstep ask total\n`);
   expect(await folder.runIn(project, "npx", "lockstep", "send", "add", '{"amount":5}')).toContain(
     '{"total":5}',
@@ -82,7 +82,7 @@ test("npx lockstep create --like wallet makes a service in one file that holds a
   const created = await folder.run("npx", "lockstep", "create", "purse", "--like", "wallet");
   expect(created).toContain("  purse.ts\n");
   expect(await folder.runIn("purse", "npm", "test")).toMatch(/Tests .*4 passed/);
-  await folder.startNodes("purse", "--enable-source-maps", "dist/main.js");
+  await folder.startNode("purse", "--enable-source-maps", "dist/main.js");
   const readme = readFileSync(join(folder.directory, "purse/README.md"), "utf8");
   const answers: string[] = [];
   for (const [, kind, request, fields] of readme.matchAll(/^ {4}npx lockstep (\w+) (\S+) '(.*)'$/gm)) {
@@ -97,9 +97,9 @@ test("npx lockstep create --like appointments makes a service that runs with --p
   expect(await folder.runIn("clinic", "npm", "test")).toMatch(/Tests .*3 passed/);
   const lockstep = (...words: string[]): Promise<string> =>
     folder.runIn("clinic", "npx", "lockstep", ...words);
-  await folder.startNodes("clinic", "dist/main.js"); // The first start writes the numbers.
+  await folder.startNode("clinic", "dist/main.js"); // The first start writes the numbers.
   await folder.stopNodes();
-  await folder.startNodes("clinic", "dist/main.js", "--production");
+  await folder.startNode("clinic", "dist/main.js", "--production");
   await lockstep("create-key", "1", "--out", "operator.key");
   const booking = '{"doctor": "Okafor", "startsAt": "2099-03-01T14:00Z", "phone": "+15550100"}';
   await lockstep("--key-file", "operator.key", "send", "book", booking);
@@ -120,7 +120,7 @@ test.each([
   async ({ like, screens, command, answer }) => {
     await folder.run("npx", "lockstep", "create", like, "--like", like);
     expect(await folder.runIn(like, "npm", "test")).toMatch(/Tests .*1 passed/);
-    await folder.startNodes(like, "dist/main.js");
+    await folder.startNode(like, "dist/main.js");
     const page = await (await fetch(folder.url)).text();
     expect(
       [...page.matchAll(/<script [^>]*src="\/assets\/(trading|theatre)/g)].map(([, name]) => name),

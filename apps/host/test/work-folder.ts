@@ -114,8 +114,13 @@ export class WorkFolder {
     });
     let printed = "";
     this.launcher.stdout!.setEncoding("utf8").on("data", (text: string) => (printed += text));
-    await until(() => printed.includes("Ctrl-C"), "three nodes");
+    await until(() => printed.includes("Ctrl-C"), "the nodes");
     return printed;
+  }
+
+  /** Starts a single node, for a test that kills none: it takes a third of the CPU time. */
+  startNode(folder: string, ...program: readonly string[]): Promise<string> {
+    return this.startNodes(folder, ...program, "--nodes", "1");
   }
 
   async stopNodes(): Promise<void> {
