@@ -33,7 +33,7 @@ export class SimulatedStore {
     const keyFile = join(world.directory, "backup.key");
     writeFileSync(keyFile, KEY);
     this.args = ["--backup", "s3://simulated", "--backup-key-file", keyFile];
-    Object.assign(ThreadedStore.prototype, { call: this.#call.bind(this) });
+    Object.assign(ThreadedStore.prototype, { open: async () => {}, call: this.#call.bind(this) });
   }
 
   #call(method: keyof ObjectStore, given: readonly unknown[]): Promise<unknown> {

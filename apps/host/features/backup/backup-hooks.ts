@@ -3,7 +3,6 @@ import { type BackupOwner, OWNER, readRecord } from "@lockstep/cluster/backup/ba
 import { backupSourceOf } from "@lockstep/cluster/backup/backup-source";
 import { DAY_MS } from "@lockstep/cluster/backup/bases";
 import { ContinuousBackup } from "@lockstep/cluster/backup/continuous-backup";
-import type { ObjectStore } from "@lockstep/cluster/backup/object-store";
 import type { RunningNode } from "@lockstep/cluster/node/start-node";
 import { openSecretBox } from "../../node/files/key-file.ts";
 import type { NodeHooks, NodeSetup } from "../../feature.ts";
@@ -58,8 +57,10 @@ export async function backupHooks(
 }
 
 /** Stops a start whose options can never work. A store that is down must not keep a node from serving. */
-async function refuseForeignBackup(store: ObjectStore, clusterId: number): Promise<void> {
-  const [outcome] = await Promise.allSettled([within(CHECK_MS_MAX, readRecord<BackupOwner>(store, OWNER))]);
+async function refuseForeignBackup(store: ThreadedStore, clusterId: number): Promise<void> {
+  // The limit is on the store's answer alone: on a busy machine, loading its client may take as long.
+  const owner = store.open().then(() => within(CHECK_MS_MAX, readRecord<BackupOwner>(store, OWNER)));
+  const [outcome] = await Promise.allSettled([owner]);
   if (outcome.status === "fulfilled" && outcome.value !== undefined) checkClusterId(outcome.value, clusterId);
   // The first round meets any other error again, and reports it.
   if (outcome.status === "rejected" && (outcome.reason as NodeJS.ErrnoException).code === "BACKUP_KEY") {

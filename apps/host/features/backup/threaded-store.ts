@@ -7,7 +7,7 @@ import type { StoreAccess } from "./open-store.ts";
 
 export interface StoreCall {
   readonly id: number;
-  readonly method: keyof ObjectStore;
+  readonly method: keyof ObjectStore | "open";
   readonly args: readonly unknown[];
 }
 
@@ -34,6 +34,14 @@ export class ThreadedStore implements ObjectStore {
 
   constructor(private readonly access: StoreAccess) {}
 
+  /** Waits until the thread has loaded the store's client. It sends no request. */
+  async open(): Promise<void> {
+    const opened = this.call("open", []);
+    this.worker?.ref(); // Early in a start, nothing else keeps the process alive.
+    await opened;
+    this.worker?.unref();
+  }
+
   /** Calls in flight and later ones never settle, so their callers do not touch a stopped node. */
   close(): void {
     this.isClosed = true;
@@ -41,7 +49,7 @@ export class ThreadedStore implements ObjectStore {
     void this.worker?.terminate();
   }
 
-  private call<Result>(method: keyof ObjectStore, args: readonly unknown[]): Promise<Result> {
+  private call<Result>(method: StoreCall["method"], args: readonly unknown[]): Promise<Result> {
     return new Promise((resolve, reject) => {
       if (this.isClosed) return;
       const id = ++this.lastId;
