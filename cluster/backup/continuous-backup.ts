@@ -5,6 +5,8 @@ import { LogShipper, type LogShipperOptions } from "./log-shipper.ts";
 
 /** A command is in the backup after this time and one request. Each round with new commands costs one object. */
 const ROUND_MS = 1_000;
+/** A busy leader sends sooner: compressing a whole second's log at once would show in the latency of commands. */
+const BUSY = { unsentCommands: 20_000, checkMs: 100 };
 const VERIFIED_MS = 10_000;
 const STOP_ATTEMPTS = 3;
 
@@ -52,7 +54,16 @@ export class ContinuousBackup {
         this.verifiedAt = (await readRecord<BackupVerification>(this.options.store, VERIFIED))?.verifiedAt;
       });
     };
-    this.timers = [setInterval(round, ROUND_MS).unref(), setInterval(look, VERIFIED_MS).unref()];
+    const roundIfBusy = (): void => {
+      const { source } = this.options;
+      if (source.role() !== "leader" || this.problems.has("log")) return;
+      if (source.applied().position - this.sentPosition >= BUSY.unsentCommands) round();
+    };
+    this.timers = [
+      setInterval(round, ROUND_MS).unref(),
+      setInterval(roundIfBusy, BUSY.checkMs).unref(),
+      setInterval(look, VERIFIED_MS).unref(),
+    ];
     round();
     look();
   }

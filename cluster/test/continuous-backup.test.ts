@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { MemoryObjectStore } from "@lockstep/test-kit/memory/memory-object-store";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -45,6 +46,21 @@ test("a busy node sends its log in a few of its long turns, however many batches
   clearImmediate(next);
   expect(await restored()).toEqual([0, 1_003]);
   expect(turns).toBeLessThan(5);
+});
+
+test("a leader with many unsent commands does not wait for the next second", async () => {
+  vi.useFakeTimers({ toFake: ["Date", "performance", "setInterval", "clearInterval"] });
+  const backup = new ContinuousBackup(leader.options);
+  backup.start();
+  await vi.advanceTimersByTimeAsync(0);
+  const sentAfter = async (commands: number): Promise<number> => {
+    leader.commit(commands);
+    await vi.advanceTimersByTimeAsync(100);
+    for (let turn = 0; turn < 10; turn++) await nextTurn();
+    return backup.sentPosition;
+  };
+  expect([await sentAfter(10), await sentAfter(20_000)]).toEqual([3, 20_013]);
+  await backup.stop();
 });
 
 test("a deposed leader and its successor store each batch once", async () => {
