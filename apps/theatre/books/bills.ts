@@ -2,7 +2,7 @@ import type { ticketing, ticketingHistory } from "../client/index.ts";
 import { referenceOf } from "@lockstep/host/features/bank/transfer-reference";
 import type { Venue } from "../site/venue.ts";
 import { type Html, html } from "@lockstep/host/features/pages/html";
-import { allAssets } from "@lockstep/gateway/client/units/all-rows";
+import { allAssets, assetWithId } from "@lockstep/gateway/client/units/all-rows";
 import type { Language, Texts } from "../site/language.ts";
 import { type Office, unlessInactive } from "../site/office.ts";
 import type { Asset } from "../site/programme.ts";
@@ -53,7 +53,7 @@ export class Bills {
     const { invoiceNumber, paymentId, writtenAt, recipient, holds, amount, dueAmount = amount } = invoice;
     const credits =
       (await unlessInactive(this.#office.query("ticketing.credit-notes", { paymentId })))?.lines ?? [];
-    const asset = assetOf(await allAssets(this.#office), invoice.assetId);
+    const asset = await assetWithId(this.#office, invoice.assetId);
     const shows = await showNames(
       this.#office,
       [...holds, ...credits].map(({ showId }) => showId),

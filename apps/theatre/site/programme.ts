@@ -1,7 +1,7 @@
 import type { accounts, ticketing } from "../client/index.ts";
 import { priceRange, shownPrice } from "@lockstep/domain/ticketing/prices/shown-price";
 import { TimeZone } from "@lockstep/host/node/time-zone";
-import { allAssets } from "@lockstep/gateway/client/units/all-rows";
+import { assetWithId } from "@lockstep/gateway/client/units/all-rows";
 import { LOCAL, type Office, unlessInactive, unlessUnknown } from "./office.ts";
 import { LATE_US, Season, type ShowDate } from "./season.ts";
 
@@ -235,10 +235,7 @@ export class Programme {
 
   /** An asset never changes. */
   asset(wanted: number): Promise<Asset> {
-    return this.#recall(`asset ${wanted}`, Infinity, async () => {
-      const assets = await allAssets(this.#office, LOCAL);
-      return assets.find(({ assetId }) => assetId === wanted)!;
-    });
+    return this.#recall(`asset ${wanted}`, Infinity, () => assetWithId(this.#office, wanted, LOCAL));
   }
 
   #recall<Answer>(key: string, freshMs: number, ask: () => Promise<Answer>): Promise<Answer> {

@@ -24,6 +24,23 @@ export function allAssets(
   );
 }
 
+/** Returns the smallest page that has the row with this id. Versions without pages have no id above 255. */
+export function pageWith(id: number): IdPage {
+  return id > 255 ? { afterId: id - 1, pageSize: 1 } : {};
+}
+
+/** @throws RangeError if there is no such asset, or it is retired */
+export async function assetWithId(
+  client: Pick<Requester<LockstepApi>, "query">,
+  id: number,
+  options?: QueryOptions,
+): Promise<accounts.AssetList["assets"][number]> {
+  const { assets } = await client.query("accounts.assets", pageWith(id), options);
+  const asset = assets.find(({ assetId }) => assetId === id);
+  if (asset === undefined) throw new RangeError(`there is no asset ${id}`);
+  return asset;
+}
+
 /** @param load sends `accounts.balances` with these further fields */
 export function allBalances(
   load: (page: IdPage) => Promise<accounts.BalanceList>,

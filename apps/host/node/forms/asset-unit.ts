@@ -1,4 +1,5 @@
 import { type Asset, Assets, writeAmount } from "@lockstep/gateway/client";
+import { pageWith } from "@lockstep/gateway/client/units/all-rows";
 import { findById } from "@lockstep/gateway/client/units/names";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
@@ -22,8 +23,8 @@ const code: Conversion<Asset> = {
 /** Looks up an asset for the sentence of a rejection. */
 export function assetOf({ lookUp }: RejectedRequest, id: number | undefined): Asset | undefined {
   if (id === undefined || Number.isNaN(id)) return undefined;
-  const page = id > 255 ? { afterId: id - 1, pageSize: 1 } : {}; // Versions without pages have no higher id.
-  return lookUp<{ assets: readonly Asset[] }>(LIST, page, id)?.assets.find(({ assetId }) => assetId === id);
+  const page = lookUp<{ assets: readonly Asset[] }>(LIST, { ...pageWith(id) }, id);
+  return page?.assets.find(({ assetId }) => assetId === id);
 }
 
 /** Makes the list of the assets that the gateway's node knows. */

@@ -1,4 +1,4 @@
-import { allAssets } from "@lockstep/gateway/client/units/all-rows";
+import { assetWithId } from "@lockstep/gateway/client/units/all-rows";
 import { type Office, unlessUnknown } from "../../site/office.ts";
 
 /** Facts about a payment that a guest reads on the page of the payment service. */
@@ -32,8 +32,7 @@ export async function readOrder(office: Office, paymentId: string): Promise<Orde
   const { accountId, assetId, amount, holds, isRestored } = await office.query("ticketing.payment", {
     paymentId,
   });
-  const assets = await allAssets(office);
-  const { code, decimals } = assets.find((asset) => asset.assetId === assetId)!;
+  const { code, decimals } = await assetWithId(office, assetId);
   const expected = WITHOUT_DECIMALS.includes(code) ? 0 : WITH_THREE_DECIMALS.includes(code) ? 3 : 2;
   if (!/^[A-Z]{3}$/.test(code) || decimals !== expected) {
     throw new RangeError(`cards pay in currencies: ${code} needs an ISO code and ${expected} decimals`);
