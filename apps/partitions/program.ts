@@ -15,7 +15,8 @@ if (given.some((argument) => /^--partitions(=|$)/.test(argument))) await runAll(
 else {
   if (process.send !== undefined) process.once("disconnect", () => process.kill(process.pid, "SIGTERM"));
   // The nodes run this program, too.
-  process.argv.splice(1, Infinity, fileURLToPath(import.meta.url), ...nodeArguments(given));
+  const main = fileURLToPath(new URL("main.js", import.meta.url));
+  process.argv.splice(1, Infinity, main, ...nodeArguments(given));
   await runApplication(application);
 }
 

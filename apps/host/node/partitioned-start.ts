@@ -16,9 +16,9 @@ export function canBePartitioned({ features = [], options = [] }: Application): 
 /** Runs the application in partitions if the command line asks for that, and the build has them. @returns false otherwise */
 export async function startPartitioned(application: Application): Promise<boolean> {
   if (!process.argv.slice(2).some((argument) => OPTION.test(argument))) return false;
-  const main = moduleOfPart("partitions", "main");
-  if (!canBePartitioned(application) || !existsSync(new URL(main))) return false;
+  const program = moduleOfPart("partitions", "program");
+  if (!canBePartitioned(application) || !existsSync(new URL(program))) return false;
   process.env[PARTITIONED_MODULE] = application.module;
-  await import(main);
+  await import(program);
   return true;
 }

@@ -21,7 +21,7 @@ const modules = new Set(
     join(started, "dist/application.js"),
     // Modules that a node imports by a computed URL.
     join(apps, "host/dist/run-application.js"),
-    join(apps, "partitions/dist/main.js"),
+    join(apps, "partitions/dist/program.js"),
     join(apps, "partitions/dist/application.js"),
     ...readdirSync(apps).map((name) => join(apps, name, "dist/feature.js")),
     ...named,
