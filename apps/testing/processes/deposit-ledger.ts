@@ -11,7 +11,7 @@ const OPERATOR = { principalId: 1, roles: Role.Operator };
 const REJECTED_TEMPLATE_ID = 65_535;
 const STEP_MAX = 65_535;
 const TIMEOUT_MS = 120_000;
-const SEND_EVERY_MS = 2;
+const SEND_EVERY_MS = 5;
 /** Time without new events after which missing ones count as lost; only a ledger with a problem waits that long. */
 const QUIET_SECONDS = 60;
 /** Duplicates may arrive after the last deposit. */

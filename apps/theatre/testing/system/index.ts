@@ -75,7 +75,7 @@ export const system: SystemSimulation = {
     {
       name: "emails to one slow address that take all connections",
       scenario: "theatre",
-      foundBy: 18,
+      foundBy: 1,
       invariant: "one bad item delays nothing else",
       edits: [{ module: "/emails/email-effects.js", from: "sending.set(address, sent);", to: "" }],
     },
