@@ -1,10 +1,11 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { appendFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
+import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 import { threadOptions } from "@lockstep/cluster/thread-options";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { stubOf } from "@lockstep/host/node/bundle/bundle";
+import { openBundle, stubOf } from "@lockstep/host/node/bundle/bundle";
 import { until } from "../until.ts";
 import type { CommandLine } from "./node-network.ts";
 import { descendantsOf, killDescendant } from "./process-tree.ts";
@@ -49,6 +50,7 @@ export interface ProgramOptions {
 }
 
 const running = new Set<Program>();
+let bundledUrls: ReadonlySet<string> | undefined;
 let stoppedLast: readonly Program[] = [];
 const directories: string[] = [];
 process.once("exit", () => {
@@ -188,9 +190,15 @@ export class Program {
   }
 }
 
-/** Finds a program in the bundle (test/bundled-programs.ts). @returns the path itself if it is not there */
+/**
+ * Finds a program in the bundle (test/bundled-programs.ts). Its stub may be left from an earlier bundle, and would then keep
+ * `launch` from using the current one.
+ *
+ * @returns the path itself if it is not there
+ */
 function bundled(path: string): string {
-  return existsSync(stubOf(path)) ? stubOf(path) : path;
+  bundledUrls ??= new Set(Object.keys(openBundle()?.index.entries ?? {}));
+  return bundledUrls.has(pathToFileURL(path).href) ? stubOf(path) : path;
 }
 
 /** Runs `npm run lockstep -- …`, without npm. */
