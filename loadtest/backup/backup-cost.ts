@@ -3,6 +3,7 @@ import { pause, until } from "@lockstep/test-kit/until";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { historyOffNode, startCluster } from "../bench/cluster-processes.ts";
 import { machineLine } from "../bench/machine.ts";
+import { median } from "../bench/median.ts";
 import { readProcessUsage } from "../bench/process-usage.ts";
 import { milliseconds, thousands } from "../bench/report.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
@@ -84,6 +85,7 @@ export function backupCostText({ machine, options, loads }: BackupCostReport): s
   return [
     `machine    ${machineLine(machine)}`,
     `method     nodes: ${options.nodes}, without history; SeaweedFS on the same cores; medians of ${options.rounds} alternating rounds of ${options.seconds} s`,
+    "ratios     median of on / off in the same round",
     "CPU time   in ns per command, of all nodes together and of the store",
     table(
       [
@@ -113,14 +115,13 @@ function cells(
   figure: keyof Round,
   text: (value: number) => string,
 ): string[] {
-  const [own, other] = [rounds, baseline].map((all) =>
-    all.map((each) => each[figure]).toSorted((a, b) => a - b),
-  );
-  const middle = own.length >> 1;
+  const values = rounds.map((each) => each[figure]);
+  // Round by round, because the machine's speed changes more between rounds than a backup changes it.
+  const ratios = values.map((value, round) => value / baseline[round][figure]);
   return [
-    text(own[middle]),
-    `${text(own[0])} to ${text(own.at(-1)!)}`,
-    (own[middle] / other[middle]).toFixed(2),
+    text(median(values)),
+    `${text(Math.min(...values))} to ${text(Math.max(...values))}`,
+    median(ratios).toFixed(2),
   ];
 }
 
