@@ -45,7 +45,9 @@ export class Sandboxes {
     const options = [
       ["--unshare-pid", "--as-pid-1", "--die-with-parent", "--proc", "/proc", "--dev", "/dev", "--clearenv"],
       ...["/usr", "/bin", "/lib", "/lib64"].map((path) => ["--ro-bind-try", path, path]),
-      ["--dir", "/runtime", "--ro-bind", process.execPath, "/runtime/node"],
+      ["--dir", "/runtime", "--dir", "/runtime/bin", "--ro-bind", process.execPath, "/runtime/bin/node"],
+      // Some builds of Node have their libraries beside them.
+      ["--ro-bind-try", join(process.execPath, "../../lib"), "/runtime/lib"],
       ["--ro-bind", this.etc, "/etc"],
       ["--ro-bind", this.image, instruction("WORKDIR"), "--chdir", instruction("WORKDIR")],
       ...Object.entries(variables).map((variable) => ["--setenv", ...variable]),
@@ -75,7 +77,7 @@ export class Sandboxes {
     const [{ image, env = [], envFrom = [] }] = spec.containers;
     const ofImage = instruction("ENV")
       .replace("$BUILD", image.split(":")[1])
-      .replace("$PATH", "/runtime:/usr/bin:/bin");
+      .replace("$PATH", "/runtime/bin:/usr/bin:/bin");
     const variables = Object.fromEntries(
       ofImage.split(" ").map((pair) => pair.split("=") as [string, string]),
     );
