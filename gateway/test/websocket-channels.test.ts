@@ -93,6 +93,26 @@ test("an image that cannot be had ends the subscription with the reason", async 
   });
 });
 
+test("a node that rejects a snapshot catches up and asks again, for the same key", async () => {
+  const { cluster } = test_;
+  cluster.isHeld = true;
+  client.send({ id: 1, subscribe: { channel: "kiosk.shelf", key: "404" } });
+  client.send({ id: 2, subscribe: { channel: "kiosk.shelf", key: "1" } });
+  client.send(stock(3));
+  expect([await client.next(), await client.next()]).toMatchObject([{ id: 1 }, { id: 2 }]);
+  await client.ask({ id: 4, ping: true });
+  cluster.releaseOutOfOrder([2, 0]);
+  expect([await client.next(), await client.next()]).toMatchObject([
+    { type: "reply", id: 3 },
+    { type: "error", id: 1, error: { code: "UNKNOWN_SHELF", value: 404 } },
+  ]);
+  expect(cluster.queries.map(({ options }) => options.consistency)).toEqual([
+    "local",
+    "local",
+    "linearizable",
+  ]);
+});
+
 test("a key is written as in events: a subscription to shelf 01 is refused", async () => {
   await client.ask(stock(1));
   client.send({ id: 2, subscribe: { channel: "kiosk.shelf", key: "01" } });

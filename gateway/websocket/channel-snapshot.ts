@@ -5,6 +5,7 @@ import { ACCOUNT_FIELD } from "../access/request-rights.ts";
 import type { Catalog, ChannelEntry, RequestEntry } from "../catalog.ts";
 import { Outcome } from "../cluster-port.ts";
 import { Problem } from "../problem.ts";
+import { LINEARIZABLE } from "../requests/request-options.ts";
 import { outcomeProblem, type ReadOptions } from "../requests/requests.ts";
 import type { FetchSnapshot } from "./channel-subscription.ts";
 import type { SubscriptionRequest } from "./json-message.ts";
@@ -63,17 +64,18 @@ export function fetchSnapshot(
     }
     let message: Uint8Array;
     try {
-      message = image.encodeParameters(channel.key === undefined ? {} : { [channel.key]: key });
+      // A copy: the next request reuses the bytes, and this one may be sent twice.
+      message = new Uint8Array(
+        image.encodeParameters(channel.key === undefined ? {} : { [channel.key]: key }),
+      );
     } catch (error) {
       onProblem(
         new Problem("INVALID_PARAMETER", `key ${JSON.stringify(key)}: ${(error as Error).message}`).body(),
       );
       return;
     }
-    query(
-      message,
-      { consistency: "local", minPosition },
-      {
+    const ask = (read: ReadOptions): void =>
+      query(message, read, {
         onAnswer(outcome, bytes, position) {
           if (outcome !== Outcome.Replied) {
             onProblem(outcomeProblem(outcome, bytes, "query", false).body());
@@ -81,10 +83,12 @@ export function fetchSnapshot(
           }
           const answer = catalog.answer(bytes);
           if (answer.kind === "reply") onSnapshot(answer.body, position);
+          // A rejection ends the subscription, so it must not come from a node that lags behind the key's creation.
+          else if (read !== LINEARIZABLE) ask(LINEARIZABLE);
           else onProblem(answer.problem);
         },
-      },
-    );
+      });
+    ask({ consistency: "local", minPosition });
   };
 }
 

@@ -22,7 +22,7 @@ export class ReferenceData {
 
   constructor(cluster: GatewayCluster) {
     this.#cluster = cluster;
-    this.#cache = new CachedList(cluster, () => this.#load());
+    this.#cache = new CachedList(cluster, () => this.#load(), "exchange.markets");
     this.#assets = assetListOf(cluster);
     this.#markets = new GrowingList<MarketTerms>(
       async (page) =>
@@ -37,9 +37,8 @@ export class ReferenceData {
    *
    * @param has false for a list that lacks what the caller looks for: it may be newer than the list, which is loaded again
    */
-  async markets(has: (markets: Markets) => boolean = () => true): Promise<Markets> {
-    const markets = await this.#cache.youngerThan();
-    return has(markets) ? markets : this.#cache.youngerThan(0);
+  markets(has: (markets: Markets) => boolean = () => true): Promise<Markets> {
+    return this.#cache.passing(has);
   }
 
   async #load(): Promise<Markets> {

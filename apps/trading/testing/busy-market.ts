@@ -5,6 +5,19 @@ import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
 
 const FUNDS = 100_000_000;
 export const BUSY_SYMBOL = "GOLD-EUR";
+export const MARKET_RULES = {
+  lotSize: 1,
+  tickSize: 100,
+  referencePriceTicks: 0,
+  priceBandPpm: 0,
+  minimumQuantityLots: 1,
+  maximumQuantityLots: 1_000,
+  minimumNotional: 0,
+  maximumNotional: 100_000_000,
+  openOrdersMax: 1_000,
+  makerFeePpm: 500,
+  takerFeePpm: 1_000,
+} as const;
 
 /** A market in which an operator changes orders and balances in every way that views have to follow. */
 export class BusyMarket {
@@ -38,17 +51,7 @@ export class BusyMarket {
       baseAssetId: gold,
       quoteAssetId: euro,
       feeAccountId: accountIds[0],
-      lotSize: 1,
-      tickSize: 100,
-      referencePriceTicks: 0,
-      priceBandPpm: 0,
-      minimumQuantityLots: 1,
-      maximumQuantityLots: 1_000,
-      minimumNotional: 0,
-      maximumNotional: FUNDS,
-      openOrdersMax: 1_000,
-      makerFeePpm: 500,
-      takerFeePpm: 1_000,
+      ...MARKET_RULES,
     });
     // Every withdrawal waits for an approval, so its money stays held.
     await operator.command("accounts.set-withdrawal-limit", { assetId: euro, amount: 1 });

@@ -1,6 +1,6 @@
 import type { LockstepError } from "@lockstep/gateway/client";
 import { problemBody, RejectedError } from "@lockstep/gateway/problem";
-import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
+import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 
 const AGE_MS_MAX = 1_000;
 
@@ -13,20 +13,26 @@ interface Generation {
 /** All lists of a gateway expire together, because the things of one refer to those of another. */
 const generations = new WeakMap<GatewayCluster, Generation>();
 
-/** A list of named things that is loaded at most once a second, and again for a name that it lacks. */
+/**
+ * A list of named things that is loaded from the gateway's own node, at most once a second. A name is unknown only if the
+ * node has applied all that was committed before the search: a follower may lag behind the thing's creation.
+ */
 export class CachedList<List> {
   readonly #cluster: GatewayCluster;
+  readonly #listedBy: string;
   readonly #load: () => Promise<List>;
 
-  constructor(cluster: GatewayCluster, load: () => Promise<List>) {
+  /** @param listedBy public query of the list, with which the node catches up */
+  constructor(cluster: GatewayCluster, load: () => Promise<List>, listedBy = "accounts.assets") {
     this.#cluster = cluster;
+    this.#listedBy = listedBy;
     this.#load = load;
   }
 
   youngerThan(ageMs: number = AGE_MS_MAX): Promise<List> {
     const nowMs = performance.now();
     let generation = generations.get(this.#cluster);
-    if (generation === undefined || nowMs - generation.atMs > ageMs) {
+    if (generation === undefined || nowMs - generation.atMs >= ageMs) {
       generation = { atMs: nowMs, lists: new Map() };
       generations.set(this.#cluster, generation);
     }
@@ -34,23 +40,35 @@ export class CachedList<List> {
     return generation.lists.get(this) as Promise<List>;
   }
 
+  /** Returns the first list that passes a test: the cached one, the node's present one, or else the cluster's. */
+  async passing(test: (list: List) => boolean, ageMs: number = AGE_MS_MAX): Promise<List> {
+    const list = await this.youngerThan(ageMs);
+    if (test(list)) return list;
+    if (ageMs > 0) return this.passing(test, 0);
+    await this.#cluster.query(ANONYMOUS, this.#listedBy);
+    return this.youngerThan(0);
+  }
+
   /**
    * @param field of the request that has the name: `asset`
    * @param search throws LockstepError if the list lacks the name
    * @throws RejectedError with the known names, in the form of the service's own rejection
    */
-  async find<Thing>(field: string, name: string | number, search: (list: List) => Thing): Promise<Thing> {
-    const list = await this.youngerThan();
-    try {
-      return search(list);
-    } catch {
-      return this.findAnew(field, name, search);
-    }
-  }
-
-  /** Like `find`, in a list that is loaded now. */
-  async findAnew<Thing>(field: string, name: string | number, search: (list: List) => Thing): Promise<Thing> {
-    const list = await this.youngerThan(0);
+  async find<Thing>(
+    field: string,
+    name: string | number,
+    search: (list: List) => Thing,
+    ageMs: number = AGE_MS_MAX,
+  ): Promise<Thing> {
+    const has = (list: List): boolean => {
+      try {
+        search(list);
+        return true;
+      } catch {
+        return false;
+      }
+    };
+    const list = await this.passing(has, ageMs);
     try {
       return search(list);
     } catch (error) {
@@ -58,5 +76,10 @@ export class CachedList<List> {
       const title = "The service refused the request";
       throw new RejectedError(problemBody(code, 404, title, `${message}.`, { field, value: name }));
     }
+  }
+
+  /** Like `find`, in a list that is loaded now. */
+  findAnew<Thing>(field: string, name: string | number, search: (list: List) => Thing): Promise<Thing> {
+    return this.find(field, name, search, 0);
   }
 }

@@ -47,6 +47,7 @@ export type Invariant =
   | "pairs equal collateral"
   | "no account stays below its maintenance margin"
   | "a view equals a fresh query"
+  | "every node knows what was created"
   | "what a client set up survives a reconnect"
   | "a principal receives only what it may ask for"
   | "an extension serves exactly those whom its rules name"

@@ -1,10 +1,11 @@
 import type { SystemSimulation } from "@lockstep/test-kit/system/scenario";
 import { exchangeScenario } from "./exchange.ts";
 import { marginScenario, predictionScenario } from "./extensions.ts";
+import { listingsScenario } from "./listings.ts";
 import { viewsScenario } from "./views.ts";
 
 export const system: SystemSimulation = {
-  scenarios: [exchangeScenario, viewsScenario, predictionScenario, marginScenario],
+  scenarios: [exchangeScenario, viewsScenario, listingsScenario, predictionScenario, marginScenario],
   mutants: [
     {
       name: "a rejection that leaves an extension's transfer",
@@ -56,6 +57,24 @@ export const system: SystemSimulation = {
       foundBy: 11,
       invariant: "a view equals a fresh query",
       edits: [{ module: "/requests/subscription.js", from: 'this.#place ??= message["place"];', to: "" }],
+    },
+    {
+      name: "a follower that ends a subscription to a new account",
+      scenario: "listings",
+      invariant: "every node knows what was created",
+      edits: [{ module: "/websocket/channel-snapshot.js", from: "read !== LINEARIZABLE", to: "false" }],
+    },
+    {
+      name: "a follower that calls the name of a new market unknown",
+      scenario: "listings",
+      invariant: "every node knows what was created",
+      edits: [
+        {
+          module: "/forms/cached-list.js",
+          from: "await this.#cluster.query(ANONYMOUS, this.#listedBy);",
+          to: "",
+        },
+      ],
     },
     {
       name: "a follower that calls a new key unknown",

@@ -1,3 +1,4 @@
+import type { Application } from "@lockstep/host/application";
 import { access, accounts, defineApplication } from "@lockstep/host/features";
 import { checkView, type View } from "@lockstep/test-kit/system/checkers/views";
 import type { SystemScenario } from "@lockstep/test-kit/system/scenario";
@@ -11,7 +12,7 @@ import { BusyMarket } from "../busy-market.ts";
 
 const OWNER_IDS = [101, 102, 103];
 
-const application = defineApplication({
+export const application: Application = defineApplication({
   name: "trading",
   description: "An exchange.",
   module: import.meta.url,
