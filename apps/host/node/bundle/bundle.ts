@@ -86,6 +86,13 @@ export function compileChunk(name: string, code: Buffer, bytecode?: Buffer): Scr
   return new Script(code.toString(), { filename: `bundle:${name}`, cachedData: bytecode });
 }
 
+/** `import` would call each getter of the module, and those of `node:http` load all of `fetch`. */
+function importBuiltin(name: string): Promise<unknown> | undefined {
+  const exports = process.getBuiltinModule(name);
+  if (exports === undefined) return undefined;
+  return Promise.resolve(Object.create(exports, { default: { value: exports } }));
+}
+
 /** Debuggers and preloaded hooks, such as those of OpenTelemetry, need the files. */
 function isInstrumented(): boolean {
   const flags = [...process.execArgv, process.env["NODE_OPTIONS"] ?? ""].join(" ");
@@ -111,7 +118,7 @@ export class Bundle {
   readonly import: Importer = (specifier) => {
     const text = String(specifier);
     const name = text.startsWith("./") ? text.slice(2) : this.index.entries[text];
-    if (name === undefined) return importFile(text);
+    if (name === undefined) return importBuiltin(text) ?? importFile(text);
     if (this.#evaluated.size === 0) this.#mapStackTraces();
     if (!this.#evaluated.has(name)) this.#evaluated.set(name, this.#evaluate(name));
     return this.#evaluated.get(name)!;
