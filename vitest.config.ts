@@ -5,6 +5,7 @@ import { defineConfig } from "vitest/config";
 import { SHORT_RUN_OPTIONS, WORKER_OPTIONS } from "./apps/testing/v8-options.ts";
 import { compiledModules } from "./apps/testing/test/compiled-modules.ts";
 import { LongestFirst } from "./apps/testing/test/longest-first.ts";
+import { quickStartEnvironment } from "./apps/testing/test/quick-starts.ts";
 import { SkipReporter } from "./apps/testing/test/skip-reporter.ts";
 
 /** Tests that start many processes have files of their own, so that the others are done in a few minutes. */
@@ -27,6 +28,7 @@ export default defineConfig({
       TMPDIR: temporaryDirectory(),
       MALLOC_MMAP_THRESHOLD_: `${2 ** 17}`,
       TEST_NODE_FLAGS: SHORT_RUN_OPTIONS.join(" "),
+      ...(isSlowRun && quickStartEnvironment()),
     },
     ...(process.env["FAIL_ON_SKIP"] === "1" && { reporters: ["default", new SkipReporter()] }),
     setupFiles: [

@@ -1,12 +1,14 @@
-/** Later versions of V8 have another option for this, and refuse that of Node 20. */
+/** Later versions of V8 have a second compiler and other options, and refuse that of Node 20. */
 const LATE_OPTIMIZATION = process.versions.node.startsWith("20.")
-  ? "--interrupt-budget=1000000"
-  : "--invocation-count-for-turbofan=20000";
+  ? ["--interrupt-budget=1000000"]
+  : ["turbofan=20000", "maglev=3000", "osr=3000", "maglev-osr=750"].map(
+      (count) => `--invocation-count-for-${count}`,
+    );
 
 /** For workers and the programs that tests start, where they save a fifth of a start's CPU time. */
 export const SHORT_RUN_OPTIONS: readonly string[] = [
   // V8 optimizes a function when it has run for longer: most tests are over by then, and a third of their time went into it.
-  LATE_OPTIMIZATION,
+  ...LATE_OPTIMIZATION,
   // The workers keep all processors busy: further threads for the garbage collector only cost.
   "--single-threaded-gc",
   // Fewer collections, and no full one during a start. Functions stay compiled.

@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { SHORT_RUN_OPTIONS } from "../v8-options.ts";
+import { withSnapshot } from "./quick-starts.ts";
 
 const root = resolve(import.meta.dirname, "../../..");
 /** Applications that only tests start. */
@@ -17,7 +18,7 @@ export default function bundlePrograms(): void {
     .flatMap(({ name, folder }) => ["main", "application", name].map((file) => join(folder, `${file}.js`)));
   // Bytecode is for one set of V8 options.
   for (const options of [[], SHORT_RUN_OPTIONS]) {
-    const args = [...options, "apps/host/dist/tools/bundle/main.js", ...programs];
+    const args = [...withSnapshot(options), "apps/host/dist/tools/bundle/main.js", ...programs];
     const { stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" });
     if (stderr !== "") throw new Error(stderr); // A build only warns.
   }
