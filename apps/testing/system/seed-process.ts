@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
-import { register } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { mutateModules } from "./mutation.ts";
 import { installRuntime } from "./runtime/install.ts";
 import type { SystemScenario } from "./scenario.ts";
 import type { ProcessSetup, SystemOutcome, SystemRequest } from "./seed-runner.ts";
@@ -10,7 +10,7 @@ import { World } from "./world.ts";
 /* Runs seeds for a SeedRunner, one at a time. It is a process of its own, because it replaces much of Node. */
 
 const { edits, applicationUrl } = JSON.parse(process.argv[2]!) as ProcessSetup;
-if (edits.length > 0) register("./mutation.js", import.meta.url, { data: edits });
+if (edits.length > 0) mutateModules(edits);
 installRuntime();
 const { runWorkersInline } = await import("./inline-workers.ts");
 runWorkersInline();
