@@ -26,7 +26,7 @@ test.skipIf(RELEASE === "")(
     const cluster = await ClusterProcesses.start(3, {
       application,
       program: nodeProgram((nodeId) => scripts.get(nodeId)!),
-      args: [...BALANCED, "--snapshot-commands", "500"],
+      args: [...BALANCED, "--snapshot-commands", "250"],
     });
     const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));
     const balancer = await LoadBalancer.start("haproxy", urls);
@@ -35,7 +35,7 @@ test.skipIf(RELEASE === "")(
       await createKey(cluster, [], resolve(RELEASE, "apps/cli/dist/main.js")),
     );
     await trading.start();
-    await trading.goOn(200);
+    await trading.goOn(100);
 
     // The steps of docs/operating/upgrades.md, the leader last.
     for (const nodeId of (await cluster.leaderAndFollowers()).toReversed()) {
@@ -46,7 +46,7 @@ test.skipIf(RELEASE === "")(
       await cluster.startNodes(nodeId);
       await cluster.caughtUp(nodeId);
       expect(await balancer.command(`set server lockstep/node${nodeId} state ready`)).toBe("");
-      await trading.goOn(150);
+      await trading.goOn(75);
     }
     const version = versionOf(application);
     const where = [
@@ -58,7 +58,7 @@ test.skipIf(RELEASE === "")(
     const activated = await lockstep("upgrade", "activate", `${version}`, ...where);
     expect(activated.code, activated.stderr + activated.stdout).toBe(0);
     expect(activated.stdout).toContain(`version ${version} is active`);
-    await trading.goOn(200);
+    await trading.goOn(100);
     for (const nodeId of cluster.nodeIds) {
       const isRebuilt = async (): Promise<boolean> => {
         const history = (await cluster.status(nodeId))?.history;

@@ -20,7 +20,7 @@ export const BALANCED: readonly string[] = ["--production", "--forward", "--trus
 
 const [SELLER, BUYER] = [2, 3];
 const BUYERS = 3;
-const THINK_SECONDS = 0.05;
+const THINK_SECONDS = 0.1;
 
 /** Creates a key of an operator. @param cli path of the CLI of the cluster's build */
 export async function createKey(

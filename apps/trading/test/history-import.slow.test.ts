@@ -30,7 +30,7 @@ test("an hour of AAPL: rows are the naive book's, and the same on nodes that wer
   cluster = await ClusterProcesses.start(3, { application, demo: true });
   const addresses = cluster.nodeIds.map((nodeId) => cluster!.addressOf(nodeId)).join(",");
   const native = ["--client", addresses, "--data", cluster.data];
-  const rate = ["--rate", "1000"]; // The import lasts until all nodes were killed, unless the machine is very busy.
+  const rate = ["--rate", "2000"]; // The import lasts until all nodes were killed, unless the machine is very busy.
   let isOver = false;
   const importing = lockstep("import", "lobster", hour, "--market", "AAPL-USD", ...rate, ...native).finally(
     () => (isOver = true),

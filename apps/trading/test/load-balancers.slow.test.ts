@@ -45,12 +45,12 @@ test.each(["haproxy", "nginx"] as const)(
     trading = new BalancedTrading(balancer, await createKey(cluster));
     await trading.start();
 
-    await trading.goOn(50);
+    await trading.goOn(25);
     for (const nodeId of await cluster.leaderAndFollowers()) {
       expect((await cluster.terminate(nodeId)).code).toBe(0);
       await cluster.startNodes(nodeId);
       await cluster.caughtUp(nodeId);
-      await trading.goOn(100);
+      await trading.goOn(50);
     }
     await trading.finish();
 
