@@ -5,7 +5,7 @@ import { OrderStatus } from "./exchange-messages.ts";
 import { EXACT_BRACKET_LEGS } from "./exchange-versions.ts";
 import { triggersOf } from "./markets/triggers.ts";
 import type { ClosedRecords } from "./orders/closed-records.ts";
-import type { OrderFields } from "./orders/order-fields.ts";
+import { type OrderFields, rowNames } from "./orders/order-fields.ts";
 import { orderReaderOf, orderWriterOf } from "./legacy/old-state.ts";
 import { hasTerms, statusOf } from "./orders/order-flags.ts";
 import type { OrderPool } from "./orders/order-pool.ts";
@@ -52,45 +52,18 @@ export function writeOrders({ orders: { closed, pool } }: Trading, to: StateWrit
 const termNamesOf = (version: number): readonly TermName[] =>
   version >= EXACT_BRACKET_LEGS ? termNames3 : termNames;
 
-/**
- * Fields of every order. `writeOrder` and `readOrder` have a line for each, in this order: a loop over the names would look up
- * each one, millions of times.
- */
-// prettier-ignore
-const FIELDS = [
-  "orderId", "quantity", "remaining", "executed", "account", "market", "flags", "price", "feeResidual", "firstPrice",
-  "firstQuantity", "firstExecuted", "firstRemaining", "clientOrderId", "held", "fee", "notional",
-  "firstNotional", "expiresAt", "placedAt",
-];
-const values = new Float64Array(FIELDS.length);
+const row = new Float64Array(rowNames.length);
+const ORDER_ID = rowNames.indexOf("orderId");
+const REMAINING = rowNames.indexOf("remaining");
+const ACCOUNT = rowNames.indexOf("account");
+const CLIENT_ORDER_ID = rowNames.indexOf("clientOrderId");
 
 /** Writes an order; the links of its lists follow from the sequences. */
 function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, version: number): void {
   writer.entity("order", pool.sequence(slot));
-  let at = 0;
-  values[at++] = pool.idOf(slot);
-  values[at++] = pool.quantity(slot);
-  values[at++] = pool.remaining(slot);
-  values[at++] = pool.executed(slot);
-  values[at++] = pool.account(slot);
-  values[at++] = pool.market(slot);
-  values[at++] = pool.flags(slot);
-  values[at++] = pool.price(slot);
-  values[at++] = pool.feeResidual(slot);
-  values[at++] = pool.firstPrice(slot);
-  values[at++] = pool.firstQuantity(slot);
-  values[at++] = pool.firstExecuted(slot);
-  values[at++] = pool.firstRemaining(slot);
-  values[at++] = pool.clientOrderId(slot);
-  values[at++] = pool.held(slot);
-  values[at++] = pool.fee(slot);
-  values[at++] = pool.notional(slot);
-  values[at++] = pool.firstNotional(slot);
-  values[at++] = pool.expiresAt(slot);
-  values[at++] = pool.placedAt(slot);
-  invariant(at === FIELDS.length);
-  if (writer.numbers !== undefined) writer.numbers(FIELDS, values);
-  else for (const [nth, name] of FIELDS.entries()) writer.number(name, values[nth]);
+  pool.toRow(slot, row);
+  if (writer.numbers !== undefined) writer.numbers(rowNames, row);
+  else for (const [nth, name] of rowNames.entries()) writer.number(name, row[nth]);
   if (pool.remaining(slot) > 0) {
     if (!hasTerms(pool.flags(slot))) return;
     const { terms } = pool as OrderPool;
@@ -105,58 +78,35 @@ function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, versio
 export function readOrders(trading: Trading, from: StateReader, version: number): void {
   const reader = orderReaderOf(version, from);
   for (let key = reader.entity("order"); key !== undefined; key = reader.entity("order")) {
-    readOrder(trading, key, reader, version);
+    if (reader.numbers !== undefined) reader.numbers(rowNames, row);
+    else for (const [nth, name] of rowNames.entries()) row[nth] = reader.number(name);
+    if (row[REMAINING] > 0) readOpenOrder(trading, key, reader, version);
+    else readClosedOrder(trading, key, reader);
   }
   const { pool } = trading.orders;
   while (reader.entity("freeOrder") !== undefined) pool.restoreFree(reader.number("lastOrderId"));
 }
 
-/** Reads an order. An order with remaining lots is open. */
-function readOrder(trading: Trading, sequence: number, reader: StateReader, version: number): void {
-  const { closed, pool } = trading.orders;
-  if (reader.numbers !== undefined) reader.numbers(FIELDS, values);
-  else for (const [nth, name] of FIELDS.entries()) values[nth] = reader.number(name);
-  let at = 0;
-  const order = {
-    orderId: values[at++],
-    quantity: values[at++],
-    remaining: values[at++],
-    executed: values[at++],
-    account: values[at++],
-    market: values[at++],
-    flags: values[at++],
-    price: values[at++],
-    feeResidual: values[at++],
-    firstPrice: values[at++],
-    firstQuantity: values[at++],
-    firstExecuted: values[at++],
-    firstRemaining: values[at++],
-    clientOrderId: values[at++],
-    held: values[at++],
-    fee: values[at++],
-    notional: values[at++],
-    firstNotional: values[at++],
-    expiresAt: values[at++],
-    placedAt: values[at++],
-  };
-  invariant(at === FIELDS.length);
-  const { orderId, account, market: marketId, clientOrderId, remaining, flags } = order;
-  const isOpen = remaining > 0;
-  const fields = isOpen ? pool : closed.records;
-  const slot = isOpen ? pool.restore(orderId) : trading.orders.restoreClosed(account, clientOrderId);
-  fields.place(slot, account, marketId, flags, order.price, order.quantity, clientOrderId, order.held);
-  fields.setRemaining(slot, remaining);
-  fields.setSequence(slot, sequence);
-  fields.restoreDetails(slot, order);
-  fields.setPlacedAt(slot, order.placedAt);
-  if (!isOpen) {
-    closed.records.setId(slot, orderId);
-    fields.setCloseReason(slot, reader.number("closeReason"));
-    closed.records.setClosedAt(slot, reader.number("closedAt"));
-    if (hasTerms(flags)) closed.records.setAskedHash(slot, reader.number("askedHash"));
-    return;
-  }
-  const market = trading.markets.find(marketId);
+/** Restores the closed order in `row`, and reads its further fields. */
+function readClosedOrder({ orders }: Trading, sequence: number, reader: StateReader): void {
+  const { records } = orders.closed;
+  const record = orders.restoreClosed(row[ACCOUNT], row[CLIENT_ORDER_ID]);
+  records.fromRow(record, row);
+  records.setSequence(record, sequence);
+  records.setId(record, row[ORDER_ID]);
+  records.setCloseReason(record, reader.number("closeReason"));
+  records.setClosedAt(record, reader.number("closedAt"));
+  if (hasTerms(records.flags(record))) records.setAskedHash(record, reader.number("askedHash"));
+}
+
+/** Restores the open order in `row`, and reads its terms. */
+function readOpenOrder(trading: Trading, sequence: number, reader: StateReader, version: number): void {
+  const { pool } = trading.orders;
+  const slot = pool.restore(row[ORDER_ID]);
+  pool.fromRow(slot, row);
+  pool.setSequence(slot, sequence);
+  const flags = pool.flags(slot);
+  const market = trading.markets.find(pool.market(slot));
   invariant(market !== undefined);
   trading.orders.restore(slot);
   if (hasTerms(flags)) {

@@ -16,22 +16,16 @@ const HIGH_MARKET = 1_023;
 const ID_FACTOR = 1 << 24;
 
 /**
- * Details of an order, in the order of their words, with the units of the methods with the same names. The
- * last four are floats.
+ * Fields that snapshots have of every order, with the units of the methods with the same names. `toRow` and `fromRow` have
+ * them at these indices.
  */
-const detailNames = [
-  "executed",
-  "feeResidual",
-  "firstPrice",
-  "firstQuantity",
-  "firstExecuted",
-  "firstRemaining",
-  "fee",
-  "notional",
-  "firstNotional",
-  "expiresAt",
+// prettier-ignore
+export const rowNames = [
+  /*  0 */ "orderId", "quantity", "remaining", "executed", "account",
+  /*  5 */ "market", "flags", "price", "feeResidual", "firstPrice",
+  /* 10 */ "firstQuantity", "firstExecuted", "firstRemaining", "clientOrderId", "held",
+  /* 15 */ "fee", "notional", "firstNotional", "expiresAt", "placedAt",
 ] as const;
-export type OrderDetails = Readonly<Record<(typeof detailNames)[number], number>>;
 
 /**
  * Fields of orders, with 64 bytes for each: one cache line. Words are at (slot << 4) + n, and floats at
@@ -331,17 +325,48 @@ export abstract class OrderFields {
     for (let n = 3; n < 7; n++) this.detailFloats[(slot << 3) + n] = detailFloats[(source << 3) + n];
   }
 
-  /** Restores the details of an order from a snapshot. Cold path, but a start calls it millions of times. */
-  restoreDetails(slot: number, details: OrderDetails): void {
-    const { executed, feeResidual, firstExecuted, fee, notional, firstNotional, expiresAt } = details;
-    const isUntouched = executed === 0 && feeResidual === 0 && firstExecuted === 0 && expiresAt === 0;
-    const isUnpaid = fee === 0 && notional === 0 && firstNotional === 0;
-    const { firstPrice, firstQuantity, firstRemaining } = details;
-    const isFirst = firstPrice === this.price(slot) && firstQuantity === this.quantity(slot);
-    if (isUntouched && isUnpaid && isFirst && firstRemaining === firstQuantity) return;
-    this.detail(slot);
-    for (let n = 0; n < 6; n++) this.detailInts[(slot << 4) + n] = details[detailNames[n]];
-    for (let n = 6; n < 10; n++) this.detailFloats[(slot << 3) + n - 3] = details[detailNames[n]];
+  /**
+   * Puts the fields of `rowNames` into a row, for a snapshot. It reads the arrays itself: V8 does not inline twenty
+   * methods, and boxes the floats that they return.
+   */
+  toRow(slot: number, row: Float64Array): void {
+    const { ints, floats, detailInts, detailFloats } = this;
+    const word = slot << 4;
+    const float = slot << 3;
+    const isDetailed = (ints[word + 5] & DETAILED) !== 0;
+    row[0] = ints[word + 6] * ID_FACTOR + this.idSlot(slot);
+    row[1] = ints[word + 7];
+    row[2] = this.remaining(slot);
+    row[3] = isDetailed ? detailInts[word] : 0;
+    row[4] = ints[word + 4];
+    row[5] = this.market(slot);
+    row[6] = ints[word + 5] & FLAGS_MASK;
+    row[7] = ints[word + 2];
+    row[8] = isDetailed ? detailInts[word + 1] : 0;
+    row[9] = isDetailed ? detailInts[word + 2] : ints[word + 2];
+    row[10] = isDetailed ? detailInts[word + 3] : ints[word + 7];
+    row[11] = isDetailed ? detailInts[word + 4] : 0;
+    row[12] = isDetailed ? detailInts[word + 5] : ints[word + 7];
+    row[13] = floats[float + 5];
+    row[14] = this.held(slot);
+    for (let n = 0; n < 4; n++) row[15 + n] = isDetailed ? detailFloats[float + 3 + n] : 0;
+    row[19] = this.placedAt(slot);
+  }
+
+  /** Reverses `toRow`, except for the id. The order is in no list yet. */
+  fromRow(slot: number, row: Float64Array): void {
+    this.place(slot, row[4], row[5], row[6], row[7], row[1], row[13], row[14]);
+    this.ints[(slot << 4) + 3] = row[2];
+    this.setPlacedAt(slot, row[19]);
+    const isUntouched = row[3] === 0 && row[8] === 0 && row[11] === 0 && row[18] === 0;
+    const isUnpaid = row[15] === 0 && row[16] === 0 && row[17] === 0;
+    if (isUntouched && isUnpaid && row[9] === row[7] && row[10] === row[1] && row[12] === row[1]) return;
+    const { ints, detailInts, detailFloats } = this;
+    const word = slot << 4;
+    ints[word + 5] |= DETAILED;
+    detailInts[word] = row[3];
+    for (let n = 1; n < 6; n++) detailInts[word + n] = row[7 + n];
+    for (let n = 0; n < 4; n++) detailFloats[(slot << 3) + 3 + n] = row[15 + n];
   }
 
   /** Marks the slot as free. */

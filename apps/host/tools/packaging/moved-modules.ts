@@ -526,6 +526,9 @@ export const movedModules: Moves = {
   "gateway/cluster-port#EventPlace": "#EventCursor",
   "domain/exchange/exchange-versions#EXACT_COVER": "#EXACT_BRACKET_LEGS",
   "domain/exchange/exchange-versions#WORKED_ORDERS": "#ALGO_ORDERS",
+  "domain/exchange/orders/order-fields#OrderDetails": type(
+    'Readonly<Record<"executed" | "feeResidual" | "firstPrice" | "firstQuantity" | "firstExecuted" | "firstRemaining" | "fee" | "notional" | "firstNotional" | "expiresAt", number>>',
+  ),
   "domain/exchange/orders/order-terms#COVER": "#BRACKET_LEG",
   "domain/exchange/trading/cover-orders#CoverIds": "#LegIds",
   "domain/exchange/trading/cover-orders#CoverOrders": "#LegPlacement",
