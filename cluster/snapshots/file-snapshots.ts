@@ -8,6 +8,7 @@ import type { SupportedVersion } from "../state-machine/services/service-version
 import { copiedBytes, copyState } from "../state-machine/state-copy.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import { CopyMemory } from "./copy-memory.ts";
+import { GradualCopies } from "./gradual-copies.ts";
 import { SnapshotCorruptError, SnapshotFailedError } from "./snapshot-errors.ts";
 import { loadSnapshot, readHead } from "./snapshot-format.ts";
 import {
@@ -71,6 +72,8 @@ export class FileSnapshots implements SnapshotStore {
   private memoryWorker: Worker | undefined;
   private task: { readonly paths: SnapshotPaths; readonly cost: () => SnapshotCost } | undefined;
   private receiving: Receiving | undefined;
+  /** Rest of the current task's copy. */
+  private gradual: GradualCopies | undefined;
   /** Runs until it is this node's turn. */
   private turnTimer: NodeJS.Timeout | undefined;
   private workBeganMs = 0;
@@ -129,17 +132,20 @@ export class FileSnapshots implements SnapshotStore {
   take(machine: StateMachine, place: SnapshotPlace, turn = 0): void {
     assert(!this.isBusy);
     const beganUs = nowUs();
-    const copy = copyState(machine, this.memory.copier(), nowUs);
+    const gradual = (this.gradual = new GradualCopies(nowUs));
+    const copy = copyState(machine, Object.assign(this.memory.copier(), { later: gradual.add }), nowUs);
     const final = snapshotPath(this.directory, machine.appliedIndex);
     const paths = { temporary: `${final}.writing`, final };
-    const write = (): void => this.send({ kind: "write", paths, copy, place });
-    const waitMs = turn * this.lastWorkMs;
-    if (waitMs === 0) write();
-    else this.turnTimer = setTimeout(write, waitMs).unref();
+    const write = (): void => this.send({ kind: "write", paths, copy, place, buffers: gradual.buffers });
+    gradual.complete(() => {
+      const waitMs = turn * this.lastWorkMs;
+      if (waitMs === 0) write();
+      else this.turnTimer = setTimeout(write, waitMs).unref();
+    });
     const copiedUs = nowUs();
     const slow = copy.services.filter(({ us }) => us >= SLOW_US);
     this.begin(paths, () => ({
-      pauseUs: Math.round(copiedUs - beganUs),
+      pauseUs: Math.round(Math.max(copiedUs - beganUs, gradual.longestUs)),
       writtenUs: Object.fromEntries(slow.map(({ name, us }) => [name, Math.round(us)])),
       seconds: (nowUs() - copiedUs) / 1e6,
     }));
@@ -198,6 +204,7 @@ export class FileSnapshots implements SnapshotStore {
 
   async close(): Promise<void> {
     this.stopReceiving();
+    this.gradual?.stop();
     clearTimeout(this.turnTimer);
     this.task = undefined;
     const { worker, memoryWorker } = this;
@@ -231,7 +238,7 @@ export class FileSnapshots implements SnapshotStore {
   private send(task: SnapshotTask): void {
     this.worker ??= this.startWorker();
     this.workBeganMs = performance.now();
-    this.worker.postMessage(task);
+    this.worker.postMessage(task, task.kind === "write" ? task.buffers : []);
   }
 
   private startWorker(): Worker {
@@ -295,6 +302,7 @@ export class FileSnapshots implements SnapshotStore {
     clearTimeout(this.turnTimer);
     this.worker = undefined;
     this.task = undefined;
+    this.gradual = undefined;
     void worker?.terminate(); // This also frees all memory of the thread.
   }
 }

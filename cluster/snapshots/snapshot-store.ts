@@ -38,8 +38,8 @@ export interface SnapshotStore {
   prepare(machine: StateMachine): void;
 
   /**
-   * Takes a snapshot of the state at the end of a batch. When it returns, the state is copied and may change;
-   * the rest happens in the background.
+   * Takes a snapshot of the state at the end of a batch. When it returns, the state may change; the rest
+   * happens in the background.
    *
    * @param turn number of members that write theirs first: the rest waits for as long as they need, if they are like
    * this one; default 0
@@ -115,7 +115,7 @@ export type OfferedSnapshot = Pick<
 
 /** Costs of a snapshot for this node. */
 export interface SnapshotCost {
-  /** Time for which the apply thread paused for the copy; 0 for a received snapshot. */
+  /** Longest time for which the apply thread paused for the copy; 0 for a received snapshot. */
   readonly pauseUs: number;
   /** Part of `pauseUs` for services without arrays to copy, by name: only those that took a while. */
   readonly writtenUs: Readonly<Record<string, number>>;

@@ -1,6 +1,6 @@
 import { renameSync } from "node:fs";
 import { dirname } from "node:path";
-import { parentPort, workerData } from "node:worker_threads";
+import { MessageChannel, parentPort, workerData } from "node:worker_threads";
 import type { Service } from "@lockstep/domain/contract/context";
 import { assert } from "../assert.ts";
 import { syncDirectory, syncFile } from "../log/disk/directory.ts";
@@ -39,6 +39,8 @@ export type SnapshotTask =
       readonly paths: SnapshotPaths;
       readonly copy: StateCopy;
       readonly place: SnapshotPlace;
+      /** Memory of the copy that has moved to this thread. */
+      readonly buffers: readonly ArrayBuffer[];
     }
   | { readonly kind: "verify"; readonly paths: SnapshotPaths };
 
@@ -65,7 +67,7 @@ port.on("message", (task: SnapshotTask) => {
   port.postMessage(snapshot);
 });
 
-function writeFrom({ paths, copy, place }: SnapshotTask & { kind: "write" }): void {
+function writeFrom({ paths, copy, place, buffers }: SnapshotTask & { kind: "write" }): void {
   const machine = newMachine();
   adoptState(machine, copy);
   const sink = new SnapshotFileSink(paths.temporary);
@@ -75,6 +77,17 @@ function writeFrom({ paths, copy, place }: SnapshotTask & { kind: "write" }): vo
   } finally {
     sink.close();
   }
+  free(buffers);
+}
+
+/**
+ * Frees the copy before the verification builds a state of the same size, which the garbage collector would not. Buffers
+ * that move to a closed port are dropped at once.
+ */
+function free(buffers: readonly ArrayBuffer[]): void {
+  const { port1 } = new MessageChannel();
+  port1.close();
+  port1.postMessage(undefined, buffers);
 }
 
 function verify(path: string): SnapshotInfo {

@@ -12,11 +12,13 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
 import type { FileSnapshots } from "../snapshots/file-snapshots.ts";
 import { snapshotDirectory, snapshotPath } from "../snapshots/snapshot-file.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
+import type { StateMachine } from "../state-machine/state-machine.ts";
 import { makeDirectory } from "./log-directories.ts";
 import { flipBit, openSnapshots } from "./snapshot-directories.ts";
 import { SnapshotReports } from "./snapshot-reports.ts";
@@ -287,4 +289,38 @@ test("memory grows with the state, and the snapshot is the same as without", asy
   expect(reports.errors).toEqual([]);
   expect(new Set(reports.snapshots.map(({ checksum }) => checksum)).size).toBe(1);
   await store.close();
+});
+
+/** Adds a gradual copy of so many steps to the copies of a machine. */
+function addGradualCopy(machine: StateMachine, steps: number): { left: number; buffer: ArrayBuffer } {
+  const gradual = { left: steps, buffer: new ArrayBuffer(8) };
+  const copyState = machine.timers.copyState.bind(machine.timers);
+  machine.timers.copyState = (copy) => {
+    copy.later?.({ buffers: [gradual.buffer], step: () => --gradual.left === 0 });
+    return copyState(copy);
+  };
+  return gradual;
+}
+
+test("a gradual copy is completed in later turns, and its memory then moves to the thread", async () => {
+  const reports = new SnapshotReports();
+  const store = openSnapshots(makeDirectory(), reports);
+  const { machine } = machineWithSession();
+  const gradual = addGradualCopy(machine, 3);
+  store.take(machine, PLACE);
+  expect([gradual.left, gradual.buffer.byteLength, store.isBusy]).toEqual([2, 8, true]);
+  await reports.settle();
+  expect([gradual.left, gradual.buffer.byteLength, reports.errors]).toEqual([0, 0, []]);
+  expect(store.list).toHaveLength(1);
+  await store.close();
+});
+
+test("closing drops a gradual copy", async () => {
+  const store = openSnapshots(makeDirectory(), new SnapshotReports());
+  const { machine } = machineWithSession();
+  const gradual = addGradualCopy(machine, 3);
+  store.take(machine, PLACE);
+  await store.close();
+  await nextTurn();
+  expect(gradual.left).toBe(2);
 });

@@ -278,7 +278,7 @@ export interface Service {
    * Another thread then writes the snapshot. Without this method, or when it returns `undefined`, `takeSnapshot` runs
    * while the apply waits.
    *
-   * @returns a plain value: numbers, texts, lists, and arrays that came from `copy`
+   * @returns a plain value: numbers, texts, lists, and arrays that came from `copy` or a `GradualCopy`
    */
   copyState?(copy: ArrayCopier): unknown;
   /** Gives an empty service the copied state, so that its `takeSnapshot` writes the same. It need do nothing else. */
@@ -331,6 +331,19 @@ export interface ArrayCopier {
    * measures often, so copies would cause frequent garbage collections.
    */
   readonly isEstimate?: boolean;
+  /**
+   * Takes over a copy that is too large for one pause. The node completes it between commands, before the result of
+   * `copyState` goes to the other thread. Without this function, the service copies everything at once.
+   */
+  readonly later?: (rest: GradualCopy) => void;
+}
+
+/** Copy into arrays of the service's own. It must yield the state at the time of `copyState`, whatever changes meanwhile. */
+export interface GradualCopy {
+  /** Copies about so many further bytes. @returns true once the copy is complete */
+  step(bytes: number): boolean;
+  /** Memory of the complete copy. It moves to the other thread, so the service must not use it again. */
+  readonly buffers: readonly ArrayBuffer[];
 }
 export type CopiedArray = Int32Array | Uint32Array | Float64Array | Uint8Array;
 

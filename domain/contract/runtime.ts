@@ -26,6 +26,7 @@ export type {
   Caller,
   CallOutcome,
   Context,
+  GradualCopy,
   Output,
   Service,
   StateReader,

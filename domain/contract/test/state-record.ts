@@ -1,4 +1,4 @@
-import type { ArrayCopier, StateReader, StateWriter } from "../context.ts";
+import type { ArrayCopier, GradualCopy, StateReader, StateWriter } from "../context.ts";
 
 export interface RecordedEntity {
   kind: string;
@@ -97,6 +97,36 @@ export function recordCopy(service: Copied, made: Copied): RecordedEntity[] {
   const copied = service.copyState((array, length = array.length) => array.slice(0, length) as typeof array);
   made.adoptState(structuredClone(copied));
   return recordState(made);
+}
+
+/** Copy that a test completes in steps between its commands, as a node does. */
+export class SteppedCopy {
+  /** State at the beginning, which the copy must yield. */
+  readonly expected: RecordedEntity[];
+  private readonly copied: unknown;
+  private readonly gradual: GradualCopy[] = [];
+  private unfinished = this.gradual;
+
+  constructor(service: Copied) {
+    this.expected = recordState(service);
+    const copy: ArrayCopier = (array, length = array.length) => array.slice(0, length) as typeof array;
+    const later = (rest: GradualCopy): void => void this.gradual.push(rest);
+    this.copied = service.copyState(Object.assign(copy, { later }));
+  }
+
+  /** @returns true once the copy is complete */
+  step(bytes: number): boolean {
+    this.unfinished = this.unfinished.filter((each) => !each.step(bytes));
+    return this.unfinished.length === 0;
+  }
+
+  /** Records the complete copy in a new service. */
+  recordIn(made: Copied): RecordedEntity[] {
+    made.adoptState(
+      structuredClone(this.copied, { transfer: this.gradual.flatMap(({ buffers }) => buffers) }),
+    );
+    return recordState(made);
+  }
 }
 
 interface Copied extends Stateful {

@@ -48,6 +48,8 @@ function rareCalls(trading: Trading, core: RunningCore): RareFunctions {
     },
     giveRow: (accountId, assetId) => (accounts as Ledger).giveRow(accountId, assetId),
     rememberClosed: (slot) => orders.close(slot, core.context),
+    saveOrder: (slot) => orders.pool.beforeChange(slot),
+    saveClosedOrder: (record) => orders.closed.records.beforeChange(record),
     checksumOf: (marketId) => bookChecksum(bookOf(marketId)),
     forgetExpiry: (slot) => matching.forgetExpiry(slot, core.context),
     publishBalances(marketId) {

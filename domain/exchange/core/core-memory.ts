@@ -41,6 +41,8 @@ const records: Readonly<Record<string, number>> = {
   ledger: 504,
   clientOrderIdCounters: 512,
   closedCounters: 520,
+  uncopiedOrders: 528,
+  uncopiedClosedOrders: 532,
   readAhead: 640,
 };
 /** Closed orders of 100,000 active accounts. More of them move to a new array. */

@@ -1,11 +1,9 @@
 import type { ArrayCopier } from "../../contract/context.ts";
 import type { Memory } from "../../contract/memory.ts";
 import { OrderFields } from "./order-fields.ts";
+import { arraysOf, type SlotsCopy } from "./slot-copier.ts";
 
-export interface ClosedRecordsCopy {
-  readonly fields: Int32Array;
-  readonly details: Int32Array;
-}
+export type ClosedRecordsCopy = SlotsCopy;
 
 /**
  * Memory for closed orders. Fields that only open orders use have times, so that an order that was cancelled
@@ -13,7 +11,7 @@ export interface ClosedRecordsCopy {
  */
 export class ClosedRecords extends OrderFields {
   constructor(memory?: Memory) {
-    super(memory, ["closedOrders", "closedDetails"]);
+    super(memory, ["closedOrders", "closedDetails", "uncopiedClosedOrders"]);
   }
 
   /** Makes room for records below this one. */
@@ -33,6 +31,7 @@ export class ClosedRecords extends OrderFields {
     return this.floats[record << 3];
   }
   override setPlacedAt(record: number, value: number): void {
+    this.copier.beforeChange(record);
     this.floats[record << 3] = value;
   }
 
@@ -41,6 +40,7 @@ export class ClosedRecords extends OrderFields {
     return this.floats[(record << 3) + 6];
   }
   setClosedAt(record: number, value: number): void {
+    this.copier.beforeChange(record);
     this.floats[(record << 3) + 6] = value;
   }
 
@@ -49,10 +49,12 @@ export class ClosedRecords extends OrderFields {
     return this.detailInts[(record << 4) + 14];
   }
   setAskedHash(record: number, value: number): void {
+    this.copier.beforeChange(record);
     this.detailInts[(record << 4) + 14] = value;
   }
 
   move(from: number, to: number): void {
+    this.copier.beforeChange(to);
     this.ints.copyWithin(to << 4, from << 4, (from + 1) << 4);
     this.detailInts.copyWithin(to << 4, from << 4, (from + 1) << 4);
   }
@@ -70,11 +72,12 @@ export class ClosedRecords extends OrderFields {
 
   /** @param end upper bound of the records, exclusive */
   copyState(copy: ArrayCopier, end: number): ClosedRecordsCopy {
-    return { fields: copy(this.ints, end << 4), details: copy(this.detailInts, end << 4) };
+    return this.copier.copy(this.columns(), end, copy);
   }
 
   /** Adopts copied orders for reading only. Cold. */
-  adoptState({ fields, details }: ClosedRecordsCopy): void {
+  adoptState(copied: ClosedRecordsCopy): void {
+    const [fields, details] = arraysOf(copied);
     this.use(fields, details);
   }
 }

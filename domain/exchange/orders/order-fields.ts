@@ -1,4 +1,5 @@
 import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
+import { type SlotColumn, SlotCopier } from "./slot-copier.ts";
 
 /**
  * Flag above those of order-flags.ts, in the same word: the order has details. The highest ten bits of the
@@ -38,6 +39,8 @@ export const rowNames = [
  *
  * Methods with literal offsets read and write the fields. They are short enough for V8 to inline. V8 would
  * load and check named constants of another module at each use.
+ *
+ * A method that changes more than a link first calls `copier.beforeChange`, or a snapshot would get the later value.
  */
 export abstract class OrderFields {
   /** Number of slots. */
@@ -46,12 +49,14 @@ export abstract class OrderFields {
   protected floats: Float64Array;
   protected detailInts: Int32Array;
   protected detailFloats: Float64Array;
+  protected readonly copier: SlotCopier;
 
-  /** @param names names by which compiled code finds the orders and their details */
+  /** @param names names by which compiled code finds the orders, their details and the progress of their copy */
   constructor(
     protected readonly memory: Memory = heap,
-    private readonly names: readonly [string, string] = ["orders", "details"],
+    private readonly names: readonly [string, string, string] = ["orders", "details", "uncopiedOrders"],
   ) {
+    this.copier = new SlotCopier(memory, names[2]);
     this.ints = memory.ints(this.slots << 4, this.names[0]);
     this.floats = floatsOf(this.ints);
     this.detailInts = memory.ints(this.slots << 4, this.names[1]);
@@ -73,6 +78,7 @@ export abstract class OrderFields {
     clientOrderId: number,
     held: number,
   ): void {
+    this.copier.beforeChange(slot);
     const { ints, floats } = this;
     const word = slot << 4;
     const float = slot << 3;
@@ -113,6 +119,7 @@ export abstract class OrderFields {
     return this.ints[(slot << 4) + 3];
   }
   setRemaining(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     this.ints[(slot << 4) + 3] = value;
   }
   account(slot: number): number {
@@ -123,6 +130,7 @@ export abstract class OrderFields {
     return this.ints[(slot << 4) + 5] & FLAGS_MASK;
   }
   setFlags(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     const at = (slot << 4) + 5;
     this.ints[at] = (this.ints[at] & ~FLAGS_MASK) | value;
   }
@@ -135,6 +143,7 @@ export abstract class OrderFields {
     return this.ints[(slot << 4) + 6];
   }
   setGeneration(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     this.ints[(slot << 4) + 6] = value;
   }
   /** Returns the total quantity in lots, as placed or last amended. */
@@ -170,6 +179,7 @@ export abstract class OrderFields {
     return this.floats[(slot << 3) + 6];
   }
   setHeld(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     this.floats[(slot << 3) + 6] = value;
   }
   /** Returns the priority of an open order; for a closed order, its place in the order of closing. */
@@ -177,6 +187,7 @@ export abstract class OrderFields {
     return this.floats[(slot << 3) + 7];
   }
   setSequence(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     this.floats[(slot << 3) + 7] = value;
   }
 
@@ -259,11 +270,13 @@ export abstract class OrderFields {
     return this.ints[(slot << 4) + 9];
   }
   setCloseReason(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     this.ints[(slot << 4) + 9] = value;
   }
 
   /** Stores the current figures as the first reply, for repeated requests. */
   noteAnswer(slot: number): void {
+    this.copier.beforeChange(slot);
     const { ints, detailInts, detailFloats } = this;
     const word = slot << 4;
     if (!this.isDetailed(slot)) {
@@ -300,6 +313,7 @@ export abstract class OrderFields {
    * is in no list.
    */
   copyClosed(slot: number, from: OrderFields, source: number): void {
+    this.copier.beforeChange(slot);
     const { ints, floats } = this;
     const word = slot << 4;
     const float = slot << 3;
@@ -369,9 +383,23 @@ export abstract class OrderFields {
     for (let n = 0; n < 4; n++) detailFloats[(slot << 3) + 3 + n] = row[15 + n];
   }
 
+  /** Saves a slot for a snapshot that has yet to copy it. For the core, which changes slots itself. */
+  beforeChange(slot: number): void {
+    this.copier.beforeChange(slot);
+  }
+
   /** Marks the slot as free. */
   protected vacate(slot: number): void {
+    this.copier.beforeChange(slot);
     this.ints[(slot << 4) + 5] = 0;
+  }
+
+  /** Lists the arrays of the fields and of the details, for a copy. */
+  protected columns(): SlotColumn[] {
+    return [
+      { words: 16, array: () => this.ints },
+      { words: 16, array: () => this.detailInts },
+    ];
   }
 
   protected grow(slots: number): void {
@@ -392,6 +420,7 @@ export abstract class OrderFields {
 
   /** Gives the order details before one of them, or a field that they follow from, is written. */
   private detail(slot: number): void {
+    this.copier.beforeChange(slot);
     if (!this.isDetailed(slot)) this.writeDetails(slot);
   }
 

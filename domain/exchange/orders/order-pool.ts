@@ -4,6 +4,7 @@ import { OrderFields } from "./order-fields.ts";
 import { hasTerms } from "./order-flags.ts";
 import { type Bracket, Brackets } from "./brackets.ts";
 import { OrderTerms } from "./order-terms.ts";
+import { arraysOf, type SlotsCopy } from "./slot-copier.ts";
 
 /** Number of slots: an order id has 24 bits for the slot of its order, and 29 for the slot's generation. */
 export const SLOTS_MAX: number = 1 << 24;
@@ -26,11 +27,9 @@ const FIRST_GENERATION = 5;
 export interface OrderPoolCopy {
   readonly slots: number;
   readonly unused: number;
-  readonly fields: Int32Array;
-  readonly details: Int32Array;
-  readonly placedAt: Float64Array;
+  /** Fields, details, times and terms. */
+  readonly bySlot: SlotsCopy;
   readonly free: Int32Array;
-  readonly terms: Int32Array;
   readonly brackets: readonly Bracket[];
 }
 
@@ -45,16 +44,19 @@ export interface OrderPoolCopy {
  * determines the next id, so it is part of the state.
  */
 export class OrderPool extends OrderFields {
-  readonly terms: OrderTerms = new OrderTerms();
+  readonly terms: OrderTerms = new OrderTerms(this.copier);
   readonly brackets: Brackets = new Brackets();
   /** Times of acceptance by slot. The details are separate, because most orders never need them. */
   private times: Float64Array;
+  /** View of `times` as words. */
+  private timeInts: Int32Array;
   private free: Int32Array;
   private readonly counters: Int32Array;
 
   constructor(memory?: Memory) {
     super(memory);
-    this.times = floatsOf(this.memory.ints(this.slots << 1, "times"));
+    this.timeInts = this.memory.ints(this.slots << 1, "times");
+    this.times = floatsOf(this.timeInts);
     this.free = this.memory.ints(this.slots, "free");
     this.counters = this.memory.ints(6, "pool");
     this.counters[GENERATION_END] = LAST_GENERATION;
@@ -92,6 +94,7 @@ export class OrderPool extends OrderFields {
     return this.times[slot];
   }
   override setPlacedAt(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     if (value === 0) this.counters[HAS_UNTIMED] = 1;
     this.times[slot] = value;
   }
@@ -206,31 +209,30 @@ export class OrderPool extends OrderFields {
 
   copyState(copy: ArrayCopier): OrderPoolCopy {
     const { slots, unused } = this;
-    const fields = copy(this.ints, unused << 4);
-    const details = copy(this.detailInts, unused << 4);
-    const placedAt = copy(this.times, unused);
+    const times = { words: 2, array: () => this.timeInts };
+    const bySlot = this.copier.copy([...this.columns(), times, this.terms.column()], unused, copy);
     const free = copy(this.free, this.freeCount);
-    const [terms, brackets] = [this.terms.copyState(copy, unused), this.brackets.copyState()];
-    return { slots, unused, fields, details, placedAt, free, terms, brackets };
+    return { slots, unused, bySlot, free, brackets: this.brackets.copyState() };
   }
 
   /** Adopts copied orders for reading only. Cold. */
-  adoptState({ slots, unused, fields, details, placedAt, free, terms, brackets }: OrderPoolCopy): void {
+  adoptState({ slots, unused, bySlot, free, brackets }: OrderPoolCopy): void {
+    const [fields, details, times, terms] = arraysOf(bySlot);
     this.brackets.adoptState(brackets);
     this.terms.adoptState(terms);
     this.slots = slots;
     this.unused = unused;
     this.use(fields, details);
-    this.times = placedAt;
+    this.times = floatsOf(times);
     this.free = free;
     this.freeCount = free.length;
   }
 
   private resize(slots: number): void {
     this.grow(slots);
-    const { memory, times } = this;
-    const before = new Int32Array(times.buffer, times.byteOffset, times.length << 1);
-    this.times = floatsOf(memory.ints(slots << 1, "times", before));
+    const { memory } = this;
+    this.timeInts = memory.ints(slots << 1, "times", this.timeInts);
+    this.times = floatsOf(this.timeInts);
     this.free = memory.ints(slots, "free", this.free);
     this.counters[SLOTS] = slots;
   }

@@ -1,4 +1,4 @@
-import type { ArrayCopier } from "../../contract/context.ts";
+import type { SlotColumn, SlotCopier } from "./slot-copier.ts";
 
 /** Fields of an order's terms in snapshots; each is a word. */
 export const termNames = [
@@ -31,8 +31,12 @@ export const BRACKET_LEG = 2;
 export class OrderTerms {
   private ints: Int32Array = new Int32Array(0);
 
+  /** @param copier that of the orders, which copies the terms with them */
+  constructor(private readonly copier: Pick<SlotCopier, "beforeChange"> = { beforeChange() {} }) {}
+
   /** Begins the terms of an order: all are 0. */
   begin(slot: number): void {
+    this.copier.beforeChange(slot);
     const at = slot << 4;
     if (at >= this.ints.length) this.grow(at);
     this.ints.fill(0, at, at + 16);
@@ -129,12 +133,12 @@ export class OrderTerms {
     return this.ints[(slot << 4) + termNames3.indexOf(name)];
   }
   set(slot: number, name: TermName, value: number): void {
+    this.copier.beforeChange(slot);
     this.ints[(slot << 4) + termNames3.indexOf(name)] = value;
   }
 
-  /** @param slots upper bound of the slots in use */
-  copyState(copy: ArrayCopier, slots: number): Int32Array {
-    return copy(this.ints, Math.min(this.ints.length, slots << 4));
+  column(): SlotColumn {
+    return { words: 16, array: () => this.ints };
   }
   adoptState(ints: Int32Array): void {
     this.ints = ints;

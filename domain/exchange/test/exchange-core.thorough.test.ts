@@ -1,6 +1,7 @@
 import { AnyRequest } from "@lockstep/test-kit/drawing/any-request";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { expect, test, vi } from "vitest";
+import { Ledger } from "../../accounts/ledger.ts";
 import { Role } from "../../contract/context.ts";
 import type { Contract, FieldDefinition, IntegerKind } from "../../contract/contract.ts";
 import { integerKinds, integerRange } from "../../contract/values/integer-kinds.ts";
@@ -8,8 +9,9 @@ import { CoreMemory } from "../core/core-memory.ts";
 import { exchangeContract } from "../exchange-contract.ts";
 import { exchangeLimits } from "../exchange-limits.ts";
 import { OrderType, SelfTradePrevention, Side, TimeInForce, Trigger } from "../exchange-messages.ts";
+import { Exchange } from "../exchange-service.ts";
 import { alice, bob, carol, ExchangeScenario, MARKET, OPERATOR, type Trader } from "./exchange-scenario.ts";
-import { recordState } from "../../contract/test/state-record.ts";
+import { recordState, SteppedCopy } from "../../contract/test/state-record.ts";
 
 /** A larger number finds more: `CORE_REQUESTS=300000 CORE_SEED=2`. */
 const seed = Number(process.env["CORE_SEED"] ?? 1);
@@ -196,6 +198,25 @@ test.each(Object.entries(variants))(
     ]);
   },
 );
+
+test.each([
+  ["the core", true],
+  ["the classes", false],
+])("a gradual copy has the orders of its first moment, whatever %s changed meanwhile", (_, isCompiled) => {
+  const random = new Random(seed);
+  const host = opened(1_000_000_000, isCompiled);
+  for (let round = 0; round < 30; round++) {
+    const copy = new SteppedCopy(host.exchange);
+    for (let nth = 0; nth < 30; nth++) {
+      const { accountId, principalId } = random.pick([alice, bob, carol]);
+      host.scenario.at(host.scenario.now + 60_000_000); // New closed orders replace old ones.
+      host.scenario.as(principalId, Role.Trader).when(...anyCommand(host, accountId, random));
+      if (round % 2 === 0) copy.step(300);
+    }
+    copy.step(Infinity);
+    expect(copy.recordIn(new Exchange(new Ledger())), `round ${round}`).toEqual(copy.expected);
+  }
+});
 
 test("the command after one that has triggered too many stops admits the rest, with the core as without it", () => {
   const hosts = openedBoth(1_000_000_000);

@@ -32,7 +32,7 @@ import { Draw, OPERATOR, drawCommand, oracleMarkets, ownerOf, TRADERS } from "./
 import { SmallCoreMemory } from "./small-core-memory.ts";
 import { type Message, type Outcome, Scenario } from "../../contract/test/scenario.ts";
 import { PrincipalRoles } from "../../contract/principal-roles.ts";
-import { loadState, recordCopy, recordState } from "../../contract/test/state-record.ts";
+import { loadState, recordCopy, recordState, SteppedCopy } from "../../contract/test/state-record.ts";
 
 /** Small bounds, which random commands reach. */
 const smallLimits: ExchangeLimits = {
@@ -80,6 +80,7 @@ export class OracleRun {
   /** Levels of each market according to its events: side and price to [lots, orders]. */
   private readonly told = new Map<number, Map<string, [number, number]>>();
   private readonly sequences = new Map<number, number>();
+  private copy: SteppedCopy | undefined;
 
   /** @param isCompiled runs the exchange with its core */
   constructor(
@@ -159,6 +160,16 @@ export class OracleRun {
     this.compareAlgoOrders();
     same(violations(this.exchange.trading), []);
     same(this.ledger.violations(), []);
+    this.continueCopy(1 + (seed % 600));
+  }
+
+  /** Keeps a copy for a snapshot under way at all times, so that each kind of change meets one. */
+  private continueCopy(bytes: number): void {
+    if (this.copy?.step(bytes) === false) return;
+    if (this.copy !== undefined) {
+      same(this.copy.recordIn(new Exchange(new Ledger(), this.limits)), this.copy.expected);
+    }
+    this.copy = new SteppedCopy(this.exchange);
   }
 
   /** Checks at the end that a snapshot has the whole state. */
@@ -177,6 +188,7 @@ export class OracleRun {
     const state = recordState(this.exchange); // A new exchange in the same memory ends this one.
     this.exchange = loadState(this.newExchange(), state);
     this.scenario.replace(hostedExchange(this.exchange));
+    this.copy = undefined;
   }
 
   private newExchange(): Exchange {

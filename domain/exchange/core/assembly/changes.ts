@@ -15,7 +15,7 @@ import { AMOUNT_MAX, needOf } from "./fees";
 import { BEFORE_ORDER, isHooked } from "./hooks";
 import { close, detailsAdded, forgetOpen, rest } from "./matching";
 import { detailsOf, marketAt, orderAt, ownerOf, pool, slotOf, tradeCounters, turn } from "./memory";
-import { idOf, isBuy, isDetailed, isRestingKind, marketOf, slotIn } from "./orders";
+import { beforeChange, idOf, isBuy, isDetailed, isRestingKind, marketOf, slotIn } from "./orders";
 import { Command, Market, Order } from "./records";
 import { allowsLimitOrder, isBandResting, isPlainMarket, isPlainOrder, mayTrade, meetsOthers } from "./rules";
 import { hold, keep, release } from "./settlement";
@@ -23,6 +23,7 @@ import { hold, keep, release } from "./settlement";
 export function cancel(message: CancelOrder, command: Command): bool {
   const slot = findPlain(message, command);
   if (slot == 0) return false;
+  beforeChange(slot);
   const order = orderAt(slot);
   const marketId = marketOf(order);
   const market = marketAt(marketId);
@@ -44,6 +45,7 @@ export function cancel(message: CancelOrder, command: Command): bool {
 export function amend(message: AmendOrder, command: Command): bool {
   const slot = turn().amends != 0 ? findPlain(message, command) : 0;
   if (slot == 0) return false;
+  beforeChange(slot);
   const order = orderAt(slot);
   const marketId = marketOf(order);
   const market = marketAt(marketId);

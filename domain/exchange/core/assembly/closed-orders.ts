@@ -1,5 +1,15 @@
 // Copies of closed orders that had a client order id, as `ClosedOrders` and `Orders` keep them.
-import { closedCounters, detailsOf, nextSequence, placedAt, places, slotOf, turn } from "./memory";
+import { saveClosedOrder } from "./exchange";
+import {
+  closedCounters,
+  detailsOf,
+  nextSequence,
+  placedAt,
+  places,
+  slotOf,
+  turn,
+  UNCOPIED_CLOSED_ORDERS,
+} from "./memory";
 import { copyDetails, hasHighMarket, hasTerms, isDetailed } from "./orders";
 import { ClosedOrder, ClosedRing, Details, Order } from "./records";
 
@@ -56,6 +66,7 @@ export function remember(order: Order): bool {
     closedCounters().count++;
   }
   const number = ring.first + ((ring.oldest + ring.count - 1) & last);
+  if (number < load<i32>(UNCOPIED_CLOSED_ORDERS)) saveClosedOrder(number);
   store<u16>(places.closedHashes + (number << 1), hashOf(<i64>order.clientOrderId));
   copyOrder(order, recordAt(number));
   const details = changetype<Details>(places.closedDetails + (number << 6));

@@ -38,6 +38,7 @@ import {
 } from "./memory";
 import {
   addDetails,
+  beforeChange,
   copyDetails,
   giveSlot,
   holdsPage,
@@ -125,7 +126,9 @@ function match(taker: Order, market: Market, marketId: i32, limit: i32): bool {
       if (touched != 0) publishLevel(market, marketId, 1 - side, touched);
       touched = price;
     }
-    exchange(taker, orderAt(levelAt(market, price).first), market, marketId, price);
+    const maker = levelAt(market, price).first;
+    beforeChange(maker);
+    exchange(taker, orderAt(maker), market, marketId, price);
   }
   if (touched != 0) publishLevel(market, marketId, 1 - side, touched);
   return isWhole;

@@ -27,6 +27,9 @@ const SEQUENCE: usize = 496;
 const LEDGER: usize = 504;
 const CLIENT_ORDER_ID_COUNTERS: usize = 512;
 const CLOSED_COUNTERS: usize = 520;
+/** Upper bounds of the slots that a snapshot has yet to copy; see `SlotCopier`. */
+export const UNCOPIED_ORDERS: usize = 528;
+export const UNCOPIED_CLOSED_ORDERS: usize = 532;
 /** Scratch space of read-ahead.ts, up to the first array at 1,024. */
 export const READ_AHEAD: usize = 640;
 

@@ -1,5 +1,16 @@
 // Orders and their lists.
-import { accountAt, detailsOf, nextSequence, orderAt, places, pool, slotOf, turn } from "./memory";
+import {
+  accountAt,
+  detailsOf,
+  nextSequence,
+  orderAt,
+  places,
+  pool,
+  slotOf,
+  turn,
+  UNCOPIED_ORDERS,
+} from "./memory";
+import { saveOrder } from "./exchange";
 import { PlaceOrder } from "./core-messages";
 import { Details, Order } from "./records";
 
@@ -12,6 +23,11 @@ const DETAILED = 1 << 21;
 const MARKET_SHIFT = 22;
 /** Stands in the flags for this market id and all higher ones, which are in the details. */
 const HIGH_MARKET = 1_023;
+
+/** Must be called before a command changes more of an existing slot than its links; see `SlotCopier`. */
+export function beforeChange(slot: i32): void {
+  if (slot < load<i32>(UNCOPIED_ORDERS)) saveOrder(slot);
+}
 
 export function isBuy(order: Order): bool {
   return (order.flags & 1) == 0;
@@ -141,7 +157,9 @@ export function takeSlot(): Order {
     return unused;
   }
   counters.freeCount--;
-  const order = orderAt(load<i32>(places.free + (counters.freeCount << 2)));
+  const slot = load<i32>(places.free + (counters.freeCount << 2));
+  beforeChange(slot);
+  const order = orderAt(slot);
   order.generation = max(order.generation + 1, counters.firstGeneration);
   return order;
 }

@@ -1,0 +1,149 @@
+// Copying ten million orders for a snapshot at once would stop the node for a quarter of a second. So the copy proceeds in
+// steps between commands, from the highest slot down, and a command that changes a slot below that point first saves the
+// old content. The thread that writes the snapshot puts the saved slots back, and so sees the orders of one moment.
+import type { ArrayCopier, GradualCopy } from "../../contract/context.ts";
+import type { Memory } from "../../contract/memory.ts";
+import { invariant } from "../../contract/values/invariant.ts";
+
+/** Array with the same number of words for each slot. It may end before the last slot. */
+export interface SlotColumn {
+  readonly words: number;
+  /** Returns the array, which a longer one may have replaced. */
+  array(): Int32Array;
+}
+
+export interface SlotsCopy {
+  /** A copy of each column. A slot that is in `saved` may have later content here. */
+  readonly columns: readonly { readonly words: number; readonly ints: Int32Array }[];
+  /** Pages of entries: a slot, and its old words of each column. Slot 0 ends a page. */
+  readonly saved: Int32Array[];
+}
+
+const PAGE_ENTRIES = 4_096;
+
+/** Copies arrays by slot as they are at one moment, while commands go on changing them. */
+export class SlotCopier {
+  /** Upper bound of the slots that are yet to be copied, exclusive; 0 without a copy. The core reads it too. */
+  private readonly uncopied: Int32Array;
+  private running: RunningCopy | undefined;
+
+  /** @param name name by which compiled code finds the bound */
+  constructor(memory: Memory, name: string) {
+    this.uncopied = memory.ints(1, name);
+  }
+
+  /**
+   * Must be called before any change of what a snapshot has of a slot. The links of its lists are not part of that.
+   * Hot path.
+   */
+  beforeChange(slot: number): void {
+    if (slot < this.uncopied[0]) this.running!.save(slot);
+  }
+
+  /**
+   * Copies the slots below `end`: in steps if the copier has `later`, and otherwise at once. A copy in steps ends an
+   * unfinished one.
+   */
+  copy(columns: readonly SlotColumn[], end: number, { isEstimate, later }: ArrayCopier): SlotsCopy {
+    const running = new RunningCopy(columns, isEstimate === true ? 0 : end);
+    if (later === undefined) running.step(Infinity);
+    else {
+      this.follow(running);
+      later({
+        buffers: running.buffers,
+        step: (bytes) => {
+          invariant(this.running === running);
+          const isComplete = running.step(bytes);
+          this.follow(isComplete ? undefined : running);
+          return isComplete;
+        },
+      });
+    }
+    return running.copied;
+  }
+
+  private follow(running: RunningCopy | undefined): void {
+    this.running = running;
+    this.uncopied[0] = running?.end ?? 0;
+  }
+}
+
+/** Puts the saved slots back into a complete copy. @returns the array of each column */
+export function arraysOf({ columns, saved }: SlotsCopy): Int32Array[] {
+  for (const page of saved) {
+    for (let at = 0; at < page.length && page[at] !== 0;) {
+      const slot = page[at++];
+      for (const { words, ints } of columns) {
+        if (slot * words < ints.length) ints.set(page.subarray(at, at + words), slot * words);
+        at += words;
+      }
+    }
+  }
+  return columns.map(({ ints }) => ints);
+}
+
+class RunningCopy implements GradualCopy {
+  readonly copied: SlotsCopy;
+  readonly buffers: ArrayBuffer[] = [];
+  private readonly slotWords: number;
+  /** A bit for each slot that is saved. */
+  private readonly isSaved: Int32Array;
+  private page: Int32Array = new Int32Array(0);
+  private pageEnd = 0;
+
+  /** @param end upper bound of the slots that are yet to be copied, exclusive */
+  constructor(
+    private readonly columns: readonly SlotColumn[],
+    public end: number,
+  ) {
+    const copies = columns.map((column) => {
+      const { length } = column.array();
+      return {
+        words: length === 0 ? 0 : column.words,
+        ints: this.take(Math.min(length, end * column.words)),
+      };
+    });
+    this.copied = { columns: copies, saved: [] };
+    this.slotWords = copies.reduce((sum, { words }) => sum + words, 0);
+    this.isSaved = new Int32Array((end + 31) >> 5);
+  }
+
+  step(bytes: number): boolean {
+    const first = Math.max(0, this.end - Math.ceil(bytes / (4 * this.slotWords)));
+    for (const [nth, { words, ints }] of this.copied.columns.entries()) {
+      const [from, to] = [first * words, Math.min(this.end * words, ints.length)];
+      if (from < to) ints.set(this.columns[nth].array().subarray(from, to), from);
+    }
+    this.end = first;
+    return first === 0;
+  }
+
+  /** Saves a slot beside the others, because each first write to a page of the copy would wait for the system. */
+  save(slot: number): void {
+    const bit = 1 << (slot & 31);
+    if (slot === 0 || (this.isSaved[slot >> 5] & bit) !== 0) return;
+    this.isSaved[slot >> 5] |= bit;
+    if (this.pageEnd === this.page.length) {
+      this.page = this.take(PAGE_ENTRIES * (1 + this.slotWords));
+      this.pageEnd = 0;
+      this.copied.saved.push(this.page);
+    }
+    const { page } = this;
+    let at = this.pageEnd;
+    page[at++] = slot;
+    for (let nth = 0; nth < this.columns.length; nth++) {
+      const { words } = this.copied.columns[nth];
+      const ints = this.columns[nth].array();
+      const from = slot * words;
+      if (from < ints.length) for (let n = 0; n < words; n++) page[at + n] = ints[from + n];
+      at += words;
+    }
+    this.pageEnd = at;
+  }
+
+  private take(length: number): Int32Array {
+    const ints = new Int32Array(length);
+    this.buffers.push(ints.buffer);
+    return ints;
+  }
+}
