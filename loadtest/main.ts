@@ -254,6 +254,7 @@ program
   .option("--seconds <n>", "how long each build's nodes are measured in each order", seconds, 5)
   .option("--markets <n>", "number of markets", integer(1, 200), 100)
   .option("--accounts <n>", "number of accounts, each funded with all assets", integer(1, 10_000), 1_000)
+  .option("--live-orders <n>", "open orders of large-book; default: a million", integer(100_000, 16_000_000))
   .option("--json", "print the results as JSON")
   .action(async (commit: string | undefined, options: AgainstOptions & Output) => {
     const report = await measureAgainst(commit, options, tell);

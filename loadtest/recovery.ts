@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
 import type { NodeStatus } from "@lockstep/cluster/client/admin-messages";
 import type { SnapshotFacts } from "@lockstep/cluster/snapshots/snapshot-tasks";
@@ -9,10 +10,11 @@ import type { Bench, FiguresOf, Report } from "./bench/bench.ts";
 import { machineLine } from "./bench/machine.ts";
 import { drawLap } from "./orders/market-orders.ts";
 import { OrderFlow, type TradingVenue } from "./orders/order-flow.ts";
-import { residentBytesOf } from "./bench/process-usage.ts";
+import { readProcessUsage, residentBytesOf } from "./bench/process-usage.ts";
 import { thousands } from "./bench/report.ts";
 import { RunGenerator } from "./bench/run-generator.ts";
 import { table } from "./bench/table.ts";
+import { PROJECT } from "./workplace.ts";
 
 export interface RecoveryOptions {
   /** Numbers of live orders; one node after the other is measured with each. */
@@ -28,7 +30,7 @@ export interface RecoveryReport extends Report<RecoveryOptions> {
   readonly recoveries: readonly Recovery[];
 }
 
-interface Recovery {
+export interface Recovery {
   readonly liveOrders: number;
   /** Snapshot taken because it was due, while commands were applied. */
   readonly due: SnapshotFacts;
@@ -36,6 +38,8 @@ interface Recovery {
   readonly onDemand: SnapshotFacts;
   /** Speed of the commands behind the snapshots, with full books. */
   readonly commandsPerSecond: number;
+  /** CPU time of the node's threads for each of these commands. */
+  readonly commandCpuNs: number;
   /** Most memory of the node before the kill, with the threads for snapshots and history. */
   readonly residentBytesMax: number;
   readonly restart: Restart;
@@ -44,7 +48,9 @@ interface Recovery {
 interface Restart {
   /** Time from the start of the process until it answers. */
   readonly seconds: number;
-  /** Part of it from reading the snapshot's file until the state's hash is compared. */
+  /** CPU time of the node until then. */
+  readonly cpuSeconds: number;
+  /** Part of `seconds` from reading the snapshot's file until the state's hash is compared. */
   readonly loadSeconds: number;
   readonly replaySeconds: number;
   readonly replayedCommands: number;
@@ -84,17 +90,21 @@ export async function measureRecovery(
 /**
  * Measures one node with its gateway, log and snapshots in a process. It fills the books; a snapshot falls due while
  * commands are applied; then come further commands, a kill -9, and a start.
+ *
+ * @param build directory of the node's build
  */
-async function measureOne(
+export async function measureOne(
   liveOrders: number,
-  options: RecoveryOptions,
+  options: Omit<RecoveryOptions, "liveOrders">,
   { workplace, tell }: Bench,
+  build: string = PROJECT,
 ): Promise<Recovery> {
   const { commands, markets, accounts, nodeFlags } = options;
   // The first snapshot falls due when the books are full.
   const setUpCommands = accounts * (sharesOf(options) + 2) + 2 * markets;
   const dueAt = Math.max(commands, setUpCommands + liveOrders + Math.floor(commands / 4));
-  const program = { ...snapshotNode(dueAt), readySeconds: SECONDS_MAX };
+  const node = snapshotNode(dueAt);
+  const program = { ...node, script: join(build, node.script as string), readySeconds: SECONDS_MAX };
   const cluster = await startCluster(workplace, 1, nodeFlags, program);
   const client = cluster.client();
   tell(`opening ${markets} markets and funding ${accounts} accounts`);
@@ -115,18 +125,24 @@ async function measureOne(
   const room = 2 * dueAt - onDemand.position - 1;
   const count = Math.min(commands, room);
   const beganMs = performance.now();
+  const cpuSeconds = cpuSecondsOf(cluster);
   await send(count);
   const commandsPerSecond = (1_000 * count) / (performance.now() - beganMs);
+  const commandCpuNs = (1e9 * (cpuSecondsOf(cluster) - cpuSeconds)) / count;
   const before = await statusOf(client);
   client.stop();
   const residentBytesMax = residentBytesOf(cluster.programOf(1).pid, "VmHWM");
   await cluster.kill(1);
   const restart = await measureStart(cluster, before);
   await cluster.stop(); // The next node has the machine to itself.
-  return { liveOrders, due, onDemand, commandsPerSecond, residentBytesMax, restart };
+  return { liveOrders, due, onDemand, commandsPerSecond, commandCpuNs, residentBytesMax, restart };
 }
 
-function sharesOf({ markets, accounts }: RecoveryOptions): number {
+function cpuSecondsOf(cluster: ClusterProcesses): number {
+  return readProcessUsage(cluster.programOf(1).pid)?.cpuSeconds ?? NaN;
+}
+
+function sharesOf({ markets, accounts }: Pick<RecoveryOptions, "markets" | "accounts">): number {
   return Math.min(markets, Math.floor(BALANCES_MAX / accounts));
 }
 
@@ -134,6 +150,7 @@ async function measureStart(cluster: ClusterProcesses, before: NodeStatus): Prom
   const beganMs = performance.now();
   await cluster.startNodes(1);
   const seconds = (performance.now() - beganMs) / 1_000;
+  const cpuSeconds = cpuSecondsOf(cluster);
   const residentBytes = residentBytesOf(cluster.programOf(1).pid);
   const greeting = cluster.outputOf(1);
   const line = greeting.split("\n").find((each) => each.includes("the state is recovered"));
@@ -147,6 +164,7 @@ async function measureStart(cluster: ClusterProcesses, before: NodeStatus): Prom
   if ((after?.appliedPosition ?? 0) < before.appliedPosition) throw new Error("the node lost commands");
   return {
     seconds,
+    cpuSeconds,
     loadSeconds: loadSeconds!,
     replaySeconds: replaySeconds!,
     replayedCommands: position! - snapshotPosition!,
@@ -196,11 +214,17 @@ export function recoveryText({ machine, options, recoveries }: RecoveryReport): 
     `method     one node (log, sync before ack, gateway, snapshots) in a process, the generator in another;`,
     `           live orders in ${thousands(options.markets)} markets of ${sharesOf(options)} shares, ${thousands(options.accounts)} accounts;`,
     `           then 60 % adds, 30 % cancels, 10 % takers; about ${thousands(options.commands)} commands after the last snapshot.`,
-    `pause      how long the apply thread pauses for the copy; another thread does the rest while commands continue`,
+    `pause      the longest pause of the apply thread for the copy; another thread does the rest while commands continue`,
     `restart    from the start of the process until it serves, after kill -9: the snapshot, with its hash compared; the log after it;`,
     `           the runtime, the verification of the log, the gateway`,
     `memory     after the restart; the most before it, with the threads for snapshots and history, and mapped files`,
     "",
+    recoveryTables(recoveries),
+  ].join("\n");
+}
+
+export function recoveryTables(recoveries: readonly Recovery[]): string {
+  return [
     table(
       ["live orders", "snapshot", "position", "pause", "until it counts", "size", "state hash"],
       recoveries.flatMap(({ liveOrders, due, onDemand }) => [

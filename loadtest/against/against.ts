@@ -5,6 +5,7 @@ import { table } from "../bench/table.ts";
 import { PROJECT } from "../workplace.ts";
 import { clientRound } from "./client-turns.ts";
 import { engineRound } from "./engine-turns.ts";
+import { largeBookRounds } from "./large-book-turns.ts";
 import { nodeRound } from "./node-turns.ts";
 import { buildOf, hasClient, LAST_RELEASE } from "./released-build.ts";
 import { socketRound } from "./socket-turns.ts";
@@ -23,6 +24,8 @@ export interface AgainstOptions {
   /** Markets and accounts of `binary`. */
   readonly markets: number;
   readonly accounts: number;
+  /** Open orders of `large-book`. */
+  readonly liveOrders?: number;
   /** Names of the loads; by default `DEFAULT_LOADS`. */
   readonly loads?: readonly string[];
 }
@@ -44,7 +47,9 @@ const loads: Readonly<Record<string, (builds: Builds, options: AgainstOptions) =
   "custom-field": (builds, options) =>
     nodeRound(builds, { ...options, nodes: 1, cost: "clock", variant: "custom-field" }),
 };
-export const againstLoads: readonly string[] = Object.keys(loads);
+/** Load that compares several costs. */
+const LARGE_BOOK = "large-book";
+export const againstLoads: readonly string[] = [...Object.keys(loads), LARGE_BOOK];
 const DEFAULT_LOADS = ["matching", "binary", "peak", "latency", "steady", "client", "start", "help"];
 
 export interface Comparison {
@@ -79,6 +84,10 @@ export async function measureAgainst(
       onProgress(`${commit} has no client library: that load is left out`);
       continue;
     }
+    if (name === LARGE_BOOK) {
+      comparisons.push(...(await compareLargeBooks(builds, options, onProgress)));
+      continue;
+    }
     const rounds: Round[] = [];
     for (let round = 0; round < options.rounds; round++) {
       onProgress(`${name}, round ${round + 1} of ${options.rounds}`);
@@ -90,6 +99,20 @@ export async function measureAgainst(
   }
   const isSlower = comparisons.some(({ ratio }) => ratio > RATIO_MAX);
   return { load: "against", machine, options, commit, comparisons, isSlower };
+}
+
+async function compareLargeBooks(
+  builds: Builds,
+  { liveOrders = 1_000_000, rounds: count }: AgainstOptions,
+  onProgress: (what: string) => void,
+): Promise<Comparison[]> {
+  const rounds: Record<string, Round>[] = [];
+  for (let round = 0; round < count; round++) {
+    onProgress(`${LARGE_BOOK}, round ${round + 1} of ${count}`);
+    rounds.push(await largeBookRounds(builds, liveOrders, round, onProgress));
+  }
+  const roundsOf = (cost: string): Round[] => rounds.map((round) => round[cost]);
+  return Object.keys(rounds[0]).map((cost) => compared(`${LARGE_BOOK}: ${cost}`, roundsOf(cost)));
 }
 
 async function patiently(measure: () => Promise<Round>, onProgress: (what: string) => void): Promise<Round> {
@@ -123,6 +146,7 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
     "           latency, steady: median latency and CPU time of a node, at 1,000 commands a second on three nodes.",
     "           start, help: time until a node is ready, and until the CLI ends. fix, ws: CPU time of a node.",
     "           partitions, custom-field: wall time for a command, on one node.",
+    "           large-book: `recovery` with one build after the other; its peak memory is in bytes.",
     "",
     table(
       ["", `${commit} ns`, "this build ns", "ratio", "lowest", "highest"],
