@@ -18,7 +18,7 @@ export function bySequence(fields: Pick<OrderFields, "sequence">, unsorted: Int3
   let to: Keyed = { slots: new Int32Array(length), keys: new Int32Array(length) };
   for (let unit = 1, highest = 1; unit <= highest; unit *= KEY_RANGE) {
     highest = readKeys(fields, from, unit);
-    for (let shift = 0; shift < 32 && unit * 2 ** shift <= highest; shift += DIGIT_BITS) {
+    for (let shift = 0; shift < 32 && unit * (1 << shift) <= highest; shift += DIGIT_BITS) {
       sortByDigit(from, to, shift);
       [from, to] = [to, from];
     }

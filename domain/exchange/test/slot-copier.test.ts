@@ -68,5 +68,5 @@ test("a copy that a later one has ended cannot continue", () => {
   const table = new Table();
   const [, earlier] = table.begin();
   table.begin();
-  expect(() => earlier.step(1)).toThrow();
+  expect(() => earlier.step(1)).toThrow(/invariant/i);
 });
