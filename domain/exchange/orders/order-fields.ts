@@ -1,4 +1,5 @@
 import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
+import { type SlotColumn, SlotCopier } from "./slot-copier.ts";
 
 /**
  * Flag above those of order-flags.ts, in the same word: the order has details. The highest ten bits of the
@@ -16,22 +17,16 @@ const HIGH_MARKET = 1_023;
 const ID_FACTOR = 1 << 24;
 
 /**
- * Details of an order, in the order of their words, with the units of the methods with the same names. The
- * last four are floats.
+ * Fields that snapshots have of every order, with the units of the methods with the same names. `toRow` and `fromRow` have
+ * them at these indices.
  */
-const detailNames = [
-  "executed",
-  "feeResidual",
-  "firstPrice",
-  "firstQuantity",
-  "firstExecuted",
-  "firstRemaining",
-  "fee",
-  "notional",
-  "firstNotional",
-  "expiresAt",
+// prettier-ignore
+export const rowNames = [
+  /*  0 */ "orderId", "quantity", "remaining", "executed", "account",
+  /*  5 */ "market", "flags", "price", "feeResidual", "firstPrice",
+  /* 10 */ "firstQuantity", "firstExecuted", "firstRemaining", "clientOrderId", "held",
+  /* 15 */ "fee", "notional", "firstNotional", "expiresAt", "placedAt",
 ] as const;
-export type OrderDetails = Readonly<Record<(typeof detailNames)[number], number>>;
 
 /**
  * Fields of orders, with 64 bytes for each: one cache line. Words are at (slot << 4) + n, and floats at
@@ -44,6 +39,8 @@ export type OrderDetails = Readonly<Record<(typeof detailNames)[number], number>
  *
  * Methods with literal offsets read and write the fields. They are short enough for V8 to inline. V8 would
  * load and check named constants of another module at each use.
+ *
+ * A method that changes more than a link first calls `copier.beforeChange`, or a snapshot would get the later value.
  */
 export abstract class OrderFields {
   /** Number of slots. */
@@ -52,12 +49,14 @@ export abstract class OrderFields {
   protected floats: Float64Array;
   protected detailInts: Int32Array;
   protected detailFloats: Float64Array;
+  protected readonly copier: SlotCopier;
 
-  /** @param names names by which compiled code finds the orders and their details */
+  /** @param names names by which compiled code finds the orders, their details and the progress of their copy */
   constructor(
     protected readonly memory: Memory = heap,
-    private readonly names: readonly [string, string] = ["orders", "details"],
+    private readonly names: readonly [string, string, string] = ["orders", "details", "uncopiedOrders"],
   ) {
+    this.copier = new SlotCopier(memory, names[2]);
     this.ints = memory.ints(this.slots << 4, this.names[0]);
     this.floats = floatsOf(this.ints);
     this.detailInts = memory.ints(this.slots << 4, this.names[1]);
@@ -79,6 +78,7 @@ export abstract class OrderFields {
     clientOrderId: number,
     held: number,
   ): void {
+    this.copier.beforeChange(slot);
     const { ints, floats } = this;
     const word = slot << 4;
     const float = slot << 3;
@@ -119,6 +119,7 @@ export abstract class OrderFields {
     return this.ints[(slot << 4) + 3];
   }
   setRemaining(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     this.ints[(slot << 4) + 3] = value;
   }
   account(slot: number): number {
@@ -129,6 +130,7 @@ export abstract class OrderFields {
     return this.ints[(slot << 4) + 5] & FLAGS_MASK;
   }
   setFlags(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     const at = (slot << 4) + 5;
     this.ints[at] = (this.ints[at] & ~FLAGS_MASK) | value;
   }
@@ -141,6 +143,7 @@ export abstract class OrderFields {
     return this.ints[(slot << 4) + 6];
   }
   setGeneration(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     this.ints[(slot << 4) + 6] = value;
   }
   /** Returns the total quantity in lots, as placed or last amended. */
@@ -176,6 +179,7 @@ export abstract class OrderFields {
     return this.floats[(slot << 3) + 6];
   }
   setHeld(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     this.floats[(slot << 3) + 6] = value;
   }
   /** Returns the priority of an open order; for a closed order, its place in the order of closing. */
@@ -183,6 +187,7 @@ export abstract class OrderFields {
     return this.floats[(slot << 3) + 7];
   }
   setSequence(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     this.floats[(slot << 3) + 7] = value;
   }
 
@@ -265,11 +270,13 @@ export abstract class OrderFields {
     return this.ints[(slot << 4) + 9];
   }
   setCloseReason(slot: number, value: number): void {
+    this.copier.beforeChange(slot);
     this.ints[(slot << 4) + 9] = value;
   }
 
   /** Stores the current figures as the first reply, for repeated requests. */
   noteAnswer(slot: number): void {
+    this.copier.beforeChange(slot);
     const { ints, detailInts, detailFloats } = this;
     const word = slot << 4;
     if (!this.isDetailed(slot)) {
@@ -306,6 +313,7 @@ export abstract class OrderFields {
    * is in no list.
    */
   copyClosed(slot: number, from: OrderFields, source: number): void {
+    this.copier.beforeChange(slot);
     const { ints, floats } = this;
     const word = slot << 4;
     const float = slot << 3;
@@ -331,22 +339,68 @@ export abstract class OrderFields {
     for (let n = 3; n < 7; n++) this.detailFloats[(slot << 3) + n] = detailFloats[(source << 3) + n];
   }
 
-  /** Restores the details of an order from a snapshot. Cold path, but a start calls it millions of times. */
-  restoreDetails(slot: number, details: OrderDetails): void {
-    const { executed, feeResidual, firstExecuted, fee, notional, firstNotional, expiresAt } = details;
-    const isUntouched = executed === 0 && feeResidual === 0 && firstExecuted === 0 && expiresAt === 0;
-    const isUnpaid = fee === 0 && notional === 0 && firstNotional === 0;
-    const { firstPrice, firstQuantity, firstRemaining } = details;
-    const isFirst = firstPrice === this.price(slot) && firstQuantity === this.quantity(slot);
-    if (isUntouched && isUnpaid && isFirst && firstRemaining === firstQuantity) return;
-    this.detail(slot);
-    for (let n = 0; n < 6; n++) this.detailInts[(slot << 4) + n] = details[detailNames[n]];
-    for (let n = 6; n < 10; n++) this.detailFloats[(slot << 3) + n - 3] = details[detailNames[n]];
+  /**
+   * Puts the fields of `rowNames` into a row, for a snapshot. It reads the arrays itself: V8 does not inline twenty
+   * methods, and boxes the floats that they return. With rows and a sort by 32-bit keys, two million orders load in
+   * 12 % less time, and hash in 22 % less.
+   */
+  toRow(slot: number, row: Float64Array): void {
+    const { ints, floats, detailInts, detailFloats } = this;
+    const word = slot << 4;
+    const float = slot << 3;
+    const isDetailed = (ints[word + 5] & DETAILED) !== 0;
+    row[0] = ints[word + 6] * ID_FACTOR + this.idSlot(slot);
+    row[1] = ints[word + 7];
+    row[2] = this.remaining(slot);
+    row[3] = isDetailed ? detailInts[word] : 0;
+    row[4] = ints[word + 4];
+    row[5] = this.market(slot);
+    row[6] = ints[word + 5] & FLAGS_MASK;
+    row[7] = ints[word + 2];
+    row[8] = isDetailed ? detailInts[word + 1] : 0;
+    row[9] = isDetailed ? detailInts[word + 2] : ints[word + 2];
+    row[10] = isDetailed ? detailInts[word + 3] : ints[word + 7];
+    row[11] = isDetailed ? detailInts[word + 4] : 0;
+    row[12] = isDetailed ? detailInts[word + 5] : ints[word + 7];
+    row[13] = floats[float + 5];
+    row[14] = this.held(slot);
+    for (let n = 0; n < 4; n++) row[15 + n] = isDetailed ? detailFloats[float + 3 + n] : 0;
+    row[19] = this.placedAt(slot);
+  }
+
+  /** Reverses `toRow`, except for the id. The order is in no list yet. */
+  fromRow(slot: number, row: Float64Array): void {
+    this.place(slot, row[4], row[5], row[6], row[7], row[1], row[13], row[14]);
+    this.ints[(slot << 4) + 3] = row[2];
+    this.setPlacedAt(slot, row[19]);
+    const isUntouched = row[3] === 0 && row[8] === 0 && row[11] === 0 && row[18] === 0;
+    const isUnpaid = row[15] === 0 && row[16] === 0 && row[17] === 0;
+    if (isUntouched && isUnpaid && row[9] === row[7] && row[10] === row[1] && row[12] === row[1]) return;
+    const { ints, detailInts, detailFloats } = this;
+    const word = slot << 4;
+    ints[word + 5] |= DETAILED;
+    detailInts[word] = row[3];
+    for (let n = 1; n < 6; n++) detailInts[word + n] = row[7 + n];
+    for (let n = 0; n < 4; n++) detailFloats[(slot << 3) + 3 + n] = row[15 + n];
+  }
+
+  /** Saves a slot for a snapshot that has yet to copy it. For the core, which changes slots itself. */
+  beforeChange(slot: number): void {
+    this.copier.beforeChange(slot);
   }
 
   /** Marks the slot as free. */
   protected vacate(slot: number): void {
+    this.copier.beforeChange(slot);
     this.ints[(slot << 4) + 5] = 0;
+  }
+
+  /** Lists the arrays of the fields and of the details, for a copy. */
+  protected columns(): SlotColumn[] {
+    return [
+      { words: 16, array: () => this.ints },
+      { words: 16, array: () => this.detailInts },
+    ];
   }
 
   protected grow(slots: number): void {
@@ -367,6 +421,7 @@ export abstract class OrderFields {
 
   /** Gives the order details before one of them, or a field that they follow from, is written. */
   private detail(slot: number): void {
+    this.copier.beforeChange(slot);
     if (!this.isDetailed(slot)) this.writeDetails(slot);
   }
 
