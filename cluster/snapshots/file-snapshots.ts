@@ -302,6 +302,7 @@ export class FileSnapshots implements SnapshotStore {
     clearTimeout(this.turnTimer);
     this.worker = undefined;
     this.task = undefined;
+    this.gradual?.stop();
     this.gradual = undefined;
     void worker?.terminate(); // This also frees all memory of the thread.
   }
