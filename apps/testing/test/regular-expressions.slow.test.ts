@@ -61,9 +61,12 @@ const SETTINGS = { randomSeed: 1, timeout: 60_000 };
 
 async function faultsOf(patterns: readonly Pattern[]): Promise<string[]> {
   const faults: string[] = [];
+  const results = new Map<string, ReturnType<typeof check>>();
   for (const { place, source, flags } of patterns) {
     if (!/[*+{]/.test(source)) continue; // Nothing repeats.
-    const result = await check(source, flags, SETTINGS);
+    const key = `${source}/${flags}`;
+    if (!results.has(key)) results.set(key, check(source, flags, SETTINGS));
+    const result = await results.get(key)!;
     if (result.status === "safe") continue;
     const fault = result.status === "vulnerable" ? result.complexity.summary : result.error.kind;
     faults.push(`${place}: /${source}/ is ${fault}`);
