@@ -134,7 +134,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/exchange/orders/order-terms.ts": "feaccfd77204 25289aabc8bb",
   "domain/exchange/orders/orders.ts": "5a5f4ea52aea d71ea6661f9a",
   "domain/exchange/orders/sequence-order.ts": "d91ccc8339fd 8bb48ea5fdce",
-  "domain/exchange/orders/slot-copier.ts": "861f18ea2c8a 4f35c10b7d8a",
+  "domain/exchange/orders/slot-copier.ts": "ad5eedf413c9 9c23fcd4447b",
   "domain/exchange/orders/unfilled-orders.ts": "1a9da05c7e7e 799b72827dca",
   "domain/exchange/output/market-data.ts": "4e859f6ce538 db8ac51e2908",
   "domain/exchange/output/message-layout.ts": "ea0556c7b26f 48d641a82390",

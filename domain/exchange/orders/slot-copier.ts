@@ -23,7 +23,9 @@ const PAGE_ENTRIES = 4_096;
 
 /** Copies arrays by slot as they are at one moment, while commands go on changing them. */
 export class SlotCopier {
-  /** Upper bound of the slots that are yet to be copied, exclusive; 0 without a copy. The core reads it too. */
+  /** Upper bound of the slots that are yet to be copied, exclusive; 0 without a copy. */
+  private uncopiedEnd = 0;
+  /** The same for the core. Reading it here would cost each command a cache line. */
   private readonly uncopied: Int32Array;
   private running: RunningCopy | undefined;
 
@@ -37,7 +39,7 @@ export class SlotCopier {
    * Hot path.
    */
   beforeChange(slot: number): void {
-    if (slot < this.uncopied[0]) this.running!.save(slot);
+    if (slot < this.uncopiedEnd) this.running!.save(slot);
   }
 
   /**
@@ -64,7 +66,7 @@ export class SlotCopier {
 
   private follow(running: RunningCopy | undefined): void {
     this.running = running;
-    this.uncopied[0] = running?.end ?? 0;
+    this.uncopied[0] = this.uncopiedEnd = running?.end ?? 0;
   }
 }
 
