@@ -101,6 +101,7 @@ class Subscriber {
       return this.#lastId;
     });
     await this.drain();
+    await this.drain(); // The gateway repeats the query of a rejected snapshot.
     return channels.filter((channel, at) => {
       const isRefused = this.received.some(({ type, id }) => type === "error" && id === ids[at]);
       return !isRefused || this.dataOf(channel).length > 0;
