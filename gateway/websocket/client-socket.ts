@@ -207,8 +207,9 @@ export class ClientSocket implements AtTurnEnd {
     if (!this.isSlow) return;
     if (this.#socket.writableLength > this.#limits.clientQueueBytesMax) {
       this.close(CloseCode.SlowReader, "SLOW_READER");
-    } else if (!this.#isPaused) {
-      // The gateway stops reading from a client that does not read its answers.
+    } else if (!this.#isPaused && this.#socket.writableNeedDrain) {
+      // The gateway stops reading from a client that does not read its answers. Only `drain` ends that, and a socket
+      // emits none below its own high-water mark, which may be above ours.
       this.#isPaused = true;
       this.#webSocket.pause();
     }
