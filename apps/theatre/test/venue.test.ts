@@ -66,26 +66,45 @@ test("texts and pictures belong to all dates of a show, by its name", () => {
   expect(venue.pictureOf("Tosca")).toBeUndefined();
 });
 
-test("a font in the folder prints the tickets, for alphabets that the usual font lacks", async () => {
-  const slanted = "@fontsource/dejavu-sans/files/dejavu-sans-latin-400-italic.woff";
-  const font = readFileSync(createRequire(import.meta.url).resolve(slanted));
-  const { name, colour, printedFont } = venueOf({ "font.woff": font });
-  const ticket = {
-    show: "学生",
-    when: "",
-    startsAt: 0,
-    hall: "",
-    place: "",
-    facts: [],
-    code: "1",
-    ticketId: "1",
-  };
-  const fontsOf = async (venue: Letterhead): Promise<string[]> =>
-    (await ticketDocument(venue, [ticket])).toString("latin1").match(/\+DejaVuSans[\w-]*/g)!;
-  expect(new Set(await fontsOf({ name, colour, font: printedFont }))).toEqual(
-    new Set(["+DejaVuSans-Oblique"]),
+const TICKET = {
+  show: "学生",
+  when: "",
+  startsAt: 0,
+  hall: "",
+  place: "",
+  facts: [],
+  code: "1",
+  ticketId: "1",
+};
+
+const dejaVu = (style: string): Buffer =>
+  readFileSync(
+    createRequire(import.meta.url).resolve(`@fontsource/dejavu-sans/files/dejavu-sans-latin-${style}.woff`),
   );
+
+async function fontsOf(venue: Letterhead): Promise<Set<string>> {
+  return new Set((await ticketDocument(venue, [TICKET])).toString("latin1").match(/\+DejaVuSans[\w-]*/g));
+}
+
+test("a font in the folder prints the tickets, for alphabets that the usual font lacks, until it is replaced", async () => {
+  const { name, colour, printedFont: font } = venueOf({ "font.woff": dejaVu("400-italic") });
+  expect(await fontsOf({ name, colour, font })).toEqual(new Set(["+DejaVuSans-Oblique"]));
   expect(await fontsOf({ name, colour })).toContain("+DejaVuSans-Bold");
+  writeFileSync(font!, dejaVu("700-italic"));
+  expect(await fontsOf({ name, colour, font })).toEqual(new Set(["+DejaVuSans-BoldOblique"]));
+});
+
+test("a ticket does not depend on those that were printed before it", async () => {
+  const printLast = async (...shows: string[]): Promise<string[]> => {
+    const { name, colour, printedFont: font } = venueOf({ "font.woff": dejaVu("400-normal") });
+    let text = "";
+    for (const show of shows) {
+      text = (await ticketDocument({ name, colour, font }, [{ ...TICKET, show }])).toString("latin1");
+    }
+    return text.match(/stream\n.*?endstream/gs)!; // The rest has the time.
+  };
+  // The glyph of ř is composed of that of r, and two texts share the glyph of the ligature.
+  expect(await printLast("Dvořák ﬁ", "Carmen fi")).toEqual(await printLast("Carmen fi"));
 });
 
 test("amounts and numbers of people are written as in each language", () => {
