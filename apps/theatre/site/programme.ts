@@ -122,7 +122,10 @@ export class Programme {
   /** @throws RejectedError UNKNOWN_SHOW */
   performance(showId: number): Promise<Performance> {
     return this.#recall(`show ${showId}`, FRESH_MS, async () => {
-      const show = await this.#office.query("ticketing.show", { showId }, LOCAL);
+      // A follower may lag behind the show's creation, so only the cluster can call it unknown.
+      const show =
+        (await unlessUnknown(this.#office.query("ticketing.show", { showId }, LOCAL))) ??
+        (await this.#office.query("ticketing.show", { showId }));
       const { chartId } = show;
       const hall = await this.#recall(`hall ${chartId}`, FRESH_MS, () =>
         this.#office.query("ticketing.chart", { chartId }, LOCAL),
