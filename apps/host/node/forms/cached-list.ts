@@ -4,6 +4,10 @@ import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gatew
 
 const AGE_MS_MAX = 1_000;
 
+/** Places to get a list from, each fresher and slower than the one before. */
+const SOURCES = ["cache", "node", "cluster"] as const;
+type Source = (typeof SOURCES)[number];
+
 /** The lists that a gateway has loaded since a moment. */
 interface Generation {
   readonly atMs: number;
@@ -40,13 +44,13 @@ export class CachedList<List> {
     return generation.lists.get(this) as Promise<List>;
   }
 
-  /** Returns the first list that passes a test: the cached one, the node's present one, or else the cluster's. */
-  async passing(test: (list: List) => boolean, ageMs: number = AGE_MS_MAX): Promise<List> {
-    const list = await this.youngerThan(ageMs);
-    if (test(list)) return list;
-    if (ageMs > 0) return this.passing(test, 0);
-    await this.#cluster.query(ANONYMOUS, this.#listedBy);
-    return this.youngerThan(0);
+  /** Returns the first list that passes a test, or else the cluster's. */
+  async passing(test: (list: List) => boolean): Promise<List> {
+    for (const source of SOURCES.slice(0, -1)) {
+      const list = await this.#from(source);
+      if (test(list)) return list;
+    }
+    return this.#from("cluster");
   }
 
   /**
@@ -58,20 +62,13 @@ export class CachedList<List> {
     field: string,
     name: string | number,
     search: (list: List) => Thing,
-    ageMs: number = AGE_MS_MAX,
+    sources: readonly Source[] = SOURCES,
   ): Promise<Thing> {
-    const has = (list: List): boolean => {
-      try {
-        search(list);
-        return true;
-      } catch {
-        return false;
-      }
-    };
-    const list = await this.passing(has, ageMs);
+    const list = await this.#from(sources[0]);
     try {
       return search(list);
     } catch (error) {
+      if (sources.length > 1) return this.find(field, name, search, sources.slice(1));
       const { code, message } = error as LockstepError;
       const title = "The service refused the request";
       throw new RejectedError(problemBody(code, 404, title, `${message}.`, { field, value: name }));
@@ -80,6 +77,11 @@ export class CachedList<List> {
 
   /** Like `find`, in a list that is loaded now. */
   findAnew<Thing>(field: string, name: string | number, search: (list: List) => Thing): Promise<Thing> {
-    return this.find(field, name, search, 0);
+    return this.find(field, name, search, SOURCES.slice(1));
+  }
+
+  async #from(source: Source): Promise<List> {
+    if (source === "cluster") await this.#cluster.query(ANONYMOUS, this.#listedBy);
+    return this.youngerThan(source === "cache" ? AGE_MS_MAX : 0);
   }
 }

@@ -71,8 +71,8 @@ export const system: SystemSimulation = {
       edits: [
         {
           module: "/forms/cached-list.js",
-          from: "await this.#cluster.query(ANONYMOUS, this.#listedBy);",
-          to: "",
+          from: 'source === "cluster"',
+          to: "false",
         },
       ],
     },
