@@ -128,7 +128,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/exchange/orders/closed-records.ts": "d8d5ad391273 28c3e6b428d3",
   "domain/exchange/orders/fees.ts": "38071ea1e37a fa3072fa79be",
   "domain/exchange/orders/order-conditions.ts": "20880d225d36 70ad7944c90d",
-  "domain/exchange/orders/order-fields.ts": "5ccdfbe773b6 128ed7e639df",
+  "domain/exchange/orders/order-fields.ts": "a168da1d3a0a d711ddc42abe",
   "domain/exchange/orders/order-flags.ts": "5166f8c4c4c5 527b8c56d74c",
   "domain/exchange/orders/order-pool.ts": "265494b374ef cfca070c13bd",
   "domain/exchange/orders/order-terms.ts": "feaccfd77204 25289aabc8bb",

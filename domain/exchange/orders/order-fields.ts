@@ -373,6 +373,10 @@ export abstract class OrderFields {
     this.place(slot, row[4], row[5], row[6], row[7], row[1], row[13], row[14]);
     this.ints[(slot << 4) + 3] = row[2];
     this.setPlacedAt(slot, row[19]);
+    this.detailsFromRow(slot, row);
+  }
+
+  private detailsFromRow(slot: number, row: Float64Array): void {
     const isUntouched = row[3] === 0 && row[8] === 0 && row[11] === 0 && row[18] === 0;
     const isUnpaid = row[15] === 0 && row[16] === 0 && row[17] === 0;
     if (isUntouched && isUnpaid && row[9] === row[7] && row[10] === row[1] && row[12] === row[1]) return;
@@ -382,6 +386,17 @@ export abstract class OrderFields {
     detailInts[word] = row[3];
     for (let n = 1; n < 6; n++) detailInts[word + n] = row[7 + n];
     for (let n = 0; n < 4; n++) detailFloats[(slot << 3) + 3 + n] = row[15 + n];
+  }
+
+  /** @deprecated Use `fromRow`. */
+  restoreDetails(slot: number, details: Readonly<Partial<Record<(typeof rowNames)[number], number>>>): void {
+    this.copier.beforeChange(slot);
+    const row = new Float64Array(rowNames.length);
+    this.toRow(slot, row);
+    this.detailsFromRow(
+      slot,
+      row.map((value, at) => details[rowNames[at]] ?? value),
+    );
   }
 
   /** Saves a slot for a snapshot that has yet to copy it. For the core, which changes slots itself. */

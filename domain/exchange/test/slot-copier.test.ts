@@ -2,6 +2,7 @@ import { Random } from "@lockstep/test-kit/drawing/random";
 import { expect, test } from "vitest";
 import type { ArrayCopier, GradualCopy } from "../../contract/context.ts";
 import { heap } from "../../contract/memory.ts";
+import { OrderPool } from "../orders/order-pool.ts";
 import { arraysOf, SlotCopier, type SlotsCopy } from "../orders/slot-copier.ts";
 
 const SLOTS = 20_000;
@@ -69,4 +70,11 @@ test("a copy that a later one has ended cannot continue", () => {
   const [, earlier] = table.begin();
   table.begin();
   expect(() => earlier.step(1)).toThrow(/invariant/i);
+});
+
+test("a released program still restores the details of an order", () => {
+  const pool = new OrderPool();
+  pool.place(3, 1, 1, 0, 100, 10, 0, 0);
+  pool.restoreDetails(3, { executed: 4, fee: 7, notional: 400 });
+  expect([pool.executed(3), pool.fee(3), pool.notional(3), pool.price(3)]).toEqual([4, 7, 400, 100]);
 });
