@@ -12,7 +12,7 @@ import { SnapshotFileSink, withSnapshotFile } from "./snapshot-file.ts";
 import type { SnapshotInfo, SnapshotPlace } from "./snapshot-store.ts";
 
 /**
- * Makes one snapshot in a thread of its own, from the copy of a state or from a received file. It writes the canonical
+ * Makes snapshots in a thread of its own, each from the copy of a state or from a received file. It writes the canonical
  * state from the copy and hashes it on the way, builds the state anew from the file, and gives the file its final name
  * only when that leads to the same hash.
  */

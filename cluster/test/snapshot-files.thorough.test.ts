@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import {
   copyFileSync,
   cpSync,
@@ -13,7 +14,8 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { Worker } from "node:worker_threads";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { EMPTY_CONFIGURATION } from "../raft/configuration.ts";
 import type { FileSnapshots } from "../snapshots/file-snapshots.ts";
 import { snapshotDirectory, snapshotPath } from "../snapshots/snapshot-file.ts";
@@ -206,6 +208,28 @@ describe("a snapshot of which nothing comes", () => {
     expect(store.list).toHaveLength(1);
     await store.close();
   });
+});
+
+test("small snapshots share a thread, which ends when no more come", async () => {
+  const threads: Worker[] = [];
+  const count = (thread: Worker): void => void threads.push(thread);
+  process.on("worker", count);
+  onTestFinished(() => void process.off("worker", count));
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"], shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  const { store, reports } = opened(makeDirectory());
+  const { machine, maker, sessionId } = machineWithSession();
+  const take = async (first: number): Promise<number> => {
+    machine.apply(maker.make([{ sessionId, first, commands: [{ message: note(Note.Write, first, 1) }] }]));
+    store.take(machine, PLACE);
+    await reports.settle();
+    return threads.length;
+  };
+  expect([await take(1), await take(2)]).toEqual([1, 1]);
+  vi.advanceTimersByTime(30_000);
+  await once(threads[0]!, "exit");
+  expect([await take(3), reports.snapshots.length, reports.errors]).toEqual([2, 3, []]);
+  await store.close();
 });
 
 test("a snapshot that the disk refuses is reported once, and received the next time", async () => {
