@@ -1,5 +1,4 @@
-import { existsSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import {
   decodeExchangeReply,
@@ -13,28 +12,98 @@ import {
 import { versionOf } from "@lockstep/host/application";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
+import { LoadBalancer } from "@lockstep/test-kit/processes/load-balancer";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
-import { afterEach, expect, test } from "vitest";
+import { pause, until } from "@lockstep/test-kit/until";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { application } from "../application.ts";
 import { type SteadyRequest, SteadyRequests } from "../../host/test/steady-requests.ts";
+import { BALANCED, BalancedTrading, createKey } from "../../trading/test/balanced-trading.ts";
 
-/** Path of a compiled checkout of an earlier release. */
+/** Path of a compiled checkout of the last release. */
 const RELEASE = process.env["RELEASED_BUILD"] ?? "";
 const MAIN = "apps/exchange/dist/main.js";
-const ACCOUNTS = 5;
-const newest = String(versionOf(application));
+/** They trade in market 2, over the native protocol. */
+const NATIVE_ACCOUNTS = [4, 5, 6, 7, 8];
 
-let cluster: ClusterProcesses | undefined;
-let orders: SteadyRequests | undefined;
-afterEach(async () => {
-  await orders?.stop();
-  cluster?.stopClients();
-  await stopProcesses();
-});
+afterAll(stopProcesses);
+
+test.skipIf(RELEASE === "")(
+  "a release is upgraded under load behind HAProxy: no request fails, all nodes have one state, and each lists every trade (RELEASED_BUILD names a compiled checkout)",
+  async () => {
+    const scripts = new Map([1, 2, 3].map((nodeId) => [nodeId, resolve(RELEASE, MAIN)]));
+    const cluster = await ClusterProcesses.start(3, {
+      application,
+      program: nodeProgram((nodeId) => scripts.get(nodeId)!),
+      args: [...BALANCED, "--snapshot-commands", "2000"],
+    });
+    const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));
+    const balancer = await LoadBalancer.start("haproxy", urls);
+    const trading = new BalancedTrading(
+      balancer,
+      await createKey(cluster, [], resolve(RELEASE, "apps/cli/dist/main.js")),
+    );
+    onTestFinished(() => trading.stop());
+    await trading.start();
+    await trading.addMarket("GOLD2-EUR", NATIVE_ACCOUNTS);
+    let next = plainOrder;
+    const native = new SteadyRequests(cluster.client(), (nth) => next(nth));
+    onTestFinished(() => native.stop().finally(() => cluster.stopClients()));
+    /** The nodes' builds may differ, but between two commands their states are equal. */
+    const tradeAndCompare = async (trades: number, orders: number): Promise<void> => {
+      await Promise.all([trading.goOn(trades), native.goOn(orders)]);
+      await Promise.all([trading.finish(), native.stop()]);
+      await cluster.equalDigests();
+    };
+    await Promise.all([trading.goOn(100), native.goOn(200)]);
+
+    // The steps of docs/operating/upgrades.md, the leader last.
+    for (const nodeId of (await cluster.leaderAndFollowers()).toReversed()) {
+      expect(await balancer.command(`set server lockstep/node${nodeId} state drain`)).toBe("");
+      await pause(1);
+      expect((await cluster.terminate(nodeId)).code).toBe(0);
+      scripts.set(nodeId, MAIN);
+      await cluster.startNodes(nodeId);
+      await cluster.caughtUp(nodeId);
+      expect(await balancer.command(`set server lockstep/node${nodeId} state ready`)).toBe("");
+      await tradeAndCompare(75, 200);
+      for (const load of [trading, native]) load.resume();
+    }
+    const version = versionOf(application);
+    const where = [
+      "--client",
+      cluster.nodeIds.map((nodeId) => cluster.addressOf(nodeId)).join(),
+      "--data",
+      cluster.data,
+    ];
+    const activated = await lockstep("upgrade", "activate", `${version}`, ...where);
+    expect(activated.code, activated.stderr + activated.stdout).toBe(0);
+    expect(activated.stdout).toContain(`version ${version} is active`);
+    next = (nth) => (nth % 4 === 0 ? laterOrder(nth >> 2) : plainOrder(nth));
+    for (const nodeId of cluster.nodeIds) {
+      const isRebuilt = async (): Promise<boolean> => {
+        const history = (await cluster.status(nodeId))?.history;
+        return history !== undefined && history.remadePosition === undefined;
+      };
+      await until(isRebuilt, `node ${nodeId} has rebuilt its history`);
+    }
+    await tradeAndCompare(100, 600);
+
+    const { requests, trades, longestMs, failures, heard } = trading;
+    const listed = await Promise.all(urls.map((url) => trading.listedBy(url)));
+    console.log(
+      `${requests} requests, ${failures.length} failed, the longest took ${longestMs} ms; version ${version} is active; ` +
+        `${trades} trades, of which the nodes list ${listed.map(({ length }) => length).join(", ")} and a subscriber heard ${heard.length}`,
+    );
+    expect([...failures, ...native.failures]).toEqual([]);
+    const all = Array.from({ length: trades }, (_, at) => at + 1);
+    expect([...listed, heard]).toEqual([all, all, all, all]);
+  },
+);
 
 /** Creates orders that the first release supports: they trade with each other, and sometimes all are cancelled. */
 function plainOrder(nth: number): SteadyRequest {
-  const accountId = 2 + (nth % ACCOUNTS);
+  const accountId = NATIVE_ACCOUNTS[nth % NATIVE_ACCOUNTS.length]!;
   if (nth % 40 === 39) return request("CancelAllOrders", { accountId }, "CancelAllConfirmed");
   const isMarket = nth % 9 === 8;
   return request("PlaceOrder", {
@@ -47,7 +116,7 @@ function plainOrder(nth: number): SteadyRequest {
 
 /** Creates orders of the second version: an iceberg, a stop far from the market, a quote. */
 function laterOrder(nth: number): SteadyRequest {
-  const accountId = 2 + (nth % ACCOUNTS);
+  const accountId = NATIVE_ACCOUNTS[nth % NATIVE_ACCOUNTS.length]!;
   if (nth % 3 === 0) {
     return request("PlaceOrder", { ...order(accountId, nth), priceTicks: 100, visibleLots: 1 });
   }
@@ -56,13 +125,13 @@ function laterOrder(nth: number): SteadyRequest {
     return request("PlaceOrder", { ...order(accountId, nth), ...stop });
   }
   const prices = { bidPriceTicks: 90, bidQuantityLots: 2, offerPriceTicks: 110, offerQuantityLots: 2 };
-  return request("PlaceQuote", { accountId, marketId: 1, ...prices }, "QuotePlaced");
+  return request("PlaceQuote", { accountId, marketId: 2, ...prices }, "QuotePlaced");
 }
 
 function order(accountId: number, nth: number): object {
   return {
     accountId,
-    marketId: 1,
+    marketId: 2,
     side: nth % 2 === 0 ? Side.Buy : Side.Sell,
     type: OrderType.Limit,
     timeInForce: TimeInForce.GoodTillCancelled,
@@ -79,90 +148,4 @@ function request(name: string, fields: object, expected: string = "OrderPlaced")
     message: buffer.message(),
     onReply: (reply) => decodeExchangeReply(reply).template === expected,
   };
-}
-
-test.skipIf(RELEASE === "" || !existsSync(join(RELEASE, MAIN)))(
-  "a released exchange is upgraded while it trades: no order fails, and all nodes have one state (RELEASED_BUILD names a compiled checkout)",
-  async () => {
-    const released = resolve(RELEASE, MAIN);
-    const scripts = new Map([1, 2, 3].map((nodeId) => [nodeId, released]));
-    const processes = await ClusterProcesses.start(3, {
-      application,
-      program: nodeProgram((nodeId) => scripts.get(nodeId)!),
-      args: ["--snapshot-commands", "500"],
-    });
-    cluster = processes;
-    await setUp(processes);
-    let next = plainOrder;
-    const load = new SteadyRequests(processes.client(), (nth) => next(nth));
-    orders = load;
-    /** Between two orders: the nodes' builds differ, but their states are equal. */
-    const agree = async (): Promise<void> => {
-      await load.stop();
-      await processes.equalDigests();
-      load.resume();
-    };
-
-    await load.goOn(200);
-    for (const nodeId of [1, 2, 3]) {
-      expect((await processes.terminate(nodeId)).code).toBe(0);
-      scripts.set(nodeId, MAIN);
-      await processes.startNodes(nodeId);
-      await load.goOn(200);
-      await agree();
-    }
-    const addresses = processes.nodeIds.map((id) => processes.addressOf(id)).join();
-    const activated = await lockstep(
-      "upgrade",
-      "activate",
-      newest,
-      "--client",
-      addresses,
-      "--data",
-      processes.data,
-    );
-    expect(activated.stderr + activated.stdout).toContain(newest);
-    expect(activated.code, activated.stderr + activated.stdout).toBe(0);
-    next = (nth) => (nth % 4 === 0 ? laterOrder(nth >> 2) : plainOrder(nth));
-    await load.goOn(600);
-    await load.stop();
-    await processes.equalDigests();
-    expect(load.failures).toEqual([]);
-    console.log(
-      `${load.answered} orders answered, none failed; the longest took ${Math.round(load.longestMs)} ms`,
-    );
-  },
-);
-
-/** Creates a market, account 1 for its fees, and accounts with enough of both assets. */
-async function setUp(processes: ClusterProcesses): Promise<void> {
-  const leaderId = await processes.leader();
-  const send = async (path: string, body: object): Promise<void> => {
-    const answer = await processes.command(leaderId, path, body);
-    expect(answer).toMatchObject({ status: 200 });
-  };
-  for (const code of ["GOLD", "EUR"]) await send("accounts/create-asset", { code, decimals: 0 });
-  for (let accountId = 1; accountId <= 1 + ACCOUNTS; accountId++) {
-    await send("accounts/open-account", { ownerPrincipalId: 1 });
-    for (const assetId of [1, 2]) {
-      await send("accounts/deposit", { accountId, assetId, amount: 1_000_000_000 });
-    }
-  }
-  await send("exchange/create-market", {
-    symbol: "GOLD-EUR",
-    baseAssetId: 1,
-    quoteAssetId: 2,
-    feeAccountId: 1,
-    lotSize: 1,
-    tickSize: 1,
-    referencePriceTicks: 0,
-    priceBandPpm: 0,
-    minimumQuantityLots: 1,
-    maximumQuantityLots: 1_000,
-    minimumNotional: 0,
-    maximumNotional: 1_000_000,
-    openOrdersMax: 10_000,
-    makerFeePpm: 100,
-    takerFeePpm: 200,
-  });
 }

@@ -76,8 +76,16 @@ export class BalancedTrading {
 
   /** Creates the market, and starts the clients. */
   async start(): Promise<void> {
-    await this.createMarket();
+    for (const code of ["GOLD", "EUR"]) await this.command("accounts/create-asset", { code, decimals: 0 });
+    await this.addMarket("GOLD-EUR", [1, SELLER, BUYER]);
+    await this.order(SELLER, "sell", 1e6);
     await new Promise<void>((resolve) => void this.listen(resolve));
+    this.resume();
+  }
+
+  /** Lets the clients go on after `finish`. */
+  resume(): void {
+    this.isTrading = true;
     const buy = async (): Promise<void> => {
       if ((await this.order(BUYER, "buy", 1)).status === 200) this.trades++;
     };
@@ -86,6 +94,34 @@ export class BalancedTrading {
     this.loops = [...Array.from({ length: BUYERS }, () => buy), read, browse].map(async (act) => {
       for (; this.isTrading; await pause(THINK_SECONDS)) await act();
     });
+  }
+
+  /** Creates a market, and the next accounts, with enough of both assets. */
+  async addMarket(symbol: string, accountIds: readonly number[]): Promise<void> {
+    for (const accountId of accountIds) {
+      await this.command("accounts/open-account", { ownerPrincipalId: 1 });
+      for (const assetId of [1, 2]) {
+        await this.command("accounts/deposit", { accountId, assetId, amount: 1e9 });
+      }
+    }
+    await this.command("exchange/create-market", {
+      symbol,
+      baseAssetId: 1,
+      quoteAssetId: 2,
+      feeAccountId: 1,
+      lotSize: 1,
+      tickSize: 1,
+      referencePriceTicks: 0,
+      priceBandPpm: 0,
+      minimumQuantityLots: 1,
+      maximumQuantityLots: 1e6,
+      minimumNotional: 0,
+      maximumNotional: 1e9,
+      openOrdersMax: 10_000,
+      makerFeePpm: 100,
+      takerFeePpm: 200,
+    });
+    if (this.failures.length > 0) throw new Error(`the market was not created: ${this.failures.join("\n")}`);
   }
 
   /** Waits for more trades, or for the first failure. */
@@ -152,35 +188,6 @@ export class BalancedTrading {
         if (this.isListening) this.failures.push(`WebSocket: ${error.message}`);
       });
     }
-  }
-
-  private async createMarket(): Promise<void> {
-    for (const code of ["GOLD", "EUR"]) await this.command("accounts/create-asset", { code, decimals: 0 });
-    for (const accountId of [1, SELLER, BUYER]) {
-      await this.command("accounts/open-account", { ownerPrincipalId: 1 });
-      for (const assetId of [1, 2]) {
-        await this.command("accounts/deposit", { accountId, assetId, amount: 1e9 });
-      }
-    }
-    await this.command("exchange/create-market", {
-      symbol: "GOLD-EUR",
-      baseAssetId: 1,
-      quoteAssetId: 2,
-      feeAccountId: 1,
-      lotSize: 1,
-      tickSize: 1,
-      referencePriceTicks: 0,
-      priceBandPpm: 0,
-      minimumQuantityLots: 1,
-      maximumQuantityLots: 1e6,
-      minimumNotional: 0,
-      maximumNotional: 1e9,
-      openOrdersMax: 100,
-      makerFeePpm: 100,
-      takerFeePpm: 200,
-    });
-    await this.order(SELLER, "sell", 1e6);
-    if (this.failures.length > 0) throw new Error(`the market was not created: ${this.failures.join("\n")}`);
   }
 
   private order(accountId: number, side: string, quantityLots: number): Promise<BalancedAnswer> {
