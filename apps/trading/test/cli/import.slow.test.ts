@@ -94,9 +94,9 @@ describe("an import of made up order flow", () => {
 
     const startedMs = performance.now();
     cluster = await ClusterProcesses.start(3, { application, demo: true });
-    // The rate makes the import last ten starts of all nodes on this machine, during which up to three leaders are
+    // The rate makes the import last four starts of all nodes on this machine, during which up to three leaders are
     // killed and restarted.
-    const rate = messages.length / (((performance.now() - startedMs) / 1_000) * 10);
+    const rate = messages.length / (((performance.now() - startedMs) / 1_000) * 4);
     const [near] = await cluster.followers();
     const addresses = [near!, ...cluster.nodeIds.filter((nodeId) => nodeId !== near)];
     const native = ["--client", addresses.map((nodeId) => cluster!.addressOf(nodeId)).join(",")];
