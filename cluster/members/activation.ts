@@ -167,7 +167,7 @@ export class Activation {
   steps(version: number, schemaId: number = ALL): readonly VersionStep[] {
     return this.stepsTo((one) => {
       const isAsked = schemaId === ALL || schemaId === one.schemaId;
-      return isAsked ? this.goalOf(one, version) : one.active;
+      return isAsked ? this.goalOf(one, version, schemaId) : one.active;
     });
   }
 
@@ -178,7 +178,7 @@ export class Activation {
    */
   refusal(version: number, schemaId: number = ALL): ActivationRefusal | undefined {
     const asked = this.counted.filter((one) => schemaId === ALL || one.schemaId === schemaId);
-    const raised = asked.filter((one) => one.active < this.goalOf(one, version));
+    const raised = asked.filter((one) => one.active < this.goalOf(one, version, schemaId));
     const highestOf = (build: ServiceBuild): number =>
       Math.max(...asked.map((one) => supportedBy(build, one.schemaId)));
     const ofName = schemaId === ALL ? "" : ` of ${asked.map(({ name }) => name).join()}`;
@@ -213,7 +213,7 @@ export class Activation {
       }
       if (highestOf(build) < version) return unsupported(nodeId, highestOf(build), version, ofName);
       for (const one of raised) {
-        const [supported, goal] = [supportedBy(build, one.schemaId), this.goalOf(one, version)];
+        const [supported, goal] = [supportedBy(build, one.schemaId), this.goalOf(one, version, schemaId)];
         if (supported < goal) return unsupported(nodeId, supported, goal, ` of ${one.name}`);
       }
     }
@@ -282,8 +282,8 @@ export class Activation {
     const { needs = {} } =
       this.parts.services().find(({ service }) => service.schemaId === schemaId)?.service.optional ?? {};
     const versionOf = (one: CountedService): number =>
-      Math.max(this.atLogEnd(one), askedId === ALL ? this.goalOf(one, version) : 0);
-    const other = this.each.find((one) => versionOf(one) < (needs[one.name] ?? 0));
+      Math.max(this.atLogEnd(one), askedId === ALL ? this.goalOf(one, version, ALL) : 0);
+    const other = this.each.find((one) => one.name in needs && versionOf(one) < needs[one.name]!);
     if (other === undefined) return undefined;
     const step = `${other.name} ${needs[other.name]}`;
     return {
@@ -302,9 +302,13 @@ export class Activation {
     return Math.max(active, this.proposed.get(schemaId) ?? 0);
   }
 
-  /** Returns the version to activate: the highest that the service has, if it does not have the version asked for. */
-  private goalOf({ schemaId }: CountedService, version: number): number {
-    return Math.min(version, supportedBy(this.parts.build, schemaId));
+  /**
+   * Returns the version to activate: the highest that the service has, if it does not have the version asked for. When all
+   * services are asked for, an extension that needs a later version of its product is left out, and does not stop the others.
+   */
+  private goalOf(one: CountedService, version: number, askedId: number): number {
+    if (askedId === ALL && this.unmetNeed(one, version, ALL) !== undefined) return one.active;
+    return Math.min(version, supportedBy(this.parts.build, one.schemaId));
   }
 
   private stepsTo(goalOf: (one: CountedService) => number): readonly VersionStep[] {

@@ -315,6 +315,31 @@ describe("whether a version may be activated", () => {
     expect(activation.refusal(version)?.code).toBe(code);
   });
 
+  test("for all services, an extension that needs a later version is left out, and stops no other", () => {
+    const served = (name: string, schemaId: number, version: number, needs?: object): unknown => ({
+      version,
+      service: { name, schemaId, optional: needs && { needs } },
+    });
+    const fingerprints = [4, 1, 1].map((version, at) => ({ schemaId: at + 1, fingerprint: "", version }));
+    const activation = new Activation({
+      nodeId: 1,
+      build: { versionMax: 4, fingerprints },
+      voters: () => [1],
+      isChanging: () => false,
+      activeVersion: () => 1,
+      services: () =>
+        [
+          served("shop", 1, 1),
+          served("gifts", 2, 0, { shop: 4 }),
+          served("cards", 3, 0, { gifts: 1 }),
+        ] as never,
+    });
+    const raisedBy = (version: number): unknown =>
+      activation.refusal(version) ?? activation.steps(version).map(({ schemaId }) => schemaId);
+    expect([2, 3, 4].map(raisedBy)).toEqual([[1], [1], [1, 2, 3]]);
+    expect(activation.refusal(1, 2)?.message).toMatch(/^gifts needs a newer shop/);
+  });
+
   test("when the members are changing, or a member came back with another build", () => {
     const changing = asked({ isChanging: true });
     changing.onBuildAnnounced(2, other(4));
