@@ -40,8 +40,11 @@ const FONTS = "@fontsource/dejavu-sans/files/dejavu-sans-latin-";
 const REGULAR = resolve(`${FONTS}400-normal.woff`);
 const BOLD = resolve(`${FONTS}700-normal.woff`);
 
+/** PDFKit takes a parsed font, although its types do not say so. */
+type Font = PDFKit.Mixins.PDFFontSource;
+
 /** By path. With fonts that are parsed already, a document of two tickets takes 28 ms instead of 149 ms. */
-const parsedFonts = new Map<string, { readonly changedMs: number; readonly font: unknown }>();
+const fonts = new Map<string, { readonly changedMs: number; readonly font: Font | undefined }>();
 
 const MARGIN = 36;
 const WIDTH = 420 - 2 * MARGIN;
@@ -70,8 +73,8 @@ export function writeDocument(
     autoFirstPage: false,
     info: { Title: title, Author: venue.name },
   });
-  document.registerFont("regular", fontAt(venue.font ?? REGULAR));
-  document.registerFont("bold", fontAt(venue.font ?? BOLD));
+  const own = venue.font === undefined ? undefined : fontAt(venue.font);
+  document.registerFont("regular", own ?? fontAt(REGULAR)).registerFont("bold", own ?? fontAt(BOLD));
   draw(document);
   const chunks: Buffer[] = [];
   return new Promise((done, fail) => {
@@ -82,12 +85,22 @@ export function writeDocument(
   });
 }
 
-/** PDFKit takes a parsed font, although its types do not say so. */
-function fontAt(path: string): PDFKit.Mixins.PDFFontSource {
-  const changedMs = statSync(path).ctimeMs; // A venue may replace its font while the node runs.
-  if (parsedFonts.get(path)?.changedMs !== changedMs)
-    parsedFonts.set(path, { changedMs, font: openSync(path) });
-  return parsedFonts.get(path)!.font as PDFKit.Mixins.PDFFontSource;
+/** A venue may replace its font while the node runs. @returns undefined if the file is gone or damaged */
+function fontAt(path: string): Font | undefined {
+  const changedMs = statSync(path, { throwIfNoEntry: false })?.ctimeMs ?? 0;
+  if (fonts.get(path)?.changedMs !== changedMs) fonts.set(path, { changedMs, font: printableFont(path) });
+  return fonts.get(path)!.font;
+}
+
+function printableFont(path: string): Font | undefined {
+  try {
+    const font = openSync(path) as unknown as Font;
+    new PDFDocument().font(font).text("Row A, Seat 12").end(); // Most tables are parsed only now.
+    return font;
+  } catch (error) {
+    process.emitWarning(`${path}: tickets cannot be printed in this font: ${(error as Error).message}`);
+    return undefined;
+  }
 }
 
 function drawTicket(document: PDFKit.PDFDocument, venue: Letterhead, ticket: PrintedTicket): void {

@@ -1,8 +1,8 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { makeDirectory } from "@lockstep/test-kit/processes/program";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { type Venue, readVenue } from "../site/venue.ts";
 import { html } from "@lockstep/host/features/pages/html";
 import { TimeZone } from "@lockstep/host/node/time-zone";
@@ -92,6 +92,18 @@ test("a font in the folder prints the tickets, for alphabets that the usual font
   expect(await fontsOf({ name, colour })).toContain("+DejaVuSans-Bold");
   writeFileSync(font!, dejaVu("700-italic"));
   expect(await fontsOf({ name, colour, font })).toEqual(new Set(["+DejaVuSans-BoldOblique"]));
+});
+
+test("tickets get the usual font when that of the folder is damaged or removed later", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  const { name, colour, printedFont: font } = venueOf({ "font.woff": dejaVu("400-italic") });
+  const usual = await fontsOf({ name, colour });
+  writeFileSync(font!, dejaVu("400-italic").subarray(0, 3_000));
+  expect(await fontsOf({ name, colour, font })).toEqual(usual);
+  rmSync(font!);
+  expect(await fontsOf({ name, colour, font })).toEqual(usual);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining(font!)], [expect.stringContaining("ENOENT")]]);
 });
 
 test("a ticket does not depend on those that were printed before it", async () => {
