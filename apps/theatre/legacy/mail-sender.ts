@@ -2,7 +2,7 @@ import { EffectFailed } from "@lockstep/host/features/effects/effect-functions";
 import type { FastifyBaseLogger, FastifyInstance } from "fastify";
 import { emailSender } from "../emails/email-effects.ts";
 import { onLeader, poll, POLL_MS, type PollOptions } from "../polling.ts";
-import { LOCAL } from "../site/office.ts";
+import { LOCAL, unlessInactive } from "../site/office.ts";
 import type { Site } from "../site/site.ts";
 
 const FAILURE = "pending emails cannot be read or reported now";
@@ -39,7 +39,9 @@ function pollEmails(
   const send = emailSender(site, log);
   let idleCount = 0;
   return poll(options, async () => {
-    const { usesEffects, isDue, waitingCount } = await site.staff.query("ticketing.mails", {}, LOCAL);
+    const state = await unlessInactive(site.staff.query("ticketing.mails", {}, LOCAL));
+    if (state === undefined) return true; // A new cluster has yet to activate its versions.
+    const { usesEffects, isDue, waitingCount } = state;
     if (usesEffects && hasEffects) return false;
     // The time of an idle cluster stands still until a command comes, so `isDue` alone would miss retries.
     const isWorthAsking = waitingCount > 0 && ++idleCount % IDLE_STEPS === 0;
