@@ -390,7 +390,7 @@
       <validValue name="NotAPicture" description="The file is not a PNG, JPEG or WebP image.">192</validValue>
       <validValue name="PartOutOfOrder" description="This part does not fit the upload, which expects offset {value}. Start the upload again.">193</validValue>
       <validValue name="UnknownSiteItem" description="The text or picture of revision {value} was replaced or removed.">194</validValue>
-      <validValue name="PriceChanged" description="The amount to pay has changed. Check it, and confirm again.">178</validValue>
+      <validValue name="PriceChanged" description="This is not the amount that is due now. Check the amount, and confirm again.">178</validValue>
       <validValue name="UndeclaredCustomField" description="The custom fields must be an object with only the fields that active extensions declare; check field {value}.">179</validValue>
       <validValue name="UnknownOrder" description="Order {value} does not exist, or its shows are archived.">180</validValue>
       <validValue name="OrderWithoutAddress" description="Order {value} has no email address.">181</validValue>

@@ -218,7 +218,7 @@ export const ticketingRejections = {
   UnknownSiteItem: { code: 194, doc: "The text or picture[ of revision {value}] was replaced or removed." },
   PriceChanged: {
     code: 178,
-    doc: "The amount to pay has changed. Check it, and confirm again.",
+    doc: "This is not the amount that is due now. Check the amount, and confirm again.",
   },
   UndeclaredCustomField: { code: 179, ...undeclaredCustomField },
   UnknownOrder: { code: 180, doc: "[Order {value}|The order] does not exist, or its shows are archived." },
