@@ -146,10 +146,11 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
     "           latency, steady: median latency and CPU time of a node, at 1,000 commands a second on three nodes.",
     "           start, help: time until a node is ready, and until the CLI ends. fix, ws: CPU time of a node.",
     "           partitions, custom-field: wall time for a command, on one node.",
-    "           large-book: `recovery` with one build after the other; its peak memory is in bytes.",
+    "           large-book: `recovery` with one build after the other.",
+    "           Times are in nanoseconds, and memory in bytes.",
     "",
     table(
-      ["", `${commit} ns`, "this build ns", "ratio", "lowest", "highest"],
+      ["", commit, "this build", "ratio", "lowest", "highest"],
       comparisons.map(({ load, rounds, ratio, lowestRatio, highestRatio }) => [
         load,
         thousands(median(rounds.map(({ releasedNs }) => releasedNs))),
