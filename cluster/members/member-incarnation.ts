@@ -16,8 +16,9 @@ interface MemberIncarnationParts extends NodeMembershipParts {
  * Incarnation of this node's disk. The disk gets one by bootstrapping a cluster with others that are empty, or from
  * the log of an existing cluster. Without one the node neither votes, campaigns nor acknowledges.
  *
- * The disk loses its incarnation when another member remembers more than the disk: an acknowledgement beyond the end of
- * its log, or a later incarnation. The disk is then an old copy.
+ * The disk loses its incarnation when another member remembers more than the disk: a committed entry that this node
+ * acknowledged and its log lacks, or a later incarnation. The disk is then an old copy. The length of its log proves
+ * nothing, because the copy may end in entries of a deposed leader.
  */
 export class MemberIncarnation {
   /** Random id of this disk, until a leader gives it an incarnation. */
@@ -62,8 +63,8 @@ export class MemberIncarnation {
       if (this.isNews(given)) {
         this.end(`node ${nodeId} knows a later incarnation of this node, ${given.incarnation}`);
       }
-    } else if (given.incarnation === incarnation && given.index > log.lastIndex) {
-      this.onForgotten(given.index);
+    } else if (given.incarnation === incarnation) {
+      this.checkAcknowledged(given.index, given.term ?? 0);
     }
   }
 
@@ -83,13 +84,23 @@ export class MemberIncarnation {
   }
 
   /**
-   * Handles the news that this node acknowledged batches up to `index`, beyond the end of its log. A member may learn
-   * of the acknowledgement after its introduction: the last messages of this node's earlier process can be on their way
-   * while the next process greets.
+   * Ends the incarnation unless the log has a committed entry that this node is known to have acknowledged. A member may
+   * learn of the acknowledgement after its introduction: the last messages of this node's earlier process can be on their
+   * way while the next process greets.
+   *
+   * @param term of the entry; 0 if unknown
+   * @returns whether the log has it
    */
-  onForgotten(index: number): void {
-    const { lastIndex } = this.parts.log;
-    this.end(`this node acknowledged batches up to ${index}, and its log ends at ${lastIndex}`);
+  checkAcknowledged(index: number, term: number): boolean {
+    const { raft } = this.parts;
+    if (index > raft.lastIndex) {
+      this.end(`this node acknowledged batches up to ${index}, and its log ends at ${raft.lastIndex}`);
+      return false;
+    }
+    const ownTerm = raft.termAt(index);
+    if (term === 0 || ownTerm === 0 || ownTerm === term) return true;
+    this.end(`this node acknowledged batch ${index} of term ${term}, and its log has one of term ${ownTerm}`);
+    return false;
   }
 
   /** True if the disk holds no batch, never voted and bootstrapped no cluster that could count on it. */

@@ -213,7 +213,9 @@ export class Membership {
     // An incarnation that was taken back is not in the configuration any more.
     const [incarnation = member.incarnation] = this.idsOf(nodeId).map(incarnationOf).reverse();
     this.lookAtProgress();
-    return { incarnation, diskId, index: this.acknowledged.get(raftIdOf(nodeId, incarnation)) ?? 0 };
+    const index = this.acknowledged.get(raftIdOf(nodeId, incarnation)) ?? 0;
+    const term = this.raft.termAt(index);
+    return { incarnation, diskId, index, ...(term === 0 ? {} : { term }) };
   }
 
   /**

@@ -66,9 +66,9 @@ export class NodeMembership {
     this.strangersIntroduced.push(introduction);
   }
 
-  /** Handles the news that the leader remembers acknowledgements of this node for batches that are not in its log. */
-  onForgotten(index: number): void {
-    this.incarnation.onForgotten(index);
+  /** Returns whether the log has an entry that the leader counts as acknowledged; if not, the disk is an old copy. */
+  checkAcknowledged(index: number, term: number): boolean {
+    return this.incarnation.checkAcknowledged(index, term);
   }
 
   /**

@@ -129,9 +129,9 @@ export class MemberInbox {
     if (message.type === MessageType.Snapshot) {
       return !this.isBeyondThisBuild(message) && snapshotTransfer?.accept(message) !== true;
     }
-    if (message.type !== MessageType.Heartbeat || message.commit <= raft.lastIndex) return true;
-    members.onForgotten(message.commit);
-    return false;
+    return (
+      message.type !== MessageType.Heartbeat || members.checkAcknowledged(message.commit, message.logTerm)
+    );
   }
 
   /** Stands back if a leader offers a snapshot whose version of the services this build does not support. */

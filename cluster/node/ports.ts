@@ -99,6 +99,8 @@ export interface GivenIncarnation {
   readonly diskId: number;
   /** Highest committed index that the member is known to have acknowledged in that incarnation. */
   readonly index: number;
+  /** Term of the entry at `index`; absent if that is trimmed, and from earlier builds. */
+  readonly term?: number;
 }
 
 /** Receives messages for operators, with their facts. */

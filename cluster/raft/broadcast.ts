@@ -67,8 +67,14 @@ export function broadcastHeartbeat(core: RaftCore): void {
   for (const [id, member] of core.progress) {
     if (id === core.id) continue;
     const message = createMessage(MessageType.Heartbeat, id);
-    // Not beyond what is known to match: the follower's log may hold other entries there.
-    message.commit = Math.min(member.match, core.log.commitIndex);
+    // Not beyond what is known to match: the follower's log may hold other entries there. With the entry's term, a node
+    // can tell that its disk went back to a time before it acknowledged that entry.
+    const commit = Math.min(member.match, core.log.commitIndex);
+    const term = core.log.term(commit);
+    if (term !== NO_TERM) {
+      message.commit = commit;
+      message.logTerm = term;
+    }
     message.context = token;
     core.send(message);
     member.sentCommit(message.commit);

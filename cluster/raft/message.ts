@@ -48,7 +48,10 @@ export interface Message {
   from: number;
   /** The sender's term; 0 for Propose, ReadIndex and StorageApplied, which belong to no term. */
   term: number;
-  /** Term of the entry at `index`; in a rejected append, term of the entry at the hint. */
+  /**
+   * Term of the entry at `index`. Rejected append: of the entry at the hint. Heartbeat: of the entry at `commit`; 0 from
+   * earlier builds.
+   */
   logTerm: number;
   /**
    * Append: index before `entries`. Vote, PreVote: last index. AppendReply: the index that matches, or was rejected.

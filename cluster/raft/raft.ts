@@ -68,6 +68,11 @@ export class Raft {
     return this.core.configuration;
   }
 
+  /** Returns the term of an entry; 0 if the entry is trimmed, or beyond the end. */
+  termAt(index: number): number {
+    return Math.max(0, this.core.log.term(index));
+  }
+
   /** Takes a message from a member, or a completion from the node's own storage. */
   step(message: Message): DeliveryResult {
     const isFromStorage = message.from === LOCAL_APPEND || message.from === LOCAL_APPLY;

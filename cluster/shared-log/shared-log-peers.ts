@@ -160,7 +160,7 @@ export class SharedLogPeers implements PeerTransport {
       // A writer that was paused may learn of its successor before it sees the lease.
       if (isLeader && message.term > term) this.stepDown({ term: message.term, holder: message.from });
       // The commit index is that of the shared log, of which this node may have less.
-      onMessage({ ...message, commit: 0, context: 0 }, wallUs);
+      onMessage({ ...message, commit: 0, logTerm: 0, context: 0 }, wallUs);
       this.follower.start();
       this.follower.onCommit(message.commit, message.term);
     } else if (message.type === MessageType.TimeoutNow) {

@@ -216,6 +216,57 @@ test("a leader's heartbeat shows an old copy what it has lost, when the leader l
   expect(stateHashes(rig).size).toBe(1);
 });
 
+test.each([
+  { by: "a greeting", isLeaderRestarted: true },
+  { by: "a heartbeat", isLeaderRestarted: false },
+])("$by shows that a copy is old although its log is long enough", ({ isLeaderRestarted }) => {
+  const { rig, client } = threeWithNotes(20);
+  const old = rig.leader!.nodeId;
+  const isolate = (): void => {
+    for (const nodeId of [1, 2, 3]) rig.cut.add(`${nodeId}-${old}`).add(`${old}-${nodeId}`);
+  };
+  isolate();
+  for (let at = 0; at < 8; at++) {
+    client.submit(caller, note(Note.Write, at, at), patient, new Ear(), at);
+    rig.run(20);
+  }
+  rig.crash(old);
+  client.stop();
+  const copy = copyOf(rig.nodes.get(old)!); // It ends in batches that no other member has.
+  rig.cut.clear();
+  rig.runUntil(() => rig.leader !== undefined, "another leader");
+  rig.start(old);
+  rig.run(2_000);
+  const leader = rig.leader!;
+  const { id: from, term, commitIndex: commit } = leader.raft;
+  expect(copy.batches.length).toBeGreaterThanOrEqual(commit);
+  rig.crash(old);
+  rig.nodes.get(old)!.disk = copy;
+
+  if (isLeaderRestarted) {
+    for (const nodeId of [1, 2, 3]) if (nodeId !== old) rig.crash(nodeId);
+    rig.start(leader.nodeId);
+    rig.start(old);
+  } else {
+    isolate();
+    rig.start(old);
+    const beat = message(MessageType.Heartbeat, { from, to: raftIdOf(old, 1), term, commit, logTerm: term });
+    rig.node(old).inbox.onMessage(beat, rig.world.wallUs());
+  }
+  rig.run(10);
+  expect(rig.nodes.get(old)!.lines.join()).toMatch(/batch \d+ of term \d+, and its log has one of term \d+/);
+  expect(rig.node(old).raft.commitIndex).toBeLessThan(commit);
+
+  rig.cut.clear();
+  for (const nodeId of [1, 2, 3]) {
+    if (nodeId !== old) rig.crash(nodeId);
+    if (nodeId !== old) rig.start(nodeId);
+  }
+  rig.runUntil(() => rig.leader !== undefined && voters(rig).includes(raftIdOf(old, 2)), "its promotion");
+  rig.run(500);
+  expect(stateHashes(rig).size).toBe(1);
+});
+
 test("a copy from an incarnation before the last one counts as lost too", () => {
   const { rig } = threeWithNotes(20);
   const lost = followers(rig)[0]!;

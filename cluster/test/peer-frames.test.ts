@@ -223,7 +223,8 @@ describe("frames between members", () => {
       incarnation: 9,
       diskId: 10,
       bootstrap: 11,
-      given: { incarnation: 12, diskId: 13, index: Number.MAX_SAFE_INTEGER },
+      given: { incarnation: 12, diskId: 13, index: Number.MAX_SAFE_INTEGER, term: 14 },
+      settings: [{ name: "fees", isConfirmed: true, fingerprint: "fedcba9876543210" }],
       membersIndex: Number.MAX_SAFE_INTEGER,
       members: [
         { nodeId: 1, peerAddress: "127.0.0.1:9101" },

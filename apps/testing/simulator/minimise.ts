@@ -7,6 +7,9 @@ const RUNS_MAX = 80;
 /**
  * Removes actions from a failing script that the failure does not need: first halves, then smaller parts.
  *
+ * Drawn faults wait until the cluster can survive them, and a script does not. So the shorter script may fail for a
+ * combination that no cluster survives: run it again after the fix, and keep the whole script if it still fails.
+ *
  * @returns a shorter script that breaks the same invariant; undefined if the script breaks none
  */
 export async function minimise(script: TroubleScript): Promise<TroubleScript | undefined> {

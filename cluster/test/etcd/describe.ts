@@ -127,7 +127,8 @@ function describeSnapshotLine(snapshot: Snapshot | null, indent: string): string
 }
 
 export function describeMessage(message: Message, indent = ""): string {
-  const { type, from, to, term, logTerm, index } = message;
+  const { type, from, to, term, index } = message;
+  const logTerm = type === MessageType.Heartbeat ? 0 : message.logTerm; // etcd's heartbeats carry none.
   let text = `${indent}${target(from)}->${target(to)} ${MESSAGE_NAMES[type]} Term:${term} Log:${logTerm}/${index}`;
   if (message.reject) text += ` Rejected (Hint: ${message.rejectHint})`;
   if (message.commit !== 0) text += ` Commit:${message.commit}`;

@@ -13,7 +13,7 @@ import { checksum } from "../../checksum.ts";
 import type { AnnouncedSetting } from "../../consistency/shared-settings.ts";
 import { limits } from "../../limits.ts";
 import { MEMBER_NUMBER_MAX } from "../../members/member-id.ts";
-import type { Introduction, PeerAddress, ServiceBuild } from "../../node/ports.ts";
+import type { GivenIncarnation, Introduction, PeerAddress, ServiceBuild } from "../../node/ports.ts";
 import { PeerError, PeerErrorCode } from "./peer-error.ts";
 import { isAddress } from "../tcp.ts";
 
@@ -56,7 +56,7 @@ export const PEER_HEAD_BYTES_MAX = 65_536;
 export const PEER_BODY_BYTES_MAX: number = limits.appendBytesMax;
 const REFUSED_TEXT_BYTES_MAX = 1_024;
 
-/** Fields of a Hello or Welcome. Behind them are the fingerprints, the members, then settings up to the end. */
+/** Fields of a Hello or Welcome. Behind them are the fingerprints, the members, the settings, and the ending. */
 export const peerGreeting = block({
   versions: at(16, block({ min: u16("a Welcome: the version to use"), max: u16("a Welcome: 0") })),
   fingerprints: u32("how many"),
@@ -85,6 +85,8 @@ const contract = block({
 const member = block({ nodeId: u53("of the member"), textBytes: u32("of its address") }, 16);
 /** Setting that all members must share; earlier builds neither send nor read one. */
 const setting = block({ name: bytes(28), isConfirmed: u32("0 or 1"), fingerprint: bytes(8) });
+/** Present if the term is known. Shorter than a setting, so earlier builds, which read settings up to the end, skip it. */
+const ending = block({ givenTerm: u53("of the entry at `given.index`") });
 /** Fields of a Refused, with UTF-8 behind them. */
 const refusal = block({ code: at(16, u16("PeerErrorCode")), textBytes: at(20, u32("of the reason")) });
 
@@ -185,7 +187,10 @@ function encodeGreeting(type: PeerFrameType, hello: PeerHello): Uint8Array {
     isConfirmed: Number(isConfirmed),
     fingerprint: Buffer.from(fingerprint, "hex"),
   }));
-  const head = newHead(type, size + settings.length * setting.bytes);
+  const { term: givenTerm } = hello.given;
+  const endingAt = size + settings.length * setting.bytes;
+  const head = newHead(type, endingAt + (givenTerm === undefined ? 0 : ending.bytes));
+  if (givenTerm !== undefined) ending.write(head, endingAt, { givenTerm });
   listOf(setting, settings.length).write(head, size, settings);
   const { length: members } = addresses;
   peerGreeting.write(head, 0, { ...hello, fingerprints: contracts.length, members });
@@ -222,6 +227,7 @@ export function decodePeerHello(view: DataView, offset: number, headBytes: numbe
         return checkedAddress({ nodeId, peerAddress });
       }),
       ...settingsBehind(head, from),
+      given: { ...facts.given, ...termBehind(head, from) },
     };
   });
 }
@@ -237,6 +243,11 @@ function settingsBehind(head: DataView, from: number): Pick<PeerIdentity, "setti
       isConfirmed: isConfirmed !== 0,
     })),
   };
+}
+
+function termBehind(head: DataView, from: number): Pick<GivenIncarnation, "term"> {
+  const restBytes = (head.byteLength - from) % setting.bytes;
+  return restBytes < ending.bytes ? {} : { term: ending.read(head, head.byteLength - restBytes).givenTerm };
 }
 
 /** This node will dial the address: a text that is no address must not come further. */

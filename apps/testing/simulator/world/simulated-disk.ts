@@ -42,7 +42,7 @@ export class SimulatedDisk {
   /** True if some of its content is damaged; the disk then counts as lost until it is wiped. */
   isRotten = false;
   /** State before a backup replaced the content. */
-  private before: { readonly incarnation: number; readonly lastIndex: number } | undefined;
+  private before: MemoryLogDisk | undefined;
   /** Boundaries at which a script lets the process die. */
   readonly deadlyBoundaries: Set<number> = new Set();
   private boundaries = 0;
@@ -136,15 +136,15 @@ export class SimulatedDisk {
     this.lives.push(stored);
     this.stored = copyOf(copy);
     this.snapshots.restore();
-    this.before = { incarnation: stored.identity.incarnation, lastIndex: lastIndexOf(stored) };
+    this.before = stored;
     return true;
   }
 
   /** True if a backup has replaced newer content, which was neither detected nor caught up since. */
   get isAged(): boolean {
     const { before, stored } = this;
-    if (before === undefined) return false;
-    return stored.identity.incarnation === before.incarnation && lastIndexOf(stored) < before.lastIndex;
+    if (before?.identity.incarnation !== stored.identity.incarnation) return false;
+    return lastIndexOf(stored) < lastIndexOf(before) || lastTermOf(stored) < lastTermOf(before);
   }
 
   /**
@@ -271,6 +271,10 @@ function copyOf(disk: MemoryLogDisk): MemoryLogDisk {
 
 function lastIndexOf({ base, batches }: MemoryLogDisk): number {
   return base.index + batches.length;
+}
+
+function lastTermOf({ base, batches }: MemoryLogDisk): number {
+  return batches.length === 0 ? base.term : new Batch(batches.at(-1)).term;
 }
 
 function isStored({ batches, base }: MemoryLogDisk, index: number, hash: number): boolean {
