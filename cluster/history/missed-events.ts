@@ -19,8 +19,10 @@ export interface MissedEventsOptions {
   readonly throughPosition: number;
   /**
    * Called before the first slice and after each: commits, answers queries. Never settles when the taker takes no more.
+   *
+   * @param replayed position of the replay after a slice, which may still be before the taker's place
    */
-  readonly onProgress: () => Promise<void>;
+  readonly onProgress: (replayed?: number) => Promise<void>;
   readonly notice: (message: string) => void;
   /** State machine of the call before, which continues where it stopped. */
   readonly machine?: StateMachine | undefined;
@@ -53,7 +55,7 @@ export async function takeMissedEvents(options: MissedEventsOptions): Promise<St
           after = through;
         },
       });
-      await options.onProgress();
+      await options.onProgress(machine.appliedPosition);
     }
     return machine;
   } finally {

@@ -13,8 +13,12 @@ export interface EventIntakeOptions {
   readonly taker: EventTaker;
   /** Sends a message to the node. @param memory buffers to transfer with it */
   readonly tell: (word: FromTaker, memory?: ArrayBuffer[]) => void;
-  /** Called after each stretch of events, and before a replay; the next stretch is requested when the promise settles. */
-  readonly onTaken: () => Promise<void> | void;
+  /**
+   * Called after each stretch of events, and before a replay; the next stretch is requested when the promise settles.
+   *
+   * @param replayed position of the replay, if the stretch is from one
+   */
+  readonly onTaken: (replayed?: number) => Promise<void> | void;
   /** Called when neither log nor archive has the next events. @returns true if the taker got them elsewhere */
   readonly onGap?: (throughPosition: number) => Promise<boolean>;
 }
@@ -96,9 +100,9 @@ export class EventIntake {
       leaveOutThrough,
       machine: this.machine,
       notice: (text) => tell({ kind: "notice", text }),
-      onProgress: async () => {
+      onProgress: async (replayed) => {
         await new Promise((resolve) => setImmediate(resolve));
-        await onTaken();
+        await onTaken(replayed);
       },
     });
   }

@@ -37,12 +37,12 @@ const intake = new EventIntake({
   application,
   taker: rows,
   tell,
-  async onTaken() {
+  async onTaken(replayed) {
     await goOn();
     schedule.changed(isBehindSnapshot());
     onProgress();
     await room.make();
-    await throttle.keep(rows.history.cursor.position, () => waiting.size > 0);
+    await throttle.keep(replayed ?? rows.history.cursor.position, () => waiting.size > 0);
     await goOn();
   },
   onGap: () => renewal.bridgeGap(),

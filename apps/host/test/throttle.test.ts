@@ -70,9 +70,28 @@ test("a short stall of a node under full load does not end its rest", async () =
   expect(mayGoOn()).toBe(false);
 });
 
-test("it does not rest while it replays the log up to its own place", async () => {
+test("it does not rest before a replay if it has measured nothing", async () => {
   comes = 1;
   expect((await take(0))()).toBe(true);
+});
+
+test.each([
+  ["goes on if it gains on the log", 60, true],
+  ["rests if it falls behind", 40, false],
+])("a replay from before its place %s", async (_, rate, isGoingOn) => {
+  comes = 50;
+  await throttle.keep(500_000, () => false);
+  expect((await take(rate))()).toBe(isGoingOn);
+});
+
+test("a pause of the whole process does not end its rest", async () => {
+  comes = 50;
+  const mayGoOn = await take(30);
+  await pass(2_000);
+  const now = performance.now.bind(performance);
+  vi.spyOn(performance, "now").mockImplementation(() => now() + 3_000);
+  await pass(2_000);
+  expect(mayGoOn()).toBe(false);
 });
 
 test("one that has lost the next events under load rests before it replays the log", async () => {

@@ -29,17 +29,24 @@ export class Throttle {
   /** @param end returns the end position of the log, as the node reports it */
   constructor(private readonly end: () => number) {}
 
-  /** Waits if the history should pause; call it after each piece of work. @param position taken so far */
+  /**
+   * Waits if the history should pause; call it after each piece of work.
+   *
+   * @param position reached by that work. In a replay it is the replay's, which starts before the history's place: a
+   *   history that has paused always replays, and must be able to pause again.
+   */
   async keep(position: number, isAwaited: () => boolean): Promise<void> {
     const now = this.look();
-    // The history takes no event while it replays the log up to its own place. That ends a measure, and begins none.
-    const isReplaying = position === this.lastPosition;
+    const { lastPosition } = this;
     this.lastPosition = position;
     if (now.end - position < NEAR_POSITIONS) return this.follow(now);
     this.nearSince = undefined;
-    if (!isReplaying) this.measure ??= { ...now, position };
+    if (position < lastPosition) this.measure = undefined;
+    // The same position again announces a replay. That ends a measure at once, and begins none.
+    const isBeforeReplay = position === lastPosition;
+    if (!isBeforeReplay) this.measure ??= { ...now, position };
     const { measure } = this;
-    if (measure === undefined || (!isReplaying && now.ms - measure.ms < MEASURE_MS)) return;
+    if (measure === undefined || (!isBeforeReplay && now.ms - measure.ms < MEASURE_MS)) return;
     this.measure = undefined;
     const takenRate = (position - measure.position) / (now.ms - measure.ms);
     const rateMax = Math.max(takenRate, this.followedRate * LOAD_MARGIN);
@@ -56,12 +63,12 @@ export class Throttle {
 
   private async rest(rateMax: number, isAwaited: () => boolean): Promise<void> {
     const endMs = performance.now() + REST_MS_MAX;
-    const looks = [this.look()];
+    const ends = [this.end()];
     while (performance.now() < endMs && !isAwaited()) {
       await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
-      const now = this.look();
-      looks.push(now);
-      if (looks.length > MEASURE_MS / LOOK_MS && rateBetween(looks.shift()!, now) <= rateMax) return;
+      const end = this.end();
+      // Looks are counted, not time: while the whole process stands still, the load has not fallen.
+      if (ends.push(end) > MEASURE_MS / LOOK_MS && (end - ends.shift()!) / MEASURE_MS <= rateMax) return;
     }
   }
 
