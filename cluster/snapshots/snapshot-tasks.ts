@@ -91,6 +91,8 @@ export class SnapshotTasks {
   /** Position of the last due snapshot, and the reason if it failed. */
   private duePosition = 0;
   private failure: string | undefined;
+  /** Position of the last snapshot that was begun. Later ones may fall due, and be left out, while it is in progress. */
+  private begunPosition = 0;
 
   constructor(private readonly parts: SnapshotDutiesParts) {}
 
@@ -137,6 +139,7 @@ export class SnapshotTasks {
     }
     this.passes = 0;
     this.failure = undefined;
+    this.begunPosition = position;
     // An operator that asked for a snapshot waits for it.
     const turn = machine.isSnapshotWanted ? 0 : this.turnAmong(membership.configuration.voters);
     store.take(machine, { term: batch.term, hash: batch.hash, membership }, turn);
@@ -190,7 +193,8 @@ export class SnapshotTasks {
   outcomeAt(position: number, appliedPosition: number): SnapshotOutcome {
     const snapshot = this.parts.store.list.find((one) => one.position === position);
     if (snapshot !== undefined) return { state: "counts", facts: this.factsOf(snapshot) };
-    if (appliedPosition < position) return { state: "pending" };
+    const isInProgress = position === this.begunPosition && this.parts.store.isBusy;
+    if (appliedPosition < position || isInProgress) return { state: "pending" };
     if (this.duePosition !== position) {
       return { state: "failed", reason: `there is no snapshot at position ${position}` };
     }

@@ -210,6 +210,21 @@ test("a snapshot that is due while another is under way is left out", () => {
   expect(listOf(rig, 1).map(({ position }) => position)).toEqual([30, 10]);
 });
 
+test("an operator gets the snapshot that was asked for, though another falls due while it is written", async () => {
+  const { rig, client, write } = clusterForNotes({
+    nodes: 1,
+    snapshotPolicy: { commands: 10 },
+    manualSnapshots: true,
+  });
+  write(2);
+  const asked = client.ask({ ask: "snapshot" }, "leader", 60_000);
+  write(12);
+  const test = rig.nodes.get(1)!;
+  expect(test.lines).toContain("no snapshot is taken: the previous one is still in progress");
+  test.snapshots.complete();
+  expect(await rig.resolve(asked)).toMatchObject({ snapshot: { position: listOf(rig, 1)[0]!.position } });
+});
+
 test("a crash before a snapshot counts leaves the ones there are", () => {
   const { rig, write } = clusterForNotes({
     nodes: 1,
