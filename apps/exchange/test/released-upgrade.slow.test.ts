@@ -56,6 +56,11 @@ test.skipIf(RELEASE === "")(
       await cluster.equalDigests();
     };
     await Promise.all([trading.goOn(100), native.goOn(200)]);
+    for (const nodeId of cluster.nodeIds) {
+      const hasSnapshot = async (): Promise<boolean> =>
+        (await cluster.status(nodeId))?.snapshot !== undefined;
+      await until(hasSnapshot, `node ${nodeId} has a snapshot of the release to start from`);
+    }
 
     // The steps of docs/operating/upgrades.md, the leader last.
     for (const nodeId of (await cluster.leaderAndFollowers()).toReversed()) {
