@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { threadOptions } from "@lockstep/cluster/thread-options";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { openBundle, stubOf } from "@lockstep/host/node/bundle/bundle";
+import { openBundle, launcherOf } from "@lockstep/host/node/bundle/bundle";
 import { until } from "../until.ts";
 import type { CommandLine } from "./node-network.ts";
 import { descendantsOf, killDescendant } from "./process-tree.ts";
@@ -191,14 +191,14 @@ export class Program {
 }
 
 /**
- * Finds a program in the bundle (test/bundled-programs.ts). Its stub may be left from an earlier bundle, and would then keep
+ * Finds a program in the bundle (test/bundled-programs.ts). Its launcher may be left from an earlier bundle, and would then keep
  * `launch` from using the current one.
  *
  * @returns the path itself if it is not there
  */
 function bundled(path: string): string {
   bundledUrls ??= new Set(Object.keys(openBundle()?.index.entries ?? {}));
-  return bundledUrls.has(pathToFileURL(path).href) ? stubOf(path) : path;
+  return bundledUrls.has(pathToFileURL(path).href) ? launcherOf(path) : path;
 }
 
 /** Runs `npm run lockstep -- …`, without npm. */

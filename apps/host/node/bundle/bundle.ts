@@ -72,7 +72,7 @@ export function stampOf(path: string): string {
 }
 
 /** Returns the file that runs an entry of the bundle as a thread or process. */
-export function stubOf(path: string): string {
+export function launcherOf(path: string): string {
   return join(BUNDLE_FOLDER, relative(dirname(BUNDLE_FOLDER), path));
 }
 

@@ -11,7 +11,7 @@ import {
   type ChunkLines,
   CHUNKS_PATH,
   stampOf,
-  stubOf,
+  launcherOf,
 } from "../../node/bundle/bundle.ts";
 import { chunkFunction } from "./chunk-function.ts";
 import { writeBytecode } from "./write-bytecode.ts";
@@ -25,7 +25,7 @@ const THREAD = /compiledBeside\(import\.meta\.url, "([\w-]+\.js)"\)/g;
 const LOADER = join(repositoryRoot, "apps/host/dist/node/bundle/bundle.js");
 
 /**
- * Bundles compiled modules, and the threads that they start. Each of these entries gets a stub at its own path under
+ * Bundles compiled modules, and the threads that they start. Each of these entries gets a launcher at its own path under
  * `.bundle`, which runs it as a thread or process.
  *
  * @param modules paths of compiled modules
@@ -77,9 +77,9 @@ function writeStub(path: string): void {
   const [loader, module] = [LOADER, path].map((each) => JSON.stringify(pathToFileURL(each)));
   const text = `import { importBundled } from ${loader};\nawait importBundled(${module});\n`;
   // A running node may start this thread at any time, so the file is never rewritten in vain.
-  if (existsSync(stubOf(path)) && readFileSync(stubOf(path), "utf8") === text) return;
-  mkdirSync(dirname(stubOf(path)), { recursive: true });
-  writeFileSync(stubOf(path), text);
+  if (existsSync(launcherOf(path)) && readFileSync(launcherOf(path), "utf8") === text) return;
+  mkdirSync(dirname(launcherOf(path)), { recursive: true });
+  writeFileSync(launcherOf(path), text);
 }
 
 /** Leaves the loader and most libraries outside, and names them by URL, because a chunk has no folder to search from. */
@@ -116,7 +116,7 @@ function originalFiles(entries: Set<string>, stamps: Record<string, string>): Pl
             if (!entries.has(id)) this.emitFile({ type: "chunk", id });
             entries.add(id);
             // Somebody may delete the bundle while a node runs.
-            return `[${JSON.stringify(stubOf(id))}, ${JSON.stringify(id)}].find(process.getBuiltinModule("fs").existsSync)`;
+            return `[${JSON.stringify(launcherOf(id))}, ${JSON.stringify(id)}].find(process.getBuiltinModule("fs").existsSync)`;
           })
           .replaceAll(
             isLibrary(path) ? /\b__(filename|dirname)\b/g : /\bimport\.meta\.(url|filename|dirname)\b/g,
