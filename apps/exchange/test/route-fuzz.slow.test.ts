@@ -62,19 +62,26 @@ let node: EveryRoute;
 let credential: Credential;
 /** Names that the handler of the last request has read. */
 const read = new Set<string>();
+/** Headers that the handler of the present route has read. */
+const readHeaders = new Set<string>();
+
+function watched<Target extends object>(value: Target, names: Set<string>): Target {
+  return new Proxy(value, {
+    get(target, name) {
+      if (typeof name === "string" && !(name in Object.prototype)) names.add(name);
+      return Reflect.get(target, name) as unknown;
+    },
+  });
+}
 
 function watchFields(message: unknown): void {
   const { request } = message as { request: FastifyRequest };
   for (const part of ["query", "body"] as const) {
     const value = request[part];
     if (typeof value !== "object" || value === null || Symbol.iterator in value) continue;
-    request[part] = new Proxy(value, {
-      get(target, name) {
-        if (typeof name === "string" && !(name in Object.prototype)) read.add(name);
-        return Reflect.get(target, name) as unknown;
-      },
-    });
+    request[part] = watched(value, read);
   }
+  request.raw.headers = watched(request.raw.headers, readHeaders);
 }
 
 function watchCalls(owner: object, method: string): void {
@@ -177,18 +184,24 @@ async function costOf(request: Sent, isWarm = false): Promise<{ statusCode: numb
 
 test("no route fails on a hostile text, or takes long for it", async () => {
   const faults = new Map<string, string>();
-  /** Fields of contracts and of Binance's API that have one name have one reader. */
+  /**
+   * Fields of contracts and of Binance's API that have one name have one reader. So have the headers that only hooks read,
+   * among the routes whose paths begin alike.
+   */
   const tried = new Set<string>();
   let [fieldCount, requestCount] = [0, 0];
   for (const route of node.routes()) {
+    readHeaders.clear();
     const fields = await fieldsOf(route);
     fieldCount += Object.keys(fields).length;
     const isOfContract = node.app.cluster.catalog.requests.some(({ url }) => url === route.url);
     const family = `${route.method} ${isOfContract ? "contract" : isOfBinance(route.url) ? "Binance" : route.url}`;
     const earlier = new Set(tried);
     for (const [field, request] of hostileRequests(route, fields)) {
-      if (earlier.has(`${family} ${field}`)) continue;
-      tried.add(`${family} ${field}`);
+      const isOfHooks = HEADERS.includes(field) && family.endsWith(route.url) && !readHeaders.has(field);
+      const reader = `${isOfHooks ? `${route.method} ${route.url.split("/")[1]}` : family} ${field}`;
+      if (earlier.has(reader)) continue;
+      tried.add(reader);
       const { statusCode, cpuMs } = await costOf(request);
       requestCount++;
       if (statusCode !== 500 && cpuMs < CPU_MS_MAX) continue;
@@ -202,4 +215,6 @@ test("no route fails on a hostile text, or takes long for it", async () => {
   console.log(`${node.routes().length} routes, ${fieldCount} fields, ${requestCount} requests`);
   expect(Object.fromEntries(faults)).toEqual({});
   expect(await fieldsOf({ method: "POST", url: "/v1/session/code" })).toHaveProperty("page");
+  await fieldsOf({ method: "GET", url: "/cart" });
+  expect(readHeaders).toContain("accept-language");
 });

@@ -1,24 +1,36 @@
 import { once } from "node:events";
-import { afterEach, expect, test } from "vitest";
+import { readFileSync } from "node:fs";
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
 import { until } from "@lockstep/test-kit/until";
+import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { TestClient } from "../../../gateway/test/websocket-client.ts";
 import { CleanClone } from "./clean-clone.ts";
 
-let clone: CleanClone | undefined;
-afterEach(() => clone?.remove());
+let clone: CleanClone;
+beforeAll(async () => {
+  clone = await CleanClone.make();
+});
+afterEach(() => clone.stopNodes());
+afterAll(() => clone.remove());
 
 const KEY = { "x-lockstep-key": "dev" };
 
-test("npm run create -- thing in a clean clone: it passes its test, and runs with HTTP, WebSocket, CLI and replay", async () => {
-  clone = await CleanClone.make();
+test("the tutorial works as printed, in a clean clone", async () => {
+  const reader = await PageRunner.in(clone);
+  onTestFinished(() => reader.stop());
+  await reader.follow(readFileSync("docs/building/tutorial.md", "utf8"));
+  expect(reader.transcript).toContain("state hash");
+});
+
+test("npm run create -- thing: it passes its test, and runs with HTTP, WebSocket, CLI and replay", async () => {
   expect(await clone.run("npm", "run", "create", "--", "thing")).toContain("npm run thing");
   expect(await clone.run("npm", "test", "-w", "apps/thing")).toMatch(/Tests .*passed/);
   await clone.run("npx", "oxfmt", "--check", "apps/thing", "package.json", "tsconfig.json");
   await clone.run("npx", "oxlint", "--type-aware", "apps/thing");
   await clone.start("thing");
   const tool = (...args: readonly string[]): Promise<string> =>
-    clone!.run(process.execPath, "apps/cli/dist/main.js", "--app", "thing", ...args);
+    clone.run(process.execPath, "apps/cli/dist/main.js", "--app", "thing", ...args);
 
   const socket = new WebSocket(`${clone.url.replace("http", "ws")}/v1/ws`, { headers: KEY });
   const client = new TestClient(socket);

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { CORE_MUTANTS } from "./faults/core-mutants.ts";
-import { NODE_MUTANTS } from "./faults/node-mutants.ts";
+import { NODE_MUTANTS, type NodeMutant } from "./faults/node-mutants.ts";
 import { simulateCluster } from "./cluster-simulation.ts";
 import type { InvariantViolation } from "./history/violation.ts";
 import { WORKLOADS } from "./workloads/workloads.ts";
@@ -8,6 +8,9 @@ import { brokenWorkload, SERVICE_MUTANTS } from "./faults/service-mutants.ts";
 
 const SEEDS_MAX = 200;
 const SECONDS = 20;
+
+type Variety = Required<Pick<NodeMutant, "conditions" | "snapshots">>;
+const USUAL: Variety = { conditions: {}, snapshots: {} };
 
 /** Runs a seed with or without the bug. */
 type Trial = (seed: number, isBroken: boolean) => InvariantViolation | undefined;
@@ -21,25 +24,35 @@ type Trial = (seed: number, isBroken: boolean) => InvariantViolation | undefined
  */
 export async function runMutants(service: string, say: (line: string) => void): Promise<number> {
   const trials = new Map<string, { trial: Trial; foundBy: number | undefined }>();
-  const withHistory = Object.values(WORKLOADS).find((create) => create().history !== undefined);
+  // Many mutants share their seed and conditions, and so the run without a bug.
+  const unbrokenRuns = new Map<string, InvariantViolation | undefined>();
+  const unbroken = (seed: number, name: string, variety: Variety = USUAL): InvariantViolation | undefined => {
+    const key = JSON.stringify([seed, name, variety]);
+    if (!unbrokenRuns.has(key)) {
+      const options = { ...variety, workload: WORKLOADS[name]!(), seconds: SECONDS };
+      unbrokenRuns.set(key, simulateCluster(seed, options).violation);
+    }
+    return unbrokenRuns.get(key);
+  };
+  const withHistory = Object.keys(WORKLOADS).find((name) => WORKLOADS[name]!().history !== undefined);
   for (const mutant of [...CORE_MUTANTS, ...NODE_MUTANTS]) {
-    const create = mutant.needsHistory === true ? withHistory : WORKLOADS[service]!;
-    if (create === undefined) {
+    const name = mutant.needsHistory === true ? withHistory : service;
+    if (name === undefined) {
       say(`not run, because no workload keeps a history: a node that ${mutant.name}`);
       continue;
     }
+    const { conditions = {}, snapshots = {} } = mutant;
     const trial: Trial = (seed, isBroken) => {
-      const workload = create();
-      const { conditions = {}, snapshots = {} } = mutant;
-      const options = { workload, seconds: SECONDS, conditions, snapshots };
-      return simulateCluster(seed, isBroken ? { ...options, mutant } : options).violation;
+      if (!isBroken) return unbroken(seed, name, { conditions, snapshots });
+      const options = { workload: WORKLOADS[name]!(), seconds: SECONDS, conditions, snapshots, mutant };
+      return simulateCluster(seed, options).violation;
     };
     trials.set(`a node that ${mutant.name}`, { trial, foundBy: mutant.foundBy });
   }
   for (const mutant of SERVICE_MUTANTS) {
     const trial: Trial = (seed, isBroken) => {
-      const workload = isBroken ? brokenWorkload(mutant) : WORKLOADS[mutant.service]!();
-      return simulateCluster(seed, { workload, seconds: SECONDS }).violation;
+      if (!isBroken) return unbroken(seed, mutant.service);
+      return simulateCluster(seed, { workload: brokenWorkload(mutant), seconds: SECONDS }).violation;
     };
     trials.set(`a ${mutant.service} service that ${mutant.name}`, { trial, foundBy: mutant.foundBy });
   }

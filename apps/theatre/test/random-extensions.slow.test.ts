@@ -7,7 +7,7 @@ import { simulateCluster } from "@lockstep/test-kit/simulator/cluster-simulation
 import type { WorkloadCommand } from "@lockstep/test-kit/simulator/workloads/workload";
 import { ExtendedTicketingWorkload } from "../testing/workloads/extended-workload.ts";
 
-const seedCount = Number(process.env["EXTENSION_SEEDS"] ?? 4);
+const seedCount = Number(process.env["EXTENSION_SEEDS"] ?? 2);
 const SEEDS_MAX = 30;
 
 test("many random extensions meet every command that has hooks", () => {

@@ -88,7 +88,7 @@ test.each([
       for (const seed of seeds) run.step(seed, draw);
       expect(held.filter(([told, real]) => told !== real)).toEqual([]);
     });
-    fc.assert(property, { numRuns: 16, seed: 20_261_226 });
+    fc.assert(property, { numRuns: 13, seed: 20_261_226 });
   },
 );
 

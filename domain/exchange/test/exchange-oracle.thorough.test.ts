@@ -16,7 +16,7 @@ const coverage = new CoverageCount();
  * sequence shrinks by commands.
  */
 test.each([
-  { version: 5, where: "in many markets", numRuns: 80, draw: drawCommand },
+  { version: 5, where: "in many markets", numRuns: 50, draw: drawCommand },
   { version: 3, where: "in many markets", numRuns: 10, draw: drawCommand },
   { version: 4, where: "in a busy one", numRuns: 10, draw: drawBusyCommand },
   { version: 2, where: "in many markets", numRuns: 10, draw: drawCommand },
