@@ -46,8 +46,12 @@ export interface NodeMutant {
 export const NODE_MUTANTS: readonly NodeMutant[] = [
   { name: "acknowledges and counts itself before the disk has synced", acknowledgesBeforeSync: true },
   { name: "does not save its vote", forgetsVote: true },
-  { name: "applies what was repeated instead of looking into the reply ring", patchMachine: forgetReplies },
-  { name: "answers linearizable queries without asking the leader", patchNode: answerAtOnce },
+  {
+    name: "applies what was repeated instead of looking into the reply ring",
+    foundBy: 2,
+    patchMachine: forgetReplies,
+  },
+  { name: "answers linearizable queries without asking the leader", foundBy: 3, patchNode: answerAtOnce },
   { name: "has a model that reads the node's own clock", patchOneMachine: readOwnClock },
   { name: "appends nothing of its own when it begins to lead", patchNode: leadInSilence },
   {
@@ -58,6 +62,7 @@ export const NODE_MUTANTS: readonly NodeMutant[] = [
   },
   {
     name: "cuts its log off where it is damaged",
+    foundBy: 2,
     cutsOffDamage: true,
     patchNode: overlookLoss,
     conditions: {

@@ -7,11 +7,22 @@ export const REGISTER_MUTANTS: readonly ServiceMutant[] = [
   { name: "forgets a write that it has confirmed", service: "register", breakOne: forgetWrites },
   {
     name: "answers queries with what was there before the last command",
+    foundBy: 2,
     service: "register",
     breakOne: answerStale,
   },
-  { name: "is reminded of something else than it asked for", service: "register", breakOne: mixUpReminders },
-  { name: "does what is new before it is activated", service: "register", breakOne: overlookVersion },
+  {
+    name: "is reminded of something else than it asked for",
+    foundBy: 2,
+    service: "register",
+    breakOne: mixUpReminders,
+  },
+  {
+    name: "does what is new before it is activated",
+    foundBy: 2,
+    service: "register",
+    breakOne: overlookVersion,
+  },
 ];
 
 type Handler = Service["onCommand"];

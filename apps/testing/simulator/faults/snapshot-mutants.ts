@@ -30,18 +30,21 @@ export const SNAPSHOT_MUTANTS: readonly NodeMutant[] = [
   },
   {
     name: "counts on a snapshot that is not durable",
+    foundBy: 2,
     countsSnapshotsBeforeSync: true,
     conditions: CRASHES,
     snapshots: { ...OFTEN, writeMeanMs: 1_000 },
   },
   {
     name: "gives up its log when a snapshot is begun",
+    foundBy: 2,
     patchNode: trimTooEarly,
     conditions: CRASHES,
     snapshots: { ...OFTEN, writeMeanMs: 1_000 },
   },
   {
     name: "is told again, in a new session, what it may have done in the old one",
+    foundBy: 2,
     patchClient: repeatInNewSession,
     conditions: { ...CRASHES, resetEveryMeanMs: 300 },
   },

@@ -130,6 +130,7 @@ export const effectsSimulation: SystemSimulation = {
     },
     {
       name: "an effect whose idempotencyKeyOf ends the leader",
+      foundBy: 2,
       scenario: "effects",
       invariant: "no process ends by itself",
       edits: [
