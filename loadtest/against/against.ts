@@ -5,12 +5,12 @@ import { table } from "../bench/table.ts";
 import { PROJECT } from "../workplace.ts";
 import { clientRound } from "./client-turns.ts";
 import { engineRound } from "./engine-turns.ts";
-import { largeBookRounds } from "./large-book-turns.ts";
 import { nodeRound } from "./node-turns.ts";
 import { buildOf, hasClient, LAST_RELEASE } from "./released-build.ts";
 import { socketRound } from "./socket-turns.ts";
 import { helpRound, startRound } from "./start-turns.ts";
 import { type Builds, inBothOrders, type Round } from "./turns.ts";
+import { type Costs, wholeRuns } from "./whole-runs.ts";
 
 /** Cost above which this build counts as slower: 5 % more. */
 const RATIO_MAX = 1.05;
@@ -47,9 +47,7 @@ const loads: Readonly<Record<string, (builds: Builds, options: AgainstOptions) =
   "custom-field": (builds, options) =>
     nodeRound(builds, { ...options, nodes: 1, cost: "clock", variant: "custom-field" }),
 };
-/** Load that compares several costs. */
-const LARGE_BOOK = "large-book";
-export const againstLoads: readonly string[] = [...Object.keys(loads), LARGE_BOOK];
+export const againstLoads: readonly string[] = Object.keys({ ...loads, ...wholeRuns });
 const DEFAULT_LOADS = ["matching", "binary", "peak", "latency", "steady", "client", "start", "help"];
 
 export interface Comparison {
@@ -84,8 +82,10 @@ export async function measureAgainst(
       onProgress(`${commit} has no client library: that load is left out`);
       continue;
     }
-    if (name === LARGE_BOOK) {
-      comparisons.push(...(await compareLargeBooks(builds, options, onProgress)));
+    if (name in wholeRuns) {
+      const measure = (build: string): Promise<Costs> =>
+        patiently(() => wholeRuns[name](build, { ...options, tell: onProgress }), onProgress);
+      comparisons.push(...(await compareInSequence(name, builds, options.rounds, measure, onProgress)));
       continue;
     }
     const rounds: Round[] = [];
@@ -101,21 +101,31 @@ export async function measureAgainst(
   return { load: "against", machine, options, commit, comparisons, isSlower };
 }
 
-async function compareLargeBooks(
-  builds: Builds,
-  { liveOrders = 1_000_000, rounds: count }: AgainstOptions,
+/** Runs one build after the other, each first in every other round. @returns a comparison for each cost */
+export async function compareInSequence(
+  load: string,
+  { own, released }: Builds,
+  count: number,
+  measure: (build: string) => Promise<Costs>,
   onProgress: (what: string) => void,
 ): Promise<Comparison[]> {
-  const rounds: Record<string, Round>[] = [];
+  const rounds: Record<string, Costs>[] = [];
   for (let round = 0; round < count; round++) {
-    onProgress(`${LARGE_BOOK}, round ${round + 1} of ${count}`);
-    rounds.push(await largeBookRounds(builds, liveOrders, round, onProgress));
+    onProgress(`${load}, round ${round + 1} of ${count}`);
+    const costs: Record<string, Costs> = {};
+    const order = round % 2 === 0 ? [released, own] : [own, released];
+    for (const build of order) costs[build] = await measure(build);
+    rounds.push(costs);
   }
-  const roundsOf = (cost: string): Round[] => rounds.map((round) => round[cost]);
-  return Object.keys(rounds[0]).map((cost) => compared(`${LARGE_BOOK}: ${cost}`, roundsOf(cost)));
+  const roundsOf = (cost: string): Round[] =>
+    rounds.map((costs) => ({ thisNs: costs[own][cost], releasedNs: costs[released][cost] }));
+  return Object.keys(rounds[0][own]).map((cost) => compared(`${load}: ${cost}`, roundsOf(cost)));
 }
 
-async function patiently(measure: () => Promise<Round>, onProgress: (what: string) => void): Promise<Round> {
+async function patiently<Result>(
+  measure: () => Promise<Result>,
+  onProgress: (what: string) => void,
+): Promise<Result> {
   for (let runs = 1; ; runs++) {
     try {
       return await measure();
@@ -146,7 +156,7 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
     "           latency, steady: median latency and CPU time of a node, at 1,000 commands a second on three nodes.",
     "           start, help: time until a node is ready, and until the CLI ends. fix, ws: CPU time of a node.",
     "           partitions, custom-field: wall time for a command, on one node.",
-    "           large-book: `recovery` with one build after the other.",
+    "           large-book, sustained, rows, history, failover: whole benchmarks, one build after the other.",
     "           Times are in nanoseconds, and memory in bytes.",
     "",
     table(

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { againstText, compared } from "../against/against.ts";
+import { againstText, compared, compareInSequence } from "../against/against.ts";
 import { buildOf } from "../against/released-build.ts";
 import { byTurns, type Contestant, inBothOrders } from "../against/turns.ts";
 import { describeMachine } from "../bench/machine.ts";
@@ -32,6 +32,20 @@ test("a disadvantage of the build that starts first does not change the ratio", 
     Promise.resolve({ thisNs: 1.2 * costs[own], releasedNs: costs[released] }),
   );
   expect(thisNs / releasedNs).toBeCloseTo(0.9);
+});
+
+test("whole runs alternate in their order, and give a ratio for each of their costs", async () => {
+  const order: string[] = [];
+  const measure = (build: string): Promise<Record<string, number>> => {
+    order.push(build);
+    return Promise.resolve(build === "new" ? { pause: 10, memory: 90 } : { pause: 40, memory: 100 });
+  };
+  const comparisons = await compareInSequence("book", { own: "new", released: "old" }, 2, measure, () => {});
+  expect(order).toEqual(["old", "new", "new", "old"]);
+  expect(comparisons).toMatchObject([
+    { load: "book: pause", ratio: 0.25 },
+    { load: "book: memory", ratio: 0.9 },
+  ]);
 });
 
 test("the report names both costs, the ratio and its spread", () => {

@@ -1,0 +1,78 @@
+import type { SustainedReport } from "../binary/sustained.ts";
+import type { FailoverReport } from "../failover/failover.ts";
+import type { HistoryReport } from "../history.ts";
+import { measureOne, recoveryTables } from "../recovery.ts";
+import type { RowsReport } from "../rows/rows.ts";
+import { Workplace } from "../workplace.ts";
+import { run } from "./released-build.ts";
+
+// Loads at which builds cannot take short turns: they search for a rate, kill nodes, or fill the machine's memory.
+
+/** Proportions of the venue, as in the manual's figures for ten million orders. */
+const ORDERS_PER_MARKET = 10_000;
+const ORDERS_PER_ACCOUNT = 100;
+const ORDERS_PER_COMMAND = 5;
+const MARKETS_MAX = 1_000;
+const ACCOUNTS_MAX = 100_000;
+
+/** Costs by name, in nanoseconds; memory in bytes. */
+export type Costs = Readonly<Record<string, number>>;
+
+interface RunOptions {
+  readonly liveOrders?: number;
+  readonly tell: (what: string) => void;
+}
+
+/** Loads by name. Each runs one build from start to end. */
+export const wholeRuns: Readonly<Record<string, (build: string, options: RunOptions) => Promise<Costs>>> = {
+  "large-book": largeBook,
+  async sustained(build) {
+    const { sustainedPerSecond } = await benchmarkOf<SustainedReport>(build, "sustained", "--from", "30000");
+    if (sustainedPerSecond === 0) throw new Error(`the history of ${build} has followed no rate`);
+    return { command: 1e9 / sustainedPerSecond };
+  },
+  async rows(build) {
+    const { rowsNs, replayNs } = await benchmarkOf<RowsReport>(build, "rows", "--commands", "1000000");
+    return { command: rowsNs, replay: replayNs };
+  },
+  async history(build) {
+    const { queries } = await benchmarkOf<HistoryReport>(build, "history");
+    return { "latest fills": 1_000 * queries[0].latencyUs.p50 };
+  },
+  async failover(build) {
+    const { gapsMs } = await benchmarkOf<FailoverReport>(build, "failover", "--kills", "7");
+    return { gap: 1e6 * gapsMs.median };
+  },
+};
+
+/** Runs a build's own benchmark, which knows that build's classes and files. */
+async function benchmarkOf<Report>(build: string, ...args: readonly string[]): Promise<Report> {
+  return JSON.parse(
+    await run(build, process.execPath, ["loadtest/dist/main.js", ...args, "--json"]),
+  ) as Report;
+}
+
+async function largeBook(build: string, { liveOrders = 1_000_000, tell }: RunOptions): Promise<Costs> {
+  const options = {
+    markets: Math.min(MARKETS_MAX, Math.ceil(liveOrders / ORDERS_PER_MARKET)),
+    accounts: Math.min(ACCOUNTS_MAX, Math.ceil(liveOrders / ORDERS_PER_ACCOUNT)),
+    commands: Math.ceil(liveOrders / ORDERS_PER_COMMAND),
+    nodeFlags: [],
+  };
+  const workplace = new Workplace();
+  try {
+    const recovery = await measureOne(liveOrders, options, { workplace, tell }, build);
+    tell(`${build}\n${recoveryTables([recovery])}`);
+    const { commandsPerSecond, commandCpuNs, due, onDemand, restart, residentBytesMax } = recovery;
+    return {
+      command: 1e9 / commandsPerSecond,
+      "command, CPU": commandCpuNs,
+      pause: 1_000 * Math.max(due.pauseUs, onDemand.pauseUs),
+      restart: 1e9 * restart.seconds,
+      "restart, CPU": 1e9 * restart.cpuSeconds,
+      "peak memory": residentBytesMax,
+    };
+  } finally {
+    await workplace.close();
+  }
+}
