@@ -68,12 +68,12 @@ export async function writeBundle(modules: readonly string[]): Promise<void> {
     parts.set(chunk.fileName, Buffer.from(chunkFunction(chunk.code, pathToFileURL(CHUNKS_PATH).href)));
     parts.set(`${chunk.fileName}.lines`, Buffer.from(JSON.stringify(linesOf(chunk))));
   }
-  for (const path of entries) writeStub(path);
+  for (const path of entries) writeLauncher(path);
   writeBytecode(index.chunks, (name) => parts.get(name)!); // First, so that no node finds chunks that do not compile.
   writeArchive(CHUNKS_PATH, parts);
 }
 
-function writeStub(path: string): void {
+function writeLauncher(path: string): void {
   const [loader, module] = [LOADER, path].map((each) => JSON.stringify(pathToFileURL(each)));
   const text = `import { importBundled } from ${loader};\nawait importBundled(${module});\n`;
   // A running node may start this thread at any time, so the file is never rewritten in vain.
