@@ -5,10 +5,21 @@ const LATE_OPTIMIZATION = process.versions.node.startsWith("20.")
       (count) => `--invocation-count-for-${count}`,
     );
 
+/**
+ * Services reserve their tables outside the heap, mostly untouched. V8 starts a full collection for each 64 MiB of them, for half
+ * of the heap's limit, and when a process is idle. That was a tenth of the time of tests that start many nodes.
+ */
+const FEW_FULL_COLLECTIONS = [
+  ...(process.versions.node.startsWith("24.") ? ["--external-memory-accounted-in-global-limit"] : []),
+  "--max-old-space-size=16384",
+  "--no-memory-reducer",
+];
+
 /** For workers and the programs that tests start, where they save a fifth of a start's CPU time. */
 export const SHORT_RUN_OPTIONS: readonly string[] = [
   // V8 optimizes a function when it has run for longer: most tests are over by then, and a third of their time went into it.
   ...LATE_OPTIMIZATION,
+  ...FEW_FULL_COLLECTIONS,
   // The workers keep all processors busy: further threads for the garbage collector only cost.
   "--single-threaded-gc",
   // Fewer collections, and no full one during a start. Functions stay compiled.
