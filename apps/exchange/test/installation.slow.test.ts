@@ -23,10 +23,9 @@ afterAll(() => folder.remove());
 
 const write = (path: string, text: string): void => writeFileSync(join(folder.directory, path), text);
 
-let packed: string;
 beforeAll(async () => {
   const client = await folder.pack("@lockstep/client");
-  packed = await folder.install();
+  await folder.install();
   await folder.run("npm", "pkg", "set", "type=module");
   await folder.run("npm", "install", "@types/node@20.19.43", client);
   mkdirSync(join(folder.directory, "alone"));
@@ -155,7 +154,16 @@ test("the package's modules and their types are found in every way that ESM has"
   expect(
     await folder.run("npx", "--yes", "publint@0.3.25", "node_modules/lockstep", "--pack", "false"),
   ).toContain("All good!");
-  const judge = ["@arethetypeswrong/cli@0.18.5", packed, "--profile", "esm-only"];
+  // The judge searches all files for each import, so it gets only those that these modules can lead to.
+  const entries = modules.map((module) => `dist/public/${module === "." ? "index" : module}.*`).join(" ");
+  const files = `package.json ${entries} $(find dist -name '*.d.ts' ! -path 'dist/public/*')`;
+  await folder.runIn(
+    "node_modules/lockstep",
+    "sh",
+    "-c",
+    `tar czf ../../types.tgz --transform s,^,package/, ${files}`,
+  );
+  const judge = ["@arethetypeswrong/cli@0.18.5", "types.tgz", "--profile", "esm-only"];
   expect(await folder.run("npx", "--yes", ...judge, "--entrypoints", ...modules)).toContain("🟢 (ESM)");
 });
 

@@ -15,15 +15,18 @@ afterAll(() => folder.remove());
 let transcript: string;
 beforeAll(async () => {
   const packed = await folder.install();
+  const installing = `npm init -y\nnpm install ${packed}\n`; // The folder has just run these lines.
   const reader = await PageRunner.in(folder);
   const page = readFileSync("docs/getting-started/first-service.md", "utf8");
+  expect(page).toContain(installing);
   try {
-    await reader.follow(page);
+    await reader.follow(page.replace(installing, ""));
   } finally {
     await reader.stop();
   }
   transcript = reader.transcript;
-  await folder.run("npm", "install", "--save-dev", packed); // The page has made it a dependency.
+  // The other projects find the package among the folder's tools.
+  await folder.run("sed", "-i", 's/"dependencies"/"devDependencies"/', "package.json");
   const first = join(folder.directory, "counter");
   await folder.seedInstallations(`cp -al '${first}/node_modules' . && cp '${first}/package-lock.json' .`);
 });

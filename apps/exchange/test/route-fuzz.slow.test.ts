@@ -195,11 +195,11 @@ test("no route fails on a hostile text, or takes long for it", async () => {
     const fields = await fieldsOf(route);
     fieldCount += Object.keys(fields).length;
     const isOfContract = node.app.cluster.catalog.requests.some(({ url }) => url === route.url);
-    const family = `${route.method} ${isOfContract ? "contract" : isOfBinance(route.url) ? "Binance" : route.url}`;
+    const api = isOfContract ? "contract" : isOfBinance(route.url) ? "Binance" : undefined;
     const earlier = new Set(tried);
     for (const [field, request] of hostileRequests(route, fields)) {
-      const isOfHooks = HEADERS.includes(field) && family.endsWith(route.url) && !readHeaders.has(field);
-      const reader = `${isOfHooks ? `${route.method} ${route.url.split("/")[1]}` : family} ${field}`;
+      const isOfHooks = HEADERS.includes(field) && !readHeaders.has(field);
+      const reader = `${route.method} ${api ?? (isOfHooks ? route.url.split("/")[1] : route.url)} ${field}`;
       if (earlier.has(reader)) continue;
       tried.add(reader);
       const { statusCode, cpuMs } = await costOf(request);
