@@ -40,7 +40,7 @@ test.skipIf(RELEASE === "")(
     const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));
     const balancer = await LoadBalancer.start("haproxy", urls);
     const trading = new BalancedTrading(
-      balancer,
+      [balancer],
       await createKey(cluster, [], resolve(RELEASE, "apps/cli/dist/main.js")),
     );
     onTestFinished(() => trading.stop());
@@ -98,11 +98,11 @@ test.skipIf(RELEASE === "")(
     const listed = await Promise.all(urls.map((url) => trading.listedBy(url)));
     console.log(
       `${requests} requests, ${failures.length} failed, the longest took ${longestMs} ms; version ${version} is active; ` +
-        `${trades} trades, of which the nodes list ${listed.map(({ length }) => length).join(", ")} and a subscriber heard ${heard.length}`,
+        `${trades} trades, of which the nodes list ${listed.map(({ length }) => length).join(", ")} and a subscriber heard ${heard[0]!.length}`,
     );
     expect([...failures, ...native.failures]).toEqual([]);
     const all = Array.from({ length: trades }, (_, at) => at + 1);
-    expect([...listed, heard]).toEqual([all, all, all, all]);
+    expect([...listed, ...heard]).toEqual([all, all, all, all]);
   },
 );
 

@@ -52,7 +52,7 @@ export function signedHeaders(
 }
 
 /**
- * Clients of one market behind a load balancer: they buy, read the trades, load a page, and follow the trades over a
+ * Clients of one market behind load balancers: through each they buy, read the trades, load a page, and follow the trades over a
  * WebSocket. No HTTP request is ever sent again, so that each failure shows.
  */
 export class BalancedTrading {
@@ -61,16 +61,16 @@ export class BalancedTrading {
   trades = 0;
   longestMs = 0;
   readonly failures: string[] = [];
-  /** Ids of the trades that the subscriber has heard, in their order. */
-  readonly heard: number[] = [];
+  /** Ids of the trades that each balancer's subscriber has heard, in their order. */
+  readonly heard: number[][] = [];
   private commands = 0;
   private isTrading = true;
   private isListening = true;
-  private socket: WebSocket | undefined;
+  private readonly sockets = new Map<LoadBalancer, WebSocket>();
   private loops: Promise<void>[] = [];
 
   constructor(
-    private readonly balancer: LoadBalancer,
+    private readonly balancers: readonly LoadBalancer[],
     private readonly key: Key,
   ) {}
 
@@ -79,20 +79,25 @@ export class BalancedTrading {
     for (const code of ["GOLD", "EUR"]) await this.command("accounts/create-asset", { code, decimals: 0 });
     await this.addMarket("GOLD-EUR", [1, SELLER, BUYER]);
     await this.order(SELLER, "sell", 1e6);
-    await new Promise<void>((resolve) => void this.listen(resolve));
+    for (const balancer of this.balancers) {
+      await new Promise<void>((resolve) => void this.listen(balancer, resolve));
+    }
     this.resume();
   }
 
   /** Lets the clients go on after `finish`. */
   resume(): void {
     this.isTrading = true;
-    const buy = async (): Promise<void> => {
-      if ((await this.order(BUYER, "buy", 1)).status === 200) this.trades++;
+    const buy = async (balancer: LoadBalancer): Promise<void> => {
+      if ((await this.order(BUYER, "buy", 1, balancer)).status === 200) this.trades++;
     };
-    const read = (): Promise<unknown> => this.send("/v1/exchange/trades?marketId=1&pageSize=1");
-    const browse = (): Promise<unknown> => this.count("/", () => this.balancer.send("/"));
-    this.loops = [...Array.from({ length: BUYERS }, () => buy), read, browse].map(async (act) => {
-      for (; this.isTrading; await pause(THINK_SECONDS)) await act();
+    const read = (balancer: LoadBalancer): Promise<unknown> =>
+      this.send(balancer, "/v1/exchange/trades?marketId=1&pageSize=1");
+    const browse = (balancer: LoadBalancer): Promise<unknown> => this.count(balancer, "/");
+    this.loops = [...Array.from({ length: BUYERS }, () => buy), read, browse].map(async (act, turn) => {
+      for (; this.isTrading; await pause(THINK_SECONDS)) {
+        await act(this.balancers[turn++ % this.balancers.length]!);
+      }
     });
   }
 
@@ -135,15 +140,15 @@ export class BalancedTrading {
     this.isTrading = false;
     await Promise.all(this.loops);
     await until(
-      () => this.heard.length >= this.trades || this.failures.length > 0,
-      "the subscriber has all trades",
+      () => this.heard.every(({ length }) => length >= this.trades) || this.failures.length > 0,
+      "each subscriber has all trades",
       30,
     );
   }
 
   stop(): void {
     this.isTrading = this.isListening = false;
-    this.socket?.terminate();
+    for (const socket of this.sockets.values()) socket.terminate();
   }
 
   /** Asks a node directly for the ids of all trades, oldest first. */
@@ -164,15 +169,17 @@ export class BalancedTrading {
   }
 
   /** Follows the trades, and resumes through the balancer when a node ends the connection. */
-  private async listen(onSubscribed: () => void): Promise<void> {
+  private async listen(balancer: LoadBalancer, onSubscribed: () => void): Promise<void> {
+    const heard: number[] = [];
+    this.heard.push(heard);
     let from: string | undefined;
     for (; this.isListening; await pause(THINK_SECONDS)) {
-      const { url, agent } = this.balancer;
+      const { url, agent } = balancer;
       const socket = new WebSocket(`${url.replace("http", "ws")}/v1/ws`, {
         agent,
         headers: signedHeaders(this.key, "/v1/ws"),
       });
-      this.socket = socket;
+      this.sockets.set(balancer, socket);
       socket.on("open", () =>
         socket.send(JSON.stringify({ id: 1, subscribe: { channel: "exchange.trades", key: "1", from } })),
       );
@@ -181,7 +188,7 @@ export class BalancedTrading {
         if (message.type === "subscribed") onSubscribed();
         for (const { place, body } of message.type === "event" ? [message] : (message.events ?? [])) {
           from = place;
-          this.heard.push(Number(body.tradeId));
+          heard.push(Number(body.tradeId));
         }
       });
       await once(socket, "close").catch((error: Error) => {
@@ -190,34 +197,38 @@ export class BalancedTrading {
     }
   }
 
-  private order(accountId: number, side: string, quantityLots: number): Promise<BalancedAnswer> {
-    return this.command("exchange/place-order", {
-      accountId,
-      marketId: 1,
-      side,
-      priceTicks: 100,
-      quantityLots,
-    });
+  private order(
+    accountId: number,
+    side: string,
+    quantityLots: number,
+    balancer?: LoadBalancer,
+  ): Promise<BalancedAnswer> {
+    const fields = { accountId, marketId: 1, side, priceTicks: 100, quantityLots };
+    return this.command("exchange/place-order", fields, balancer);
   }
 
-  private command(path: string, fields: object): Promise<BalancedAnswer> {
+  private command(path: string, fields: object, balancer = this.balancers[0]!): Promise<BalancedAnswer> {
     // The key makes each signature differ: equal ones of one millisecond would count as a replay.
     const headers = { "content-type": "application/json", "idempotency-key": `command-${++this.commands}` };
-    return this.send(`/v1/${path}`, { method: "POST", headers, body: JSON.stringify(fields) });
+    return this.send(balancer, `/v1/${path}`, { method: "POST", headers, body: JSON.stringify(fields) });
   }
 
-  private send(path: string, request: BalancedRequest = {}): Promise<BalancedAnswer> {
-    return this.count(path, () =>
-      this.balancer.send(path, { ...request, headers: signedHeaders(this.key, path, request) }),
-    );
+  private send(balancer: LoadBalancer, path: string, request: BalancedRequest = {}): Promise<BalancedAnswer> {
+    return this.count(balancer, path, { ...request, headers: signedHeaders(this.key, path, request) });
   }
 
-  private async count(path: string, send: () => Promise<BalancedAnswer>): Promise<BalancedAnswer> {
+  private async count(
+    balancer: LoadBalancer,
+    path: string,
+    request?: BalancedRequest,
+  ): Promise<BalancedAnswer> {
     const beganMs = performance.now();
-    const answer = await send();
+    const answer = await balancer.send(path, request);
     this.requests++;
     this.longestMs = Math.max(this.longestMs, Math.round(performance.now() - beganMs));
-    if (answer.status !== 200) this.failures.push(`${path}: ${answer.status} ${answer.text.slice(0, 300)}`);
+    if (answer.status !== 200) {
+      this.failures.push(`${balancer.url}${path}: ${answer.status} ${answer.text.slice(0, 300)}`);
+    }
     return answer;
   }
 }
