@@ -29,7 +29,7 @@ export function entitiesWithId(service: string, kind: string, text: string): Sub
   const id = idFrom(text);
   return {
     services: [service],
-    only: { kind, id },
+    only: { kind, id, isOfOneKind: true },
     isWanted: (_service, each) => each === kind,
     isOf: (entity) => idOf(entity) === id,
   };

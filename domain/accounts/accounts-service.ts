@@ -294,6 +294,7 @@ export class AccountsOffice implements Omit<
 
   takeSnapshot(writer: StateWriter, version: number): void {
     this.ledger.takeSnapshot(writer, version);
+    if (writer.only?.kind === "account") return; // That subject is in the ledger alone.
     for (const part of this.handledBy) part.write(writer, version);
   }
 

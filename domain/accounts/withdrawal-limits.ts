@@ -100,7 +100,7 @@ export class WithdrawalLimits {
   }
 
   write(writer: StateWriter, version: number): void {
-    if (version < WITHDRAWAL_LIMITS || writer.only !== undefined) return;
+    if (version < WITHDRAWAL_LIMITS) return;
     limits.write(writer, version, this.limits.values());
     days.write(writer, version, this.days.values());
   }

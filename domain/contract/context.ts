@@ -370,6 +370,8 @@ export interface StateWriter {
 export interface SubjectOfState {
   readonly kind: string;
   readonly id: number;
+  /** True if the reader wants no entity of another kind. */
+  readonly isOfOneKind?: boolean;
 }
 
 /** Reader of a service's state, the counterpart of StateWriter. */

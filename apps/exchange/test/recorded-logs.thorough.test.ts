@@ -1,7 +1,10 @@
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { StateMachine } from "@lockstep/cluster/state-machine/state-machine";
 import type { StateSection } from "@lockstep/cluster/state-machine/state-machine-snapshot";
 import { SystemTemplate } from "@lockstep/cluster/state-machine/system-messages";
+import { type Entity, idOf, visitEntities, type WhereToLook } from "@lockstep/cluster/time-travel/entity";
+import { entitiesWithId } from "@lockstep/cluster/time-travel/subject";
 import { type Application, versionOf } from "@lockstep/host/application";
 import { describe, expect, test } from "vitest";
 import { eventsOf, framesOf, type TestRecord } from "../../../cluster/test/state-machine-batches.ts";
@@ -148,4 +151,32 @@ describe.each(recordedVersions(folder))("the log recorded with version %i", (ver
     const refusals = Object.keys(puts).filter((name) => /^[A-Z_]+$|rejection/.test(name));
     expect(refusals.length).toBeGreaterThan(10);
   });
+});
+
+test("a search for one entity, at which services leave out much, finds the same as in the whole state, for every kind", () => {
+  const machine = newMachine();
+  const entitiesIn = (where: WhereToLook): Entity[] => {
+    const found: Entity[] = [];
+    visitEntities(
+      machine,
+      () => true,
+      (entity) => found.push(entity),
+      where,
+    );
+    return found;
+  };
+  const kinds = new Set<string>();
+  const missed = new Set<string>();
+  for (const [at, batch] of readRecorded(folder, current).batches.entries()) {
+    machine.apply(batch);
+    if (at % SNAPSHOT_BATCHES !== 0) continue;
+    const lastOfKinds = new Map(entitiesIn({}).map((entity) => [`${entity.service} ${entity.kind}`, entity]));
+    for (const [name, entity] of lastOfKinds) {
+      const found = entitiesIn(entitiesWithId(entity.service, entity.kind, `${idOf(entity)}`));
+      kinds.add(name);
+      if (!found.some((each) => isDeepStrictEqual(each, entity))) missed.add(name);
+    }
+  }
+  expect([...missed]).toEqual([]);
+  expect([...kinds]).toEqual(expect.arrayContaining(["ticketing hold", "ticketing seat", "exchange order"]));
 });

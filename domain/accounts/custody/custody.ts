@@ -103,7 +103,6 @@ export class Custody {
   }
 
   write(writer: StateWriter, version: number): void {
-    if (writer.only !== undefined) return;
     const { holds, issuers } = this.copyState();
     storedHolds.write(writer, version, holds);
     storedIssuers.write(writer, version, issuers);

@@ -1,4 +1,5 @@
 import type { ArrayCopier, Bound, StateReader, StateWriter } from "../../contract/context.ts";
+import { wants } from "../../contract/services/state/stored-state.ts";
 import { type FundingLimits, fundingLimits } from "../accounts-limits.ts";
 import { FORGOTTEN_REFERENCES } from "../accounts-versions.ts";
 import { REFERENCE_BYTES } from "./funding-definitions.ts";
@@ -79,6 +80,7 @@ export class DepositReferences {
   }
 
   write(writer: StateWriter, version: number): void {
+    if (!wants(writer, "deposit")) return;
     for (let row = this.first; row < this.end; row++) {
       const { accountId, assetId, amount } = this.creditedAt(row);
       writer.entity("deposit", this.skipped + row + 1);

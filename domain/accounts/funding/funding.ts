@@ -206,7 +206,7 @@ export class Funding {
   }
 
   write(writer: StateWriter, version: number): void {
-    if (version < FUNDING || writer.only !== undefined) return;
+    if (version < FUNDING) return;
     this.references.write(writer, version);
     this.book.write(writer);
   }

@@ -7,7 +7,7 @@ import {
   StoredEntity,
   text,
 } from "../../contract/services/state/stored-entity.ts";
-import { partOf, type StatePart } from "../../contract/services/state/stored-state.ts";
+import { partOf, type StatePart, wants } from "../../contract/services/state/stored-state.ts";
 import type { TicketingState } from "../office/ticketing-state.ts";
 import { Chart, type ChartRow, type ChartSection, rowFields, sectionFields } from "./chart.ts";
 import { type SeatColumns, seatFields } from "./chart-seats.ts";
@@ -43,6 +43,7 @@ const textOfSealed = new WeakMap<Chart, string>();
 /** Charts of halls, with their sections, rows and seats. */
 export const chartsPart: StatePart<TicketingState> = {
   write({ catalogue }, writer, version) {
+    if (!wants(writer, "chart", "section", "row", "seat")) return;
     const charts = [...catalogue.charts.values()].sort((a, b) => a.id - b.id);
     const partsOf = <Part>(list: (chart: Chart) => readonly Part[]): (Part & PartKey)[] =>
       charts.flatMap((chart) => list(chart).map((part, index) => ({ ...part, chartId: chart.id, index })));

@@ -1,5 +1,5 @@
 import { StoredRows } from "../../contract/services/state/stored-columns.ts";
-import type { StatePart } from "../../contract/services/state/stored-state.ts";
+import { type StatePart, wants } from "../../contract/services/state/stored-state.ts";
 import { noSeat } from "../halls/show.ts";
 import { noSection } from "../office/office-change.ts";
 import { ticketFields, TicketFlag, type TicketsCopy } from "../tickets/ticket-table.ts";
@@ -11,6 +11,7 @@ import { holdFields, type HoldsCopy, storedNote } from "./hold-table.ts";
 /** Holds, with their seats while they are pending. */
 export const holdsPart: StatePart<TicketingState> = {
   write({ office }, writer, version) {
+    if (!wants(writer, "hold")) return;
     const { holds } = office;
     const rows = new StoredRows(holdFields, version);
     for (const slot of holds.slotsById()) {

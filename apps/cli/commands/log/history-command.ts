@@ -90,7 +90,7 @@ function subjectOf({ subjects = [] }: Application, options: HistoryOptions): Sub
 function entitiesOfKind(kind: string, text: string): SubjectEntities {
   const id = idFrom(text);
   return {
-    only: { kind: kind.split(" ").at(-1)!, id },
+    only: { kind: kind.split(" ").at(-1)!, id, isOfOneKind: true },
     isWanted: (service, each) => kind === each || kind === `${service} ${each}`,
     isOf: (entity) => idOf(entity) === id,
   };

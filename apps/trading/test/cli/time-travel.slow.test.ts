@@ -16,6 +16,7 @@ let filled: number;
 let cancelled: number;
 /** Id of an order that has expired. */
 let expired: string;
+let withdrawalId: string;
 let capture: string;
 
 beforeAll(async () => {
@@ -45,6 +46,8 @@ beforeAll(async () => {
     await node.command("exchange/place-order", { ...resting, accountId: 2, side: "sell", quantityLots: 3 })
   ).position;
   cancelled = (await node.command("exchange/cancel-order", { accountId: 1, orderId })).position;
+  const withdrawal = { accountId: 1, assetId: 1, amount: 1, destination: "DE89" };
+  withdrawalId = String((await node.command("accounts/request-withdrawal", withdrawal)).body["withdrawalId"]);
   await node.terminate();
   data = node.directory;
   capture = join(makeDirectory(), "bug.capture");
@@ -79,6 +82,11 @@ test("history tells the life of an order: who did what, the reply, and what chan
 test("history names the timer that ended an order", async () => {
   const { stdout } = await tool("history", "--order", expired);
   expect(stdout).toMatch(new RegExp(`^\\d+ .* timer OrderExpires of exchange, key ${expired}$`, "m"));
+});
+
+test("history finds an entity that has no option of its own by its kind", async () => {
+  const { stdout } = await tool("history", "--kind", "withdrawal", "--id", withdrawalId);
+  expect(stdout).toContain("accounts.RequestWithdrawal");
 });
 
 test("a state of the past, and what became of it, are told entity by entity", async () => {

@@ -135,7 +135,7 @@ export class FieldList<Fields extends StoredFields> {
 
 /** Entities of a kind. */
 export class StoredEntity<Fields extends StoredFields> {
-  private readonly kind: string;
+  readonly kind: string;
   private readonly keys: readonly (readonly [name: string, factor: number])[];
   private readonly fields: FieldList<Fields>;
 

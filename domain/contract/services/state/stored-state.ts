@@ -14,6 +14,11 @@ export interface StatePart<Owner> {
   adopt(owner: Owner, copied: unknown): void;
 }
 
+/** Returns false if the entities of these kinds may be left out: `lockstep history` writes the state after every command. */
+export function wants({ only }: StateWriter, ...kinds: readonly string[]): boolean {
+  return only?.isOfOneKind !== true || kinds.includes(only.kind);
+}
+
 /**
  * Keeps entities in snapshots and in the copy for another thread.
  *
@@ -31,7 +36,9 @@ export function partOf<Owner, Fields extends StoredFields>(
   };
   return {
     ...versions,
-    write: (owner, writer, version) => entity.write(writer, version, all(owner)),
+    write(owner, writer, version) {
+      if (wants(writer, entity.kind)) entity.write(writer, version, all(owner));
+    },
     read: (owner, reader, version) => restoreAll(owner, entity.read(reader, version)),
     copy: (owner, { isEstimate }) => (isEstimate === true ? [] : [...all(owner)]),
     adopt: (owner, copied) => restoreAll(owner, copied as StateOf<Fields>[]),
