@@ -156,8 +156,8 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
     "           latency, steady: median latency and CPU time of a node, at 1,000 commands a second on three nodes.",
     "           start, help: time until a node is ready, and until the CLI ends. fix, ws: CPU time of a node.",
     "           partitions, custom-field: wall time for a command, on one node.",
-    "           large-book, sustained, rows, history, failover: whole benchmarks, one build after the other.",
-    "           Times are in nanoseconds, and memory in bytes.",
+    "           large-book, disk, sustained, rows, history, failover: whole benchmarks, one build after the other.",
+    "           Times are in nanoseconds, memory and disk in bytes.",
     "",
     table(
       ["", commit, "this build", "ratio", "lowest", "highest"],

@@ -1,8 +1,16 @@
+import { join } from "node:path";
+import { until } from "@lockstep/test-kit/until";
+import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
+import { RunGenerator } from "../bench/run-generator.ts";
+import { measureHistoryLag } from "../binary/history-lag.ts";
 import type { SustainedReport } from "../binary/sustained.ts";
 import type { FailoverReport } from "../failover/failover.ts";
 import type { HistoryReport } from "../history.ts";
+import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";
+import type { VenueSize } from "../orders/venue-setup.ts";
 import { measureOne, recoveryTables } from "../recovery.ts";
 import type { RowsReport } from "../rows/rows.ts";
+import { sizeOf } from "../watches/node-watch.ts";
 import { Workplace } from "../workplace.ts";
 import { run } from "./released-build.ts";
 
@@ -15,10 +23,13 @@ const ORDERS_PER_COMMAND = 5;
 const MARKETS_MAX = 1_000;
 const ACCOUNTS_MAX = 100_000;
 
-/** Costs by name, in nanoseconds; memory in bytes. */
+/** A load that the history follows, so that it commits as it does in use. */
+const DISK_LOAD = { commands: 500_000, rate: 30_000 };
+
+/** Costs by name, in nanoseconds; memory and disk in bytes. */
 export type Costs = Readonly<Record<string, number>>;
 
-interface RunOptions {
+interface RunOptions extends VenueSize {
   readonly liveOrders?: number;
   readonly tell: (what: string) => void;
 }
@@ -26,6 +37,7 @@ interface RunOptions {
 /** Loads by name. Each runs one build from start to end. */
 export const wholeRuns: Readonly<Record<string, (build: string, options: RunOptions) => Promise<Costs>>> = {
   "large-book": largeBook,
+  disk,
   async sustained(build) {
     const { sustainedPerSecond } = await benchmarkOf<SustainedReport>(build, "sustained", "--from", "30000");
     if (sustainedPerSecond === 0) throw new Error(`the history of ${build} has followed no rate`);
@@ -50,6 +62,30 @@ async function benchmarkOf<Report>(build: string, ...args: readonly string[]): P
   return JSON.parse(
     await run(build, process.execPath, ["loadtest/dist/main.js", ...args, "--json"]),
   ) as Report;
+}
+
+/** Measures what a command adds to a node's directory. */
+async function disk(build: string, venue: VenueSize): Promise<Costs> {
+  const workplace = new Workplace();
+  try {
+    const script = join(build, "apps/exchange/dist/main.js");
+    const cluster = await startCluster(workplace, 1, [], { ...exchangeNode, script });
+    const client = cluster.client();
+    const flow = await openUsualFlow(client, venue);
+    const sizes = async (): Promise<readonly [all: number, history: number]> => {
+      await measureHistoryLag(cluster);
+      return [await sizeOf(cluster.directoryOf(1)), await sizeOf(join(cluster.directoryOf(1), "history"))];
+    };
+    const before = await sizes();
+    const generator = new RunGenerator({ client, flow, ...USUAL_LOOP, rate: DISK_LOAD.rate });
+    generator.start();
+    await until(() => generator.answered >= DISK_LOAD.commands, "all commands are answered", 300);
+    await generator.stop();
+    const [all, history] = (await sizes()).map((bytes, at) => (bytes - before[at]) / generator.answered);
+    return { history, "all else": all - history };
+  } finally {
+    await workplace.close();
+  }
 }
 
 async function largeBook(build: string, { liveOrders = 1_000_000, tell }: RunOptions): Promise<Costs> {

@@ -1,5 +1,7 @@
 import type { ClusterClient } from "@lockstep/cluster/client/cluster-client";
+import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
+import { query } from "@lockstep/test-kit/processes/node-request";
 import { pause } from "@lockstep/test-kit/until";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { startCluster } from "../bench/cluster-processes.ts";
@@ -10,6 +12,7 @@ import { table } from "../bench/table.ts";
 import type { OrderFlow } from "../orders/order-flow.ts";
 import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";
 import type { VenueSize } from "../orders/venue-setup.ts";
+import { flowProjections } from "../rows/rows.ts";
 import { historyLagOf, measureHistoryLag } from "./history-lag.ts";
 
 export interface SustainedOptions extends VenueSize {
@@ -37,6 +40,8 @@ export interface SustainedReport extends Report<SustainedOptions> {
   readonly steps: readonly SustainedStep[];
   /** Highest rate at which nodes and histories have kept up for the whole time; 0 if there is none. */
   readonly sustainedPerSecond: number;
+  /** Longest time that a query of a history took right after that load, and its path. */
+  readonly slowestQuery: { readonly path: string; readonly us: number };
   /** Rate of the same cluster under full load, which leaves the histories behind. */
   readonly peakPerSecond: number;
   readonly ratioToPeak: number;
@@ -75,10 +80,17 @@ export async function measureSustained(
   do rate = Math.round(rate * DOWN);
   while (rate >= options.from / 2 && !(await holds(rate, options.seconds)));
   const sustainedPerSecond = steps.at(-1)!.hasKeptUp ? rate : 0;
+  const slowestQuery = await askHistories(stage);
 
   tell("full load");
   const peakPerSecond = await measurePeak(stage);
-  return { steps, sustainedPerSecond, peakPerSecond, ratioToPeak: sustainedPerSecond / peakPerSecond };
+  return {
+    steps,
+    sustainedPerSecond,
+    slowestQuery,
+    peakPerSecond,
+    ratioToPeak: sustainedPerSecond / peakPerSecond,
+  };
 }
 
 interface Stage {
@@ -102,6 +114,30 @@ async function measureStep(
   return { rate, seconds, answeredPerSecond, p50Us: generator.latency.summary().p50, lag, hasKeptUp };
 }
 
+/** Sends every query of the flow's projections to every node. @throws Error unless all are answered */
+async function askHistories({ cluster, flow }: Stage): Promise<SustainedReport["slowestQuery"]> {
+  const [[accountId], [marketId]] = [flow.venue.accountIds, flow.venue.marketIds];
+  const values: Record<string, unknown> = { accountId, marketId, assetId: 1, orderId: 1, interval: "hour" };
+  const paths = flowProjections.flatMap(({ protocol: { contract } }) =>
+    Object.entries(contract.queries).map(([name, { fields }]) => {
+      const required = Object.keys(fields).filter((field) => fields[field].optional !== true);
+      const search = required.map((field) => `${field}=${String(values[field])}`).join("&");
+      return `${contract.partOf}/${kebab(name)}?${search}`;
+    }),
+  );
+  let slowest = { path: "", us: 0 };
+  for (const path of paths) {
+    for (const nodeId of cluster.nodeIds) {
+      const beganMs = performance.now();
+      const { status, body } = await query(cluster.urlOf(nodeId), path);
+      const us = 1_000 * (performance.now() - beganMs);
+      if (status !== 200) throw new Error(`node ${nodeId} answers ${path} with ${JSON.stringify(body)}`);
+      if (us > slowest.us) slowest = { path, us };
+    }
+  }
+  return slowest;
+}
+
 async function measurePeak({ client, flow }: Stage): Promise<number> {
   const generator = new RunGenerator({ client, flow, ...USUAL_LOOP });
   generator.start();
@@ -122,7 +158,7 @@ async function rateOf(generator: RunGenerator, seconds: number): Promise<number>
 
 /** Formats the report for display. */
 export function sustainedText(report: SustainedReport): string {
-  const { machine, options, steps, sustainedPerSecond, peakPerSecond, ratioToPeak } = report;
+  const { machine, options, steps, sustainedPerSecond, slowestQuery, peakPerSecond, ratioToPeak } = report;
   return [
     `machine    ${machineLine(machine)}`,
     `method     ${options.nodes} nodes under steady loads, open loop. A rate holds if it is answered, and no history lacks more than`,
@@ -141,6 +177,7 @@ export function sustainedText(report: SustainedReport): string {
     ),
     "",
     `sustained  ${thousands(sustainedPerSecond)} commands a second`,
+    `queries    all answered; the slowest in ${milliseconds(slowestQuery.us)}: ${slowestQuery.path}`,
     `peak       ${thousands(peakPerSecond)}`,
     `ratio      ${ratioToPeak.toFixed(2)}`,
   ].join("\n");

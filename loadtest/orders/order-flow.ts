@@ -46,7 +46,7 @@ export class OrderFlow {
 
   constructor(
     private readonly lap: MarketOrders,
-    private readonly venue: TradingVenue,
+    readonly venue: TradingVenue,
     private readonly share: FlowShare = { index: 0, of: 1 },
   ) {
     this.market = share.index;

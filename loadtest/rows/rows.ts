@@ -4,7 +4,7 @@ import type { EventStretch } from "@lockstep/cluster/history/event-taker";
 import { GATHERED_BYTES_MAX, History } from "@lockstep/cluster/history/history";
 import { LmdbHistoryStore } from "@lockstep/cluster/history/lmdb-history-store";
 import { accountsContract } from "@lockstep/domain/accounts/accounts-contract";
-import { keptEvents } from "@lockstep/domain/contract/projection";
+import { keptEvents, type Projection } from "@lockstep/domain/contract/projection";
 import { exchangeContract } from "@lockstep/domain/exchange/exchange-contract";
 import { exchangeHistory } from "@lockstep/domain/exchange/exchange-history";
 import { positions } from "@lockstep/domain/exchange/positions/positions";
@@ -41,8 +41,15 @@ interface Writer {
 /** Share of the flow's commands that is not timed, because V8 still compiles. */
 const WARMUP_SHARE = 0.25;
 
+/** The projections that the order flow gives work. */
+export const flowProjections: readonly Projection[] = [
+  exchangeHistory,
+  statementOf([exchangeStatementLines]),
+  positions,
+];
+
 const definition = {
-  projections: [exchangeHistory, statementOf([exchangeStatementLines]), positions],
+  projections: flowProjections,
   kept: keptEvents([accountsContract, exchangeContract]),
   clockOf: () => undefined,
 };

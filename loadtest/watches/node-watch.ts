@@ -82,7 +82,7 @@ export function metricOf(text: string, name: string): number {
 }
 
 /** Measures the size of a directory's files; files that disappear meanwhile do not count. */
-async function sizeOf(directory: string): Promise<number> {
+export async function sizeOf(directory: string): Promise<number> {
   let bytes = 0;
   for (const entry of await readdir(directory, { recursive: true, withFileTypes: true }).catch(() => [])) {
     if (!entry.isFile()) continue;
