@@ -1,7 +1,6 @@
-import { join } from "node:path";
 import { pause } from "@lockstep/test-kit/until";
 import { noAnswers } from "../bench/closed-loops.ts";
-import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
 import { usageDuring } from "../bench/process-usage.ts";
 import { LibraryGenerator } from "../gateway/library-generator.ts";
 import { drawLap } from "../orders/market-orders.ts";
@@ -25,8 +24,7 @@ export async function clientRound(
   const workplace = new Workplace();
   const generators: LibraryGenerator[] = [];
   const contestantOf = async (build: string): Promise<Contestant> => {
-    const program = { ...exchangeNode, script: join(build, "apps/exchange/dist/main.js") };
-    const cluster = await startCluster(workplace, 1, [], program);
+    const cluster = await startCluster(workplace, 1, [], exchangeNodeOf(build));
     const venue = await setUpVenue(cluster.client(), load);
     const answers = noAnswers();
     const flow = new OrderFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS), venue);

@@ -1,8 +1,7 @@
-import { join } from "node:path";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { pause } from "@lockstep/test-kit/until";
 import { noAnswers } from "../bench/closed-loops.ts";
-import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNode, exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
 import { usageDuring } from "../bench/process-usage.ts";
 import { openSession, type SocketProtocol } from "../fix/fix.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
@@ -36,8 +35,7 @@ export async function socketRound({ own, released }: Builds, load: SocketsLoad):
 async function nodeOf(build: string, load: SocketsLoad, workplace: Workplace): Promise<Contestant> {
   const [port] = (await firstOfFreePorts(1, 1)) as [number];
   const cluster = await startCluster(workplace, 1, [], {
-    ...exchangeNode,
-    script: join(build, "apps/exchange/dist/main.js"),
+    ...exchangeNodeOf(build),
     args: [...exchangeNode.args, ...(load.protocol === "fix" ? ["--fix-port", `${port}`] : [])],
   });
   const venue = await setUpVenue(cluster.client(), { markets: load.markets, accounts: SESSIONS });

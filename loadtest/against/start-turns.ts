@@ -1,5 +1,4 @@
-import { join } from "node:path";
-import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
 import { Workplace } from "../workplace.ts";
 import { run } from "./released-build.ts";
 import { type Builds, byTurns, type Contestant, type Round, type Turn } from "./turns.ts";
@@ -11,8 +10,7 @@ const WARMUP_TURNS = 1;
 export async function startRound({ own, released }: Builds): Promise<Round> {
   const workplace = new Workplace();
   const nodeOf = async (build: string): Promise<Contestant> => {
-    const program = { ...exchangeNode, script: join(build, "apps/exchange/dist/main.js") };
-    const cluster = await startCluster(workplace, 1, [], program);
+    const cluster = await startCluster(workplace, 1, [], exchangeNodeOf(build));
     await cluster.kill(1);
     return {
       async takeTurn() {

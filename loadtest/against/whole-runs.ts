@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { until } from "@lockstep/test-kit/until";
-import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import type { SustainedReport } from "../binary/sustained.ts";
@@ -68,8 +68,7 @@ async function benchmarkOf<Report>(build: string, ...args: readonly string[]): P
 async function disk(build: string, venue: VenueSize): Promise<Costs> {
   const workplace = new Workplace();
   try {
-    const script = join(build, "apps/exchange/dist/main.js");
-    const cluster = await startCluster(workplace, 1, [], { ...exchangeNode, script });
+    const cluster = await startCluster(workplace, 1, [], exchangeNodeOf(build));
     const client = cluster.client();
     const flow = await openUsualFlow(client, venue);
     const sizes = async (): Promise<readonly [all: number, history: number]> => {

@@ -15,6 +15,11 @@ export const exchangeNode: NodeProgram = nodeProgram(
   `${RATE_LIMIT}`,
 );
 
+/** Makes the same program of another build. @param build path of its compiled checkout */
+export function exchangeNodeOf(build: string): NodeProgram {
+  return { ...exchangeNode, script: join(build, "apps/exchange/dist/main.js") };
+}
+
 /** Program of nodes without a history. */
 export const historyOffNode: NodeProgram = { ...exchangeNode, args: [...exchangeNode.args, "--no-history"] };
 
