@@ -75,15 +75,23 @@ function writeOrder(pool: OrderFields, slot: number, writer: StateWriter, versio
   if (hasTerms(pool.flags(slot))) writer.number("askedHash", (pool as ClosedRecords).askedHash(slot));
 }
 
+/**
+ * Reads all orders into their slots, and then links the open ones. Each link misses the cache, and in a short loop the
+ * processor waits for several of them at once.
+ */
 export function readOrders(trading: Trading, from: StateReader, version: number): void {
+  const { pool } = trading.orders;
   const reader = orderReaderOf(version, from);
+  const open = new Int32Array(pool.unusedSlot);
+  let openCount = 0;
   for (let key = reader.entity("order"); key !== undefined; key = reader.entity("order")) {
     if (reader.numbers !== undefined) reader.numbers(rowNames, row);
     else for (const [nth, name] of rowNames.entries()) row[nth] = reader.number(name);
-    if (row[REMAINING] > 0) readOpenOrder(trading, key, reader, version);
+    if (row[REMAINING] > 0) open[openCount++] = readOpenOrder(pool, key, reader, version);
     else readClosedOrder(trading, key, reader);
   }
-  const { pool } = trading.orders;
+  invariant(openCount <= open.length);
+  for (let nth = 0; nth < openCount; nth++) linkOrder(trading, open[nth]);
   while (reader.entity("freeOrder") !== undefined) pool.restoreFree(reader.number("lastOrderId"));
 }
 
@@ -99,20 +107,25 @@ function readClosedOrder({ orders }: Trading, sequence: number, reader: StateRea
   if (hasTerms(records.flags(record))) records.setAskedHash(record, reader.number("askedHash"));
 }
 
-/** Restores the open order in `row`, and reads its terms. */
-function readOpenOrder(trading: Trading, sequence: number, reader: StateReader, version: number): void {
-  const { pool } = trading.orders;
+/** Restores the open order in `row`, and reads its terms. @returns its slot */
+function readOpenOrder(pool: OrderPool, sequence: number, reader: StateReader, version: number): number {
   const slot = pool.restore(row[ORDER_ID]);
   pool.fromRow(slot, row);
   pool.setSequence(slot, sequence);
-  const flags = pool.flags(slot);
-  const market = trading.markets.find(pool.market(slot));
-  invariant(market !== undefined);
-  trading.orders.restore(slot);
-  if (hasTerms(flags)) {
+  if (hasTerms(pool.flags(slot))) {
     pool.terms.begin(slot);
     for (const name of termNamesOf(version)) pool.terms.set(slot, name, reader.number(name));
   }
+  return slot;
+}
+
+/** Puts an open order behind the others of its account, and of its price level or its triggers. */
+function linkOrder({ markets, orders }: Trading, slot: number): void {
+  const { pool } = orders;
+  const flags = pool.flags(slot);
+  const market = markets.find(pool.market(slot));
+  invariant(market !== undefined);
+  orders.restore(slot);
   if (statusOf(flags) === OrderStatus.Waiting) {
     return triggersOf(market, pool).add(slot);
   }
