@@ -27,9 +27,11 @@ export class GradualCopies {
     return this.copies.flatMap(({ buffers }) => buffers);
   }
 
-  /** Completes small copies at once, and the others in later turns. */
+  /** Completes small copies at once, and the others in later turns, which adds nothing to the present pause. */
   complete(onComplete: () => void): void {
-    this.work(0, onComplete);
+    const isSmall = this.copies.reduce((sum, { bytes }) => sum + bytes, 0) <= STEP_BYTES;
+    if (isSmall) this.work(0, onComplete);
+    else this.nextTurn = setImmediate(() => this.work(0, onComplete));
   }
 
   /** Leaves the copies unfinished. */

@@ -320,7 +320,7 @@ function addGradualCopy(machine: StateMachine, steps: number): { left: number; b
   const gradual = { left: steps, buffer: new ArrayBuffer(8) };
   const copyState = machine.timers.copyState.bind(machine.timers);
   machine.timers.copyState = (copy) => {
-    copy.later?.({ buffers: [gradual.buffer], step: () => --gradual.left === 0 });
+    copy.later?.({ bytes: steps * 2 ** 20, buffers: [gradual.buffer], step: () => --gradual.left === 0 });
     return copyState(copy);
   };
   return gradual;
@@ -332,10 +332,19 @@ test("a gradual copy is completed in later turns, and its memory then moves to t
   const { machine } = machineWithSession();
   const gradual = addGradualCopy(machine, 3);
   store.take(machine, PLACE);
-  expect([gradual.left, gradual.buffer.byteLength, store.isBusy]).toEqual([2, 8, true]);
+  expect([gradual.left, gradual.buffer.byteLength, store.isBusy]).toEqual([3, 8, true]);
   await reports.settle();
   expect([gradual.left, gradual.buffer.byteLength, reports.errors]).toEqual([0, 0, []]);
   expect(store.list).toHaveLength(1);
+  await store.close();
+});
+
+test("a gradual copy of one step is completed at once", async () => {
+  const store = openSnapshots(makeDirectory(), new SnapshotReports());
+  const { machine } = machineWithSession();
+  const gradual = addGradualCopy(machine, 1);
+  store.take(machine, PLACE);
+  expect(gradual.left).toBe(0);
   await store.close();
 });
 
@@ -346,5 +355,5 @@ test("closing drops a gradual copy", async () => {
   store.take(machine, PLACE);
   await store.close();
   await nextTurn();
-  expect(gradual.left).toBe(2);
+  expect(gradual.left).toBe(3);
 });

@@ -340,6 +340,8 @@ export interface ArrayCopier {
 
 /** Copy into arrays of the service's own. It must yield the state at the time of `copyState`, whatever changes meanwhile. */
 export interface GradualCopy {
+  /** Approximate size of the whole copy. */
+  readonly bytes: number;
   /** Copies about so many further bytes. @returns true once the copy is complete */
   step(bytes: number): boolean;
   /** Memory of the complete copy. It moves to the other thread, so the service must not use it again. */

@@ -12,9 +12,15 @@ export interface SlotColumn {
   array(): Int32Array;
 }
 
+interface ColumnCopy {
+  readonly words: number;
+  /** Empty until a step has allocated it. */
+  ints: Int32Array;
+}
+
 export interface SlotsCopy {
   /** A copy of each column. A slot that is in `saved` may have later content here. */
-  readonly columns: readonly { readonly words: number; readonly ints: Int32Array }[];
+  readonly columns: readonly ColumnCopy[];
   /** Pages of entries: a slot, and its old words of each column. Slot 0 ends a page. */
   readonly saved: Int32Array[];
 }
@@ -52,6 +58,7 @@ export class SlotCopier {
     else {
       this.follow(running);
       later({
+        bytes: running.bytes,
         buffers: running.buffers,
         step: (bytes) => {
           invariant(this.running === running);
@@ -88,6 +95,9 @@ class RunningCopy implements GradualCopy {
   readonly copied: SlotsCopy;
   readonly buffers: ArrayBuffer[] = [];
   private readonly slotWords: number;
+  /** Words of the copy of each column. */
+  private readonly lengths: readonly number[];
+  private allocatedCount = 0;
   /** A bit for each slot that is saved. */
   private readonly isSaved: Int32Array;
   private page: Int32Array = new Int32Array(0);
@@ -98,19 +108,28 @@ class RunningCopy implements GradualCopy {
     private readonly columns: readonly SlotColumn[],
     public end: number,
   ) {
-    const copies = columns.map((column) => {
-      const { length } = column.array();
-      return {
-        words: length === 0 ? 0 : column.words,
-        ints: this.take(Math.min(length, end * column.words)),
-      };
-    });
+    this.lengths = columns.map((column) => Math.min(column.array().length, end * column.words));
+    const copies = columns.map((column) => ({
+      words: column.array().length === 0 ? 0 : column.words,
+      ints: new Int32Array(0),
+    }));
     this.copied = { columns: copies, saved: [] };
     this.slotWords = copies.reduce((sum, { words }) => sum + words, 0);
     this.isSaved = new Int32Array((end + 31) >> 5);
   }
 
+  /** Size of the slots that are yet to be copied. */
+  get bytes(): number {
+    return 4 * this.slotWords * this.end;
+  }
+
   step(bytes: number): boolean {
+    // V8 answers a large allocation with up to 10 ms of garbage collection, so each has a step of its own.
+    while (this.allocatedCount < this.lengths.length) {
+      const length = this.lengths[this.allocatedCount];
+      this.copied.columns[this.allocatedCount++].ints = this.take(length);
+      if (4 * length > bytes) return false;
+    }
     const first = Math.max(0, this.end - Math.ceil(bytes / (4 * this.slotWords)));
     for (const [nth, { words, ints }] of this.copied.columns.entries()) {
       const [from, to] = [first * words, Math.min(this.end * words, ints.length)];

@@ -45,6 +45,13 @@ test("a gradual copy has the content of its first moment, although slots change 
   expect(textOf(arraysOf(copied)) === expected).toBe(true);
 });
 
+test("a gradual copy allocates nothing at its beginning, and one large column in a step", () => {
+  const [, gradual] = new Table().begin();
+  const counts = [gradual.buffers.length];
+  while (counts.length < 3 && !gradual.step(20_000)) counts.push(gradual.buffers.length);
+  expect(counts).toEqual([0, 1, 2]);
+});
+
 test("an estimate and a copy at once leave a gradual copy intact", () => {
   const table = new Table();
   const expected = textOf(table.arrays);
