@@ -3,7 +3,7 @@ import { until } from "@lockstep/test-kit/until";
 import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
-import type { SustainedReport } from "../binary/sustained.ts";
+import { sustainedRateOf } from "../binary/sustained.ts";
 import type { FailoverReport } from "../failover/failover.ts";
 import type { HistoryReport } from "../history.ts";
 import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";
@@ -26,6 +26,8 @@ const ACCOUNTS_MAX = 100_000;
 /** A load that the history follows, so that it commits as it does in use. */
 const DISK_LOAD = { commands: 500_000, rate: 30_000 };
 
+const SUSTAINED_LOAD = { nodes: 3, seconds: 20, from: 30_000, nodeFlags: [] };
+
 /** Costs by name, in nanoseconds; memory and disk in bytes. */
 export type Costs = Readonly<Record<string, number>>;
 
@@ -38,11 +40,7 @@ interface RunOptions extends VenueSize {
 export const wholeRuns: Readonly<Record<string, (build: string, options: RunOptions) => Promise<Costs>>> = {
   "large-book": largeBook,
   disk,
-  async sustained(build) {
-    const { sustainedPerSecond } = await benchmarkOf<SustainedReport>(build, "sustained", "--from", "30000");
-    if (sustainedPerSecond === 0) throw new Error(`the history of ${build} has followed no rate`);
-    return { command: 1e9 / sustainedPerSecond };
-  },
+  sustained,
   async rows(build) {
     const { rowsNs, replayNs } = await benchmarkOf<RowsReport>(build, "rows", "--commands", "1000000");
     return { command: rowsNs, replay: replayNs };
@@ -62,6 +60,18 @@ async function benchmarkOf<Report>(build: string, ...args: readonly string[]): P
   return JSON.parse(
     await run(build, process.execPath, ["loadtest/dist/main.js", ...args, "--json"]),
   ) as Report;
+}
+
+async function sustained(build: string, { markets, accounts, tell }: RunOptions): Promise<Costs> {
+  const workplace = new Workplace();
+  try {
+    const rate = await sustainedRateOf(build, { ...SUSTAINED_LOAD, markets, accounts }, { workplace, tell });
+    if (rate === 0) throw new Error(`the history of ${build} has followed no rate`);
+    tell(`${build} sustains ${rate} commands a second`);
+    return { command: 1e9 / rate };
+  } finally {
+    await workplace.close();
+  }
 }
 
 /** Measures what a command adds to a node's directory. */

@@ -4,7 +4,7 @@ import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-proc
 import { query } from "@lockstep/test-kit/processes/node-request";
 import { pause } from "@lockstep/test-kit/until";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
-import { startCluster } from "../bench/cluster-processes.ts";
+import { exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
 import { machineLine } from "../bench/machine.ts";
 import { milliseconds, thousands } from "../bench/report.ts";
 import { RunGenerator } from "../bench/run-generator.ts";
@@ -13,6 +13,7 @@ import type { OrderFlow } from "../orders/order-flow.ts";
 import { openUsualFlow, USUAL_LOOP } from "../orders/usual-flow.ts";
 import type { VenueSize } from "../orders/venue-setup.ts";
 import { flowProjections } from "../rows/rows.ts";
+import { PROJECT } from "../workplace.ts";
 import { historyLagOf, measureHistoryLag } from "./history-lag.ts";
 
 export interface SustainedOptions extends VenueSize {
@@ -58,45 +59,80 @@ const NAP_MS = 2;
 const LAG_SECONDS_MAX = 1;
 const ANSWERED_SHARE_MIN = 0.98;
 
-/** Finds the highest steady rate that the histories follow: it rises in short steps, and falls until one holds. */
 export async function measureSustained(
   options: SustainedOptions,
-  { workplace, tell }: Bench,
+  bench: Bench,
 ): Promise<FiguresOf<SustainedReport>> {
-  const cluster = await startCluster(workplace, options.nodes, options.nodeFlags);
-  const client = cluster.client();
-  tell(`opening ${options.markets} markets and funding ${options.accounts} accounts`);
-  const stage = { cluster, client, flow: await openUsualFlow(client, options) };
-  const steps: SustainedStep[] = [];
-  const holds = async (rate: number, seconds: number): Promise<boolean> => {
-    tell(`${thousands(rate)} commands a second for ${seconds} s`);
-    steps.push(await measureStep(stage, rate, seconds));
-    return steps.at(-1)!.hasKeptUp;
-  };
-
-  let rate = options.from;
-  await measureStep(stage, rate / 2, Math.min(WARMUP_SECONDS, options.seconds)); // V8 compiles.
-  while (await holds(rate, Math.min(SEARCH_SECONDS, options.seconds))) rate = Math.round(rate * UP);
-  do rate = Math.round(rate * DOWN);
-  while (rate >= options.from / 2 && !(await holds(rate, options.seconds)));
-  const sustainedPerSecond = steps.at(-1)!.hasKeptUp ? rate : 0;
+  const stage = await openStage(options, bench);
+  const { steps, sustainedPerSecond } = await searchOn(stage, options, bench);
   const slowestQuery = await askHistories(stage);
-
-  tell("full load");
+  bench.tell("full load");
   const peakPerSecond = await measurePeak(stage);
-  return {
-    steps,
-    sustainedPerSecond,
-    slowestQuery,
-    peakPerSecond,
-    ratioToPeak: sustainedPerSecond / peakPerSecond,
-  };
+  const ratioToPeak = sustainedPerSecond / peakPerSecond;
+  return { steps, sustainedPerSecond, slowestQuery, peakPerSecond, ratioToPeak };
+}
+
+/** Finds the sustained rate of any build's nodes. @param build path of its compiled checkout */
+export async function sustainedRateOf(
+  build: string,
+  options: SustainedOptions,
+  bench: Bench,
+): Promise<number> {
+  const stage = await openStage(options, bench, build);
+  const { sustainedPerSecond } = await searchOn(stage, options, bench);
+  if (build === PROJECT) await askHistories(stage); // Another build may lack some of the queries.
+  return sustainedPerSecond;
+}
+
+/**
+ * Finds the highest steady rate that holds: it rises in short steps, and falls in long ones. A short step gets a second
+ * try, because one stall, or code that V8 has yet to compile, would otherwise end the rise far below the limit.
+ *
+ * @returns 0 if not even half of the first rate holds
+ */
+export async function searchRate(
+  { from, seconds }: Pick<SustainedOptions, "from" | "seconds">,
+  holds: (rate: number, seconds: number) => Promise<boolean>,
+): Promise<number> {
+  const briefly = Math.min(SEARCH_SECONDS, seconds);
+  let rate = from;
+  while ((await holds(rate, briefly)) || (await holds(rate, briefly))) rate = Math.round(rate * UP);
+  for (rate = Math.round(rate * DOWN); rate >= from / 2; rate = Math.round(rate * DOWN)) {
+    if (await holds(rate, seconds)) return rate;
+  }
+  return 0;
 }
 
 interface Stage {
   readonly cluster: ClusterProcesses;
   readonly client: ClusterClient;
   readonly flow: OrderFlow;
+}
+
+async function openStage(
+  options: SustainedOptions,
+  { workplace, tell }: Bench,
+  build: string = PROJECT,
+): Promise<Stage> {
+  const cluster = await startCluster(workplace, options.nodes, options.nodeFlags, exchangeNodeOf(build));
+  const client = cluster.client();
+  tell(`opening ${options.markets} markets and funding ${options.accounts} accounts`);
+  return { cluster, client, flow: await openUsualFlow(client, options) };
+}
+
+async function searchOn(
+  stage: Stage,
+  options: SustainedOptions,
+  { tell }: Bench,
+): Promise<Pick<SustainedReport, "steps" | "sustainedPerSecond">> {
+  await measureStep(stage, options.from / 2, Math.min(WARMUP_SECONDS, options.seconds)); // V8 compiles.
+  const steps: SustainedStep[] = [];
+  const sustainedPerSecond = await searchRate(options, async (rate, seconds) => {
+    tell(`${thousands(rate)} commands a second for ${seconds} s`);
+    steps.push(await measureStep(stage, rate, seconds));
+    return steps.at(-1)!.hasKeptUp;
+  });
+  return { steps, sustainedPerSecond };
 }
 
 async function measureStep(
