@@ -111,6 +111,18 @@ function answerOrder(
   new encoders.OrderState().reply(context).set({ ...state, ...rest } as Message<"OrderState">);
 }
 
+/**
+ * Adds an event's place to a trade or a fill. It changes the row: after a spread, V8 gives each row a shape of its own, and
+ * a page takes twice as long.
+ */
+function placed<Row extends object>(
+  row: Row,
+  { timeUs, position }: KeptEvent,
+  bustedAtUs: number | undefined,
+): Row & { timeUs: number; position: number; bustedAtUs: number | undefined } {
+  return Object.assign(row, { timeUs, position, bustedAtUs });
+}
+
 type PlacedOrder = ExchangeHistoryMessage<"PlacedOrderList">["orders"][number];
 /** Terms that events of version 1 lack. */
 const UNTOLD = { selfTradePrevention: SelfTradePrevention.None, postOnly: false };
@@ -152,7 +164,7 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
     for (const event of page.events) {
       const trade = units.trade(this.trade.wrap(event.view, event.offset).toObject(), event.position);
       const bustedAtUs = bustOf(trade.marketId, trade.tradeId);
-      reply.trades.add().set({ ...trade, timeUs: event.timeUs, position: event.position, bustedAtUs });
+      reply.trades.add().set(placed(trade, event, bustedAtUs));
     }
   }
 
@@ -185,7 +197,7 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
     for (const event of page.events) {
       const fill = units.trade(this.fill.wrap(event.view, event.offset).toObject(), event.position);
       const bustedAtUs = bustOf(fill.marketId, fill.tradeId);
-      reply.fills.add().set({ ...fill, timeUs: event.timeUs, position: event.position, bustedAtUs });
+      reply.fills.add().set(placed(fill, event, bustedAtUs));
     }
   }
 
