@@ -9,7 +9,7 @@ import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
  *     node plain-route-process.js REPLY
  */
 const reply = JSON.parse(process.argv[2]) as object;
-const app = Fastify();
+const app = Fastify({ ajv: { customOptions: { allowUnionTypes: true } } });
 app.post(PLACE_ORDER_URL, {
   schema: {
     body: exchangeProtocol.named("PlaceOrder")!.jsonSchema,
