@@ -32,7 +32,7 @@ export interface SustainedStep {
   readonly seconds: number;
   readonly answeredPerSecond: number;
   readonly p50Us: number;
-  /** Commands that the slowest history lacked at the end. */
+  /** Fewest commands that the slowest history lacked in the last quarter. */
   readonly lag: number;
   readonly hasKeptUp: boolean;
 }
@@ -53,9 +53,10 @@ const SEARCH_SECONDS = 4;
 const UP = 1.2;
 const DOWN = 0.92;
 const PEAK_SECONDS = 5;
+const LOOK_SECONDS = 0.5;
 /** The load shares the processors with the nodes, and must not spin. */
 const NAP_MS = 2;
-/** A history keeps up if it lacks the commands of this time at most: one commit may take nearly as long. */
+/** A history keeps up if it lacks the commands of this time at most. */
 const LAG_SECONDS_MAX = 1;
 const ANSWERED_SHARE_MIN = 0.98;
 
@@ -143,11 +144,25 @@ async function measureStep(
   await measureHistoryLag(cluster);
   const generator = new RunGenerator({ client, flow, ...USUAL_LOOP, rate, napMs: NAP_MS });
   generator.start();
-  const answeredPerSecond = await rateOf(generator, seconds);
-  const lag = (await historyLagOf(cluster)) ?? 0;
+  const [answeredPerSecond, lag] = await Promise.all([
+    rateOf(generator, seconds),
+    finalLag(cluster, seconds),
+  ]);
   await generator.stop();
   const hasKeptUp = answeredPerSecond >= ANSWERED_SHARE_MIN * rate && lag <= LAG_SECONDS_MAX * rate;
   return { rate, seconds, answeredPerSecond, p50Us: generator.latency.summary().p50, lag, hasKeptUp };
+}
+
+/** Returns the lowest lag in the last quarter of a step. A single look would depend on whether a history is committing. */
+async function finalLag(cluster: ClusterProcesses, seconds: number): Promise<number> {
+  const endMs = performance.now() + 1_000 * seconds;
+  await pause(0.75 * seconds);
+  let lowest = Infinity;
+  do {
+    await pause(LOOK_SECONDS);
+    lowest = Math.min(lowest, (await historyLagOf(cluster)) ?? 0);
+  } while (performance.now() < endMs);
+  return lowest;
 }
 
 /** Sends every query of the flow's projections to every node. @throws Error unless all are answered */
@@ -198,7 +213,7 @@ export function sustainedText(report: SustainedReport): string {
   return [
     `machine    ${machineLine(machine)}`,
     `method     ${options.nodes} nodes under steady loads, open loop. A rate holds if it is answered, and no history lacks more than`,
-    `           ${LAG_SECONDS_MAX} s of it at the end.`,
+    `           ${LAG_SECONDS_MAX} s of it at some moment of the last quarter.`,
     "",
     table(
       ["offered", "seconds", "answered", "p50", "history behind", "holds"],
