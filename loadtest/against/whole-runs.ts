@@ -36,11 +36,13 @@ interface RunOptions extends VenueSize {
   readonly tell: (what: string) => void;
 }
 
+type WholeRun = (build: string, options: RunOptions) => Promise<Costs>;
+
 /** Loads by name. Each runs one build from start to end. */
-export const wholeRuns: Readonly<Record<string, (build: string, options: RunOptions) => Promise<Costs>>> = {
-  "large-book": largeBook,
-  disk,
-  sustained,
+export const wholeRuns: Readonly<Record<string, WholeRun>> = {
+  "large-book": inWorkplace(largeBook),
+  disk: inWorkplace(disk),
+  sustained: inWorkplace(sustained),
   async rows(build) {
     const { rowsNs, replayNs } = await benchmarkOf<RowsReport>(build, "rows", "--commands", "1000000");
     return { command: rowsNs, replay: replayNs };
@@ -55,6 +57,20 @@ export const wholeRuns: Readonly<Record<string, (build: string, options: RunOpti
   },
 };
 
+/** Gives each run of a load a workplace of its own. */
+function inWorkplace(
+  load: (build: string, options: RunOptions, workplace: Workplace) => Promise<Costs>,
+): WholeRun {
+  return async (build, options) => {
+    const workplace = new Workplace();
+    try {
+      return await load(build, options, workplace);
+    } finally {
+      await workplace.close();
+    }
+  };
+}
+
 /** Runs a build's own benchmark, which knows that build's classes and files. */
 async function benchmarkOf<Report>(build: string, ...args: readonly string[]): Promise<Report> {
   return JSON.parse(
@@ -62,62 +78,55 @@ async function benchmarkOf<Report>(build: string, ...args: readonly string[]): P
   ) as Report;
 }
 
-async function sustained(build: string, { markets, accounts, tell }: RunOptions): Promise<Costs> {
-  const workplace = new Workplace();
-  try {
-    const rate = await sustainedRateOf(build, { ...SUSTAINED_LOAD, markets, accounts }, { workplace, tell });
-    if (rate === 0) throw new Error(`the history of ${build} has followed no rate`);
-    tell(`${build} sustains ${rate} commands a second`);
-    return { command: 1e9 / rate };
-  } finally {
-    await workplace.close();
-  }
+async function sustained(
+  build: string,
+  { markets, accounts, tell }: RunOptions,
+  workplace: Workplace,
+): Promise<Costs> {
+  const rate = await sustainedRateOf(build, { ...SUSTAINED_LOAD, markets, accounts }, { workplace, tell });
+  if (rate === 0) throw new Error(`the history of ${build} has followed no rate`);
+  tell(`${build} sustains ${rate} commands a second`);
+  return { command: 1e9 / rate };
 }
 
 /** Measures what a command adds to a node's directory. */
-async function disk(build: string, venue: VenueSize): Promise<Costs> {
-  const workplace = new Workplace();
-  try {
-    const cluster = await startCluster(workplace, 1, [], exchangeNodeOf(build));
-    const client = cluster.client();
-    const flow = await openUsualFlow(client, venue);
-    const sizes = async (): Promise<readonly [all: number, history: number]> => {
-      await measureHistoryLag(cluster);
-      return [await sizeOf(cluster.directoryOf(1)), await sizeOf(join(cluster.directoryOf(1), "history"))];
-    };
-    const before = await sizes();
-    const generator = new RunGenerator({ client, flow, ...USUAL_LOOP, rate: DISK_LOAD.rate });
-    generator.start();
-    await until(() => generator.answered >= DISK_LOAD.commands, "all commands are answered", 300);
-    await generator.stop();
-    const [all, history] = (await sizes()).map((bytes, at) => (bytes - before[at]) / generator.answered);
-    return { history, "all else": all - history };
-  } finally {
-    await workplace.close();
-  }
+async function disk(build: string, venue: VenueSize, workplace: Workplace): Promise<Costs> {
+  const cluster = await startCluster(workplace, 1, [], exchangeNodeOf(build));
+  const client = cluster.client();
+  const flow = await openUsualFlow(client, venue);
+  const sizes = async (): Promise<readonly [all: number, history: number]> => {
+    await measureHistoryLag(cluster);
+    return [await sizeOf(cluster.directoryOf(1)), await sizeOf(join(cluster.directoryOf(1), "history"))];
+  };
+  const before = await sizes();
+  const generator = new RunGenerator({ client, flow, ...USUAL_LOOP, rate: DISK_LOAD.rate });
+  generator.start();
+  await until(() => generator.answered >= DISK_LOAD.commands, "all commands are answered", 300);
+  await generator.stop();
+  const [all, history] = (await sizes()).map((bytes, at) => (bytes - before[at]) / generator.answered);
+  return { history, "all else": all - history };
 }
 
-async function largeBook(build: string, { liveOrders = 1_000_000, tell }: RunOptions): Promise<Costs> {
+async function largeBook(
+  build: string,
+  { liveOrders = 1_000_000, tell }: RunOptions,
+  workplace: Workplace,
+): Promise<Costs> {
   const options = {
     markets: Math.min(MARKETS_MAX, Math.ceil(liveOrders / ORDERS_PER_MARKET)),
     accounts: Math.min(ACCOUNTS_MAX, Math.ceil(liveOrders / ORDERS_PER_ACCOUNT)),
     commands: Math.ceil(liveOrders / ORDERS_PER_COMMAND),
     nodeFlags: [],
   };
-  const workplace = new Workplace();
-  try {
-    const recovery = await measureOne(liveOrders, options, { workplace, tell }, build);
-    tell(`${build}\n${recoveryTables([recovery])}`);
-    const { commandsPerSecond, commandCpuNs, due, onDemand, restart, residentBytesMax } = recovery;
-    return {
-      command: 1e9 / commandsPerSecond,
-      "command, CPU": commandCpuNs,
-      pause: 1_000 * Math.max(due.pauseUs, onDemand.pauseUs),
-      restart: 1e9 * restart.seconds,
-      "restart, CPU": 1e9 * restart.cpuSeconds,
-      "peak memory": residentBytesMax,
-    };
-  } finally {
-    await workplace.close();
-  }
+  const recovery = await measureOne(liveOrders, options, { workplace, tell }, build);
+  tell(`${build}\n${recoveryTables([recovery])}`);
+  const { commandsPerSecond, commandCpuNs, due, onDemand, restart, residentBytesMax } = recovery;
+  return {
+    command: 1e9 / commandsPerSecond,
+    "command, CPU": commandCpuNs,
+    pause: 1_000 * Math.max(due.pauseUs, onDemand.pauseUs),
+    restart: 1e9 * restart.seconds,
+    "restart, CPU": 1e9 * restart.cpuSeconds,
+    "peak memory": residentBytesMax,
+  };
 }
