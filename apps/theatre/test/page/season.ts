@@ -7,6 +7,8 @@ type Look = (page: Page, picture?: string) => Promise<void>;
 /** Date in the summer of next year, so that the season lies ahead whenever the steps run. */
 const year = new Date().getFullYear() + 1;
 const showTime = (day: string): string => `${year}-06-${day}T19:30`;
+/** An invoice can hold seats for a year at most, so its deadline cannot be a date of the season. */
+const inTwoWeeks = new Date(Date.now() + 14 * 86_400_000).toISOString().slice(0, 10);
 const GRID_COLUMNS = 32;
 
 /** Sets up the season of a small theatre in an empty cluster, on its page alone. */
@@ -137,7 +139,7 @@ export async function setUpSeason(theatre: PageInBrowser, look: Look): Promise<v
   await page.getByRole("link", { name: "Office", exact: true }).click();
   await press("Find 2 seats");
   await page.getByRole("link", { name: "Create an invoice for these seats" }).click();
-  await page.getByLabel("Hold the seats until").fill(`${year}-05-01`);
+  await page.getByLabel("Hold the seats until").fill(inTwoWeeks);
   await page.getByLabel("Name and address").fill("Riverside School\nMill Lane 4");
   await press("Create invoice");
   await page.getByRole("row", { name: "Total €83.00" }).waitFor();
