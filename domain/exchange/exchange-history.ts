@@ -115,7 +115,7 @@ function answerOrder(
  * Adds an event's place to a trade or a fill. It changes the row: after a spread, V8 gives each row a shape of its own, and
  * a page takes twice as long.
  */
-function placed<Row extends object>(
+function withPlace<Row extends object>(
   row: Row,
   { timeUs, position }: KeptEvent,
   bustedAtUs: number | undefined,
@@ -164,7 +164,7 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
     for (const event of page.events) {
       const trade = units.trade(this.trade.wrap(event.view, event.offset).toObject(), event.position);
       const bustedAtUs = bustOf(trade.marketId, trade.tradeId);
-      reply.trades.add().set(placed(trade, event, bustedAtUs));
+      reply.trades.add().set(withPlace(trade, event, bustedAtUs));
     }
   }
 
@@ -197,7 +197,7 @@ class ExchangeHistory extends ProjectionHandlers implements ExchangeHistoryHandl
     for (const event of page.events) {
       const fill = units.trade(this.fill.wrap(event.view, event.offset).toObject(), event.position);
       const bustedAtUs = bustOf(fill.marketId, fill.tradeId);
-      reply.fills.add().set(placed(fill, event, bustedAtUs));
+      reply.fills.add().set(withPlace(fill, event, bustedAtUs));
     }
   }
 
