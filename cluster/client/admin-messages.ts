@@ -15,7 +15,7 @@ export type AdminRequest =
   | { readonly ask: "stages" }
   /**
    * Asks for a hash of the whole state: milliseconds per thousand entities, in which the node does nothing else.
-   * Refused when the state takes more than about `bytesMax` in memory.
+   * Refused when the state takes more than about `bytesMax`.
    */
   | { readonly ask: "stateHash"; readonly bytesMax?: number }
   /** Skips the position at which the apply has halted. */

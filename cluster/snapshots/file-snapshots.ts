@@ -118,7 +118,7 @@ export class FileSnapshots implements SnapshotStore {
   }
 
   prepare(machine: StateMachine): void {
-    const bytes = copiedBytes(machine);
+    const bytes = copiedBytes(machine).atOnce;
     if (bytes < READY_BYTES_MIN || bytes * READY_RATIO_MIN <= this.readyBytes) return;
     if (this.memoryWorker !== undefined) return;
     const added = this.memory.grow(Math.ceil(bytes * READY_RATIO));

@@ -1,4 +1,4 @@
-import type { ArrayCopier } from "@lockstep/domain/contract/context";
+import type { ArrayCopier, GradualCopy } from "@lockstep/domain/contract/context";
 import type { RingPieces } from "./tables/byte-ring.ts";
 import { adoptExactlyOnce, copyExactlyOnce, type ExactlyOnceCopy } from "./exactly-once-state.ts";
 import { adoptEffects, copyEffects, type EffectsCopy } from "../effects/effect-state.ts";
@@ -126,17 +126,18 @@ function sliced(section: StateSection): StateSection {
   return { ...section, bytes: section.bytes.slice() };
 }
 
-/** Estimates how many bytes of arrays `copyState` copies. */
-export function copiedBytes(machine: StateMachine): number {
-  let bytes = 0;
+/** Estimates how many bytes of arrays `copyState` copies at once, and how many in steps. Objects do not count. */
+export function copiedBytes(machine: StateMachine): { readonly atOnce: number; readonly inSteps: number } {
+  let [atOnce, inSteps] = [0, 0];
   const measure: ArrayCopier = (array, length = array.length) => {
-    bytes += (length * array.BYTES_PER_ELEMENT + 7) & ~7;
+    atOnce += (length * array.BYTES_PER_ELEMENT + 7) & ~7;
     return array;
   };
-  const count: ArrayCopier = Object.assign(measure, { isEstimate: true });
+  const later = ({ bytes }: GradualCopy): void => void (inSteps += bytes);
+  const count: ArrayCopier = Object.assign(measure, { isEstimate: true, later });
   for (const session of machine.sessions) session.replies.copyState(count);
   machine.timers.copyState(count);
   copyExactlyOnce(machine.once, count);
   for (const service of machine.services.inOrder) service.copyState?.(count);
-  return bytes;
+  return { atOnce, inSteps };
 }

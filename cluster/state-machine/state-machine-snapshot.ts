@@ -23,8 +23,7 @@ export interface StateSection {
 }
 
 /** Hashes the replicated state to 64 bits: the cluster's part, then each service in schema order. */
-export function stateHashOf(machine: StateMachine): string {
-  const hasher = new StateHasher();
+export function stateHashOf(machine: StateMachine, hasher: StateHasher = new StateHasher()): string {
   writeClusterState(machine, hasher);
   for (const { service, version } of machine.services.served) {
     hasher.entity("service", service.schemaId);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { ArrayCopier } from "@lockstep/domain/contract/context";
+import type { ArrayCopier, StateWriter } from "@lockstep/domain/contract/context";
 import { limits } from "../limits.ts";
 import { batchCounts, Ear, EventEar, Rig } from "./node-rig.ts";
 import type { RaftStorage } from "../log/raft-storage.ts";
@@ -330,21 +330,45 @@ test("a skip is refused when its leader loses the lead before the others have it
   expect(answer).toMatchObject({ error: { code: "LEAD_LOST" } });
 });
 
-/** Notes with a large state, which takes long to hash. */
-class LargeNotes extends Notes {
-  copyState(copy: ArrayCopier): unknown {
-    return copy(new Uint8Array(2 ** 24));
-  }
-}
+const LARGE_BYTES = 2 ** 24;
 
-test("a status request does not delay commands by hashing a large state", async () => {
-  const ask = (rig: Rig, bytesMax?: number) =>
-    rig.resolve(rig.client().ask({ ask: "stateHash", ...(bytesMax && { bytesMax }) }, "leader"));
-  const large = new Rig({ services: () => [new LargeNotes()] });
-  expect(await ask(new Rig(), 2 ** 23)).toHaveProperty("stateHash");
-  expect(await ask(large, 2 ** 23)).toMatchObject({ error: { code: "STATE_LARGE" } });
-  expect(await ask(large)).toHaveProperty("stateHash");
+/** Notes with a large state, which takes long to hash, by the way in which they keep it. */
+const largeNotes = {
+  "an array": class extends Notes {
+    copyState(copy: ArrayCopier): unknown {
+      return copy(new Uint8Array(LARGE_BYTES));
+    }
+  },
+  "an array that is copied in steps": class extends Notes {
+    copyState({ later }: ArrayCopier): unknown {
+      later?.({ bytes: LARGE_BYTES, buffers: [], step: () => true });
+      return [];
+    }
+  },
+  objects: class extends Notes {
+    override takeSnapshot(writer: StateWriter): void {
+      for (let row = 0; row < LARGE_BYTES / 16; row++) writer.entity("row", row);
+    }
+  },
+};
+
+const askHash = (rig: Rig, bytesMax?: number) =>
+  rig.resolve(rig.client().ask({ ask: "stateHash", ...(bytesMax && { bytesMax }) }, "leader"));
+
+test("a status request gets the hash of a small state", async () => {
+  const unbounded = await askHash(new Rig());
+  expect(unbounded).toHaveProperty("stateHash");
+  expect(await askHash(new Rig(), LARGE_BYTES / 2)).toEqual(unbounded);
 });
+
+test.each(Object.entries(largeNotes))(
+  "a status request does not delay commands by hashing a large state in %s",
+  async (_, LargeNotes) => {
+    const rig = new Rig({ services: () => [new LargeNotes()] });
+    expect(await askHash(rig, LARGE_BYTES / 2)).toMatchObject({ error: { code: "STATE_LARGE" } });
+    expect(await askHash(rig)).toHaveProperty("stateHash");
+  },
+);
 
 test("commands are refused before the disk is full, reads go on, and commands again when there is room", async () => {
   const rig = new Rig({ nodes: 3 });

@@ -333,7 +333,8 @@ export interface ArrayCopier {
   readonly isEstimate?: boolean;
   /**
    * Takes over a copy that is too large for one pause. The node completes it between commands, before the result of
-   * `copyState` goes to the other thread. Without this function, the service copies everything at once.
+   * `copyState` goes to the other thread. Without this function, the service copies everything at once. In an estimate,
+   * the node reads only `bytes` and takes no step.
    */
   readonly later?: (rest: GradualCopy) => void;
 }

@@ -134,7 +134,7 @@ export const fingerprints: Readonly<Record<string, string>> = {
   "domain/exchange/orders/order-terms.ts": "feaccfd77204 25289aabc8bb",
   "domain/exchange/orders/orders.ts": "5a5f4ea52aea d71ea6661f9a",
   "domain/exchange/orders/sequence-order.ts": "d91ccc8339fd 8bb48ea5fdce",
-  "domain/exchange/orders/slot-copier.ts": "af1ef57f8d4f 9e51851b00bf",
+  "domain/exchange/orders/slot-copier.ts": "bbc2c9c22d58 ff0429724edf",
   "domain/exchange/orders/unfilled-orders.ts": "1a9da05c7e7e 799b72827dca",
   "domain/exchange/output/market-data.ts": "4e859f6ce538 db8ac51e2908",
   "domain/exchange/output/message-layout.ts": "ea0556c7b26f 48d641a82390",

@@ -13,7 +13,7 @@ import {
 } from "../../effects/effect-listing.ts";
 import type { MembershipRequest } from "../../members/membership-plans.ts";
 import type { SnapshotTasks } from "../../snapshots/snapshot-tasks.ts";
-import { copiedBytes } from "../../state-machine/state-copy.ts";
+import { hashOfSmallState } from "../../state-machine/small-state-hash.ts";
 import { skipFor } from "../../state-machine/state-machine-halt.ts";
 import {
   encodeEffectReport,
@@ -237,11 +237,12 @@ export class AdminRequests {
     if (haltedReason !== undefined) {
       return caller.refuse("HALTED", `there is no whole state: ${haltedReason}`);
     }
-    if (bytesMax < Infinity && copiedBytes(machine) > bytesMax) {
+    const stateHash = bytesMax < Infinity ? hashOfSmallState(machine, bytesMax) : machine.stateHash();
+    if (stateHash === undefined) {
       return caller.refuse("STATE_LARGE", "commands would wait while the state is hashed");
     }
     const { appliedPosition: position, outputs } = machine;
-    caller.reply({ position, stateHash: machine.stateHash(), outputDigest: outputs.digest });
+    caller.reply({ position, stateHash, outputDigest: outputs.digest });
   }
 
   /** @param position undefined: take one on all members, and answer when this leader's own is verified */

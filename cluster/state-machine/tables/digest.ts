@@ -29,6 +29,11 @@ export class StateHasher implements ClusterStateWriter {
   /** Names of the last call of `numbers`, with their hashes. */
   private listed: { readonly names: readonly string[]; readonly hashes: Int32Array } | undefined;
 
+  /** Size of what has been hashed: 16 bytes for a number with its name. */
+  get hashedBytes(): number {
+    return 4 * this.words;
+  }
+
   entity(kind: string, key: number): void {
     this.name(1, kind);
     this.double(key);

@@ -1,7 +1,7 @@
 // Copying ten million orders for a snapshot at once would stop the node for a quarter of a second. So the copy proceeds in
 // steps between commands, from the highest slot down, and a command that changes a slot below that point first saves the
 // old content. The thread that writes the snapshot puts the saved slots back, and so sees the orders of one moment.
-import type { ArrayCopier, GradualCopy } from "../../contract/context.ts";
+import type { ArrayCopier } from "../../contract/context.ts";
 import type { Memory } from "../../contract/memory.ts";
 import { invariant } from "../../contract/values/invariant.ts";
 
@@ -54,11 +54,12 @@ export class SlotCopier {
    */
   copy(columns: readonly SlotColumn[], end: number, { isEstimate, later }: ArrayCopier): SlotsCopy {
     const running = new RunningCopy(columns, isEstimate === true ? 0 : end);
-    if (later === undefined) running.step(Infinity);
+    if (isEstimate === true) later?.({ bytes: running.slotBytes * end, buffers: [], step: () => true });
+    else if (later === undefined) running.step(Infinity);
     else {
       this.follow(running);
       later({
-        bytes: running.bytes,
+        bytes: running.slotBytes * end,
         buffers: running.buffers,
         step: (bytes) => {
           invariant(this.running === running);
@@ -91,7 +92,7 @@ export function arraysOf({ columns, saved }: SlotsCopy): Int32Array[] {
   return columns.map(({ ints }) => ints);
 }
 
-class RunningCopy implements GradualCopy {
+class RunningCopy {
   readonly copied: SlotsCopy;
   readonly buffers: ArrayBuffer[] = [];
   private readonly slotWords: number;
@@ -118,9 +119,8 @@ class RunningCopy implements GradualCopy {
     this.isSaved = new Int32Array((end + 31) >> 5);
   }
 
-  /** Size of the slots that are yet to be copied. */
-  get bytes(): number {
-    return 4 * this.slotWords * this.end;
+  get slotBytes(): number {
+    return 4 * this.slotWords;
   }
 
   step(bytes: number): boolean {
@@ -130,7 +130,7 @@ class RunningCopy implements GradualCopy {
       this.copied.columns[this.allocatedCount++].ints = this.take(length);
       if (4 * length > bytes) return false;
     }
-    const first = Math.max(0, this.end - Math.ceil(bytes / (4 * this.slotWords)));
+    const first = Math.max(0, this.end - Math.ceil(bytes / this.slotBytes));
     for (const [nth, { words, ints }] of this.copied.columns.entries()) {
       const [from, to] = [first * words, Math.min(this.end * words, ints.length)];
       if (from < to) ints.set(this.columns[nth].array().subarray(from, to), from);

@@ -64,6 +64,16 @@ test("an estimate and a copy at once leave a gradual copy intact", () => {
   expect(textOf(arraysOf(copied)) === expected).toBe(true);
 });
 
+test("an estimate gives the size of a gradual copy, and begins none", () => {
+  const table = new Table();
+  const sizes: number[] = [];
+  const copied = table.copy({ isEstimate: true, later: ({ bytes }) => void sizes.push(bytes) });
+  table.change(5);
+  expect(copied.saved).toEqual([]);
+  expect(sizes).toEqual([table.begin()[1].bytes]);
+  expect(sizes[0]).toBeGreaterThanOrEqual(table.arrays[0]!.byteLength);
+});
+
 test("nothing is saved once a copy is complete", () => {
   const table = new Table();
   const [copied, gradual] = table.begin();
