@@ -6,6 +6,7 @@ import { positiveInteger } from "@lockstep/cli/input/positive-integer";
 import { commanderOption } from "@lockstep/host/node/options/node-option";
 import { PRIVATE_TAGS_HELP, RESET_TIME_HELP } from "./fix-options.ts";
 import { readTimeOfDay } from "./session/schedule.ts";
+import { setRuntimeFlags } from "./runtime-flags.ts";
 
 interface FixOptions {
   readonly host: string;
@@ -31,6 +32,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .option("--private-tags", PRIVATE_TAGS_HELP)
     .action(async (options: FixOptions) => {
       const urls = await cluster.gatewayUrls();
+      setRuntimeFlags();
       const acceptor = await Acceptor.open({ ...options, urls, logger: createLogger("info") });
       console.log(`FIX clients may connect to ${options.host}:${acceptor.port}. Ctrl-C logs them out.`);
       for (const signal of ["SIGINT", "SIGTERM"] as const) {

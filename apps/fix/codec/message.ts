@@ -5,6 +5,13 @@ import { byteSum, EQUALS, type Field, MINUS, SEPARATOR, wholeIn, ZERO } from "./
 
 export { BEGIN_STRING, type Field, SEPARATOR } from "./wire.ts";
 
+/** Tags that many valid messages have, in their order. */
+export interface Layout {
+  readonly tags: readonly number[];
+  /** First index of each tag; -1 for the others. */
+  readonly places: Int8Array;
+}
+
 /** A message as its fields in order. Each character stands for one byte. */
 export class FixMessage {
   readonly tags: readonly number[];
@@ -13,10 +20,19 @@ export class FixMessage {
   readonly type: string;
   /** MsgSeqNum; NaN unless that is a number. */
   readonly sequence: number;
+  readonly #places: Int8Array | undefined;
+  #fields: readonly Field[] | undefined;
 
-  constructor(readonly fields: readonly Field[]) {
-    this.tags = fields.map((field) => field[0]);
-    this.values = fields.map((field) => field[1]);
+  constructor(fields: readonly Field[]);
+  /** @param values that the dictionary allows in this layout */
+  constructor(layout: Layout, values: readonly string[]);
+  constructor(given: readonly Field[] | Layout, values?: readonly string[]) {
+    const layout = values === undefined ? undefined : (given as Layout);
+    const fields = values === undefined ? (given as readonly Field[]) : undefined;
+    this.tags = layout?.tags ?? fields!.map((field) => field[0]);
+    this.values = values ?? fields!.map((field) => field[1]);
+    this.#places = layout?.places;
+    this.#fields = fields;
     this.type = this.get(Tag.MsgType) ?? "";
     this.sequence = wholeIn(this.get(Tag.MsgSeqNum) ?? "");
   }
@@ -44,9 +60,19 @@ export class FixMessage {
     return new FixMessage(fields);
   }
 
+  get fields(): readonly Field[] {
+    return (this.#fields ??= this.tags.map((tag, at) => [tag, this.values[at]!]));
+  }
+
+  /** True if the message is known to agree with the dictionary. */
+  get isValid(): boolean {
+    return this.#places !== undefined;
+  }
+
   /** Returns the first value of a field; undefined if the message does not have the field. */
   get(tag: number): string | undefined {
-    const at = this.tags.indexOf(tag);
+    const places = this.#places;
+    const at = places === undefined ? this.tags.indexOf(tag) : (places[tag] ?? -1);
     return at < 0 ? undefined : this.values[at];
   }
 

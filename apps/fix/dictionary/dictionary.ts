@@ -53,6 +53,7 @@ const parts = knownFields.map((_, tag): Part =>
 
 /** Compares a message with the dictionary of FIX 4.4 and the gateway's additions. @returns the first fault, if any */
 export function faultIn(message: FixMessage): FieldFault | undefined {
+  if (message.isValid) return undefined;
   const shape = shapes.get(message.type);
   if (shape === undefined) return fault(Fault.UnknownType, "this message type is unknown", Tag.MsgType);
   const { tags, values } = message;
@@ -159,10 +160,10 @@ const DAY = "\\d{8}";
 const TIME = "\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{3,9})?";
 
 /** Type of the values that `readTime` has to check as well. */
-const TIMESTAMP = "UTCTIMESTAMP";
+export const TIMESTAMP = "UTCTIMESTAMP";
 
-/** Patterns of values by their types. The other types take any text. */
-const FORMATS: ReadonlyMap<string, string> = new Map(
+/** Patterns of values by their types, without capturing groups. The other types take any text. */
+export const FORMATS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     CHAR: "[^\\x01\\n\\r]",
     BOOLEAN: "[YN]",
@@ -184,6 +185,6 @@ const FORMATS: ReadonlyMap<string, string> = new Map(
 );
 
 /** Characters of a value that the gateway uses. Answers repeat values, and the log keeps no answer of more than 2 KiB. */
-const LENGTH_MAX = 100;
+export const LENGTH_MAX = 100;
 
 const formats = new Map(Array.from(FORMATS, ([type, pattern]) => [type, new RegExp(`^(?:${pattern})$`)]));

@@ -11,6 +11,7 @@ import { readTime, writeTime } from "../codec/fix-time.ts";
 import { BEGIN_STRING, FixMessage, writeMessage } from "../codec/message.ts";
 import { faultIn } from "../dictionary/dictionary.ts";
 import { Tag } from "../dictionary/fields.ts";
+import { Layouts } from "../dictionary/layouts.ts";
 import { MsgType } from "../dictionary/values.ts";
 import { FixSession } from "./fix-session.ts";
 import { msUntilOpening } from "./schedule.ts";
@@ -36,6 +37,7 @@ const UNREAD_BYTES_MAX = 2 ** 23;
 export class Connection {
   readonly #options: ConnectionOptions;
   readonly #reader = new FrameReader();
+  readonly #layouts = new Layouts();
   readonly #deadline: NodeJS.Timeout;
   readonly #closed: Promise<void>;
   #client: LockstepClient | undefined;
@@ -68,7 +70,7 @@ export class Connection {
     const isRefused = this.#session === undefined && this.#options.socket.writableEnded;
     const nowMs = Date.now();
     for (const text of this.#reader.push(bytes)) {
-      const message = FixMessage.parse(text);
+      const message = this.#session === undefined ? FixMessage.parse(text) : this.#layouts.parse(text);
       if (this.#session !== undefined && isReset(message)) void this.#beginAnew(message, this.#session);
       else if (this.#session !== undefined) this.#session.receive(message, nowMs);
       else if (this.#client === undefined) void this.#logOn(message);

@@ -180,7 +180,6 @@ export const movedModules: Moves = {
 
   "fix/orders/order-requests#{checkAge, isStale}": INTERNAL,
   "fix/orders/reported-order#orderFields": INTERNAL,
-  "fix/codec/message#Layout": type("{ readonly tags: readonly number[]; readonly places: Int8Array }"),
 
   // The ticket office's servers.
   "exchange/site/*": "theatre/site/*",
