@@ -112,7 +112,7 @@ export class SessionRules {
   }
 
   #check(message: FixMessage): Step[] {
-    if (!message.isValid && isUnsupported(message.type)) return [{ do: "deliver", message }];
+    if (isUnsupported(message.type)) return [{ do: "deliver", message }];
     const fault = faultIn(message);
     if (fault !== undefined) return [this.#reject(message, fault)];
     if (!message.is(Tag.PossDupFlag) || message.type === MsgType.SequenceReset) return this.#handle(message);
