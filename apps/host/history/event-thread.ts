@@ -4,6 +4,7 @@ import { compiledBeside } from "@lockstep/cluster/compiled-beside";
 import { threadOptions } from "@lockstep/cluster/thread-options";
 import type { HistoryFeed } from "@lockstep/cluster/history/history-feed";
 import type { Logger } from "@lockstep/cluster/node/ports";
+import { startGuarded } from "./exit-guard.ts";
 import type { FromTaker, StartData, TakerThreadData, ToTaker } from "./thread-messages.ts";
 
 /** Interval at which new events are looked for. */
@@ -85,9 +86,10 @@ export class EventThread<To, From extends { readonly kind: string }> {
   private launch(): Worker {
     const { name, path, data, logger } = this.options;
     const mainModule = pathToFileURL(path).href;
-    const thread = new Worker(compiledBeside(import.meta.url, "yielding-thread.js"), {
-      workerData: { ...data(), mainModule, end: this.end } satisfies StartData<TakerThreadData>,
-      execArgv: threadOptions(),
+    const entry = compiledBeside(import.meta.url, "yielding-thread.js");
+    const thread = startGuarded((exitGuard) => {
+      const workerData: StartData<TakerThreadData> = { ...data(), mainModule, end: this.end, exitGuard };
+      return new Worker(entry, { workerData, execArgv: threadOptions() });
     });
     this.threadEnded = new Promise((resolve) => thread.once("exit", () => resolve()));
     thread.on("message", (word: From | FromTaker) => this.hear(word));

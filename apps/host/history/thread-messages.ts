@@ -1,6 +1,7 @@
 import type { EventStretch } from "@lockstep/cluster/history/event-taker";
 import type { EventsDigest, PositionRange } from "@lockstep/cluster/history/events-digest";
 import type { EventCursor } from "@lockstep/domain/contract/projection";
+import type { ExitGuard } from "./exit-guard.ts";
 
 /** Messages from a node to a thread that takes its events. */
 export type ToTaker =
@@ -39,6 +40,7 @@ export type StartData<Data extends TakerThreadData> = Data & {
   readonly mainModule: string;
   /** Last position whose events the node had when it looked. */
   readonly end: Float64Array;
+  readonly exitGuard: ExitGuard;
 };
 
 export type ToHistory =
