@@ -1,5 +1,6 @@
 import { type ArrayCopier, Role, type StateReader, type StateWriter } from "../contract/context.ts";
 import { bytesOf, heap, type Memory, signed } from "../contract/memory.ts";
+import type { SlotsCopy } from "../contract/services/state/slot-copier.ts";
 import { key, number, type StateOf, StoredEntity, text } from "../contract/services/state/stored-entity.ts";
 import { AMOUNT_MAX, type Accounts, AccountsRejection, EXTERNAL_ACCOUNT } from "./accounts.ts";
 import { invariant } from "../contract/values/invariant.ts";
@@ -35,7 +36,7 @@ export interface LedgerCopy {
   readonly nextAssetId: number;
   readonly owners: Uint32Array;
   readonly flags: Uint8Array;
-  readonly balances: Int32Array;
+  readonly balances: SlotsCopy;
 }
 
 /**
@@ -361,6 +362,11 @@ export class Ledger implements Accounts {
   /** Makes room for a balance that compiled code is about to raise. */
   giveRow(accountId: number, assetId = 0): void {
     if (this.hasAsset(assetId)) this.balances.open(accountId, assetId);
+  }
+
+  /** Saves a balance that compiled code is about to change, for a snapshot that has yet to copy it. */
+  saveBalance(accountId: number, assetId: number): void {
+    this.balances.find(accountId, assetId);
   }
 
   /**

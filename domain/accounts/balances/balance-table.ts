@@ -1,5 +1,6 @@
 import type { ArrayCopier } from "../../contract/context.ts";
 import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
+import { arraysOf, SlotCopier, type SlotsCopy } from "../../contract/services/state/slot-copier.ts";
 import { AccountSet } from "./account-set.ts";
 import { balanceKey } from "./balance-key.ts";
 
@@ -35,6 +36,7 @@ export class BalanceTable {
   /** Accounts that have a cell, by asset. */
   private readonly accounts = new Map<number, AccountSet>();
   private memory: Memory = heap;
+  private copier = new SlotCopier(heap, "");
 
   constructor() {
     this.use(new Int32Array(WORDS * CELLS_MIN));
@@ -43,10 +45,14 @@ export class BalanceTable {
   moveTo(memory: Memory): void {
     this.memory = memory;
     this.shift = memory.ints(1, "ledger");
+    this.copier = new SlotCopier(memory, "uncopiedBalances");
     this.use(memory.ints(this.ints.length, "balances", this.ints));
   }
 
-  /** Hot path. @returns the index of a balance in `amounts`; without a cell, that of zeros which must stay zeros */
+  /**
+   * Finds a balance, which the caller may change during this command: a snapshot under way has saved it. Hot path.
+   * @returns its index in `amounts`; without a cell, that of zeros which must stay zeros
+   */
   find(accountId: number, assetId: number): number {
     const { ints } = this;
     const shift = this.shift[0];
@@ -56,6 +62,7 @@ export class BalanceTable {
     for (;;) {
       const found = ints[WORDS * cell + ASSET];
       if (found === 0 || (found === assetId && ints[WORDS * cell + ACCOUNT] === accountId)) {
+        this.copier.beforeChange(cell);
         return FLOATS * cell;
       }
       cell = (cell + ((Math.imul(hash ^ accountId, 0x85ebca6b) >>> shift) | 1)) & mask;
@@ -99,13 +106,13 @@ export class BalanceTable {
     return keys.sort();
   }
 
-  copyState(copy: ArrayCopier): Int32Array {
-    return copy(this.ints, this.ints.length);
+  copyState(copy: ArrayCopier): SlotsCopy {
+    return this.copier.copy([{ words: WORDS, array: () => this.ints }], this.ints.length / WORDS, copy);
   }
 
   /** Takes over copied cells, for `keys` and `find` only. */
-  adoptState(ints: Int32Array): void {
-    this.use(ints);
+  adoptState(copied: SlotsCopy): void {
+    this.use(arraysOf(copied)[0]);
   }
 
   private use(ints: Int32Array): void {
@@ -143,6 +150,7 @@ export class BalanceTable {
   /** Moves the balances that are not zero to a table that they fill at most half. */
   private rebuild(): void {
     const { amounts, ints, memory } = this;
+    this.copier.beforeMove();
     const count = this.count();
     let cells = CELLS_MIN;
     while (cells < 2 * count) cells *= 2;

@@ -91,7 +91,7 @@ describe("the ledger in its use by other services", () => {
       ledger.transfer(accountId, 2, 2, 5);
     }
     const { balances } = ledger.copyState((array) => array);
-    expect(balances.byteLength).toBeLessThan(8_000);
+    expect(balances.columns[0]!.ints.byteLength).toBeLessThan(8_000);
     expect([ledger.ownerOf(3), ledger.accountsOf(100), ledger.freeOf(3, 2)]).toEqual([100, [3], 0]);
     expect(ledger.transfer(2, 3, 2, 7)).toBe(0);
     expect([ledger.freeOf(3, 2), ledger.freeOf(2, 2), ledger.freeOf(1, 1)]).toEqual([7, 49_993, 100]);

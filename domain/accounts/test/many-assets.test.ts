@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Role } from "../../contract/context.ts";
 import { Scenario } from "../../contract/test/scenario.ts";
-import { loadState, recordState } from "../../contract/test/state-record.ts";
+import { loadState, recordState, SteppedCopy } from "../../contract/test/state-record.ts";
 import { accountsContract } from "../accounts-contract.ts";
 import { accountsCodecs } from "../accounts-messages.ts";
 import { createAccounts } from "../accounts-service.ts";
@@ -161,3 +161,21 @@ test("the table of balances and its indexes agree with a map while it grows and 
     );
   }
 });
+
+test.each([1, 10])(
+  "a gradual copy has the balances of its first moment, although the table is rebuilt: %i cells a transfer",
+  (cells) => {
+    const { ledger } = opened(30, 100);
+    const transfers = fc.tuple(fc.integer({ min: 1, max: 100 }), fc.integer({ min: 1, max: 30 }));
+    for (let seed = 1; seed <= 10; seed++) {
+      const copy = new SteppedCopy(ledger);
+      for (const [accountId, assetId] of fc.sample(transfers, { numRuns: 200, seed, unbiased: true })) {
+        ledger.transfer(0, accountId, assetId, 2);
+        ledger.hold(accountId, assetId, 1);
+        copy.step(24 * cells);
+      }
+      copy.step(Infinity);
+      expect(copy.recordIn(new Ledger())).toEqual(copy.expected);
+    }
+  },
+);

@@ -50,6 +50,7 @@ function rareCalls(trading: Trading, core: RunningCore): RareFunctions {
     rememberClosed: (slot) => orders.close(slot, core.context),
     saveOrder: (slot) => orders.pool.beforeChange(slot),
     saveClosedOrder: (record) => orders.closed.records.beforeChange(record),
+    saveBalance: (accountId, assetId) => (accounts as Ledger).saveBalance(accountId, assetId),
     checksumOf: (marketId) => bookChecksum(bookOf(marketId)),
     forgetExpiry: (slot) => matching.forgetExpiry(slot, core.context),
     publishBalances(marketId) {

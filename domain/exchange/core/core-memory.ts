@@ -39,6 +39,7 @@ const records: Readonly<Record<string, number>> = {
   tradeCounters: 480,
   sequence: 496,
   ledger: 504,
+  uncopiedBalances: 508,
   clientOrderIdCounters: 512,
   closedCounters: 520,
   uncopiedOrders: 528,

@@ -1,7 +1,7 @@
 import type { ArrayCopier } from "../../contract/context.ts";
 import type { Memory } from "../../contract/memory.ts";
 import { OrderFields } from "./order-fields.ts";
-import { arraysOf, type SlotsCopy } from "./slot-copier.ts";
+import { arraysOf, type SlotsCopy } from "../../contract/services/state/slot-copier.ts";
 
 export type ClosedRecordsCopy = SlotsCopy;
 

@@ -1,5 +1,5 @@
 import { floatsOf, heap, type Memory } from "../../contract/memory.ts";
-import { type SlotColumn, SlotCopier } from "./slot-copier.ts";
+import { type SlotColumn, SlotCopier } from "../../contract/services/state/slot-copier.ts";
 
 /**
  * Flag above those of order-flags.ts, in the same word: the order has details. The highest ten bits of the
@@ -399,7 +399,7 @@ export abstract class OrderFields {
     );
   }
 
-  /** Saves a slot for a snapshot that has yet to copy it. For the core, which changes slots itself. */
+  /** Saves a slot for a snapshot that has yet to copy it; its links need no saving. For the core, which changes slots itself. */
   beforeChange(slot: number): void {
     this.copier.beforeChange(slot);
   }

@@ -4,7 +4,7 @@ import { OrderFields } from "./order-fields.ts";
 import { hasTerms } from "./order-flags.ts";
 import { type Bracket, Brackets } from "./brackets.ts";
 import { OrderTerms } from "./order-terms.ts";
-import { arraysOf, type SlotsCopy } from "./slot-copier.ts";
+import { arraysOf, type SlotsCopy } from "../../contract/services/state/slot-copier.ts";
 
 /** Number of slots: an order id has 24 bits for the slot of its order, and 29 for the slot's generation. */
 export const SLOTS_MAX: number = 1 << 24;

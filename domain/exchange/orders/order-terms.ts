@@ -1,4 +1,4 @@
-import type { SlotColumn, SlotCopier } from "./slot-copier.ts";
+import type { SlotColumn, SlotCopier } from "../../contract/services/state/slot-copier.ts";
 
 /** Fields of an order's terms in snapshots; each is a word. */
 export const termNames = [

@@ -202,21 +202,25 @@ test.each(Object.entries(variants))(
 test.each([
   ["the core", true],
   ["the classes", false],
-])("a gradual copy has the orders of its first moment, whatever %s changed meanwhile", (_, isCompiled) => {
-  const random = new Random(seed);
-  const host = opened(1_000_000_000, isCompiled);
-  for (let round = 0; round < 30; round++) {
-    const copy = new SteppedCopy(host.exchange);
-    for (let nth = 0; nth < 30; nth++) {
-      const { accountId, principalId } = random.pick([alice, bob, carol]);
-      host.scenario.at(host.scenario.now + 60_000_000); // New closed orders replace old ones.
-      host.scenario.as(principalId, Role.Trader).when(...anyCommand(host, accountId, random));
-      if (round % 2 === 0) copy.step(300);
+])(
+  "a gradual copy has the orders and balances of its first moment, whatever %s changed meanwhile",
+  (_, isCompiled) => {
+    const random = new Random(seed);
+    const host = opened(1_000_000_000, isCompiled);
+    for (let round = 0; round < 30; round++) {
+      const [copy, ledgerCopy] = [new SteppedCopy(host.exchange), new SteppedCopy(host.ledger)];
+      for (let nth = 0; nth < 30; nth++) {
+        const { accountId, principalId } = random.pick([alice, bob, carol]);
+        host.scenario.at(host.scenario.now + 60_000_000); // New closed orders replace old ones.
+        host.scenario.as(principalId, Role.Trader).when(...anyCommand(host, accountId, random));
+        if (round % 2 === 0) for (const each of [copy, ledgerCopy]) each.step(300);
+      }
+      for (const each of [copy, ledgerCopy]) each.step(Infinity);
+      expect(ledgerCopy.recordIn(new Ledger()), `round ${round}`).toEqual(ledgerCopy.expected);
+      expect(copy.recordIn(new Exchange(new Ledger())), `round ${round}`).toEqual(copy.expected);
     }
-    copy.step(Infinity);
-    expect(copy.recordIn(new Exchange(new Ledger())), `round ${round}`).toEqual(copy.expected);
-  }
-});
+  },
+);
 
 test("the command after one that has triggered too many stops admits the rest, with the core as without it", () => {
   const hosts = openedBoth(1_000_000_000);

@@ -183,3 +183,10 @@ describe("memory that books share", () => {
     );
   });
 });
+
+test("a released program still restores the details of an order", () => {
+  const pool = new OrderPool();
+  pool.place(3, 1, 1, 0, 100, 10, 0, 0);
+  pool.restoreDetails(3, { executed: 4, fee: 7, notional: 400 });
+  expect([pool.executed(3), pool.fee(3), pool.notional(3), pool.price(3)]).toEqual([4, 7, 400, 100]);
+});

@@ -1,9 +1,9 @@
 // Copying ten million orders for a snapshot at once would stop the node for a quarter of a second. So the copy proceeds in
 // steps between commands, from the highest slot down, and a command that changes a slot below that point first saves the
-// old content. The thread that writes the snapshot puts the saved slots back, and so sees the orders of one moment.
-import type { ArrayCopier } from "../../contract/context.ts";
-import type { Memory } from "../../contract/memory.ts";
-import { invariant } from "../../contract/values/invariant.ts";
+// old content. The thread that writes the snapshot puts the saved slots back, and so sees the arrays of one moment.
+import type { ArrayCopier } from "../../context.ts";
+import type { Memory } from "../../memory.ts";
+import { invariant } from "../../values/invariant.ts";
 
 /** Array with the same number of words for each slot. It may end before the last slot. */
 export interface SlotColumn {
@@ -21,7 +21,7 @@ interface ColumnCopy {
 export interface SlotsCopy {
   /** A copy of each column. A slot that is in `saved` may have later content here. */
   readonly columns: readonly ColumnCopy[];
-  /** Pages of entries: a slot, and its old words of each column. Slot 0 ends a page. */
+  /** Pages of entries: a slot plus 1, and its old words of each column. 0 ends a page. */
   readonly saved: Int32Array[];
 }
 
@@ -40,12 +40,15 @@ export class SlotCopier {
     this.uncopied = memory.ints(1, name);
   }
 
-  /**
-   * Must be called before any change of what a snapshot has of a slot. The links of its lists are not part of that.
-   * Hot path.
-   */
+  /** Must be called before any change of what a snapshot has of a slot. Hot path. */
   beforeChange(slot: number): void {
     if (slot < this.uncopiedEnd) this.running!.save(slot);
+  }
+
+  /** Must be called before the slots move. It completes a copy at once, which costs less than moving them. */
+  beforeMove(): void {
+    this.running?.step(Infinity);
+    this.follow(undefined);
   }
 
   /**
@@ -62,6 +65,7 @@ export class SlotCopier {
         bytes: running.slotBytes * end,
         buffers: running.buffers,
         step: (bytes) => {
+          if (running.end === 0) return true;
           invariant(this.running === running);
           const isComplete = running.step(bytes);
           this.follow(isComplete ? undefined : running);
@@ -82,7 +86,7 @@ export class SlotCopier {
 export function arraysOf({ columns, saved }: SlotsCopy): Int32Array[] {
   for (const page of saved) {
     for (let at = 0; at < page.length && page[at] !== 0;) {
-      const slot = page[at++];
+      const slot = page[at++] - 1;
       for (const { words, ints } of columns) {
         if (slot * words < ints.length) ints.set(page.subarray(at, at + words), slot * words);
         at += words;
@@ -142,7 +146,7 @@ class RunningCopy {
   /** Saves a slot beside the others, because each first write to a page of the copy would wait for the system. */
   save(slot: number): void {
     const bit = 1 << (slot & 31);
-    if (slot === 0 || (this.isSaved[slot >> 5] & bit) !== 0) return;
+    if ((this.isSaved[slot >> 5] & bit) !== 0) return;
     this.isSaved[slot >> 5] |= bit;
     if (this.pageEnd === this.page.length) {
       this.page = this.take(PAGE_ENTRIES * (1 + this.slotWords));
@@ -151,7 +155,7 @@ class RunningCopy {
     }
     const { page } = this;
     let at = this.pageEnd;
-    page[at++] = slot;
+    page[at++] = slot + 1;
     for (let nth = 0; nth < this.columns.length; nth++) {
       const { words } = this.copied.columns[nth];
       const ints = this.columns[nth].array();

@@ -1,9 +1,8 @@
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { expect, test } from "vitest";
-import type { ArrayCopier, GradualCopy } from "../../contract/context.ts";
-import { heap } from "../../contract/memory.ts";
-import { OrderPool } from "../orders/order-pool.ts";
-import { arraysOf, SlotCopier, type SlotsCopy } from "../orders/slot-copier.ts";
+import type { ArrayCopier, GradualCopy } from "../context.ts";
+import { heap } from "../memory.ts";
+import { arraysOf, SlotCopier, type SlotsCopy } from "../services/state/slot-copier.ts";
 
 const SLOTS = 20_000;
 
@@ -38,7 +37,7 @@ test("a gradual copy has the content of its first moment, although slots change 
   const [copied, gradual] = table.begin();
   for (let steps = 0; !gradual.step(20_000); steps++) {
     if (steps === 3) table.arrays = table.arrays.map((array) => heap.ints(8 * SLOTS, "", array));
-    for (let nth = 0; nth < 3_000; nth++) table.change(1 + random.below(SLOTS + 100));
+    for (let nth = 0; nth < 3_000; nth++) table.change(random.below(SLOTS + 100));
   }
   expect(copied.saved.length).toBeGreaterThan(1);
   expect(gradual.buffers).toHaveLength(2 + copied.saved.length);
@@ -89,9 +88,13 @@ test("a copy that a later one has ended cannot continue", () => {
   expect(() => earlier.step(1)).toThrow(/invariant/i);
 });
 
-test("a released program still restores the details of an order", () => {
-  const pool = new OrderPool();
-  pool.place(3, 1, 1, 0, 100, 10, 0, 0);
-  pool.restoreDetails(3, { executed: 4, fee: 7, notional: 400 });
-  expect([pool.executed(3), pool.fee(3), pool.notional(3), pool.price(3)]).toEqual([4, 7, 400, 100]);
+test("a gradual copy is complete before the slots move, and has the first content of slot 0", () => {
+  const table = new Table();
+  const expected = textOf(table.arrays);
+  const [copied, gradual] = table.begin();
+  table.change(0);
+  table.copier.beforeMove();
+  for (const array of table.arrays) array.reverse();
+  expect(gradual.step(1)).toBe(true);
+  expect(textOf(arraysOf(copied)) === expected).toBe(true);
 });
