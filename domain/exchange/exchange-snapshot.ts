@@ -1,68 +1,23 @@
 import { invariant } from "../contract/values/invariant.ts";
 import type { ArrayCopier, StateReader, StateWriter } from "../contract/context.ts";
-import {
-  flag,
-  key,
-  number,
-  oneOf,
-  since,
-  storedAs,
-  StoredEntity,
-  type StoredField,
-  type StateOf,
-  text,
-} from "../contract/services/state/stored-entity.ts";
+import { flag, key, number, since, StoredEntity, text } from "../contract/services/state/stored-entity.ts";
 import { partOf, StoredState } from "../contract/services/state/stored-state.ts";
 import { bracketFields } from "./orders/brackets.ts";
 import {
   EXACT_BRACKET_LEGS,
   EXTENSIONS,
   KEPT_PROTECTION,
-  STANDING_PRICE,
   WIDER_STATE,
   ALGO_ORDERS,
 } from "./exchange-versions.ts";
-import type { Market } from "./markets/market.ts";
-import { ruleFields, rulesFrom } from "./markets/market-rules.ts";
 import { triggersOf } from "./markets/triggers.ts";
 import type { OrdersCopy } from "./orders/orders.ts";
 import { restorePart } from "./trading/restored-ids.ts";
 import type { Trading } from "./trading/trading.ts";
-import { MarketPhase } from "./exchange-messages.ts";
 import { type RecentTradesCopy, tradeFields } from "./output/recent-trades.ts";
+import { marketParts, maybe } from "./stored-markets.ts";
 import { readOrders, writeOrderById, writeOrders } from "./stored-orders.ts";
 import { storedAlgoOrders } from "./algo-orders/algo-orders.ts";
-
-/** Number that may be absent: 0 in snapshots then, else one more than its value. */
-const maybe: StoredField<number | undefined> = {
-  write: (writer, name, value = -1) => writer.number(name, value + 1),
-  read(reader, name) {
-    const stored = reader.number(name);
-    return stored === 0 ? undefined : stored - 1;
-  },
-};
-/** Duration that may be absent, which is 0 in snapshots. */
-const durationUs: StoredField<number | undefined> = {
-  write: (writer, name, value = 0) => writer.number(name, value),
-  read: (reader, name) => reader.number(name) || undefined,
-};
-/** Properties of a market that are state, besides its rules, hours and orders. */
-const marketFields = {
-  lastPrice: number,
-  sequence: storedAs("bookSequence", number),
-  tradeId: number,
-  // An exchange of version 1 that was never saved has the same middle.
-  bandMiddle: since(WIDER_STATE, number, (older) =>
-    Number((older["priceBandPpm"] && older["lastPrice"]) || older["referencePriceTicks"]),
-  ),
-  bandMovesAt: since(WIDER_STATE, number, 0),
-  phase: since(WIDER_STATE, oneOf<MarketPhase>(), MarketPhase.Open),
-  plannedPhase: since(WIDER_STATE, oneOf<MarketPhase>(), MarketPhase.Open),
-  orderedPhase: since(WIDER_STATE, maybe as StoredField<MarketPhase | undefined>, undefined),
-  orderedUntilUs: since(WIDER_STATE, number, 0),
-  auctionPrice: since(WIDER_STATE, number, 0),
-};
-const marketNames = Object.keys(marketFields) as (keyof typeof marketFields)[];
 
 /** Functions for parts that the copy of the orders already includes. */
 const WITH_ORDERS = { copy: (): undefined => undefined, adopt: (): void => undefined };
@@ -96,68 +51,7 @@ const state = new StoredState<Trading>([
     adopt: ({ markets }, nextId) => markets.reserve(nextId as number),
   },
   restorePart,
-  partOf(
-    new StoredEntity("market", {
-      id: key,
-      ...ruleFields,
-      ...marketFields,
-      isCalled: since(WIDER_STATE, flag, false),
-      olderPrice: since(STANDING_PRICE, number, 0),
-    }),
-    ({ markets, trades }: Trading) =>
-      markets.all().map((market) => ({
-        // With a spread first, V8 gives each object a shape of its own: 1,000 markets then take 60 ms instead of 8.
-        id: market.id,
-        ...market.rules,
-        ...(Object.fromEntries(marketNames.map((name) => [name, market[name]])) as StateOf<
-          typeof marketFields
-        >),
-        isCalled: market.book.isCalled,
-        olderPrice: trades.olderPriceOf(market.id),
-      })),
-    ({ markets, trades }, { id, isCalled, olderPrice, ...stored }) => {
-      const market = markets.open(id, rulesFrom(stored));
-      market.centreBand(stored.bandMiddle);
-      for (const name of marketNames) Object.assign(market, { [name]: stored[name] });
-      if (isCalled) market.book.beginCall(); // The phase must be set before the orders are read.
-      trades.setOlderPrice(id, olderPrice);
-    },
-  ),
-  partOf(
-    // The timer of an open market may be due without having fired.
-    new StoredEntity("calendar", { id: key, isOpen: flag }),
-    (trading: Trading) =>
-      calendarsOf(trading).map(({ id, plannedPhase }) => ({ id, isOpen: plannedPhase === MarketPhase.Open })),
-    (trading, { id, isOpen }) => {
-      const market = marketOf(trading, id);
-      market.hours.hasCalendar = true;
-      market.plannedPhase = isOpen ? MarketPhase.Open : MarketPhase.Closed;
-      market.phase = market.plannedPhase;
-    },
-    { until: WIDER_STATE },
-  ),
-  partOf(
-    new StoredEntity("calendar", { id: key }),
-    (trading: Trading) => calendarsOf(trading).map(({ id }) => ({ id })),
-    (trading, { id }) => void (marketOf(trading, id).hours.hasCalendar = true),
-    { since: WIDER_STATE },
-  ),
-  partOf(
-    new StoredEntity("hours", {
-      place: key,
-      market: number,
-      opensAtUs: number,
-      closesAtUs: number,
-      preOpenUs: since(WIDER_STATE, durationUs, undefined),
-      openingAuctionUs: since(WIDER_STATE, durationUs, undefined),
-      closingAuctionUs: since(WIDER_STATE, durationUs, undefined),
-    }),
-    (trading: Trading) =>
-      calendarsOf(trading)
-        .flatMap(({ id, hours }) => hours.all.map((each) => ({ ...NO_PARTS, ...each, market: id })))
-        .map((each, place) => ({ ...each, place })),
-    (trading, { place: _place, market, ...hours }) => marketOf(trading, market).hours.add(hours),
-  ),
+  ...marketParts,
   {
     write: writeOrders,
     read: readOrders,
@@ -258,18 +152,6 @@ const state = new StoredState<Trading>([
     { since: EXTENSIONS },
   ),
 ]);
-
-const NO_PARTS = { preOpenUs: undefined, openingAuctionUs: undefined, closingAuctionUs: undefined };
-
-function calendarsOf({ markets }: Trading): Market[] {
-  return markets.all().filter(({ hours }) => hours.hasCalendar);
-}
-
-function marketOf({ markets }: Trading, marketId: number): Market {
-  const market = markets.find(marketId);
-  invariant(market !== undefined);
-  return market;
-}
 
 export function writeExchange(trading: Trading, writer: StateWriter, version: number): void {
   const { only } = writer;
