@@ -50,7 +50,11 @@ function rareCalls(trading: Trading, core: RunningCore): RareFunctions {
     rememberClosed: (slot) => orders.close(slot, core.context),
     saveOrder: (slot) => orders.pool.beforeChange(slot),
     saveClosedOrder: (record) => orders.closed.records.beforeChange(record),
-    saveBalance: (accountId, assetId) => (accounts as Ledger).saveBalance(accountId, assetId),
+    saveBalances(accountId, marketId) {
+      const { baseAssetId, quoteAssetId } = markets.find(marketId)!.rules;
+      (accounts as Ledger).saveBalance(accountId, baseAssetId);
+      (accounts as Ledger).saveBalance(accountId, quoteAssetId);
+    },
     checksumOf: (marketId) => bookChecksum(bookOf(marketId)),
     forgetExpiry: (slot) => matching.forgetExpiry(slot, core.context),
     publishBalances(marketId) {

@@ -207,9 +207,10 @@ test.each([
   (_, isCompiled) => {
     const random = new Random(seed);
     const host = opened(1_000_000_000, isCompiled);
-    for (let round = 0; round < 30; round++) {
+    for (let round = 0; round < 90; round++) {
       const [copy, ledgerCopy] = [new SteppedCopy(host.exchange), new SteppedCopy(host.ledger)];
-      for (let nth = 0; nth < 30; nth++) {
+      // Only the first change of a record counts, so short rounds try more kinds of commands.
+      for (let nth = 0; nth < (round % 3 === 0 ? 30 : 3); nth++) {
         const { accountId, principalId } = random.pick([alice, bob, carol]);
         host.scenario.at(host.scenario.now + 60_000_000); // New closed orders replace old ones.
         host.scenario.as(principalId, Role.Trader).when(...anyCommand(host, accountId, random));

@@ -18,10 +18,11 @@ export declare function giveRow(account: i32, asset: i32): void;
 export declare function openBlock(marketId: i32, price: i32): void;
 /** Remembers a closed order that has a client order id, and frees its slot. */
 export declare function rememberClosed(slot: i32): void;
-/** Saves a record that is about to change, for a snapshot that has yet to copy it. */
+/** Saves an order that is about to change, for a snapshot that has yet to copy it. */
 export declare function saveOrder(slot: i32): void;
 export declare function saveClosedOrder(record: i32): void;
-export declare function saveBalance(account: i32, asset: i32): void;
+/** Does the same for the balances of an account in both assets of a market. */
+export declare function saveBalances(account: i32, market: i32): void;
 /** Computes the checksum of a book. */
 export declare function checksumOf(market: i32): i32;
 /** True if the later fields of a `PlaceOrder` only name the order. */

@@ -1,5 +1,4 @@
 // Finds records in the memory that TypeScript has laid out.
-import { saveBalance } from "./exchange";
 import {
   Account,
   Balance,
@@ -31,7 +30,7 @@ const CLOSED_COUNTERS: usize = 520;
 /** Upper bounds of the slots that a snapshot has yet to copy; see `SlotCopier`. */
 export const UNCOPIED_ORDERS: usize = 528;
 export const UNCOPIED_CLOSED_ORDERS: usize = 532;
-const UNCOPIED_BALANCES: usize = 508;
+export const UNCOPIED_BALANCES: usize = 508;
 /** Scratch space of read-ahead.ts, up to the first array at 1,024. */
 export const READ_AHEAD: usize = 640;
 
@@ -115,12 +114,8 @@ export function balanceOf(account: i32, asset: i32): Balance {
   const hash = asset * <i32>0x9e3779b1;
   let cell = (hash >>> shift) + account;
   while (true) {
-    cell &= -1 >>> shift;
-    const balance = changetype<Balance>(places.balances + cell * 24);
-    if ((balance.asset == asset && balance.account == account) || balance.asset == 0) {
-      if (cell < load<i32>(UNCOPIED_BALANCES)) saveBalance(account, asset);
-      return balance;
-    }
+    const balance = changetype<Balance>(places.balances + (cell & (-1 >>> shift)) * 24);
+    if ((balance.asset == asset && balance.account == account) || balance.asset == 0) return balance;
     cell += (((hash ^ account) * <i32>0x85ebca6b) >>> shift) | 1;
   }
 }

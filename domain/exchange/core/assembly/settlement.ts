@@ -1,9 +1,14 @@
 // Payments and holds, as `Settlement` in TypeScript makes them.
-import { giveRow } from "./exchange";
+import { giveRow, saveBalances } from "./exchange";
 import { AMOUNT_MAX } from "./fees";
-import { balanceOf } from "./memory";
+import { balanceOf, UNCOPIED_BALANCES } from "./memory";
 import { isBuy } from "./orders";
 import { Market, Order } from "./records";
+
+/** True while a snapshot has yet to copy balances, which must then be saved before they change; see `SlotCopier`. */
+function isCopying(): bool {
+  return load<i32>(UNCOPIED_BALANCES) != 0;
+}
 
 /** Pays a match: lots to the buyer, their price to the seller, both fees to the fee account. */
 export function settle(
@@ -15,6 +20,11 @@ export function settle(
   buyerFee: f64,
   sellerFee: f64,
 ): void {
+  if (isCopying()) {
+    saveBalances(buyer.account, market.id);
+    saveBalances(seller.account, market.id);
+    saveBalances(market.feeAccount, market.id);
+  }
   const lots = quantity * market.lotSize;
   pay(seller.account, buyer.account, market.baseAsset, lots);
   pay(buyer.account, seller.account, market.quoteAsset, notional - sellerFee);
@@ -40,6 +50,7 @@ function pay(from: i32, to: i32, asset: i32, amount: f64): void {
 
 /** Holds an amount of the asset that an order pays with. @returns false if the account has less */
 export function hold(account: i32, market: Market, isBuyOrder: bool, amount: f64): bool {
+  if (isCopying()) saveBalances(account, market.id);
   const balance = balanceOf(account, select(market.quoteAsset, market.baseAsset, isBuyOrder));
   if (amount > AMOUNT_MAX || balance.free < amount) return false;
   balance.free -= amount;
@@ -48,6 +59,7 @@ export function hold(account: i32, market: Market, isBuyOrder: bool, amount: f64
 }
 
 export function release(account: i32, market: Market, isBuyOrder: bool, amount: f64): void {
+  if (isCopying()) saveBalances(account, market.id);
   const balance = balanceOf(account, select(market.quoteAsset, market.baseAsset, isBuyOrder));
   if (balance.held < amount) unreachable();
   balance.held -= amount;
