@@ -1,3 +1,4 @@
+import type { LedgerCopy } from "@lockstep/domain/accounts/ledger";
 import type { Context, Service } from "@lockstep/domain/contract/context";
 import { RejectionCode } from "@lockstep/domain/accounts/accounts-messages";
 import { describe, expect, test } from "vitest";
@@ -118,8 +119,8 @@ const bugs: Record<string, { change: () => (service: Service) => void; foundBy: 
     change: () => (service) => {
       const copyState = service.copyState!.bind(service);
       service.copyState = (copy): unknown => {
-        const copied = copyState(copy) as { ledger: { balances: Float64Array } };
-        copied.ledger.balances.fill(0);
+        const copied = copyState(copy) as { ledger: LedgerCopy };
+        copied.ledger.balances.columns[0]!.ints.fill(0);
         return copied;
       };
     },
