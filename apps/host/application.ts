@@ -105,7 +105,7 @@ export interface Application<Types extends MessageTypes = MessageTypes> {
 
 /** Demo data, sent as ordinary commands to a new log by the leader. */
 export interface Demo {
-  /** True when the last item that `fill` creates exists, or the log has other uses. */
+  /** True when the last item that `fill` creates exists, or the log has other uses. Another node may be filling it. */
   isThere(channel: ClientChannel): Promise<boolean>;
   /**
    * Sends the demo's commands. After an interruption it is called again; commands in the same order as before are

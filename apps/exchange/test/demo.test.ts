@@ -1,6 +1,7 @@
 import { START_US } from "@lockstep/cluster/test/state-machine-batches";
 import { AccessClient } from "@lockstep/domain/access/access-messages";
 import { AccountsClient } from "@lockstep/domain/accounts/accounts-messages";
+import type { ClientChannel } from "@lockstep/domain/contract/service";
 import { accepted } from "@lockstep/host/cluster-channel";
 import { afterEach, expect, test, vi } from "vitest";
 import { application } from "../application.ts";
@@ -16,6 +17,37 @@ test("a new log is filled, once", async () => {
   await application.demo!.fill(channel, START_US);
   expect(await application.demo!.isThere(channel)).toBe(true);
 });
+
+test.each([1, 2, 3, 4, 5])(
+  "a follower does not take an unfinished demo for finished when a command comes before its query %i",
+  async (queryNumber) => {
+    const demo = application.demo!;
+    const channel = new MachineChannel(application);
+    const looks: [during: boolean, after: boolean][] = [];
+    const request: ClientChannel["request"] = async (schemaId, message) => {
+      const command = message.slice();
+      let reply: Promise<Uint8Array> | undefined;
+      const send = (): Promise<Uint8Array> =>
+        (reply ??= channel.request(schemaId, command).then((bytes) => bytes.slice()));
+      let queries = 0;
+      const during = await demo.isThere({
+        request(querySchemaId, query) {
+          if (++queries === queryNumber) void send();
+          return channel.request(querySchemaId, query);
+        },
+      });
+      await send();
+      looks.push([during, await demo.isThere(channel)]);
+      return send();
+    };
+    await demo.fill({ request }, START_US);
+    expect(looks).not.toContainEqual([true, false]);
+    expect([looks[0], looks.at(-1)]).toEqual([
+      [false, false],
+      [true, true],
+    ]);
+  },
+);
 
 test.each<[string, (channel: MachineChannel) => Promise<{ template: string }>]>([
   ["an asset", (channel) => new AccountsClient(channel).createAsset({ code: "USD", decimals: 2 })],

@@ -93,11 +93,11 @@ export function demoOf(parts: readonly FeatureDemo[]): Demo {
 /** True if the log has assets or principals of its own. */
 async function hasOtherUses(channel: ClientChannel): Promise<boolean> {
   const access = new AccessClient(channel);
-  const first = await access.principal({ principalId: DEVELOPER_PRINCIPAL_ID });
-  // The demo begins with the developer's principal.
-  if (first.template !== "Rejected") return first.name !== DEVELOPER_NAME;
   const { principals } = accepted(await access.principals({}));
   const { assets } = accepted(await new AccountsClient(channel).assets({}));
+  // The demo begins with the developer's principal. It is read last, because another node may begin between two queries.
+  const first = await access.principal({ principalId: DEVELOPER_PRINCIPAL_ID });
+  if (first.template !== "Rejected") return first.name !== DEVELOPER_NAME;
   return principals.length + assets.length > 0;
 }
 
