@@ -61,7 +61,12 @@ export class BaseShipper {
     private readonly log: Pick<LogShipper, "end" | "backupId">,
   ) {}
 
-  /** Time for which the log in the backup has had no base, without which it cannot be restored. */
+  /** True while the log in the backup has no base, without which it cannot be restored. */
+  get isLacking(): boolean {
+    return this.lackingSinceMs !== undefined;
+  }
+
+  /** Time for which a base has been lacking. */
   get lagMs(): number {
     return this.lackingSinceMs === undefined ? 0 : performance.now() - this.lackingSinceMs;
   }

@@ -68,7 +68,7 @@ export class ContinuousBackup {
     look();
   }
 
-  /** Sends the rest of the log. The caller limits the wait. */
+  /** Sends the rest of the log, and finishes a base without which it cannot be restored. The caller limits the wait. */
   async stop(): Promise<void> {
     for (const timer of this.timers) clearInterval(timer);
     await this.running.get("log");
@@ -77,6 +77,7 @@ export class ContinuousBackup {
     for (let attempt = 0; attempt < STOP_ATTEMPTS && this.sentPosition < position; attempt++) {
       await this.run("log", () => this.log.work(true));
     }
+    if (this.bases.isLacking) await this.running.get("bases");
   }
 
   /** Runs a task unless it is running, and reports when its outcome changes. */

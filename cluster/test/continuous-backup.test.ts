@@ -63,6 +63,19 @@ test("a leader with many unsent commands does not wait for the next second", asy
   await backup.stop();
 });
 
+test("a node that stops while its first base is on the way leaves a backup that can be restored", async () => {
+  store = new MemoryObjectStore();
+  const put = store.put.bind(store);
+  store.put = async (name, bytes) => {
+    for (let turn = 0; turn < 10; turn++) await nextTurn();
+    await put(name, bytes);
+  };
+  const backup = new ContinuousBackup(new BackedUpMember(store).commit(2).options);
+  backup.start();
+  await backup.stop();
+  expect(await restored()).toEqual([0, 2]);
+});
+
 test("a deposed leader and its successor store each batch once", async () => {
   const successor = new BackedUpMember(store, leader.batches);
   await successor.commit(2).round();

@@ -1,5 +1,7 @@
-import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { listBases } from "@lockstep/cluster/backup/bases";
+import { DirectoryStore } from "@lockstep/cluster/backup/directory-store";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
@@ -29,7 +31,8 @@ test("however a node's directory was made, it starts only with the secret of its
   );
   writeFileSync(keyFile, "5a".repeat(32));
   const node = await NodeProcess.start({ args: ["--backup", store, "--backup-key-file", keyFile] });
-  await until(() => existsSync(join(store, "bases")), "the backup can be restored");
+  const hasBase = async (): Promise<boolean> => (await listBases(new DirectoryStore(store))).length > 0;
+  await until(hasBase, "the backup can be restored");
   await node.terminate();
   await lockstep("init", "--data", other);
   const [right, wrong] = [readSecrets(node.data), readSecrets(other)];
@@ -51,7 +54,10 @@ test("however a node's directory was made, it starts only with the secret of its
   const starts = [{ data: node.data, args: [] as string[] }];
   for (const words of makers) {
     const data = makeDirectory();
-    starts.push({ data, args: ["--cluster", /--cluster (\d+)/.exec((await run(words, data)).stdout)![1]] });
+    const { stdout, stderr } = await run(words, data);
+    const args = /--cluster \d+/.exec(stdout)?.[0].split(" ") ?? [];
+    expect(args, `${words.join(" ")}: ${stderr}`).toHaveLength(2);
+    starts.push({ data, args });
   }
   for (const { data, args } of starts) {
     const { stderr } = await NodeProcess.startAndFail({ data, args: [...args, "--secrets", other] });
