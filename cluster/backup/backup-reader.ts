@@ -21,7 +21,7 @@ export async function basesFor(store: ObjectStore, target: RestoreTarget | undef
   if (all.length === 0) {
     throw new CodedError(
       "RESTORE_SOURCE",
-      "the backup is not complete yet: see lockstep status of its cluster",
+      "the backup is not complete yet: let its cluster run until lockstep status shows no lag",
     );
   }
   const pointOf = ({ position, timeMs }: Base): Pick<Point, "position" | "clusterTimeUs"> => ({

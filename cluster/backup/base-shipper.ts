@@ -61,12 +61,7 @@ export class BaseShipper {
     private readonly log: Pick<LogShipper, "end" | "backupId">,
   ) {}
 
-  /** True while the log in the backup has no base, without which it cannot be restored. */
-  get isLacking(): boolean {
-    return this.lackingSinceMs !== undefined;
-  }
-
-  /** Time for which a base has been lacking. */
+  /** Time for which the log in the backup has had no base, without which it cannot be restored. */
   get lagMs(): number {
     return this.lackingSinceMs === undefined ? 0 : performance.now() - this.lackingSinceMs;
   }
@@ -93,6 +88,14 @@ export class BaseShipper {
     if (performance.now() - this.expiredMs < EXPIRE_MS) return;
     await expire(store, source.clusterTimeMs(), retentionMs);
     this.expiredMs = performance.now();
+  }
+
+  /** Gives a backup without any base that of a log from the first command on. It has no files, so any member may. */
+  async sendFirstIfLacking(): Promise<void> {
+    const { store } = this.options;
+    if (this.newest !== undefined || this.log.end?.chainStart !== 0) return;
+    if ((await listBases(store)).length > 0) return;
+    await store.put(manifestName(FIRST_BASE.id), encodeRecord(FIRST_BASE.manifest));
   }
 
   private async sendIfDue(chainStart: number): Promise<KnownBase | undefined> {

@@ -68,7 +68,7 @@ export class ContinuousBackup {
     look();
   }
 
-  /** Sends the rest of the log, and finishes a base without which it cannot be restored. The caller limits the wait. */
+  /** Sends the rest of the log, and the first base, without which it cannot be restored. The caller limits the wait. */
   async stop(): Promise<void> {
     for (const timer of this.timers) clearInterval(timer);
     await this.running.get("log");
@@ -77,7 +77,7 @@ export class ContinuousBackup {
     for (let attempt = 0; attempt < STOP_ATTEMPTS && this.sentPosition < position; attempt++) {
       await this.run("log", () => this.log.work(true));
     }
-    if (this.bases.isLacking) await this.running.get("bases");
+    await this.run("first base", () => this.bases.sendFirstIfLacking());
   }
 
   /** Runs a task unless it is running, and reports when its outcome changes. */
@@ -103,4 +103,4 @@ export class ContinuousBackup {
   }
 }
 
-type Task = "log" | "bases" | "verification";
+type Task = "log" | "bases" | "first base" | "verification";

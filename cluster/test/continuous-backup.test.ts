@@ -63,18 +63,30 @@ test("a leader with many unsent commands does not wait for the next second", asy
   await backup.stop();
 });
 
-test("a node that stops while its first base is on the way leaves a backup that can be restored", async () => {
-  store = new MemoryObjectStore();
-  const put = store.put.bind(store);
-  store.put = async (name, bytes) => {
-    for (let turn = 0; turn < 10; turn++) await nextTurn();
-    await put(name, bytes);
-  };
-  const backup = new ContinuousBackup(new BackedUpMember(store).commit(2).options);
-  backup.start();
-  await backup.stop();
-  expect(await restored()).toEqual([0, 2]);
-});
+test.for([
+  ["leader", "leader"],
+  ["leader", "follower"],
+  ["follower", "leader"],
+] as const)(
+  "a new node that starts as %s and stops as %s leaves a backup that can be restored, however soon it stops",
+  async ([first, last]) => {
+    for (let turns = 0; turns < 12; turns++) {
+      for (const early of [0, 2]) {
+        store = new MemoryObjectStore();
+        const put = store.put.bind(store);
+        store.put = (name, bytes) => nextTurn().then(() => put(name, bytes));
+        const member = Object.assign(new BackedUpMember(store).commit(early), { role: first });
+        const backup = new ContinuousBackup(member.options);
+        backup.start();
+        for (let turn = 0; turn < turns; turn++) await nextTurn();
+        member.commit(1).role = last;
+        await backup.stop();
+        if (last === "follower" && (await chunkStarts()).length === 0) continue; // Only a leader begins a backup.
+        expect(await restored(), `${early} commands, and ${turns} turns`).toEqual([0, early + 1]);
+      }
+    }
+  },
+);
 
 test("a deposed leader and its successor store each batch once", async () => {
   const successor = new BackedUpMember(store, leader.batches);
