@@ -36,3 +36,15 @@ test("restore and recovery are named when no majority is possible without the lo
 test("a cluster that is not founded yet has lost none", () => {
   expect(lossOf([], {})).toBeUndefined();
 });
+
+test("the time for the first election begins when the cluster is founded", () => {
+  const logger = { info() {}, warn() {}, error() {} };
+  const voters: number[] = [];
+  const watch = new MajorityWatch({ voters: () => voters, troubleOf: () => "no answer", logger });
+  for (const nowMs of [1, 10_000]) watch.look(false, nowMs);
+  voters.push(1, 2, 3);
+  watch.look(false, 10_100);
+  expect(watch.loss).toBeUndefined();
+  watch.look(false, 20_000);
+  expect(watch.loss).toContain("NO MAJORITY");
+});

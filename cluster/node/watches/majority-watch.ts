@@ -24,7 +24,8 @@ export class MajorityWatch {
 
   /** Once per tick. */
   look(hasLeader: boolean, nowMs: number): void {
-    if (hasLeader || this.ledAtMs === 0) this.ledAtMs = nowMs;
+    // The wait for the bootstrap, before which there are no voters, is no part of the first election.
+    if (hasLeader || this.ledAtMs === 0 || this.parts.voters().length === 0) this.ledAtMs = nowMs;
     const loss = nowMs - this.ledAtMs > LEADERLESS_MS_MAX ? this.describe() : undefined;
     if (loss === this.loss) return;
     this.loss = loss;
@@ -34,7 +35,6 @@ export class MajorityWatch {
 
   private describe(): string | undefined {
     const voters = this.parts.voters();
-    if (voters.length === 0) return undefined; // The cluster is not bootstrapped yet.
     const inTrouble = (trouble: VoterTrouble): readonly number[] =>
       voters.filter((nodeId) => this.parts.troubleOf(nodeId) === trouble);
     const [silent, lost] = [inTrouble("no answer"), inTrouble("disk lost")];
