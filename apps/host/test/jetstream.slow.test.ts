@@ -1,5 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { jetstreamManager } from "@nats-io/jetstream";
+import { connect } from "@nats-io/transport-node";
 import { afterEach, expect, test } from "vitest";
 import type { JetStreamLog } from "../features/jetstream/jetstream-log.ts";
 import { parseLogAddress } from "../features/jetstream/log-address.ts";
@@ -210,6 +212,7 @@ test.skipIf(natsMissing !== undefined)(
   "batches that are on their way at once are stored in order, and none behind another writer's",
   async () => {
     const servers = await NatsServers.start(3);
+    await untilAllHaveMet(servers);
     const own = await openWhenReady(servers);
     const other = await openWhenReady(servers);
     const maker = new BatchMaker();
@@ -289,6 +292,18 @@ function hashIn(text: string): string {
   const [, hash] = /^state hash +([0-9a-f]{16})$/m.exec(text) ?? [];
   if (hash === undefined) throw new Error(`no state hash in ${text}`);
   return hash;
+}
+
+/** Waits until a stream gets three replicas. One that gets them later elects a new leader, and takes nothing meanwhile. */
+async function untilAllHaveMet({ address }: NatsServers): Promise<void> {
+  const connection = await connect({ servers: address.slice("nats://".length).split(",") });
+  const add = async (): Promise<boolean> => {
+    const { streams } = await jetstreamManager(connection);
+    await streams.add({ name: "probe", num_replicas: 3 });
+    return true;
+  };
+  await until(() => add().catch(() => false), "three servers take a stream");
+  await connection.close();
 }
 
 /** Opens the log. Servers that have just started take a moment to elect a leader for the stream. */
