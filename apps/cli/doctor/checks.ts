@@ -123,7 +123,7 @@ function bootstrap({ bootstrapsAlone }: TimedDeployment): Finding | undefined {
   if (!bootstrapsAlone) return undefined;
   return warning(
     "after losing its disk, it would bootstrap an empty cluster",
-    "start it with --members, and remove --init or let --init-until pass",
+    "remove --init or let --init-until pass, and give it --members if it has none",
   );
 }
 
