@@ -89,7 +89,8 @@ test.each([0, 1])(
     const [statuses, codes] = await Promise.all([statusesOf(url, paths), codesOf(socket)]);
     socket.close();
     expect(Object.entries(statuses).filter(([, status]) => status < 500)).toEqual([]);
-    expect(Object.entries(codes).filter(([, code]) => code !== "NO_LEADER")).toEqual([]);
+    // If the node's refusal comes late, the gateway has given up on it as overloaded.
+    expect(Object.entries(codes).filter(([, code]) => !/^(NO_LEADER|OVERLOADED)$/.test(code))).toEqual([]);
     expect(queries.filter(({ isOfHistory }) => isOfHistory).length).toBeGreaterThan(15);
     expect((await cluster.query(leader, "exchange/trades?marketId=2&consistency=local")).status).toBe(200);
     console.log(
