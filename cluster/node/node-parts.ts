@@ -208,7 +208,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
         voters: () => (raft.isChangePending ? undefined : allVoterNumbers()),
         log: raft,
         wasRestored: restoredPosition !== undefined,
-        nowMs,
+        nowMs: () => nodeState.nowMs,
         logger,
       }),
       () => applier.machine,

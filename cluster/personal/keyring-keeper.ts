@@ -19,6 +19,7 @@ export interface KeyringKeeperParts {
   readonly log: { readonly appliedIndex: number; readonly lastIndex: number };
   /** True if a restore has made the directory. */
   readonly wasRestored: boolean;
+  /** Time of the turn. No retry falls due after `work`, so no reply uses a keyring whose file has erased keys. */
   readonly nowMs: () => number;
   readonly logger: Logger;
 }
