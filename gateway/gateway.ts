@@ -6,7 +6,7 @@ import { authenticationPlugin } from "./access/authentication-plugin.ts";
 import type { DevelopmentKey } from "./access/authenticator.ts";
 import { API_PREFIX } from "./catalog.ts";
 import { clusterPlugin } from "./requests/cluster-plugin.ts";
-import type { ClusterPort } from "./cluster-port.ts";
+import type { ClusterPort, LeaderState } from "./cluster-port.ts";
 import { type FieldForms, fieldFormsPlugin } from "./http/field-forms.ts";
 import type { GatewayCluster } from "./requests/gateway-cluster.ts";
 import { OwnGuard, type PortGuard } from "./access/port-guard.ts";
@@ -31,6 +31,8 @@ export interface GatewayOptions {
   /** Contracts to serve, each joined with its codecs by `protocol`. */
   readonly protocols: readonly Protocol[];
   readonly port: ClusterPort;
+  /** Returns the state of the node in this process while it leads, so that names are looked up without a query. */
+  readonly leaderState?: () => LeaderState | undefined;
   /**
    * Makes the source of keys with the cluster of this gateway, as `accessKeySource` does; a test may return a table.
    */

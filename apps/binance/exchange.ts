@@ -65,8 +65,6 @@ export class Exchange {
   readonly #source: MarketSource;
   /** The first account of each principal, which never changes. */
   readonly #accounts = new Map<number, number>();
-  /** Markets by symbol, with their present ticks and lots; undefined before the first order. */
-  #marketsNow: Map<string, Promise<Market>> | undefined;
 
   #isVersion2 = false;
 
@@ -143,33 +141,10 @@ export class Exchange {
   }
 
   /** Returns the market that has a symbol now, with its present rules. @throws BinanceError */
-  marketNow(symbol: string): Promise<Market> {
-    const known = (this.#marketsNow ??= this.#keepMarkets());
-    let market = known.get(symbol);
-    if (market === undefined) {
-      market = this.#listed(symbol);
-      known.set(symbol, market);
-      market.catch(() => known.delete(symbol));
-    }
-    return market;
-  }
-
-  async #listed(symbol: string): Promise<Market> {
+  async marketNow(symbol: string): Promise<Market> {
     const market = await this.#source.market((await this.marketOf(symbol)).symbol);
     if (!isListed(market)) throw new BinanceError(-1121, "Invalid symbol.");
     return market;
-  }
-
-  /** Creates a cache of markets that is emptied when an event reports a change of a market. */
-  #keepMarkets(): Map<string, Promise<Market>> {
-    const known = new Map<string, Promise<Market>>();
-    const { catalog, hub } = this.cluster;
-    const forget = (): void => known.clear();
-    hub.tap(catalog.channel("exchange.market-rules" satisfies keyof LockstepApi["channels"])!, {
-      onEvent: forget,
-      onGap: forget,
-    });
-    return known;
   }
 
   /**

@@ -305,6 +305,7 @@ function gatewayOptionsOf(started: Started): GatewayOptions {
     ...forClients,
     protocols: history === undefined ? application.protocols : allProtocolsOf(application),
     port,
+    leaderState: () => node.node.report.leaderState(),
     keySource: hasKeys(application) ? accessKeySource : () => NO_KEYS,
     secretBox: openSecretBox(options.data),
     logger,

@@ -60,6 +60,16 @@ export interface ClusterPort {
   stages?(): readonly StageFigures[];
 }
 
+/**
+ * State of a leader in this process, which has applied every command that was answered. Unlike a linearizable query, a
+ * read of it does not confirm that the node still leads. Valid until the caller returns to the event loop.
+ */
+export interface LeaderState {
+  readonly appliedPosition: number;
+  /** @returns the SBE message of the reply or rejection, valid until the next query; personal fields stay encrypted */
+  query(view: DataView, offset: number, length: number, principalId: number, roles: number): Uint8Array;
+}
+
 export interface SubmitOptions {
   /**
    * 16 bytes over (principal, key) and 16 bytes over the content: a command with the same key gets the first answer.

@@ -1,6 +1,9 @@
 import type { EventEntry } from "../catalog.ts";
 import type { EventCursor } from "../cluster-port.ts";
 
+/** Clients choose the spelling of a symbol, so an event keeps the messages of only a few. */
+const ADDRESSES_MAX = 4;
+
 /** Event as subscribers get it: decoded once, shared by all of them. */
 export class DecodedEvent implements EventCursor {
   readonly position: number;
@@ -11,7 +14,8 @@ export class DecodedEvent implements EventCursor {
   older: DecodedEvent | undefined = undefined;
   newer: DecodedEvent | undefined = undefined;
   #content: string | undefined;
-  #message: Uint8Array | undefined;
+  /** Messages by address: some readers name the key by its id, and others by its symbol. */
+  #messages: Map<string, Uint8Array> | undefined;
 
   constructor(
     { position, step }: EventCursor,
@@ -46,8 +50,13 @@ export class DecodedEvent implements EventCursor {
    * @param address channel and key, as members of the message
    */
   messageAt(address: string): Uint8Array {
-    this.#message ??= Buffer.from(this.textAt(address));
-    return this.#message;
+    const messages = (this.#messages ??= new Map<string, Uint8Array>());
+    let message = messages.get(address);
+    if (message === undefined) {
+      message = Buffer.from(this.textAt(address));
+      if (messages.size < ADDRESSES_MAX) messages.set(address, message);
+    }
+    return message;
   }
 
   textAt(address: string): string {

@@ -11,6 +11,8 @@ export interface EventsMessage {
   readonly after: EventCursor;
   /** Sequence number of the event at that cursor, when it is known. */
   readonly sequenceBefore: number | undefined;
+  /** Channel and key, as members of the message. */
+  readonly address: string;
   readonly last: DecodedEvent;
   readonly bytes: Uint8Array;
 }
@@ -121,7 +123,10 @@ export class RecentEvents {
    */
   next(cursor: EventCursor, sequence: number | undefined, address: string): EventsMessage {
     const made = this.#messages.find(
-      ({ after, sequenceBefore }) => compareCursors(after, cursor) === 0 && sequenceBefore === sequence,
+      (each) =>
+        compareCursors(each.after, cursor) === 0 &&
+        each.sequenceBefore === sequence &&
+        each.address === address,
     );
     if (made !== undefined) return made;
     const events = this.after(cursor);
@@ -130,7 +135,7 @@ export class RecentEvents {
       sequence === undefined ? "" : `"firstSequence":${sequence + 1},"lastSequence":${last.sequence},`;
     const contents = events.map(({ content }) => `{${content}}`).join(",");
     const bytes = Buffer.from(`{"type":"events",${address},${sequences}"events":[${contents}]}`);
-    const message = { after: cursor, sequenceBefore: sequence, last, bytes };
+    const message = { after: cursor, sequenceBefore: sequence, address, last, bytes };
     if (this.#messages.push(message) > MESSAGES_MAX) this.#messages.shift();
     return message;
   }

@@ -1,13 +1,16 @@
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import { ContractError } from "@lockstep/domain/contract/errors/contract-error";
-import type { FastifyPluginAsync, onSendHookHandler, preHandlerHookHandler } from "fastify";
+import type { FastifyPluginAsync } from "fastify";
 import type { RequestEntry } from "../catalog.ts";
-import type { Caller } from "../cluster-port.ts";
+import type { Caller, QueryOptions } from "../cluster-port.ts";
 import { sendError } from "./problem-answers.ts";
+import type { Awaitable } from "../requests/awaitable.ts";
 import type { Wording } from "../requests/rejection-texts.ts";
 import { sharedPlugin } from "../shared-plugin.ts";
+import type { LookedUp } from "../websocket/request-queue.ts";
 
 export type Fields = Readonly<Record<string, unknown>>;
+export type Consistency = QueryOptions["consistency"];
 
 /**
  * Other forms of an application's fields, which are easier to read and write: `price: "64500.00"` for `priceTicks: 64500`.
@@ -20,6 +23,15 @@ export interface FieldForms {
   areIn(entry: RequestEntry, fields: Fields): boolean;
   /** @throws Problem, or RejectedError, when a field has no meaning */
   translate(entry: RequestEntry, fields: Fields, caller: Caller): Promise<Translation>;
+  /** Takes the place of `translate`, without a promise when the names are at hand. */
+  read?(
+    entry: RequestEntry,
+    fields: Fields,
+    caller: Caller,
+    consistency: Consistency,
+  ): Awaitable<Translation>;
+  /** Returns the function that finds a channel's key by a name, if the key's field has names: `marketId` does. */
+  keyReader?(field: string): ((name: string) => Promise<NamedKey>) | undefined;
   /** Describes the other forms of the fields of a message or group, for the documentation and for tables. */
   describe(fields: Readonly<Record<string, FieldDefinition>>, of: "request" | "reply"): readonly FieldForm[];
 }
@@ -42,10 +54,31 @@ export function hasOtherForms(
   return typeof given === "object" && given !== null && forms?.areIn(entry, given as Fields) === true;
 }
 
-export interface Translation {
+/** Reads a request that `hasOtherForms`. @param consistency a query's option, not checked yet */
+export function readForms(
+  forms: FieldForms,
+  entry: RequestEntry,
+  given: Fields,
+  caller: Caller,
+  consistency: unknown,
+): Awaitable<Translation> {
+  const checked = consistency === "local" ? consistency : "linearizable";
+  return forms.read?.(entry, given, caller, checked) ?? forms.translate(entry, given, caller);
+}
+
+export interface NamedKey extends LookedUp {
+  /** Key as events have it. */
+  readonly key: string;
+}
+
+export interface Translation extends LookedUp {
   /** Fields of the contract. */
   readonly fields: Fields;
-  /** Adds the other forms to the reply's fields; in a table, dates have a form that spreadsheets recognise. */
+  /**
+   * Adds the other forms to the reply's fields; in a table, dates have a form that spreadsheets recognise.
+   *
+   * @param reply has its name as the member `reply` if the request has several
+   */
   answer(reply: Fields, isTable?: boolean): Fields;
 }
 
@@ -60,7 +93,7 @@ declare module "fastify" {
   }
 }
 
-/** Lets the HTTP routes of the contract accept and return the other forms. */
+/** Gives the other forms to the HTTP routes of the contract, and names them in their errors. */
 export const fieldFormsPlugin: FastifyPluginAsync<{ readonly forms: FieldForms }> = sharedPlugin(
   async (app, { forms }) => {
     const entries = new Map(app.cluster.catalog.requests.map((entry) => [entry.url, entry]));
@@ -70,8 +103,6 @@ export const fieldFormsPlugin: FastifyPluginAsync<{ readonly forms: FieldForms }
     app.addHook("onRoute", (route) => {
       const entry = entries.get(route.url);
       if (entry === undefined) return;
-      route.preHandler = [...[route.preHandler ?? []].flat(), takeForms(forms, entry)];
-      route.onSend = [...[route.onSend ?? []].flat(), giveForms];
       route.errorHandler = (error, request, reply) => {
         // A translated value that is out of range may have come in the other form already.
         const isOfField =
@@ -113,21 +144,3 @@ function withNames(
   const told = other === undefined ? expected : `${expected}, or give ${other.name} instead`;
   return new ContractError(code, field, value, told);
 }
-
-function takeForms(forms: FieldForms, entry: RequestEntry): preHandlerHookHandler {
-  const member = entry.kind === "command" ? "body" : "query";
-  return (request, _reply, done) => {
-    const given = request[member];
-    if (request.principal === undefined || !hasOtherForms(forms, entry, given)) return done();
-    forms.translate(entry, given, request.principal).then((translation) => {
-      request.translation = translation;
-      request[member] = translation.fields;
-      done();
-    }, done);
-  };
-}
-
-const giveForms: onSendHookHandler = ({ translation }, reply, payload, done) => {
-  if (translation === undefined || reply.statusCode !== 200) return done(null, payload);
-  done(null, JSON.stringify(translation.answer(JSON.parse(String(payload)) as Fields)));
-};

@@ -4,6 +4,8 @@ import type { AnswerHandler } from "../requests/pending-answers.ts";
 import type { Catalog, RequestEntry } from "../catalog.ts";
 import { Outcome } from "../cluster-port.ts";
 import { columnsOf, csvTable, hasNames, rowsIn } from "./csv.ts";
+import { hasOtherForms, readForms } from "./field-forms.ts";
+import { andThen } from "../requests/awaitable.ts";
 import { checkIdempotencyKey } from "../requests/idempotency.ts";
 import { redirectToLeader } from "./leader-redirect.ts";
 import { LOG_HEADER, parseLogId } from "../requests/log-id.ts";
@@ -33,7 +35,7 @@ function addCommand(app: FastifyInstance, entry: RequestEntry): void {
     config: { access: "caller" },
     // Before the body is read and the key is checked: the leader does both.
     onRequest: redirectToLeader(requests, isForwarded),
-    handler: (request, reply) => {
+    handler: inAnyForm(app, entry, (request, reply) => {
       const principal = principalOf(request);
       const message = entry.encode(request.body ?? {});
       const key = idempotencyKeyOf(request);
@@ -46,7 +48,7 @@ function addCommand(app: FastifyInstance, entry: RequestEntry): void {
       const sendWithoutKey = (): void =>
         requests.submit(principal, entry.encode(request.body ?? {}), undefined, answer);
       requests.submit(principal, message, signature, new SignedWriteAnswer(answer, sendWithoutKey));
-    },
+    }),
   });
 }
 
@@ -59,7 +61,7 @@ function addQuery(app: FastifyInstance, entry: RequestEntry): void {
     method: "GET",
     url: `/${entry.service}/${entry.name}`,
     config: { access: "caller" },
-    handler: (request, reply) => {
+    handler: inAnyForm(app, entry, (request, reply) => {
       checkEscapes(request.url);
       const parameters = { ...(request.query as Record<string, unknown>) };
       const read = readOptionsOf(request, parameters, app.cluster.hub.logId);
@@ -72,8 +74,30 @@ function addQuery(app: FastifyInstance, entry: RequestEntry): void {
         read,
         new HttpAnswer(catalog, entry, reply, false, isTable),
       );
-    },
+    }),
   });
+}
+
+type Handler = (request: FastifyRequest, reply: FastifyReply) => void;
+
+/** Gives a handler the contract's fields, also if the request has symbols, decimals or dates. */
+function inAnyForm({ fieldForms: forms }: FastifyInstance, entry: RequestEntry, handle: Handler): Handler {
+  if (forms === undefined) return handle;
+  const member = entry.kind === "command" ? "body" : "query";
+  return (request, reply) => {
+    const given = request[member];
+    if (!hasOtherForms(forms, entry, given)) return handle(request, reply);
+    const consistency = member === "query" ? given["consistency"] : undefined;
+    const handled = andThen(
+      readForms(forms, entry, given, principalOf(request), consistency),
+      (translation) => {
+        request.translation = translation;
+        request[member] = translation.fields;
+        handle(request, reply);
+      },
+    );
+    if (handled instanceof Promise) handled.catch((error: unknown) => void reply.send(error));
+  };
 }
 
 /** Waits for the cluster's answer to one HTTP request and sends it. */
@@ -116,12 +140,12 @@ class HttpAnswer implements AnswerHandler {
   }
 
   #sendJson(bytes: Uint8Array): void {
-    const answer = this.#catalog.answerText(bytes);
+    const answer = this.#catalog.answer(bytes);
     if (answer.kind === "rejection") return this.#sendRejection(answer.problem);
     const { name, body } = answer;
     // If there are several replies, the body names the one that it is.
-    const isNamed = this.#entry.replies.length > 1;
-    const text = isNamed ? `{"reply":"${name}"${body === "{}" ? "" : ","}${body.slice(1)}` : body;
+    const fields = this.#entry.replies.length > 1 ? { reply: name, ...body } : body;
+    const text = JSON.stringify(this.#reply.request.translation?.answer(fields) ?? fields);
     this.#reply.header("content-type", JSON_MEDIA_TYPE).send(text);
   }
 
@@ -167,7 +191,6 @@ function sendTable(reply: FastifyReply, entry: RequestEntry, body: Readonly<Reco
     const detail = `${entry.name} does not return a list of rows: omit format=csv.`;
     return sendProblem(reply, new Problem("INVALID_PARAMETER", detail, { field: "format", value: "csv" }));
   }
-  request.translation = undefined; // Finished: the sent table is no JSON to translate.
   const hasNext = typeof body["cursor"] === "string";
   if (hasNext) reply.header("x-cursor", body["cursor"]);
   reply.header("content-type", "text/csv; charset=utf-8; header=present");

@@ -1,6 +1,6 @@
 import { PendingAnswers } from "./pending-answers.ts";
 import { Catalog, type ChannelEntry, type RequestEntry } from "../catalog.ts";
-import { type Caller, type ClusterPort, Outcome } from "../cluster-port.ts";
+import { type Caller, type ClusterPort, type LeaderState, Outcome } from "../cluster-port.ts";
 import { EventHub } from "../events/event-hub.ts";
 import { checkIdempotencyKey, type SignatureKey } from "./idempotency.ts";
 import type { GatewayLimits } from "../limits.ts";
@@ -30,6 +30,8 @@ export interface GatewayLog {
 /** Cluster behind a gateway, as routes use it: `app.cluster`. */
 export class GatewayCluster {
   readonly port: ClusterPort;
+  /** Undefined if no node runs in this process. */
+  readonly leaderState: (() => LeaderState | undefined) | undefined;
   /** Contracts that are served, by the names that URLs use. */
   readonly catalog: Catalog;
   /** Sends requests as SBE messages, without a promise for each. */
@@ -46,6 +48,7 @@ export class GatewayCluster {
     const { port, protocols, limits } = options;
     this.#options = options;
     this.port = port;
+    this.leaderState = options.leaderState;
     this.catalog = new Catalog(protocols);
     this.pendingAnswers = new PendingAnswers(limits.requestsInFlightMax);
     const { hub, requests } = this.#logOf(port);
@@ -149,6 +152,7 @@ export class GatewayCluster {
 
 export interface ClusterOptions extends RequestsOptions {
   readonly port: ClusterPort;
+  readonly leaderState?: () => LeaderState | undefined;
 }
 
 function known(caller: Caller | undefined): Caller {

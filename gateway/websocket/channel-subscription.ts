@@ -22,6 +22,8 @@ export type FetchSnapshot = (
 export interface ChannelSubscriptionOptions {
   readonly channel: ChannelEntry;
   readonly key: string;
+  /** Key in messages, if the client gave a name for it: `BTC-USD`. */
+  readonly shownKey?: string;
   /** Last event that the client saw; it gets those after it. */
   readonly from: EventCursor | undefined;
   /** Id of the log that `from` belongs to; `undefined` for this one. */
@@ -50,6 +52,7 @@ export interface ChannelSubscriptionOptions {
 export class ChannelSubscription implements ChannelListener {
   readonly channel: ChannelEntry;
   readonly key: string;
+  readonly shownKey: string;
   readonly isPrompt: boolean;
   readonly #options: ChannelSubscriptionOptions;
   readonly #socket: SessionSocket;
@@ -84,11 +87,12 @@ export class ChannelSubscription implements ChannelListener {
   constructor(options: ChannelSubscriptionOptions) {
     this.channel = options.channel;
     this.key = options.key;
+    this.shownKey = options.shownKey ?? options.key;
     this.isPrompt = options.intervalMs === 0;
     this.#options = options;
     this.#socket = options.socket;
     this.#intervalMs = options.intervalMs;
-    this.#address = `"channel":"${options.channel.path}","key":${JSON.stringify(options.key)}`;
+    this.#address = `"channel":"${options.channel.path}","key":${JSON.stringify(this.shownKey)}`;
     this.#phaseMs = phaseOf(options.key);
     this.#told = options.hub.cursorOf(options.channel);
     this.#logId = options.hub.logId;
@@ -109,8 +113,10 @@ export class ChannelSubscription implements ChannelListener {
     this.#events = hub.listen(channel, key, this);
     // While the id of this log is unknown, the client's may be another: a snapshot is then safe.
     const isOtherLog = logId !== undefined && logId !== this.#logId;
-    const from = isOtherLog ? undefined : this.#options.from;
-    if (isOtherLog && this.#options.from !== undefined) this.#sendResync(OTHER_LOG, true);
+    // The client's state may be that of an earlier market with this symbol.
+    const mayBeOtherKey = this.shownKey !== key && channel.image !== undefined;
+    const from = isOtherLog || mayBeOtherKey ? undefined : this.#options.from;
+    if (from !== this.#options.from) this.#sendResync(isOtherLog ? OTHER_LOG : BY_NAME, isOtherLog);
     // The query for the snapshot authorises the subscriber, so no option may skip it.
     if (channel.key === undefined && channel.image === undefined) this.#resume(from);
     else this.#requestSnapshot(channel.image === undefined ? (from ?? this.#told) : from);
@@ -173,7 +179,7 @@ export class ChannelSubscription implements ChannelListener {
   #sendEach(events: readonly DecodedEvent[]): void {
     const socket = this.#socket;
     const { isPrivate, path } = this.channel;
-    if (isPrivate && socket.sendEvents !== undefined) return socket.sendEvents(path, this.key, events);
+    if (isPrivate && socket.sendEvents !== undefined) return socket.sendEvents(path, this.shownKey, events);
     // Bytes are shared with other readers; a private channel has few, and texts go into one frame.
     const isJoined = socket.joinsTexts && isPrivate;
     for (const event of events) {
@@ -321,6 +327,7 @@ export class ChannelSubscription implements ChannelListener {
   }
 }
 
+const BY_NAME = "a subscription by name begins with a snapshot; subscribe by id to resume after `from`";
 const OTHER_LOG = "`from` is of another log: the cluster was restored from a backup, or is another one";
 
 /** Returns a number that spreads the keys, the same for the same key. */

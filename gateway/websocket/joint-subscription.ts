@@ -27,6 +27,7 @@ export interface JointSubscriptionOptions extends Omit<ChannelSubscriptionOption
 export class JointSubscription {
   readonly channel: ChannelEntry;
   readonly key: string;
+  readonly shownKey: string;
   /** Always `undefined`: sequences are counted in one log. */
   readonly sequence: undefined;
   readonly #options: JointSubscriptionOptions;
@@ -40,8 +41,9 @@ export class JointSubscription {
   constructor(options: JointSubscriptionOptions) {
     this.channel = options.channel;
     this.key = options.key;
+    this.shownKey = options.shownKey ?? options.key;
     this.#options = options;
-    this.#address = `"channel":"${options.channel.path}","key":${JSON.stringify(options.key)}`;
+    this.#address = `"channel":"${options.channel.path}","key":${JSON.stringify(this.shownKey)}`;
     const onEvent = (): void => this.#tell();
     const onGap = (): void => this.#resync("this gateway missed events");
     this.#parts = options.logs.map((log) => new Part(log, options.channel, onEvent, onGap));

@@ -4,7 +4,7 @@ import type { Answer, RequestEntry } from "../catalog.ts";
 import { Outcome, type RunListener } from "../cluster-port.ts";
 import { logIdOf } from "../requests/log-id.ts";
 import { checkIdempotencyKey, type CommandIdentity, holdPlace } from "../requests/idempotency.ts";
-import { hasOtherForms, type Translation } from "../http/field-forms.ts";
+import { type Fields, hasOtherForms, readForms, type Translation } from "../http/field-forms.ts";
 import { Problem, type ProblemBody } from "../problem.ts";
 import { invalidParameter, parseReadOptions } from "../requests/request-options.ts";
 import { bytesAt, outcomeProblem } from "../requests/requests.ts";
@@ -24,9 +24,11 @@ import {
   parseMessage,
   parseSession,
   parseSubscription,
+  type SubscriptionRequest,
   verbOf,
 } from "./json-message.ts";
 import type { Watch } from "../client/requests/watches.ts";
+import { type LookedUp, type QueuedRequest, RequestQueue } from "./request-queue.ts";
 import { readUsualCommand, type UsualCommand } from "./usual-command.ts";
 import {
   ClientSession,
@@ -40,8 +42,7 @@ type Subscriber = ChannelSubscription | JointSubscription;
 /** WebSocket with JSON messages, which gateway/README.md lists. */
 export class JsonSession extends ClientSession implements WebSocketSession {
   readonly #subscriptions = new Map<string, Subscriber>();
-  /** Settles when all received requests are sent; `undefined` when they are. */
-  #sending: Promise<void> | undefined;
+  readonly #queue = new RequestQueue();
   readonly #turnEnd: TurnEnd;
   /** Made when the client asks for layouts. */
   #binaryReplies: BinaryReplies | undefined;
@@ -79,9 +80,9 @@ export class JsonSession extends ClientSession implements WebSocketSession {
 
   heartbeat(position: number, timeUs: number, leaderId: number): void {
     if (this.socket.isSlow) return; // The waiting messages have newer facts.
-    const channels = [...this.#subscriptions.values()].map(({ channel, key, sequence }) => ({
+    const channels = [...this.#subscriptions.values()].map(({ channel, shownKey, sequence }) => ({
       channel: channel.path,
-      key,
+      key: shownKey,
       sequence,
     }));
     this.#send({ type: "heartbeat", position, timeUs, leaderId, channels, ...this.#abilities });
@@ -99,7 +100,14 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   override onClose(): void {
     for (const subscription of this.#subscriptions.values()) subscription.close();
     this.#subscriptions.clear();
-    super.onClose();
+    this.socket.closed();
+    // In turn: a cancel on disconnect must not overtake the orders that are still waiting.
+    this.#inTurn(null, undefined, undefined, () => super.onClose());
+  }
+
+  /** A command that is turned away keeps its place behind those that wait. Of several in a row, the last one is enough. */
+  protected override holdPlace(identity: CommandIdentity | undefined): void {
+    if (typeof identity === "object") this.#queue.afterLast(() => holdPlace(identity));
   }
 
   /** Says what the log has activated; messages leave out what it has not. */
@@ -111,7 +119,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   #take(data: Buffer): void {
     let id: RequestId | undefined;
     try {
-      const usual = this.#sending === undefined ? readUsualCommand(data, this.services.catalog) : undefined;
+      const usual = this.#queue.isEmpty ? readUsualCommand(data, this.services.catalog) : undefined;
       if (usual !== undefined) {
         id = usual.id;
         return this.#sendUsual(usual, data);
@@ -176,32 +184,30 @@ export class JsonSession extends ClientSession implements WebSocketSession {
 
   /** A command that has to wait, or has no room, is a run of its own: only such a run can be turned away. */
   #joins(item: RequestItem, run: BinaryRun): boolean {
-    const isFree = this.#sending === undefined && this.hasRoomFor(run.commands.length + 1);
+    const isFree = this.#queue.isEmpty && this.hasRoomFor(run.commands.length + 1);
     return isFree && item.kind === RequestKind.Command && run.isContinuedBy(item);
   }
 
   #submitInTurn(run: BinaryRun): void {
     const id = run.commands[0].number;
     try {
-      if (this.#sending === undefined) this.#submitRun(run);
-      else this.#sendLater(id, run.identity, () => this.#submitRun(run));
+      this.admit(run.commands.length, run.identity);
+      this.#inTurn(id, run.identity, undefined, () => this.#submitRun(run));
     } catch (error) {
       this.#sendProblem(id, error);
     }
   }
 
-  #submitRun(run: BinaryRun): undefined {
+  #submitRun(run: BinaryRun): void {
     const { principal } = this.login;
     const { commands, identity } = run;
-    this.admit(commands.length, identity);
-    this.inFlight += commands.length;
+    for (const { entry } of commands) this.#noteSent(entry);
     const onRunAnswer: RunListener["onRunAnswer"] = (index, outcome, view, offset, length, position) => {
       const command = commands[index];
       const { number: id, entry } = command;
       const isPlain = outcome === Outcome.Replied && entry.whenGone() === undefined;
       if (isPlain && this.#binaryReplies?.add(id, position, view, offset, length) === true) {
-        this.inFlight--;
-        return;
+        return this.#noteAnswered(entry);
       }
       const request = bytesAt(run.view, command.offset, command.length);
       const handler = this.#handler(id, entry, request, principal, identity !== undefined);
@@ -228,10 +234,13 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         this.#requestInTurn(message, "query");
         break;
       case "subscribe":
-        this.#subscribe(message.id, message.subscribe);
+        this.#subscribeInTurn(message.id, message.subscribe);
         break;
       case "unsubscribe":
-        this.#unsubscribe(message.id, message.unsubscribe);
+        if (!this.#queue.isEmpty) this.admit();
+        this.#inTurn(message.id, undefined, undefined, () =>
+          this.#unsubscribe(message.id, message.unsubscribe),
+        );
         break;
       case "login":
         this.#logIn(message.id, message.login);
@@ -260,7 +269,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     const identity = this.#identityOf(idempotencyKey, sequence);
     if (this.#redirects(id, forward, identity)) return;
     this.admit(1, identity);
-    this.inFlight++;
+    this.#noteSent(entry);
     const handler = this.#handler(
       id,
       entry,
@@ -271,83 +280,78 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     this.services.requests.submit(principal, bytes, identity, handler);
   }
 
-  /**
-   * Sends a request after those before it, one of which may still be translated: a cancel must not overtake its order.
-   */
   #requestInTurn(message: ClientMessage, kind: "command" | "query", identity?: CommandIdentity): void {
-    if (this.#sending !== undefined) {
-      return this.#sendLater(message.id, identity, () => this.#request(message, kind, identity));
-    }
-    const request = this.#request(message, kind, identity);
-    if (request !== undefined) this.#awaitSending(message.id, request);
-  }
-
-  #sendLater(
-    id: RequestId,
-    identity: CommandIdentity | undefined,
-    send: () => Promise<void> | undefined,
-  ): void {
-    this.admit(1, identity);
-    this.inFlight++;
-    const request = this.#sending!.then(() => {
-      this.inFlight--;
-      return send();
-    });
-    this.#awaitSending(id, request);
-  }
-
-  #awaitSending(id: RequestId, request: Promise<void>): void {
-    const sending = request
-      .catch((error: unknown) => this.#sendProblem(id, error))
-      .then(() => {
-        if (this.#sending === sending) this.#sending = undefined;
-      });
-    this.#sending = sending;
-  }
-
-  /**
-   * @param translation translation of the message's body, when it was in other forms than the contract's
-   * @returns a promise that settles when the request is sent; `undefined` when it is already
-   */
-  #request(
-    message: ClientMessage,
-    kind: "command" | "query",
-    identity: CommandIdentity | undefined,
-    translation?: Translation,
-  ): Promise<void> | undefined {
-    const { catalog, requests } = this.services;
+    const { catalog, forms } = this.services;
     const { principal } = this.login;
+    const { id, forward = false, consistency } = message;
     const entry = catalog.request(kind, message[kind]);
-    if (kind === "command") {
-      const { forward = false } = message;
-      if (typeof forward !== "boolean") throw invalidParameter("forward", forward, "true or false");
-      if (this.#redirects(message.id, forward, identity)) return undefined;
-    }
+    if (typeof forward !== "boolean") throw invalidParameter("forward", forward, "true or false");
+    // A redirect is the last message, so it waits for the requests before it.
+    const isFirst = this.#queue.isEmpty;
+    if (kind === "command" && isFirst && this.#redirects(id, forward, identity)) return;
     this.admit(1, identity);
-    const fields = message.body ?? {};
-    const { forms } = this.services;
-    if (translation === undefined && hasOtherForms(forms, entry, fields)) {
-      return this.#translate(message, kind, identity, forms!.translate(entry, fields, principal));
-    }
-    const bytes = entry.encode(fields);
-    const handler = this.#handler(
-      message.id,
-      entry,
-      fields as RequestSource,
-      principal,
-      identity !== undefined,
-      translation,
-    );
-    if (kind === "query") {
-      const { consistency, minPosition } = message;
-      const read = parseReadOptions({ consistency, minPosition });
-      this.inFlight++;
-      requests.query(principal, bytes, read, handler);
-      return undefined;
-    }
+    const given = message.body ?? {};
+    const lookUp = hasOtherForms(forms, entry, given)
+      ? () => readForms(forms!, entry, given, principal, consistency)
+      : undefined;
+    this.#inTurn(id, identity, lookUp, (translation) => {
+      if (kind === "command" && !isFirst && this.#redirects(id, forward, identity)) return;
+      this.#request(message, entry, translation?.fields ?? (given as Fields), identity, translation);
+    });
+  }
+
+  /** Sends a request after those before it: a cancel must not overtake its order. It is in flight while it waits. */
+  #inTurn<Found extends LookedUp>(
+    id: RequestId | null,
+    identity: CommandIdentity | undefined,
+    lookUp: QueuedRequest<Found>["lookUp"],
+    send: QueuedRequest<Found>["send"],
+  ): void {
     this.inFlight++;
-    requests.submit(principal, bytes, identity, handler);
-    return undefined;
+    this.#queue.add<Found>({
+      lookUp,
+      send: (found) => {
+        this.inFlight--;
+        try {
+          send(found);
+        } catch (error) {
+          this.#sendProblem(id, error);
+        }
+      },
+      refuse: (error) => {
+        this.inFlight--;
+        const problem = toProblem(error, this.services.logger);
+        if (problem.status >= 500) holdPlace(identity); // The names could not be looked up.
+        this.#send({ type: "error", id, error: problem });
+      },
+    });
+  }
+
+  #request(
+    { id, consistency, minPosition }: ClientMessage,
+    entry: RequestEntry,
+    fields: Fields,
+    identity: CommandIdentity | undefined,
+    translation: Translation | undefined,
+  ): void {
+    const { requests } = this.services;
+    const { principal } = this.login;
+    const bytes = entry.encode(fields);
+    const read = entry.kind === "query" ? parseReadOptions({ consistency, minPosition }) : undefined;
+    const handler = this.#handler(id, entry, fields, principal, identity !== undefined, translation);
+    this.#noteSent(entry);
+    if (read === undefined) requests.submit(principal, bytes, identity, handler);
+    else requests.query(principal, bytes, read, handler);
+  }
+
+  #noteSent(entry: RequestEntry): void {
+    this.inFlight++;
+    if (entry.kind === "command") this.#queue.noteSent(entry);
+  }
+
+  #noteAnswered(entry: RequestEntry): void {
+    this.inFlight--;
+    if (entry.kind === "command") this.#queue.noteAnswered(entry);
   }
 
   /** @throws Problem */
@@ -360,22 +364,6 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     return sequence === undefined ? idempotencyKey : this.sequences.of(sequence, idempotencyKey);
   }
 
-  async #translate(
-    message: ClientMessage,
-    kind: "command" | "query",
-    identity: CommandIdentity | undefined,
-    translating: Promise<Translation>,
-  ): Promise<void> {
-    this.inFlight++;
-    const translation = await translating
-      .catch((error: unknown) => {
-        if (!(error instanceof Problem) || error.statusCode >= 500) holdPlace(identity); // The names could not be looked up.
-        throw error;
-      })
-      .finally(() => this.inFlight--);
-    await this.#request({ ...message, body: translation.fields }, kind, identity, translation);
-  }
-
   #handler(
     id: RequestId,
     entry: RequestEntry,
@@ -386,20 +374,16 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   ): AnswerHandler {
     return {
       onAnswer: (outcome, bytes, position) => {
-        this.inFlight--;
+        this.#noteAnswered(entry);
         if (outcome !== Outcome.Replied) {
           this.#sendProblem(id, outcomeProblem(outcome, bytes, entry.kind, hasIdempotencyKey));
           return;
         }
         try {
-          const { catalog } = this.services;
-          if (translation === undefined && entry.whenGone() === undefined) {
-            const answer = catalog.answerText(bytes);
-            if (answer.kind === "reply") return this.#sendReply(id, position, answer);
-          }
-          const answer = catalog.answer(bytes);
+          const answer = this.services.catalog.answer(bytes);
           const watch = this.lastCommands.note(entry, principal, answer);
-          if (this.socket.isClosed) this.lastCommands.send(); // The client was gone before the answer arrived.
+          // The client was gone before the answer arrived.
+          if (this.socket.isClosed && this.#queue.isEmpty) this.lastCommands.send();
           if (answer.kind === "rejection") {
             return this.services.cluster.rejectionTexts.explain(
               answer.problem,
@@ -409,8 +393,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
               (rejection) => this.#send({ type: "rejection", id, position, rejection }),
             );
           }
-          const body = JSON.stringify(translation?.answer(answer.body) ?? answer.body);
-          this.#sendReply(id, position, { ...answer, body }, watch);
+          this.#sendReply(id, position, answer.name, replyText(entry, answer, translation), watch);
         } catch (error) {
           this.#sendProblem(id, error);
         }
@@ -418,14 +401,25 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     };
   }
 
-  #subscribe(id: RequestId, request: unknown): void {
+  #subscribeInTurn(id: RequestId, request: unknown): void {
+    const { catalog, forms } = this.services;
+    void this.login.principal;
+    const asked = parseSubscription(request);
+    const field = catalog.channel(asked.channel)?.key;
+    const readKey = field === undefined || NUMBER.test(asked.key) ? undefined : forms?.keyReader?.(field);
+    this.admit();
+    this.#inTurn(id, undefined, readKey && (() => readKey(asked.key)), (named) => {
+      if (!this.socket.isClosed) this.#subscribe(id, asked, named?.key ?? asked.key);
+    });
+  }
+
+  /** @param eventKey key as events have it; messages show the client's own */
+  #subscribe(id: RequestId, asked: SubscriptionRequest, eventKey: string): void {
     const { catalog, cluster, limits } = this.services;
     const { principal } = this.login;
-    const asked = parseSubscription(request);
     const { channel, key, from, logId, intervalMs } = asked;
-    const entry = channelOf(catalog, asked, principal);
+    const entry = channelOf(catalog, { ...asked, key: eventKey }, principal);
     const name = subscriptionName(channel, key);
-    this.admit();
     if (this.#subscriptions.size >= limits.clientSubscriptionsMax && !this.#subscriptions.has(name)) {
       throw new Problem(
         "TOO_MANY_SUBSCRIPTIONS",
@@ -436,7 +430,8 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     replaced?.close(); // A second subscription begins anew.
     const options = {
       channel: entry,
-      key,
+      key: eventKey,
+      shownKey: key,
       from,
       logId,
       intervalMs,
@@ -448,7 +443,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
         this.#send({ type: "error", id, channel, key, error: problem });
       },
     };
-    const logs = cluster.logsOf(entry, key).map(({ hub, requests }) => ({
+    const logs = cluster.logsOf(entry, eventKey).map(({ hub, requests }) => ({
       hub,
       fetchSnapshot: fetchSnapshot(catalog, (message, read, handler) => {
         this.inFlight++;
@@ -464,7 +459,7 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     const join = image && cluster.port.joinOf?.(`${image.service}.${image.name}`);
     const subscription =
       logs.length === 1
-        ? new ChannelSubscription({ ...options, ...logs[0], isRenewal: replaced !== undefined })
+        ? new ChannelSubscription({ ...options, ...logs[0], isRenewal: replaced?.key === eventKey })
         : new JointSubscription({ ...options, logs, join });
     this.#subscriptions.set(name, subscription);
     const { hub } = logs[0];
@@ -526,14 +521,8 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     return true;
   }
 
-  #sendReply(
-    id: RequestId,
-    position: number,
-    answer: Answer<string> & { kind: "reply" },
-    watch?: Watch,
-  ): void {
+  #sendReply(id: RequestId, position: number, name: string, body: string, watch?: Watch): void {
     // Most messages are replies, and their bodies are text already.
-    const { name, body } = answer;
     const head = `{"type":"reply","id":${typeof id === "number" ? id : JSON.stringify(id)},"position":${position}`;
     this.#binaryReplies?.endTurn();
     const tail = watch === undefined ? "" : `,"watch":${JSON.stringify(watch)}`;
@@ -549,6 +538,19 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     this.#binaryReplies?.endTurn();
     this.socket.sendText(JSON.stringify(message));
   }
+}
+
+/** Keys that are meant as an id, or are missing; all others may be names. */
+const NUMBER = /^[-+\d.\s]*$/;
+
+function replyText(
+  { replies }: RequestEntry,
+  { name, body }: Answer & { kind: "reply" },
+  translation: Translation | undefined,
+): string {
+  if (translation === undefined) return JSON.stringify(body);
+  if (replies.length === 1) return JSON.stringify(translation.answer(body));
+  return JSON.stringify({ ...translation.answer({ reply: name, ...body }), reply: undefined }); // The message names it.
 }
 
 export function tooLarge(bytes: number, bytesMax: number): Problem {

@@ -64,10 +64,14 @@ export abstract class ClientSession {
     return this.inFlight + count <= this.services.limits.clientRequestsInFlightMax;
   }
 
+  protected holdPlace(identity: CommandIdentity | undefined): void {
+    holdPlace(identity);
+  }
+
   /** @param identity of a single command @throws Problem when too many requests would have no answer */
   protected admit(count = 1, identity?: CommandIdentity): void {
     if (this.hasRoomFor(count)) return;
-    holdPlace(identity);
+    this.holdPlace(identity);
     throw new Problem(
       "TOO_MANY_REQUESTS_IN_FLIGHT",
       `Wait for replies: ${this.inFlight} requests are in flight. Nothing was applied.`,

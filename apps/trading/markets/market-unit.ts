@@ -2,11 +2,13 @@ import { kebab } from "@lockstep/domain/contract/wire/schema/names";
 import { MarketPhase } from "@lockstep/domain/exchange/exchange-messages";
 import { ruleFields } from "@lockstep/domain/exchange/markets/market-rules";
 import { amountForm } from "@lockstep/host/node/forms/amounts";
-import type { Conversion, Unit } from "@lockstep/host/node/forms/units";
+import type { Conversion, Unit, UnitList } from "@lockstep/host/node/forms/units";
 import { assetOf, moneyText } from "@lockstep/host/node/forms/asset-unit";
 import { findById } from "@lockstep/gateway/client/units/names";
+import { andThen } from "@lockstep/gateway/requests/awaitable";
 import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
 import { Market, type MarketTerms } from "../client/market.ts";
+import type { Markets } from "../client/markets.ts";
 import type { exchange, exchangeHistory } from "../client/trading-api.ts";
 import { ReferenceData } from "./reference-data.ts";
 
@@ -33,6 +35,8 @@ const quantity: Conversion<Market> = {
 export const marketUnit: Unit<Market> = {
   name: "market",
   listedBy: "exchange.markets",
+  // Before version 4, `change-market` can change ticks and lots.
+  changedBy: ["exchange.create-market", "exchange.delist-market", "exchange.change-market"],
   formOf(field, definition) {
     if (field === "marketId") return ["market", symbol];
     switch (definition.unit) {
@@ -51,15 +55,8 @@ export const marketUnit: Unit<Market> = {
   open(cluster) {
     const data = new ReferenceData(cluster);
     return {
-      named: (name) => data.market(name),
-      async list() {
-        const markets = await data.markets();
-        return {
-          idOf: ({ marketId }) => marketId,
-          withId: (id) => findById(markets.all, id, (market) => [market.marketId, market.symbol]),
-          named: (name) => markets.market(name),
-        };
-      },
+      named: (name, consistency) => data.currentMarket(name, consistency),
+      list: () => andThen(data.cachedMarkets(), (markets) => new MarketList(markets)),
     };
   },
   // The contract requires a quantity also of an order by amount.
@@ -70,6 +67,22 @@ export const marketUnit: Unit<Market> = {
   exactTextsOf: tradedTerms,
   wording,
 };
+
+class MarketList implements UnitList<Market> {
+  constructor(private readonly markets: Markets) {}
+
+  idOf({ marketId }: Market): number {
+    return marketId;
+  }
+
+  withId(id: number): Market | undefined {
+    return findById(this.markets.all, id, (market) => [market.marketId, market.symbol]);
+  }
+
+  named(name: string | number): Market {
+    return this.markets.market(name);
+  }
+}
 
 /** Writes a term of a rejection in the units of the market that the request, or its order, is about. */
 function wording(term: string, rejected: RejectedRequest): string | undefined {

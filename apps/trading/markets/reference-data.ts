@@ -1,22 +1,37 @@
+import type { Consistency, Fields } from "@lockstep/gateway/http/field-forms";
 import { RejectedError } from "@lockstep/gateway/problem";
+import { andThen, type Awaitable } from "@lockstep/gateway/requests/awaitable";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { ReadOptions } from "@lockstep/gateway/requests/requests";
-import { assetListOf } from "@lockstep/host/node/forms/asset-unit";
+import { assetListOf, assetUnit } from "@lockstep/host/node/forms/asset-unit";
 import { GrowingList } from "@lockstep/host/node/forms/growing-list";
 import { CachedList } from "@lockstep/host/node/forms/cached-list";
+import { CurrentQuery } from "@lockstep/host/node/forms/current-query";
+import { NameResolver } from "@lockstep/host/node/forms/name-resolver";
+import type { UnitSource } from "@lockstep/host/node/forms/units";
 import { type Asset, type exchangeHistory, Market, Markets, type MarketTerms } from "../client/index.ts";
 import { formerMarketsOf } from "../client/market-lists.ts";
 
 const LOCAL: ReadOptions = { consistency: "local" };
 
+interface KnownMarkets extends Markets {
+  /** Highest id of a listed market. */
+  readonly lastId: number;
+}
+
 /** Markets and assets by name, as the gateway's node knows them. */
 export class ReferenceData {
   readonly #cluster: GatewayCluster;
-  readonly #cache: CachedList<Markets>;
+  readonly #cache: CachedList<KnownMarkets>;
+  readonly #names: NameResolver<KnownMarkets, Market>;
+  readonly #terms: CurrentQuery;
+  /** Each market of a list with the terms that were read last. */
+  readonly #current = new WeakMap<Market, Market>();
+  readonly #assetNames: UnitSource<Asset>;
   readonly #assets: GrowingList<Asset>;
   readonly #markets: GrowingList<MarketTerms>;
   /** Last result and what it was made of. Callers index each new one, which takes long with many markets. */
-  #last: { readonly sources: readonly unknown[]; readonly markets: Markets } | undefined;
+  #last: { readonly sources: readonly unknown[]; readonly markets: KnownMarkets } | undefined;
   /** Ids of delisted markets. */
   #goneIds: ReadonlySet<number> = new Set();
 
@@ -29,6 +44,19 @@ export class ReferenceData {
         (await cluster.query(ANONYMOUS, "exchange.markets", page, LOCAL)).body["markets"] as never,
       ({ marketId, symbol }) => [marketId, symbol],
     );
+    this.#assetNames = assetUnit.open(cluster);
+    this.#terms = new CurrentQuery(cluster, "exchange.market", (marketId) => ({ marketId }));
+    const pages = new CurrentQuery(cluster, "exchange.markets", (afterId) => ({ afterId, pageSize: 1 }));
+    this.#names = new NameResolver(this.#cache, {
+      field: "market",
+      search: (markets, name) => markets.market(name),
+      nameOf: ({ symbol }) => symbol,
+      confirm: (market, name, consistency) => this.#confirm(market, name, consistency),
+      hasGrown: ({ lastId }, consistency) =>
+        andThen(pages.reply(lastId, consistency), (page) =>
+          ((page?.["markets"] ?? []) as readonly MarketTerms[]).some(({ marketId }) => marketId > lastId),
+        ),
+    });
   }
 
   /**
@@ -41,7 +69,12 @@ export class ReferenceData {
     return this.#cache.passing(has);
   }
 
-  async #load(): Promise<Markets> {
+  /** Like `markets`, without a promise while the list is at hand. */
+  cachedMarkets(): Awaitable<Markets> {
+    return this.#cache.from("cache");
+  }
+
+  async #load(): Promise<KnownMarkets> {
     const [markets, assets, former] = await Promise.all([
       this.#markets.load(),
       this.#assets.load(),
@@ -55,10 +88,11 @@ export class ReferenceData {
     return this.#last.markets;
   }
 
-  #withFormer(live: Markets, former: Partial<exchangeHistory.FormerMarketList>): Markets {
+  #withFormer(live: Markets, former: Partial<exchangeHistory.FormerMarketList>): KnownMarkets {
     const gone = formerMarketsOf(former, live.assets);
     this.#goneIds = new Set(gone.map(({ marketId }) => marketId));
     return {
+      lastId: live.all.reduce((last, { marketId }) => Math.max(last, marketId), 0),
       all: [...live.all, ...gone],
       assets: live.assets,
       asset: (name) => live.asset(name),
@@ -86,40 +120,46 @@ export class ReferenceData {
    * @throws RejectedError UNKNOWN_MARKET
    */
   async market(name: string | number): Promise<Market> {
-    try {
-      return await this.#listed(name);
-    } catch (error) {
-      // The list has only the last delisted markets. Earlier ones are found by their ids.
-      const id = Number(name);
-      if (!(error instanceof RejectedError && Number.isInteger(id))) throw error;
-      const [former, { assets }] = await Promise.all([this.#former({ beforeId: id + 1 }), this.markets()]);
-      const market = formerMarketsOf(former, assets).at(-1);
-      if (market?.marketId !== id) throw error;
-      return market;
-    }
+    return this.currentMarket(name);
   }
 
-  async #listed(name: string | number): Promise<Market> {
-    const search = (markets: Markets): Market => markets.market(name);
-    const listed = await this.#cache.find("market", name, search);
-    const isGone = this.#goneIds.has(listed.marketId);
-    if (isGone && String(listed.marketId) === String(name)) return listed;
-    try {
-      if (!isGone) return await this.#present(listed);
-    } catch (error) {
-      if (!(error instanceof RejectedError && error.code === "UNKNOWN_MARKET")) throw error;
-    }
-    const market = await this.#cache.findAnew("market", name, search);
-    return this.#goneIds.has(market.marketId) ? market : this.#present(market);
+  /** Like `market`, without a promise on the leader. */
+  currentMarket(name: string | number, consistency: Consistency = "linearizable"): Awaitable<Market> {
+    const market = this.#names.find(name, consistency);
+    return market instanceof Promise ? market.catch((error: unknown) => this.#longGone(name, error)) : market;
   }
 
-  async #present({ marketId, base, quote }: Market): Promise<Market> {
-    const { body } = await this.#cluster.query(ANONYMOUS, "exchange.market", { marketId }, LOCAL);
-    return new Market(body as unknown as MarketTerms, base, quote);
+  /** The list has only the last delisted markets. Earlier ones are found by their ids. */
+  async #longGone(name: string | number, error: unknown): Promise<Market> {
+    const id = Number(name);
+    if (!(error instanceof RejectedError && Number.isInteger(id))) throw error;
+    const [former, { assets }] = await Promise.all([this.#former({ beforeId: id + 1 }), this.markets()]);
+    const market = formerMarketsOf(former, assets).at(-1);
+    if (market?.marketId !== id) throw error;
+    return market;
+  }
+
+  #confirm(listed: Market, name: string | number, consistency: Consistency): Awaitable<Market | undefined> {
+    const { marketId } = listed;
+    if (this.#goneIds.has(marketId)) return String(marketId) === String(name) ? listed : undefined;
+    return andThen(
+      this.#terms.reply(marketId, consistency),
+      (terms) => terms && this.#withTerms(listed, terms),
+    );
+  }
+
+  #withTerms(listed: Market, reply: Fields): Market {
+    const terms = reply as unknown as MarketTerms;
+    let market = this.#current.get(listed);
+    if (market?.terms !== terms) {
+      market = new Market(terms, listed.base, listed.quote);
+      this.#current.set(listed, market);
+    }
+    return market;
   }
 
   /** @throws RejectedError UNKNOWN_ASSET */
-  asset(name: string | number): Promise<Asset> {
-    return this.#cache.find("asset", name, (markets) => markets.asset(name));
+  async asset(name: string | number): Promise<Asset> {
+    return this.#assetNames.named(name);
   }
 }

@@ -1,5 +1,5 @@
 import type { NodeCore, NodeParts } from "../node-parts.ts";
-import type { ClusterStatus } from "@lockstep/domain/contract/cluster-port";
+import type { ClusterStatus, LeaderState } from "@lockstep/domain/contract/cluster-port";
 import type { BackupFigures, HistoryFigures, NodeStatus } from "../../client/admin-messages.ts";
 import { MemberRole } from "../../client-protocol/frame.ts";
 import { effectFigures } from "../../effects/effect-listing.ts";
@@ -29,6 +29,7 @@ export class NodeReport {
   history: () => HistoryFigures | undefined = () => undefined;
   /** Set by the process that keeps a continuous backup. */
   backup: () => BackupFigures | undefined = () => undefined;
+  private appliedTerm = 0;
 
   constructor(private readonly parts: NodeReportParts) {}
 
@@ -36,6 +37,14 @@ export class NodeReport {
   get isPaused(): boolean {
     const { machine } = this.parts.applier;
     return machine.effects.isPaused || machine.appliedPosition <= (this.parts.options.restoredPosition ?? -1);
+  }
+
+  /** Undefined unless the node leads, and has applied an entry of its own term, and so all of earlier leaders. */
+  leaderState(): LeaderState | undefined {
+    const { nodeState, raft, applier } = this.parts;
+    if (!nodeState.isLeader || !applier.isUpToDate || nodeState.haltedReason !== undefined) return undefined;
+    if (this.appliedTerm !== raft.term) this.appliedTerm = raft.termAt(applier.machine.appliedIndex);
+    return this.appliedTerm === raft.term ? applier.machine : undefined;
   }
 
   /** Status that gateways ask for with every request: no more than reading fields. */

@@ -1,12 +1,16 @@
 import { type Asset, Assets, writeAmount } from "@lockstep/gateway/client";
 import { pageWith } from "@lockstep/gateway/client/units/all-rows";
 import { findById } from "@lockstep/gateway/client/units/names";
+import type { Fields } from "@lockstep/gateway/http/field-forms";
+import { andThen } from "@lockstep/gateway/requests/awaitable";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
 import { amountForm } from "./amounts.ts";
 import { CachedList } from "./cached-list.ts";
+import { CurrentQuery } from "./current-query.ts";
 import { GrowingList } from "./growing-list.ts";
-import type { Conversion, Unit } from "./units.ts";
+import { NameResolver } from "./name-resolver.ts";
+import type { Conversion, Unit, UnitList } from "./units.ts";
 
 const LIST = "accounts.assets";
 
@@ -43,6 +47,7 @@ export function moneyText(asset: Asset | undefined, minorUnits: number): string 
 export const assetUnit: Unit<Asset> = {
   name: "asset",
   listedBy: LIST,
+  changedBy: ["accounts.create-asset", "accounts.retire-asset"],
   formOf(field, definition) {
     if (/assetId$/i.test(field)) return [field.slice(0, -"Id".length), code];
     const isAmount = definition.unit === "minor units" || definition.unit === "minor units of the asset";
@@ -58,32 +63,42 @@ export const assetUnit: Unit<Asset> = {
   },
   open(cluster) {
     const rows = assetListOf(cluster);
-    const cache = new CachedList(cluster, async () => new Assets(await rows.load()));
+    const lists = new CachedList(cluster, async () => listOf(await rows.load()), LIST);
+    const pages = new CurrentQuery(cluster, LIST, (afterId) => ({ afterId, pageSize: 1 }));
+    const firstIdOf = (page: Fields): number | undefined => (page["assets"] as readonly Asset[])[0]?.assetId;
+    // A version without pages retires nothing.
+    const names = new NameResolver<AssetList, Asset>(lists, {
+      field: "asset",
+      search: (list, name) => list.named(name),
+      nameOf: (asset) => asset.code,
+      confirm: (asset, _name, consistency) =>
+        andThen(pages.reply(asset.assetId - 1, consistency), (page) =>
+          page === undefined || firstIdOf(page) === asset.assetId ? asset : undefined,
+        ),
+      hasGrown: ({ lastId }, consistency) =>
+        andThen(
+          pages.reply(lastId, consistency),
+          (page) => page !== undefined && (firstIdOf(page) ?? 0) > lastId,
+        ),
+    });
     return {
-      async named(name) {
-        const search = (assets: Assets): Asset => assets.asset(name);
-        const asset = await cache.find("asset", name, search);
-        return (await isRetired(cluster, asset)) ? cache.findAnew("asset", name, search) : asset;
-      },
-      async list() {
-        const assets = await cache.youngerThan();
-        return {
-          usual: assets.all.length === 1 ? assets.all[0] : undefined,
-          idOf: ({ assetId }) => assetId,
-          withId: (id) => findById(assets.all, id, (asset) => [asset.assetId, asset.code]),
-          named: (name) => assets.asset(name),
-        };
-      },
+      named: (name, consistency = "linearizable") => names.find(name, consistency),
+      list: () => lists.from("cache"),
     };
   },
 };
 
-async function isRetired(cluster: GatewayCluster, { assetId }: Asset): Promise<boolean> {
-  try {
-    const page = { afterId: assetId - 1, pageSize: 1 };
-    const { body } = await cluster.query(ANONYMOUS, LIST, page, { consistency: "local" });
-    return (body["assets"] as unknown as readonly Asset[])[0]?.assetId !== assetId;
-  } catch {
-    return false; // A version without pages retires nothing. In any case, the service rejects a retired id.
-  }
+interface AssetList extends UnitList<Asset> {
+  readonly lastId: number;
+}
+
+function listOf(all: readonly Asset[]): AssetList {
+  const assets = new Assets(all);
+  return {
+    lastId: all.at(-1)?.assetId ?? 0,
+    usual: all.length === 1 ? all[0] : undefined,
+    idOf: ({ assetId }) => assetId,
+    withId: (id) => findById(all, id, (asset) => [asset.assetId, asset.code]),
+    named: (name) => assets.asset(name),
+  };
 }

@@ -2,7 +2,7 @@ import type { Caller } from "@lockstep/gateway/cluster-port";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Fields } from "@lockstep/gateway/http/field-forms";
 import { parametersToJson } from "@lockstep/gateway/http/parameters";
-import { kebab } from "@lockstep/domain/contract/wire/schema/names";
+import { camel, kebab, pascal } from "@lockstep/domain/contract/wire/schema/names";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 
 /**
@@ -13,21 +13,34 @@ export class NamedThings {
   readonly #cluster: GatewayCluster;
   /** Queries by the path of the thing that they return: `auction.bid`. */
   readonly #queries: ReadonlyMap<string, RequestEntry>;
-
-  readonly #unitNames: readonly string[];
+  /** Queries that lead to a unit, by service and by each field that names their thing. */
+  readonly #leads = new Map<string, Map<string, RequestEntry>>();
+  readonly #idFields: readonly string[];
 
   constructor(cluster: GatewayCluster, unitNames: readonly string[]) {
     this.#cluster = cluster;
-    this.#unitNames = unitNames;
+    this.#idFields = unitNames.map((name) => `${name}Id`);
     const queries = cluster.catalog.requests.filter(({ kind, name, fields }) => {
       return kind === "query" && Object.keys(fields).some((field) => thingOf(field) === name);
     });
     this.#queries = new Map(queries.map((query) => [`${query.service}.${query.name}`, query]));
+    for (const query of queries.filter((each) => this.#leadsToUnit(each, []))) {
+      const leads = this.#leads.get(query.service) ?? new Map<string, RequestEntry>();
+      const thing = query.name.split("-").map(pascal).join("");
+      this.#leads.set(query.service, leads.set(`${camel(thing)}Id`, query).set(`client${thing}Id`, query));
+    }
   }
 
   /** Returns true if the fields name a thing that has a unit. */
   haveUnits(service: string, fields: Fields): boolean {
     return this.#firstOf(service, fields) !== undefined;
+  }
+
+  /** Returns true if they name it by the client's own id. */
+  haveClientId(service: string, fields: Fields): boolean {
+    return Object.keys(fields).some(
+      (field) => field.startsWith("client") && this.#leads.get(service)?.has(field),
+    );
   }
 
   /**
@@ -37,24 +50,31 @@ export class NamedThings {
   async unitIdsOf(service: string, fields: Fields, caller: Caller): Promise<Fields | undefined> {
     const query = this.#firstOf(service, fields);
     if (query === undefined) return undefined;
-    const known = Object.entries(fields).filter(([name]) => name in query.fields);
-    const reference = parametersToJson(query.schema, Object.fromEntries(known));
+    const known: Record<string, unknown> = {};
+    for (const name in fields) if (Object.hasOwn(query.fields, name)) known[name] = fields[name];
+    const reference = parametersToJson(query.schema, known);
     const { body } = await this.#cluster.query(caller, `${service}.${query.name}`, reference);
     return this.#hasUnits(body) ? body : this.unitIdsOf(service, withoutThing(body, query.name), caller);
   }
 
-  /** Finds the query for the first thing that leads to a unit, directly or through another thing. */
-  #firstOf(service: string, fields: Fields, passed: readonly string[] = []): RequestEntry | undefined {
-    const queries = Object.keys(fields).map((field) => this.#queries.get(`${service}.${thingOf(field)}`));
-    return queries.find((query) => {
-      if (query === undefined || passed.includes(query.name)) return false;
-      const reply = query.replies[0].definition.fields;
-      return this.#hasUnits(reply) || this.#firstOf(service, reply, [...passed, query.name]) !== undefined;
-    });
+  /** Finds the query for the first thing that leads to a unit. */
+  #firstOf(service: string, fields: Fields): RequestEntry | undefined {
+    const leads = this.#leads.get(service);
+    for (const field in fields) if (leads?.has(field)) return leads.get(field);
+    return undefined;
+  }
+
+  /** True if the query's reply has a unit, directly or through another thing. */
+  #leadsToUnit(query: RequestEntry | undefined, passed: readonly RequestEntry[]): boolean {
+    if (query === undefined || passed.includes(query)) return false;
+    const reply = query.replies[0].definition.fields;
+    const leadsOn = (field: string): boolean =>
+      this.#leadsToUnit(this.#queries.get(`${query.service}.${thingOf(field)}`), [...passed, query]);
+    return this.#hasUnits(reply) || Object.keys(reply).some(leadsOn);
   }
 
   #hasUnits(fields: Fields): boolean {
-    return this.#unitNames.some((name) => fields[`${name}Id`] !== undefined);
+    return this.#idFields.some((name) => fields[name] !== undefined);
   }
 }
 

@@ -1,6 +1,7 @@
 import type { FieldDefinition } from "@lockstep/domain/contract/contract";
 import type { RequestEntry } from "@lockstep/gateway/catalog";
-import type { Fields } from "@lockstep/gateway/http/field-forms";
+import type { Consistency, Fields } from "@lockstep/gateway/http/field-forms";
+import type { Awaitable } from "@lockstep/gateway/requests/awaitable";
 import type { Wording } from "@lockstep/gateway/requests/rejection-texts";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 
@@ -13,6 +14,8 @@ export interface Unit<Thing = unknown> extends Partial<WordingUnit> {
   readonly name: string;
   /** Query that lists the things; a cluster without it does not have the unit. */
   readonly listedBy: string;
+  /** Commands that change what a name means. A connection's later requests by name wait for their answers. */
+  readonly changedBy?: readonly string[];
   /** Returns the name and the conversion of a field's other form, if this unit gives it one. */
   formOf(
     field: string,
@@ -33,9 +36,9 @@ export interface WordingUnit {
 /** The things of a unit, as the gateway's node knows them. */
 export interface UnitSource<Thing> {
   /** Returns a thing with its present terms. @throws RejectedError with the known names */
-  named(name: string | number): Promise<Thing>;
+  named(name: string | number, consistency?: Consistency): Awaitable<Thing>;
   /** Returns all things; the list may be a second old. */
-  list(): Promise<UnitList<Thing>>;
+  list(): Awaitable<UnitList<Thing>>;
 }
 
 export interface UnitList<Thing> {
@@ -53,6 +56,9 @@ export interface Scope<Thing = unknown> {
   /** Thing that the message is about; undefined if it names none. */
   readonly thing: Thing | undefined;
 }
+
+/** Scope of a form without a unit, which reads nothing of it. */
+export const NO_SCOPE: Scope = {} as Scope;
 
 /** Converts between a field's number and the text that people write. */
 export interface Conversion<Thing = unknown> {

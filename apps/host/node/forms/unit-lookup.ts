@@ -1,0 +1,98 @@
+import type { Caller } from "@lockstep/gateway/cluster-port";
+import type { Consistency, Fields } from "@lockstep/gateway/http/field-forms";
+import { RejectedError } from "@lockstep/gateway/problem";
+import { andThen, type Awaitable, mapAll } from "@lockstep/gateway/requests/awaitable";
+import type { NamedThings } from "./named-things.ts";
+import type { OtherForm } from "./other-forms.ts";
+import type { Scope, UnitSource } from "./units.ts";
+
+/** A unit of one gateway. */
+export interface OpenUnit {
+  /** `asset` */
+  readonly name: string;
+  /** `assetId` */
+  readonly idField: string;
+  readonly source: UnitSource<unknown>;
+}
+
+export interface KnownUnits {
+  /** One for each unit, in their order. */
+  readonly scopes: readonly Scope[];
+  /** Refusal of the query for a thing that the request names; the service itself may accept the request. */
+  readonly refusal: RejectedError | undefined;
+}
+
+export const isName = (value: unknown): value is string | number =>
+  typeof value === "string" || typeof value === "number";
+
+/** Finds the units of one request: named by the request itself, or by a thing that it names, such as an order. */
+export class UnitLookup {
+  /** True if such a thing was not found. */
+  hasMissed = false;
+  /** True if one was named by the client's own id, which a later thing can take over. */
+  isByClientId = false;
+
+  constructor(
+    private readonly units: readonly OpenUnit[],
+    private readonly things: NamedThings,
+    private readonly service: string,
+    private readonly caller: Caller,
+    private readonly consistency: Consistency,
+  ) {}
+
+  /** @param references forms that are read from a unit's list, which must not be older than the things that they name */
+  ofRequest(given: Fields, references: readonly OtherForm[]): Awaitable<KnownUnits> {
+    if (references.length === 0) return this.#find(given);
+    const refreshed = references.map(async ({ name, unit }) => {
+      const { source } = this.units.find((each) => each.name === unit!.name)!;
+      if (isName(given[name])) await source.named(given[name], this.consistency);
+    });
+    return Promise.allSettled(refreshed).then(() => this.#find(given)); // The reader refuses what is still unknown.
+  }
+
+  /** A row of a list has the units of the object around it, unless it names its own. */
+  ofRow(row: Fields, outer: Fields, known: KnownUnits): Awaitable<KnownUnits> {
+    if (!this.#namesUnits(row) && !this.things.haveUnits(this.service, row)) return known;
+    const inherited = { ...outer };
+    for (const { name, idField } of this.units) if (idField in row) delete inherited[name];
+    return this.#find({ ...inherited, ...row });
+  }
+
+  #find(given: Fields): Awaitable<KnownUnits> {
+    if (this.#namesUnits(given)) return this.#named(given, undefined);
+    const firstRows = Object.values(given).flatMap((value) => (Array.isArray(value) ? [value[0]] : []));
+    const fields = firstRows.length === 0 ? given : (Object.assign({}, ...firstRows, given) as Fields);
+    if (!this.things.haveUnits(this.service, fields)) return this.#named({}, undefined);
+    this.isByClientId ||= this.things.haveClientId(this.service, fields);
+    return this.things.unitIdsOf(this.service, fields, this.caller).then(
+      (ids = {}) => this.#named(ids, undefined),
+      (error: unknown) => {
+        if (!(error instanceof RejectedError)) throw error;
+        this.hasMissed = true;
+        return this.#named({}, error);
+      },
+    );
+  }
+
+  #named(given: Fields, refusal: RejectedError | undefined): Awaitable<KnownUnits> {
+    const named = mapAll(this.units, ({ name, idField, source }) => {
+      const id = given[idField];
+      const wanted = given[name] ?? (id === undefined ? undefined : Number(id)); // Parameters of a URL are texts.
+      return isName(wanted) ? source.named(wanted, this.consistency) : undefined;
+    });
+    // The lists come last: they then have the names.
+    return andThen(named, (things) =>
+      andThen(
+        mapAll(this.units, ({ source }) => source.list()),
+        (lists) => ({
+          scopes: lists.map((list, at) => ({ list, thing: things[at] ?? list.usual })),
+          refusal,
+        }),
+      ),
+    );
+  }
+
+  #namesUnits(given: Fields): boolean {
+    return this.units.some(({ name, idField }) => name in given || idField in given);
+  }
+}
