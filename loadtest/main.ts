@@ -31,6 +31,7 @@ import { pageLoadText } from "./page/page-load-report.ts";
 import { measurePeers } from "./peers/peers.ts";
 import { peersText } from "./peers/peers-report.ts";
 import { measureRecovery, recoveryText } from "./recovery.ts";
+import { measureRequests, requestsText } from "./requests/requests.ts";
 import { measureRows, rowsText } from "./rows/rows.ts";
 import { countTouchedLines, touchedLinesText } from "./matching/touched-lines.ts";
 import { measureSizes, sizesText } from "./sizes.ts";
@@ -142,6 +143,14 @@ timed(load("ws", measureWs, wsText))
   .option("--window <commands>", "maximum commands in flight per connection", integer(1, 4_096), 2_000)
   .option("--markets <n>", "markets, at least one for each connection", integer(1, 200), 100)
   .option("--accounts <n>", "number of accounts, each funded with all assets", integer(1, 10_000), 1_000);
+
+withNodes(load("requests", measureRequests, requestsText))
+  .description("a node's CPU time for each way to trade, beside the cheapest form of the same request")
+  .option("--rows <patterns...>", "regular expressions that select rows, such as place/ws; default: all")
+  .option("--commit <commit>", "measure the nodes and client library of that commit")
+  .option("--seconds <n>", "how long to measure each row, in all rounds together", seconds, 2)
+  .option("--warmup-seconds <n>", "how long to warm up each row first", seconds, 1.2)
+  .option("--rounds <n>", "number of rounds; the median is printed", integer(1, 100), 5);
 
 timed(load("client", measureClient, clientText))
   .description("orders through the client library, and through WebSockets with the binary subprotocol")

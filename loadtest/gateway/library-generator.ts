@@ -6,10 +6,20 @@ import type { OrderFlow, TradingVenue } from "../orders/order-flow.ts";
 import { jsonCommandOf } from "./socket-frames.ts";
 
 /** Members of `LockstepClient` that all releases have. */
-interface Client {
+export interface Client {
   command(path: string, fields: object): Promise<unknown>;
   ping(): Promise<number>;
   close(): void;
+}
+
+export interface Library {
+  readonly LockstepClient: new (options: object) => Client;
+  inDecimals(client: Client): Pick<Client, "command">;
+}
+
+/** Imports the client library of a build. @param build path of its compiled checkout */
+export async function libraryOf(build: string): Promise<Library> {
+  return (await import(pathToFileURL(join(build, "apps/client/dist/index.js")).href)) as Library;
 }
 
 export interface LibraryLoad extends Answers {
@@ -34,8 +44,7 @@ export class LibraryGenerator implements ClosedLoop {
   ) {}
 
   static async open(load: LibraryLoad, flow: OrderFlow): Promise<LibraryGenerator> {
-    const library = pathToFileURL(join(load.build, "apps/client/dist/index.js")).href;
-    const { LockstepClient } = (await import(library)) as { LockstepClient: new (options: object) => Client };
+    const { LockstepClient } = await libraryOf(load.build);
     const client = new LockstepClient({ urls: load.url, key: DEVELOPMENT_KEY });
     await client.ping();
     return new LibraryGenerator(load, flow, client);

@@ -28,6 +28,13 @@ export interface VenueSize {
 /** Trading venue that is ready: all markets have the same currency. */
 export interface OpenedVenue extends TradingVenue {
   readonly quoteAssetId: number;
+  /** The operator's first account. */
+  readonly feeAccountId: number;
+}
+
+/** @param market index into the venue's `marketIds` */
+export function symbolOf(market: number): string {
+  return `SHARE${market}-USD`;
 }
 
 /**
@@ -61,7 +68,7 @@ export async function setUpVenue(port: ClusterPort, size: VenueSize): Promise<Op
   const marketIds = await Promise.all(
     numbers(size.markets, async (n) => {
       const created = await exchange.createMarket({
-        symbol: `SHARE${n}-USD`,
+        symbol: symbolOf(n),
         baseAssetId: baseAssetIds[n % baseAssetIds.length],
         quoteAssetId,
         feeAccountId,
@@ -80,7 +87,7 @@ export async function setUpVenue(port: ClusterPort, size: VenueSize): Promise<Op
       return done(created).marketId;
     }),
   );
-  return { marketIds, accountIds, quoteAssetId };
+  return { marketIds, accountIds, quoteAssetId, feeAccountId };
 }
 
 /** Connects a contract's typed client to the cluster as an operator. */

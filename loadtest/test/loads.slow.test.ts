@@ -15,6 +15,8 @@ import { measureOnsale } from "../onsale/onsale.ts";
 import { fixText, measureFix } from "../fix/fix.ts";
 import { binaryText, httpText, wsText } from "../bench/report.ts";
 import { measureWs } from "../gateway/ws.ts";
+import { REQUEST_ROWS } from "../requests/request-rows.ts";
+import { measureRequests, requestsText } from "../requests/requests.ts";
 
 // Each load once, small, against real nodes that are built by `tsc -b`. What they measure here means
 // nothing; that everything is answered and nothing refused does.
@@ -100,6 +102,13 @@ test("the WebSocket load in both formats, beside an echo server", async () => {
     expect(echo.commands).toBeGreaterThan(0);
   }
   expect(wsText(report)).toContain("JSON: one");
+});
+
+test("every way to trade gets the answer that its row expects", async () => {
+  const options = { seconds: 0.05, warmupSeconds: 0, rounds: 1, nodeFlags: [] };
+  const report = await reportOf(measureRequests, options, quiet);
+  expect(report.rows).toHaveLength(REQUEST_ROWS.length);
+  expect(requestsText(report)).toMatch(/place\/cluster\/follower\/decimals +\d/);
 });
 
 test("the FIX load, beside as many WebSockets with the same orders", async () => {
