@@ -45,6 +45,8 @@ export interface Turn {
 
 /** Below the venue's limit of open orders for an account. */
 const ORDER_CHANGES_MAX = 9_000;
+/** Rows share most of their code, so a node with few of them warms up as long as one with so many. */
+const WARMUP_ROWS_MIN = 15;
 /** Rate that sizes a row's first burst. */
 const FIRST_RATE = 2_000;
 
@@ -69,17 +71,20 @@ export async function measureRequests(
       stages.set(kind, await openStage(kind, build, options.nodeFlags, workplace));
     }
     const turnSeconds = options.seconds / options.rounds;
-    // In rounds too, so that V8 has seen every row before it settles on its code.
-    const warmupRounds = Math.ceil(options.warmupSeconds / turnSeconds);
-    tell(`warming up ${rows.length} rows for ${options.warmupSeconds} s each`);
-    for (let round = 0; round < warmupRounds; round++)
-      await runRound(rows, options.warmupSeconds / warmupRounds);
+    for (const kind of stages.keys()) {
+      const own = rows.filter((row) => stageKindOf(row) === kind);
+      const seconds = options.warmupSeconds * Math.max(own.length, WARMUP_ROWS_MIN);
+      tell(`warming up ${kind} for ${seconds.toFixed(0)} s`);
+      // In rounds too, so that V8 has seen every row before it settles on its code.
+      const endMs = performance.now() + seconds * 1_000;
+      while (performance.now() < endMs) await runRound(own, Math.min(turnSeconds, options.warmupSeconds));
+    }
     for (let round = 1; round <= options.rounds; round++) {
       tell(`round ${round} of ${options.rounds}`);
       // A row inherits the garbage of the one before it, so the order alternates.
       await runRound(round % 2 === 0 ? rows.toReversed() : rows, turnSeconds);
     }
-    return { rows: costsOf(rows, (row) => turns.get(row)!.slice(warmupRounds)) };
+    return { rows: costsOf(rows, (row) => turns.get(row)!.slice(-options.rounds)) };
   } finally {
     for (const { client } of stages.values()) client.close();
   }
