@@ -6,6 +6,7 @@ import { backupCostText, measureBackupCost } from "./backup/backup-cost.ts";
 import { disasterText, measureDisaster } from "./backup/disaster.ts";
 import { collect, integer, integers, minutes, mix, seconds } from "./bench/arguments.ts";
 import { type Measure, type Report, reportOf } from "./bench/bench.ts";
+import { refuseOutdatedCore } from "./bench/current-core.ts";
 import { type BinaryReport, measureBinary } from "./binary/binary.ts";
 import { binaryPlot } from "./binary/binary-plot.ts";
 import { effectsText, measureEffects } from "./effects/effects.ts";
@@ -42,6 +43,7 @@ import { measureWs } from "./gateway/ws.ts";
 const program = new Command("loadtest").description(
   "Benchmarks, each next to a baseline measured in the same run. loadtest/README.md explains the results.",
 );
+program.hook("preAction", () => refuseOutdatedCore());
 
 /** Adds a load, whose command prints the report. @param also does more with it */
 function load<Reported extends Report>(
