@@ -25,6 +25,7 @@ import { marketDataText } from "./market-data/market-data-report.ts";
 import { matchingText, measureMatching } from "./matching/matching.ts";
 import { measureOnsale } from "./onsale/onsale.ts";
 import { onsaleText } from "./onsale/onsale-report.ts";
+import { FORMS } from "./orders/place-order.ts";
 import { measurePartitions } from "./partitions/partitions.ts";
 import { partitionsText } from "./partitions/partitions-report.ts";
 import { measurePageLoad } from "./page/page-load.ts";
@@ -77,6 +78,12 @@ function timed(command: Command): Command {
   return withNodes(command)
     .option("--seconds <n>", "how long to measure", seconds, 10)
     .option("--warmup-seconds <n>", "how long to warm up first", seconds, 3);
+}
+
+function formOption(orders: string): Option {
+  return new Option("--form <name>", `${orders} have a symbol and decimal strings, or an id, ticks and lots`)
+    .choices(FORMS)
+    .default("decimals");
 }
 
 function plot(report: BinaryReport): void {
@@ -133,6 +140,7 @@ withNodes(load("sustained", measureSustained, sustainedText))
 
 timed(load("http", measureHttp, httpText))
   .description("autocannon against the route that places orders, and against plain Fastify")
+  .addOption(formOption("orders"))
   .option("--nodes <n>", "number of nodes; requests go to the leader", integer(1, 5), 1)
   .option("--gateways <n>", "also measure a cluster with this many gateway processes", integer(1, 64))
   .option("--connections <n>", "connections, each with one request in flight", integer(1, 1_000), 64)
@@ -140,6 +148,7 @@ timed(load("http", measureHttp, httpText))
 
 timed(load("ws", measureWs, wsText))
   .description("WebSockets with the binary subprotocol and with JSON, and against an echo server")
+  .addOption(formOption("JSON orders"))
   .option("--connections <n>", "WebSockets, each with its own markets", integer(1, 100), 4)
   .option("--commands-per-frame <n>", "commands in a binary message", integer(1, 1_024), 100)
   .option("--window <commands>", "maximum commands in flight per connection", integer(1, 4_096), 2_000)
@@ -262,6 +271,7 @@ program
   .addOption(
     new Option("--loads <names...>", "loads to compare; default: those up to help").choices(againstLoads),
   )
+  .addOption(formOption("orders of http and ws"))
   .option("--seconds <n>", "how long each build's nodes are measured in each order", seconds, 5)
   .option("--markets <n>", "number of markets", integer(1, 200), 100)
   .option("--accounts <n>", "number of accounts, each funded with all assets", integer(1, 10_000), 1_000)

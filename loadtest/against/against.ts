@@ -2,9 +2,12 @@ import { describeMachine, type Machine, machineLine } from "../bench/machine.ts"
 import { median } from "../bench/median.ts";
 import { thousands } from "../bench/report.ts";
 import { table } from "../bench/table.ts";
+import { type Form, FORM_TEXTS } from "../orders/place-order.ts";
 import { PROJECT } from "../workplace.ts";
 import { clientRound } from "./client-turns.ts";
 import { engineRound } from "./engine-turns.ts";
+import { httpRound } from "./http-turns.ts";
+import { type IdleRound, idleRound } from "./idle-nodes.ts";
 import { nodeRound } from "./node-turns.ts";
 import { buildOf, hasClient, LAST_RELEASE } from "./released-build.ts";
 import { socketRound } from "./socket-turns.ts";
@@ -24,6 +27,8 @@ export interface AgainstOptions {
   /** Markets and accounts of `binary`. */
   readonly markets: number;
   readonly accounts: number;
+  /** Form of the orders of `http` and `ws`. */
+  readonly form: Form;
   /** Open orders of `large-book`. */
   readonly liveOrders?: number;
   /** Names of the loads; by default `DEFAULT_LOADS`. */
@@ -38,17 +43,31 @@ const loads: Readonly<Record<string, (builds: Builds, options: AgainstOptions) =
   latency: (builds, options) => nodeRound(builds, { ...options, nodes: 3, rate: 1_000, cost: "latency" }),
   steady: (builds, options) => nodeRound(builds, { ...options, nodes: 3, rate: 1_000, cost: "processor" }),
   client: clientRound,
+  http: httpRound,
+  ws: (builds, options) => socketRound(builds, { ...options, protocol: "ws" }),
   start: startRound,
   help: helpRound,
   fix: (builds, options) => socketRound(builds, { ...options, protocol: "fix" }),
-  ws: (builds, options) => socketRound(builds, { ...options, protocol: "ws" }),
   partitions: (builds, options) =>
     nodeRound(builds, { ...options, nodes: 1, cost: "clock", variant: "partition" }),
   "custom-field": (builds, options) =>
     nodeRound(builds, { ...options, nodes: 1, cost: "clock", variant: "custom-field" }),
 };
-export const againstLoads: readonly string[] = Object.keys({ ...loads, ...wholeRuns });
-const DEFAULT_LOADS = ["matching", "binary", "peak", "latency", "steady", "client", "start", "help"];
+export const againstLoads: readonly string[] = [...Object.keys(loads), "idle", ...Object.keys(wholeRuns)];
+const DEFAULT_LOADS = [
+  "matching",
+  "binary",
+  "peak",
+  "latency",
+  "steady",
+  "client",
+  "http",
+  "ws",
+  "start",
+  "help",
+];
+/** Loads that need the client library or decimals, which came with the same release. */
+const LATER_LOADS = ["client", "http", "ws"];
 
 export interface Comparison {
   readonly load: string;
@@ -78,8 +97,12 @@ export async function measureAgainst(
   const machine = describeMachine(PROJECT);
   const comparisons: Comparison[] = [];
   for (const name of options.loads ?? DEFAULT_LOADS) {
-    if (name === "client" && options.loads === undefined && !hasClient(builds.released)) {
-      onProgress(`${commit} has no client library: that load is left out`);
+    if (LATER_LOADS.includes(name) && options.loads === undefined && !hasClient(builds.released)) {
+      onProgress(`${commit} has neither client library nor decimals: ${name} is left out`);
+      continue;
+    }
+    if (name === "idle") {
+      comparisons.push(...(await compareIdle(builds, options.rounds, onProgress)));
       continue;
     }
     if (name in wholeRuns) {
@@ -122,6 +145,20 @@ export async function compareInSequence(
   return Object.keys(rounds[0][own]).map((cost) => compared(`${load}: ${cost}`, roundsOf(cost)));
 }
 
+async function compareIdle(
+  builds: Builds,
+  count: number,
+  onProgress: (what: string) => void,
+): Promise<Comparison[]> {
+  const rounds: IdleRound[] = [];
+  for (let round = 0; round < count; round++) {
+    onProgress(`idle, round ${round + 1} of ${count}`);
+    rounds.push(await patiently(() => idleRound(builds), onProgress));
+  }
+  const roundsOf = (cost: keyof IdleRound): Round[] => rounds.map((round) => round[cost]);
+  return [compared("idle: CPU", roundsOf("cpu")), compared("idle: memory", roundsOf("memory"))];
+}
+
 async function patiently<Result>(
   measure: () => Promise<Result>,
   onProgress: (what: string) => void,
@@ -154,7 +191,9 @@ export function againstText({ machine, options, commit, comparisons, isSlower }:
     "           matching: CPU time of the engine alone for a command. binary: that of a node with all its threads.",
     "           peak: wall time for a command, on three nodes. client: CPU time of a node and its build's library.",
     "           latency, steady: median latency and CPU time of a node, at 1,000 commands a second on three nodes.",
-    "           start, help: time until a node is ready, and until the CLI ends. fix, ws: CPU time of a node.",
+    "           start, help: time until a node is ready, and until the CLI ends. fix: CPU time of a node.",
+    `           http, ws: CPU time of a node, for orders with ${FORM_TEXTS[options.form]}.`,
+    "           idle: CPU time in each second, and resident memory, of a node from half a minute after its start.",
     "           partitions, custom-field: wall time for a command, on one node.",
     "           large-book, disk, sustained, rows, history, failover: whole benchmarks, one build after the other.",
     "           Times are in nanoseconds, memory and disk in bytes.",

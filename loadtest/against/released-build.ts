@@ -9,6 +9,7 @@ export const LAST_RELEASE = "067cce7";
 
 /** File that a build has when it is complete. */
 const BUILT = "built";
+const BUNDLER = "apps/host/dist/tools/bundle/main.js";
 const OUTPUT_BYTES_MAX = 64 * 1_048_576;
 
 /**
@@ -41,6 +42,8 @@ export async function buildOf(commit: string, onProgress: (what: string) => void
   ];
   const present = projects.filter((project) => existsSync(join(directory, project, "tsconfig.json")));
   await run(directory, "npm", ["exec", "--", "tsc", "-b", ...present]);
+  // As `npm start` does: without its bundle, a node starts more slowly and takes other amounts of memory.
+  if (existsSync(join(directory, BUNDLER))) await run(directory, process.execPath, [BUNDLER]);
   writeFileSync(join(directory, BUILT), "");
   return directory;
 }

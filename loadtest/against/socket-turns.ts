@@ -4,6 +4,7 @@ import { noAnswers } from "../bench/closed-loops.ts";
 import { exchangeNode, exchangeNodeOf, startCluster } from "../bench/cluster-processes.ts";
 import { usageDuring } from "../bench/process-usage.ts";
 import { openSession, type SocketProtocol } from "../fix/fix.ts";
+import type { Form } from "../orders/place-order.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import { Workplace } from "../workplace.ts";
 import { type Builds, byTurns, type Contestant, type Round } from "./turns.ts";
@@ -16,6 +17,7 @@ const WINDOW = 125;
 
 export interface SocketsLoad {
   readonly protocol: SocketProtocol;
+  readonly form: Form;
   readonly markets: number;
   readonly seconds: number;
 }
@@ -40,7 +42,8 @@ async function nodeOf(build: string, load: SocketsLoad, workplace: Workplace): P
   });
   const venue = await setUpVenue(cluster.client(), { markets: load.markets, accounts: SESSIONS });
   const answers = noAnswers();
-  const target = { protocol: load.protocol, url: cluster.urlOf(1), port, venue, window: WINDOW, answers };
+  const { protocol, form } = load;
+  const target = { protocol, form, url: cluster.urlOf(1), port, venue, window: WINDOW, answers };
   const sessions = await Promise.all(Array.from({ length: SESSIONS }, (_, nth) => openSession(target, nth)));
   const answered = (): number => sessions.reduce((sum, session) => sum + session.answered, 0);
   return {

@@ -1,19 +1,20 @@
 import { createBareRoute } from "@lockstep/gateway/http/bare-route";
-import { exchangeProtocol, PLACE_ORDER_URL } from "../orders/place-order.ts";
+import { type Form, PLACE_ORDER_URL } from "../orders/place-order.ts";
 import { sayReady, stopOnSignal } from "../bench/server-ready.ts";
+import { orderSchemas } from "./order-schemas.ts";
 
 /**
  * Process with the baseline of the HTTP load test: the route that places orders, with the gateway's plugins, schema and
  * authentication, but without a cluster behind it.
  *
- *     node bare-route-process.js KEY REPLY
+ *     node bare-route-process.js KEY FORM REPLY
  */
-const [key, reply] = process.argv.slice(2);
+const [key, form, replyText] = process.argv.slice(2);
+const reply = JSON.parse(replyText) as object;
 const app = await createBareRoute({
   url: PLACE_ORDER_URL,
-  bodySchema: exchangeProtocol.named("PlaceOrder")!.jsonSchema,
-  replySchema: exchangeProtocol.named("OrderPlaced")!.jsonSchema,
-  reply: JSON.parse(reply) as object,
+  ...orderSchemas(form as Form, reply),
+  reply,
   developmentKey: { key, principalId: 1, roles: 1 },
   limits: { requestsPerSecondMax: 1_000_000_000 },
 });

@@ -1,6 +1,7 @@
 import type { StageLatency } from "@lockstep/cluster/node/watches/stage-latencies";
 import type { BinaryMeasurement, BinaryReport } from "../binary/binary.ts";
 import type { HistoryLag } from "../binary/history-lag.ts";
+import { FORM_TEXTS } from "../orders/place-order.ts";
 import type { HttpMeasurement, HttpReport } from "../gateway/http.ts";
 import type { LoopsMeasurement } from "./closed-loops.ts";
 import type { LatencySummary } from "./latency.ts";
@@ -134,6 +135,7 @@ export function httpText(report: HttpReport): string {
     `machine    ${machineLine(machine)}`,
     `method     autocannon, ${connections} connections without pipelining, each server in a process of its own; ${seconds} s each`,
     `           in ${rounds} alternating rounds, after ${warmupSeconds} s of warm-up. Every request places an order; every second one trades.`,
+    `           An order has ${FORM_TEXTS[options.form]}.`,
     `           plain route: Fastify without a plugin, which validates the same JSON and answers at once; bare route:`,
     `           the same with the gateway's plugins and authentication. What lies between them is what the plugins cost.`,
     ...(nodes > 1
@@ -227,6 +229,7 @@ export function wsText({ machine, options, formats }: WsReport): string {
     `method     one node with its gateway in one process, ${connections} connections in another, each a closed loop with at most`,
     `           ${window} commands in flight; binary: ${commandsPerFrame} commands in a message, JSON: one; ${warmupSeconds} s of warm-up;`,
     `           60 % adds, 30 % cancels, 10 % takers in ${markets} markets for ${accounts} accounts.`,
+    `           A JSON order has ${FORM_TEXTS[options.form]}.`,
     `           echo: a WebSocket server that sends every message back.`,
     `latency    from sending a command's message to its reply`,
     "",

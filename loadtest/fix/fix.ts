@@ -6,7 +6,8 @@ import { exchangeNode, startCluster } from "../bench/cluster-processes.ts";
 import { machineLine } from "../bench/machine.ts";
 import { latencyHeads, loopsCells, refusedLines, usageHeads } from "../bench/report.ts";
 import { table } from "../bench/table.ts";
-import { type OpenedVenue, setUpVenue } from "../orders/venue-setup.ts";
+import { type OpenedVenue, setUpVenue, symbolOf } from "../orders/venue-setup.ts";
+import type { Form } from "../orders/place-order.ts";
 import { JsonFormat } from "../gateway/socket-frames.ts";
 import { SocketGenerator } from "../gateway/socket-generator.ts";
 import { drawLap } from "../orders/market-orders.ts";
@@ -111,6 +112,8 @@ export type SocketProtocol = "fix" | "ws";
 /** Node and venue of a load, which has a session for each account. */
 interface SessionTarget extends Pick<FixLoad, "port" | "window" | "rate"> {
   readonly protocol: SocketProtocol;
+  /** Form of a WebSocket's orders; by default integers, the stricter baseline for FIX. */
+  readonly form?: Form;
   readonly url: string;
   readonly venue: OpenedVenue;
   readonly answers: Answers;
@@ -118,18 +121,17 @@ interface SessionTarget extends Pick<FixLoad, "port" | "window" | "rate"> {
 
 /** Opens a session with an account and markets of its own, because a FIX session trades for one account. */
 export function openSession(
-  { protocol, url, port, venue, window, rate, answers }: SessionTarget,
+  { protocol, form = "integers", url, port, venue, window, rate, answers }: SessionTarget,
   index: number,
 ): Promise<FixGenerator | SocketGenerator> {
   const accountId = venue.accountIds[index]!;
   const own = { ...venue, accountIds: [accountId] };
   const flow = new OrderFlow(drawLap(LIVE_ORDERS, LAP_COMMANDS), own, { index, of: venue.accountIds.length });
   if (protocol === "fix") {
-    const symbolOf = (market: number): string => `SHARE${market}-USD`;
     return FixGenerator.open({ port, window, rate, ...answers }, { accountId, flow, symbolOf });
   }
   const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
-  const socket = { url: `${url.replace("http", "ws")}/v1/ws`, headers, format: new JsonFormat(own) };
+  const socket = { url: `${url.replace("http", "ws")}/v1/ws`, headers, format: new JsonFormat(own, form) };
   return SocketGenerator.open({ ...socket, isEcho: false, window, ...answers }, flow);
 }
 

@@ -10,6 +10,7 @@ import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import {
   BINANCE_ORDER_URL,
   binanceOrderBody,
+  type Form,
   PLACE_ORDER_URL,
   placeOrderBody,
 } from "../orders/place-order.ts";
@@ -23,6 +24,7 @@ export interface HttpOptions {
   readonly nodes: number;
   /** Gateway processes of a second cluster, which is measured beside one without any; by default there is none. */
   readonly gateways?: number;
+  readonly form: Form;
   readonly connections: number;
   /** Duration of each server's load, in all rounds together. */
   readonly seconds: number;
@@ -77,7 +79,7 @@ export async function measureHttp(
   const diskSyncUs = measureDiskSync(workplace.directory);
   const start = async (program: NodeProgram): Promise<Leader> => {
     const cluster = await startCluster(workplace, options.nodes, options.nodeFlags, program);
-    const bodies = await openVenue(cluster.client(), options.connections);
+    const bodies = await openVenue(cluster.client(), options.connections, options.form);
     const leaderId = await cluster.leader();
     return { pid: cluster.programOf(leaderId).pid, url: cluster.urlOf(leaderId), bodies };
   };
@@ -87,12 +89,12 @@ export async function measureHttp(
   await fundDeveloper(url);
   const bare = await workplace.start({
     script: "loadtest/dist/baselines/bare-route-process.js",
-    args: [DEVELOPMENT_KEY, reply],
+    args: [DEVELOPMENT_KEY, options.form, reply],
     ready: READY,
   });
   const plain = await workplace.start({
     script: "loadtest/dist/baselines/plain-route-process.js",
-    args: [reply],
+    args: [options.form, reply],
     ready: READY,
   });
   const binanceBodies = SIDES.map((sides) => sides.map((side) => binanceOrderBody("SHARE0-USD", side)));
@@ -161,12 +163,12 @@ async function fundDeveloper(url: string): Promise<void> {
 }
 
 /** Opens one market and an account for each connection. @returns the two bodies of each connection, which alternate */
-async function openVenue(client: ClusterClient, connections: number): Promise<string[][]> {
+export async function openVenue(client: ClusterClient, connections: number, form: Form): Promise<string[][]> {
   try {
     const venue = await setUpVenue(client, { markets: 1, accounts: connections });
     const [marketId] = venue.marketIds;
     return venue.accountIds.map((accountId, n) => {
-      return SIDES[n % 2].map((side) => placeOrderBody(accountId, marketId, side));
+      return SIDES[n % 2].map((side) => placeOrderBody(accountId, marketId, side, form));
     });
   } finally {
     client.stop();
@@ -190,7 +192,7 @@ const binanceHeaders = {
 };
 
 /** Server with its measurements so far. */
-class Target {
+export class Target {
   private readonly latency = new LatencyRecorder();
   private readonly statuses = new Map<string, number>();
   private requests = 0;

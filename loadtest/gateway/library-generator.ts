@@ -70,7 +70,7 @@ export class LibraryGenerator implements ClosedLoop {
     const { latency, refused, venue } = this.load;
     while (this.isRunning) {
       this.flow.next();
-      const { command, body } = jsonCommandOf(this.flow, venue);
+      const { command, body } = jsonCommandOf(this.flow, venue, "integers");
       const sentMs = performance.now();
       try {
         await this.client.command(command, body);

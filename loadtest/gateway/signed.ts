@@ -130,7 +130,7 @@ async function makeTrader(url: string, venue: OpenedVenue): Promise<Trader> {
   await send("accounts/deposit", { accountId, assetId: venue.quoteAssetId, amount: 1e15 });
   const [marketId] = venue.marketIds;
   const offer = {
-    ...(JSON.parse(placeOrderBody(venue.accountIds[0], marketId, "sell")) as object),
+    ...(JSON.parse(placeOrderBody(venue.accountIds[0], marketId, "sell", "integers")) as object),
     quantityLots: 1e6,
   };
   await Promise.all(Array.from({ length: OFFERS }, () => send("exchange/place-order", offer)));
@@ -141,7 +141,7 @@ async function makeTrader(url: string, venue: OpenedVenue): Promise<Trader> {
 const ORDERS: Readonly<Record<SignedApi, (trader: Trader, nth: number) => autocannon.Request>> = {
   http({ keyId, secret, accountId, marketId }, nth) {
     const path = PLACE_ORDER_URL;
-    const body = `${placeOrderBody(accountId, marketId, "buy").slice(0, -1)},"clientOrderId":"${nth}"}`;
+    const body = `${placeOrderBody(accountId, marketId, "buy", "integers").slice(0, -1)},"clientOrderId":"${nth}"}`;
     const timestamp = String(Date.now());
     const proof = secret && {
       "x-lockstep-timestamp": timestamp,

@@ -1,6 +1,7 @@
 import { MessageBuffer } from "@lockstep/domain/contract/message-buffer";
 import { OrderKind } from "../orders/market-orders.ts";
 import type { OrderFlow, TradingVenue } from "../orders/order-flow.ts";
+import { type Form, orderTerms } from "../orders/place-order.ts";
 
 /** Binary subprotocol of the gateway, described in gateway/README.md. */
 export const SUBPROTOCOL = "lockstep.sbe.v1";
@@ -80,11 +81,14 @@ export class JsonFormat implements SocketFormat {
   readonly subprotocols: readonly string[] = [];
   readonly commandsPerFrame = 1;
 
-  constructor(private readonly venue: TradingVenue) {}
+  constructor(
+    private readonly venue: TradingVenue,
+    private readonly form: Form,
+  ) {}
 
   frameOf(flow: OrderFlow, firstId: number): string {
     flow.next();
-    const { command, body } = jsonCommandOf(flow, this.venue);
+    const { command, body } = jsonCommandOf(flow, this.venue, this.form);
     return JSON.stringify({ id: firstId, command, body });
   }
 
@@ -100,7 +104,11 @@ export class JsonFormat implements SocketFormat {
 }
 
 /** Returns the present command of a flow in its JSON form. */
-export function jsonCommandOf(flow: OrderFlow, venue: TradingVenue): { command: string; body: object } {
+export function jsonCommandOf(
+  flow: OrderFlow,
+  venue: TradingVenue,
+  form: Form,
+): { command: string; body: object } {
   const accountId = venue.accountIds[flow.account];
   const clientOrderId = String(flow.clientOrderId);
   if (flow.kind === OrderKind.Cancel) {
@@ -109,16 +117,18 @@ export function jsonCommandOf(flow: OrderFlow, venue: TradingVenue): { command: 
   }
   const body = {
     accountId,
-    marketId: venue.marketIds[flow.market],
     side: flow.side === 0 ? "buy" : "sell",
     type: "limit",
     timeInForce: flow.kind === OrderKind.Add ? "goodTillCancelled" : "immediateOrCancel",
     selfTradePrevention: "none",
     postOnly: false,
     clientOrderId,
-    priceTicks: flow.priceTicks,
-    quantityLots: flow.quantityLots,
   };
+  const { market, priceTicks, quantityLots } = flow;
+  Object.assign(
+    body,
+    orderTerms(form, { marketId: venue.marketIds[market], market }, priceTicks, quantityLots),
+  );
   return { command: "exchange.place-order", body };
 }
 

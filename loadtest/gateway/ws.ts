@@ -5,11 +5,14 @@ import { type LoopsMeasurement, measureLoops, noAnswers } from "../bench/closed-
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { drawLap, type MarketOrders } from "../orders/market-orders.ts";
 import { OrderFlow, type TradingVenue } from "../orders/order-flow.ts";
+import type { Form } from "../orders/place-order.ts";
 import { READY, readyFacts } from "../bench/server-ready.ts";
 import { BinaryFormat, JsonFormat, type SocketFormat } from "./socket-frames.ts";
 import { SocketGenerator, type SocketLoad } from "./socket-generator.ts";
 
 export interface WsOptions {
+  /** Form of the JSON orders. */
+  readonly form: Form;
   readonly connections: number;
   readonly seconds: number;
   readonly warmupSeconds: number;
@@ -58,7 +61,8 @@ export async function measureWs(
     tell(`${name}: a new node, ${options.markets} markets, ${options.accounts} accounts`);
     const cluster = await startCluster(workplace, 1, options.nodeFlags);
     const venue = await setUpVenue(cluster.client(), options);
-    const format = name === "binary" ? new BinaryFormat(options.commandsPerFrame) : new JsonFormat(venue);
+    const format =
+      name === "binary" ? new BinaryFormat(options.commandsPerFrame) : new JsonFormat(venue, options.form);
     const url = `${cluster.urlOf(1).replace("http", "ws")}/v1/ws`;
     const server = cluster.programOf(1);
     const exchange = await measure({ url, server, format, isEcho: false, lap, venue }, options);

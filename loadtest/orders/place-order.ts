@@ -12,6 +12,11 @@ export const exchangeProtocol: Protocol = protocol(exchangeContract, exchangeCod
 export const FORMS = ["decimals", "integers"] as const;
 export type Form = (typeof FORMS)[number];
 
+export const FORM_TEXTS: Readonly<Record<Form, string>> = {
+  decimals: "a symbol and decimal strings",
+  integers: "a market id, ticks and lots",
+};
+
 /** Makes the fields of an order that depend on its form. `market` is the index of `marketId` in the venue. */
 export function orderTerms(
   form: Form,
@@ -31,18 +36,23 @@ export function decimalPrice(priceTicks: number): string {
 /**
  * Makes the body of a request that places an order. All are at one price, buys and sells alike, so that every second
  * one trades and the book stays as small as the number of clients.
+ *
+ * @param marketId of the venue's first market
  */
-export function placeOrderBody(accountId: number, marketId: number, side: "buy" | "sell"): string {
+export function placeOrderBody(
+  accountId: number,
+  marketId: number,
+  side: "buy" | "sell",
+  form: Form,
+): string {
   return JSON.stringify({
     accountId,
-    marketId,
     side,
     type: "limit",
     timeInForce: "goodTillCancelled",
     selfTradePrevention: "none",
     postOnly: false,
-    priceTicks: REFERENCE_PRICE_TICKS,
-    quantityLots: 10,
+    ...orderTerms(form, { marketId, market: 0 }, REFERENCE_PRICE_TICKS, 10),
   });
 }
 

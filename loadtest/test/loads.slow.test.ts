@@ -23,6 +23,7 @@ import { measureRequests, requestsText } from "../requests/requests.ts";
 const short = { seconds: 1, warmupSeconds: 0.5, nodeFlags: [] };
 const quiet = (): void => {};
 const venue = { markets: 5, accounts: 20 };
+const form = "decimals" as const;
 const mix = { adds: 60, cancels: 30, takers: 10 };
 const binary = {
   ...short,
@@ -83,7 +84,7 @@ test("the latency load, beside three processes that append, sync and acknowledge
 });
 
 test("the HTTP load, beside routes without a cluster that answer alike", async () => {
-  const report = await reportOf(measureHttp, { ...short, nodes: 1, connections: 4, rounds: 1 }, quiet);
+  const report = await reportOf(measureHttp, { ...short, form, nodes: 1, connections: 4, rounds: 1 }, quiet);
   for (const measured of [report.exchange, report.bareRoute, report.plainRoute]) {
     expect(measured.requests).toBeGreaterThan(0);
     expect(measured).toMatchObject({ non2xx: 0, errors: 0, statuses: { 200: measured.requests } });
@@ -93,7 +94,7 @@ test("the HTTP load, beside routes without a cluster that answer alike", async (
 });
 
 test("the WebSocket load in both formats, beside an echo server", async () => {
-  const options = { ...short, ...venue, connections: 2, commandsPerFrame: 10, window: 100 };
+  const options = { ...short, ...venue, form, connections: 2, commandsPerFrame: 10, window: 100 };
   const report = await reportOf(measureWs, options, quiet);
   expect(report.formats.map(({ format }) => format)).toEqual(["binary", "json"]);
   for (const { exchange, echo } of report.formats) {

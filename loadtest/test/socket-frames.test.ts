@@ -2,6 +2,7 @@ import { decoders } from "@lockstep/domain/exchange/exchange-messages";
 import { expect, test } from "vitest";
 import { drawLap } from "../orders/market-orders.ts";
 import { OrderFlow } from "../orders/order-flow.ts";
+import { FORMS } from "../orders/place-order.ts";
 import { BinaryFormat, JsonFormat, type OnAnswer } from "../gateway/socket-frames.ts";
 
 const lap = drawLap(20, 400, { adds: 60, cancels: 30, takers: 10 });
@@ -47,7 +48,7 @@ test("binary answers are replies, rejections with schema and code, and errors wi
 });
 
 test("a JSON message has one command with its names", () => {
-  const format = new JsonFormat(venue);
+  const format = new JsonFormat(venue, "integers");
   const flow = new OrderFlow(lap, venue);
   const commands = Array.from({ length: 400 }, (_, n) => JSON.parse(format.frameOf(flow, n)) as Message);
   expect(commands.map(({ id }) => id)).toEqual(commands.map((_, n) => n));
@@ -59,8 +60,21 @@ test("a JSON message has one command with its names", () => {
   expect(venue.accountIds).toContain(first.body.accountId);
 });
 
+test("an order in decimals is the same order as in integers", () => {
+  const [decimals, integers] = FORMS.map(
+    (form) => (JSON.parse(new JsonFormat(venue, form).frameOf(new OrderFlow(lap, venue), 1)) as Message).body,
+  );
+  const { marketId, priceTicks, quantityLots, ...rest } = integers;
+  expect(decimals).toEqual({
+    ...rest,
+    market: `SHARE${venue.marketIds.indexOf(Number(marketId))}-USD`,
+    price: String(priceTicks).replace(/\d\d$/, ".$&"),
+    quantity: String(quantityLots),
+  });
+});
+
 test("JSON answers are replies, rejections and errors; heartbeats answer nothing", () => {
-  const format = new JsonFormat(venue);
+  const format = new JsonFormat(venue, "integers");
   const messages = [
     { type: "reply", id: 1 },
     { type: "heartbeat", position: 5 },
