@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { signRequest } from "@lockstep/gateway/access/request-signature";
-import autocannon from "autocannon";
 import { WebSocket } from "ws";
+import { HttpConnection, type HttpRequest } from "./http-connection.ts";
 import type { Call, RequestRow } from "./request-rows.ts";
 import type { Stage } from "./request-stage.ts";
 
@@ -14,14 +14,13 @@ export interface Burst {
   readonly url: string;
   /** A multiple of `BATCH_COMMANDS`. */
   readonly count: number;
-  /** Makes the fields of the next request. autocannon takes up to `UNSENT_MAX` more than it sends. */
+  /** Makes the fields of the next request. */
   readonly next: () => object;
   /** Takes the JSON text of each answer. */
   readonly onAnswer: (text: string) => void;
 }
 
 export const CONNECTIONS = 64;
-export const UNSENT_MAX: number = 2 * CONNECTIONS;
 /** Commands in flight on a WebSocket. */
 export const WINDOW = 500;
 export const BATCH_COMMANDS = 100;
@@ -36,17 +35,20 @@ export const senders: Readonly<Record<RequestRow["transport"], (burst: Burst) =>
 };
 
 async function overHttp(burst: Burst): Promise<void> {
-  const request: autocannon.Request = {
-    setupRequest: (base) => ({ ...base, method: burst.call.method, ...httpRequestOf(burst) }),
-    onResponse: (_status, body) => burst.onAnswer(body),
+  const { call, stage, url, count, onAnswer } = burst;
+  const connections = (stage.connections.get(url) ?? []).filter(({ socket }) => socket.writable);
+  while (connections.length < CONNECTIONS) connections.push(new HttpConnection(url));
+  stage.connections.set(url, connections);
+  let sent = 0;
+  const task = async (connection: HttpConnection): Promise<void> => {
+    while (sent++ < count) onAnswer(await connection.send(call.method, httpRequestOf(burst)));
   };
-  const { url, count: amount } = burst;
-  await autocannon({ url, amount, connections: CONNECTIONS, bailout: 1, sampleInt: 10, requests: [request] });
+  await Promise.all(connections.map(task));
 }
 
 let lastClientOrderId = 0;
 
-function httpRequestOf({ row, call, stage, next }: Burst): autocannon.Request {
+function httpRequestOf({ row, call, stage, next }: Burst): HttpRequest {
   const { key, secret } = stage.credentials;
   const fields = next();
   const query = (): string => new URLSearchParams(fields as Record<string, string>).toString();

@@ -7,6 +7,7 @@ import { type Client, type Library, libraryOf } from "../gateway/library-generat
 import { REFERENCE_PRICE_TICKS } from "../orders/market-orders.ts";
 import { setUpVenue } from "../orders/venue-setup.ts";
 import type { Workplace } from "../workplace.ts";
+import type { HttpConnection } from "./http-connection.ts";
 
 export type StageKind = "one node" | "one production node" | "three nodes";
 
@@ -16,8 +17,10 @@ export interface Stage {
   readonly credentials: { readonly key: string; readonly secret?: string };
   /** The client library of the nodes' build. */
   readonly library: Library;
-  /** The trader's connection, which the caller closes. */
+  /** The trader's client. */
   readonly client: Client;
+  /** Open HTTP connections by their node's URL. */
+  readonly connections: Map<string, readonly HttpConnection[]>;
   readonly accountId: number;
   readonly marketId: number;
 }
@@ -62,7 +65,12 @@ export async function openStage(
       priceTicks: REFERENCE_PRICE_TICKS + level,
     });
   }
-  return { cluster, credentials, library, client, accountId, marketId };
+  return { cluster, credentials, library, client, connections: new Map(), accountId, marketId };
+}
+
+export function disconnect({ client, connections }: Stage): void {
+  client.close();
+  for (const { socket } of [...connections.values()].flat()) socket.destroy();
 }
 
 /** Creates the operator's key, which in production only the CLI can do. */

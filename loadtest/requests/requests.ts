@@ -8,8 +8,8 @@ import { table } from "../bench/table.ts";
 import { measureHistoryLag } from "../binary/history-lag.ts";
 import { PROJECT } from "../workplace.ts";
 import { BID_TICKS, callOf, nameOf, REQUEST_ROWS, type RequestRow } from "./request-rows.ts";
-import { BATCH_COMMANDS, CONNECTIONS, senders, UNSENT_MAX, WINDOW } from "./request-senders.ts";
-import { BOOK_LEVELS, openStage, type Stage, type StageKind } from "./request-stage.ts";
+import { BATCH_COMMANDS, CONNECTIONS, senders, WINDOW } from "./request-senders.ts";
+import { BOOK_LEVELS, disconnect, openStage, type Stage, type StageKind } from "./request-stage.ts";
 
 export interface RequestsOptions {
   /** Regular expressions, one of which a row's name must match; by default all rows. */
@@ -86,7 +86,7 @@ export async function measureRequests(
     }
     return { rows: costsOf(rows, (row) => turns.get(row)!.slice(-options.rounds)) };
   } finally {
-    for (const { client } of stages.values()) client.close();
+    for (const stage of stages.values()) disconnect(stage);
   }
 }
 
@@ -164,7 +164,7 @@ async function takeTurn(row: RequestRow, stage: Stage, requests: number): Promis
   const changesOrders = row.request === "amend" || row.request === "cancel";
   const wanted = changesOrders ? Math.min(requests, ORDER_CHANGES_MAX) : requests;
   const count = Math.ceil(wanted / BATCH_COMMANDS) * BATCH_COMMANDS;
-  const orderIds = changesOrders ? await placeBids(stage, count + UNSENT_MAX) : [];
+  const orderIds = changesOrders ? await placeBids(stage, count) : [];
   const [leaderId, followerId] = await cluster.leaderAndFollowers();
   const url = cluster.urlOf(row.variant === "follower" ? followerId : leaderId);
   const call = callOf(row);
