@@ -14,7 +14,7 @@ export function releasedSurface(): Surface {
   return parseSurfaces(readdirSync(RECORDS).map((file) => readFileSync(join(RECORDS, file), "utf8")));
 }
 
-/** Records what the package of a commit offers. @returns the path of the record */
+/** Records what the entry points of a commit export. @returns the path of the record */
 export function recordRelease(commit: string): string {
   const git = (...args: readonly string[]): string =>
     execFileSync("git", args, { cwd: repositoryRoot, encoding: "utf8" }).trim();
@@ -23,13 +23,9 @@ export function recordRelease(commit: string): string {
   try {
     git("archive", "--output", join(folder, "sources.tar"), commit);
     execFileSync("tar", ["-xf", "sources.tar"], { cwd: folder });
-    rmSync(path, { force: true });
-    // Internal modules cannot be imported, so the release promises nothing about them.
-    const earlier = releasedSurface();
+    // Only entry points promise new names. An older path keeps those that the earlier records give it.
     const entryPoints = Object.values(entryPointTable).flat();
-    const offered = [...readSurface(folder)].filter(
-      ([name]) => earlier.has(name) || entryPoints.includes(name),
-    );
+    const offered = [...readSurface(folder)].filter(([name]) => entryPoints.includes(name));
     writeFileSync(path, writeSurface(new Map(offered)));
   } finally {
     rmSync(folder, { recursive: true, force: true });
