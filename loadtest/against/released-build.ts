@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { PROJECT } from "../workplace.ts";
 
 /** Last commit that was released. */
-export const LAST_RELEASE = "067cce7";
+export const LAST_RELEASE = "ec17525";
 
 /** File that a build has when it is complete. */
 const BUILT = "built";

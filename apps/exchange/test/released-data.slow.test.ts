@@ -5,7 +5,7 @@ import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { BUNDLE_FOLDER } from "@lockstep/host/node/bundle/bundle";
 import { expect, test } from "vitest";
 
-test.for(["cd98dec", "0731baa", "dccc272", "067cce7"])(
+test.for(["cd98dec", "0731baa", "dccc272", "067cce7", "ec17525"])(
   "data that release %s stored open whole: logs, snapshots, captures, backups, and a cluster's directories",
   { timeout: 900_000 },
   (release, context) => {

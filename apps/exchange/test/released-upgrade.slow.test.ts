@@ -15,7 +15,7 @@ import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
 import { LoadBalancer } from "@lockstep/test-kit/processes/load-balancer";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { pause, until } from "@lockstep/test-kit/until";
-import { afterAll, expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { application } from "../application.ts";
 import { type SteadyRequest, SteadyRequests } from "../../host/test/steady-requests.ts";
 import { BALANCED, BalancedTrading, createKey } from "../../trading/test/balanced-trading.ts";
@@ -26,15 +26,19 @@ const MAIN = "apps/exchange/dist/main.js";
 /** They trade in market 2, over the native protocol. */
 const NATIVE_ACCOUNTS = [4, 5, 6, 7, 8];
 
-afterAll(stopProcesses);
-
-test.skipIf(RELEASE === "")(
-  "a release is upgraded under load behind HAProxy: no request fails, all nodes have one state, and each lists every trade (RELEASED_BUILD names a compiled checkout)",
-  async () => {
+// A release may support every version of this build, so only the second case is sure to have one to activate.
+test.skipIf(RELEASE === "").for(["its latest", "an earlier"])(
+  "a release with %s version active is upgraded under load behind HAProxy: no request fails, all nodes have one state, and each lists every trade (RELEASED_BUILD names a compiled checkout)",
+  async (activeVersion) => {
+    onTestFinished(stopProcesses); // These run in reverse order, so the loads stop first.
+    const version = versionOf(application);
+    const isEarlier = activeVersion === "an earlier";
+    const nodeFlags = new Map([1, 2, 3].map((nodeId) => [nodeId, isEarlier ? beginAt(version - 1) : []]));
     const scripts = new Map([1, 2, 3].map((nodeId) => [nodeId, resolve(RELEASE, MAIN)]));
     const cluster = await ClusterProcesses.start(3, {
       application,
       program: nodeProgram((nodeId) => scripts.get(nodeId)!),
+      nodeFlags,
       args: [...BALANCED, "--snapshot-commands", "2000"],
     });
     const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));
@@ -68,22 +72,17 @@ test.skipIf(RELEASE === "")(
       await pause(1);
       expect((await cluster.terminate(nodeId)).code).toBe(0);
       scripts.set(nodeId, MAIN);
+      nodeFlags.delete(nodeId);
       await cluster.startNodes(nodeId);
       await cluster.caughtUp(nodeId);
       expect(await balancer.command(`set server lockstep/node${nodeId} state ready`)).toBe("");
       await tradeAndCompare(75, 200);
       for (const load of [trading, native]) load.resume();
     }
-    const version = versionOf(application);
-    const where = [
-      "--client",
-      cluster.nodeIds.map((nodeId) => cluster.addressOf(nodeId)).join(),
-      "--data",
-      cluster.data,
-    ];
-    const activated = await lockstep("upgrade", "activate", `${version}`, ...where);
-    expect(activated.code, activated.stderr + activated.stdout).toBe(0);
-    expect(activated.stdout).toContain(`version ${version} is active`);
+    const hasNewVersion = await canActivate(cluster);
+    if (isEarlier) expect(hasNewVersion).toBe(true);
+    if (hasNewVersion) await activate(cluster, version);
+    expect(await canActivate(cluster)).toBe(false);
     next = (nth) => (nth % 4 === 0 ? laterOrder(nth >> 2) : plainOrder(nth));
     for (const nodeId of cluster.nodeIds) {
       const isRebuilt = async (): Promise<boolean> => {
@@ -105,6 +104,25 @@ test.skipIf(RELEASE === "")(
     expect([...listed, ...heard]).toEqual([all, all, all, all]);
   },
 );
+
+/** Makes the runtime flags with which the release begins a new log at that version. */
+function beginAt(version: number): string[] {
+  const options = new URLSearchParams({ build: resolve(RELEASE), version: `${version}` }).toString();
+  return ["--import", new URL(`earlier-version.mjs?${options}`, import.meta.url).href];
+}
+
+async function canActivate(cluster: ClusterProcesses): Promise<boolean> {
+  const answer = await cluster.ask(await cluster.leader(), { ask: "versions" });
+  return "versions" in answer && answer.versions.possible > answer.versions.active;
+}
+
+async function activate(cluster: ClusterProcesses, version: number): Promise<void> {
+  const addresses = cluster.nodeIds.map((nodeId) => cluster.addressOf(nodeId)).join();
+  const where = ["--client", addresses, "--data", cluster.data];
+  const activated = await lockstep("upgrade", "activate", `${version}`, ...where);
+  expect(activated.code, activated.stderr + activated.stdout).toBe(0);
+  expect(activated.stdout).toContain(`version ${version} is active`);
+}
 
 /** Creates orders that the first release supports: they trade with each other, and sometimes all are cancelled. */
 function plainOrder(nth: number): SteadyRequest {
