@@ -2,7 +2,6 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { BUNDLE_FOLDER } from "@lockstep/host/node/bundle/bundle";
 import { expect, test } from "vitest";
 
 test.for(["cd98dec", "0731baa", "dccc272", "067cce7", "ec17525"])(
@@ -12,7 +11,8 @@ test.for(["cd98dec", "0731baa", "dccc272", "067cce7", "ec17525"])(
     // The data lie beside the checkout, with a script that tests a build on them.
     const script = resolve(repositoryRoot, `../shared/released/${release}/data/check.sh`);
     if (!existsSync(script)) context.skip(`no test data in ${relative(repositoryRoot, script)}`);
-    const env = { ...process.env, LOCKSTEP: BUNDLE_FOLDER };
+    // Not `BUNDLE_FOLDER`, which is right only in the compiled module.
+    const env = { ...process.env, LOCKSTEP: resolve(repositoryRoot, ".bundle") };
     const { status, stdout, stderr } = spawnSync("bash", [script], {
       cwd: repositoryRoot,
       env,
