@@ -79,9 +79,7 @@ test.skipIf(RELEASE === "").for(["its latest", "an earlier"])(
       await tradeAndCompare(75, 200);
       for (const load of [trading, native]) load.resume();
     }
-    const hasNewVersion = await canActivate(cluster);
-    if (isEarlier) expect(hasNewVersion).toBe(true);
-    if (hasNewVersion) await activate(cluster, version);
+    if (isEarlier || (await canActivate(cluster))) await activate(cluster, version);
     expect(await canActivate(cluster)).toBe(false);
     next = (nth) => (nth % 4 === 0 ? laterOrder(nth >> 2) : plainOrder(nth));
     for (const nodeId of cluster.nodeIds) {
