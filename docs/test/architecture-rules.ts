@@ -53,6 +53,10 @@ export const importRules: readonly ImportRule[] = [
       "test-kit/drawing/table-drawing",
       "fix/codec/*", // Messages as FIX clients write them.
       "fix/dictionary/fields",
+      "binance/orders/order-ids", // Ids as bots know them.
+      "trading/core/fingerprints", // No load runs with an outdated core.
+      "trading/core/mirrored-code",
+      "gateway/access/request-signature",
       "gateway/http/bare-route", // Shows what the gateway's plugins cost.
       "host/features/jetstream/node-log", // A baseline whose log is where an application's may be.
       "host/application", // The load of effects runs a service of its own.

@@ -199,7 +199,8 @@ async function placeBids({ client, accountId, marketId }: Stage, count: number):
   const place = async (): Promise<string> =>
     ((await client.command("exchange.place-order", bid)) as { orderId: string }).orderId;
   const orderIds: string[] = [];
-  while (orderIds.length < count)
+  while (orderIds.length < count) {
     orderIds.push(...(await Promise.all(Array.from({ length: WINDOW }, place))));
+  }
   return orderIds;
 }
