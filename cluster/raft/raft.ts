@@ -231,7 +231,7 @@ export class Raft {
     const progress = this.core.isLeader ? this.core.progress.get(member) : undefined;
     return (
       progress !== undefined &&
-      progress.isRecentlyActive &&
+      !progress.isSilent &&
       progress.state === ProgressState.Replicate &&
       progress.match + entriesBehindMax >= this.core.log.lastIndex
     );
