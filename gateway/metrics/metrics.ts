@@ -3,6 +3,7 @@ import { sharedPlugin } from "../shared-plugin.ts";
 import { AggregatorRegistry, collectDefaultMetrics, Counter, type Metric, Registry } from "prom-client";
 import type { ClusterPort, ClusterStatus } from "../cluster-port.ts";
 import type { GatewayCluster } from "../requests/gateway-cluster.ts";
+import { EventLoopLag, NEVER_MS } from "./event-loop-lag.ts";
 import { addCounters, addGauges } from "./gauges.ts";
 import { RequestHistogram } from "./request-histogram.ts";
 import { StageHistogram } from "./stage-histogram.ts";
@@ -18,6 +19,7 @@ declare module "fastify" {
 export const metricsPlugin: FastifyPluginAsync = sharedPlugin(async (app) => {
   const metrics = new GatewayMetrics(app.cluster);
   app.decorate("metrics", metrics);
+  app.addHook("onClose", async () => metrics.close());
   app.addHook("onResponse", (request, reply, done) => {
     metrics.requests.add(request.routeOptions.url ?? "none", reply.statusCode, reply.elapsedTime);
     done();
@@ -30,12 +32,15 @@ export class GatewayMetrics {
   readonly requests: RequestHistogram;
   readonly authenticationFailures: Counter<"code">;
   readonly webSocketCloses: Counter<"code">;
+  readonly #lag: EventLoopLag;
   #clientCount: () => number = () => 0;
   #readOthers: (() => Promise<readonly GatewayCounts[]>) | undefined;
 
   constructor({ port, pendingAnswers, hub }: GatewayCluster) {
     const registers = [this.registry];
-    collectDefaultMetrics({ register: this.registry }); // Memory, garbage collection, event-loop stalls.
+    // Memory, garbage collection, event-loop stalls.
+    collectDefaultMetrics({ register: this.registry, eventLoopMonitoringPrecision: NEVER_MS });
+    this.#lag = new EventLoopLag(this.registry);
     for (const metric of GAUGES_CALLED_TOTAL.flatMap((name) => this.registry.getSingleMetric(name) ?? [])) {
       untype(metric);
     }
@@ -62,6 +67,10 @@ export class GatewayMetrics {
     });
     addNodeGauges(this.registry, port);
     if (port.stages !== undefined) void new StageHistogram(registers, () => port.stages!());
+  }
+
+  close(): void {
+    this.#lag.stop();
   }
 
   countClientsWith(count: () => number): void {

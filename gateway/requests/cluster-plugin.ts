@@ -1,3 +1,4 @@
+import { AsyncResource } from "node:async_hooks";
 import type { FastifyPluginAsync } from "fastify";
 import { sharedPlugin } from "../shared-plugin.ts";
 import { type ClusterOptions, GatewayCluster } from "./gateway-cluster.ts";
@@ -6,10 +7,22 @@ import { type ClusterOptions, GatewayCluster } from "./gateway-cluster.ts";
 export const clusterPlugin: FastifyPluginAsync<ClusterOptions> = sharedPlugin(async (app, options) => {
   const cluster = new GatewayCluster({ ...options, logger: app.log });
   app.decorate("cluster", cluster);
-  const sweep = setInterval(() => cluster.pendingAnswers.sweep(options.monotonicNow()), SWEEP_INTERVAL_MS);
-  sweep.unref();
+  const { pendingAnswers } = cluster;
+  let timer: NodeJS.Timeout | undefined;
+  // Bound, because it serves all requests and must not run in the async context of the first.
+  const sweep = AsyncResource.bind((): void => {
+    pendingAnswers.sweep(options.monotonicNow());
+    if (pendingAnswers.inFlight > 0) return;
+    clearInterval(timer);
+    timer = undefined;
+  });
+  pendingAnswers.onBusy = (): void => {
+    timer ??= setInterval(sweep, SWEEP_INTERVAL_MS).unref();
+  };
+  if (pendingAnswers.inFlight > 0) pendingAnswers.onBusy();
   app.addHook("onClose", (_app, done) => {
-    clearInterval(sweep);
+    pendingAnswers.onBusy = undefined;
+    clearInterval(timer);
     cluster.close();
     done();
   });

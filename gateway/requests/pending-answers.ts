@@ -15,6 +15,8 @@ export interface AnswerHandler {
  * a late answer finds another generation in its slot.
  */
 export class PendingAnswers implements AnswerListener {
+  /** Called when a request opens while no other is in flight. */
+  onBusy: (() => void) | undefined;
   readonly #handlers: (AnswerHandler | undefined)[];
   readonly #deadlinesMs: Float64Array;
   readonly #generations: Uint32Array;
@@ -55,6 +57,7 @@ export class PendingAnswers implements AnswerListener {
     const others = count - 1; // The last request must fit behind them.
     const capacity = this.#handlers.length;
     if (!isWithinShare(this.#held[counter] + others, this.#inFlight + others, capacity)) return undefined;
+    if (this.#inFlight === 0) this.onBusy?.();
     const slot = this.#freeSlots[--this.#freeCount];
     this.#counters[slot] = counter;
     this.#counts[slot] = count;

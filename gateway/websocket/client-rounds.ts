@@ -4,6 +4,8 @@ export interface ClientRoundsOptions<Client> {
   /** Writes the output of the visits, which takes most of the time. */
   readonly write: () => void;
   readonly monotonicNow: () => number;
+  /** Asked before each round: true ends the rounds until `resume`. */
+  readonly isIdle?: () => boolean;
 }
 
 /** Shortest time from the beginning of a round to that of the next. */
@@ -31,6 +33,11 @@ export class ClientRounds<Client> {
     this.#goOnIn(INTERVAL_MS);
   }
 
+  /** Begins the rounds again, if `isIdle` has ended them. */
+  resume(): void {
+    if (this.#timer === undefined) this.#goOnIn(INTERVAL_MS);
+  }
+
   stop(): void {
     this.#isStopped = true;
     clearTimeout(this.#timer);
@@ -40,6 +47,10 @@ export class ClientRounds<Client> {
     const { clients, monotonicNow } = this.#options;
     const beganMs = monotonicNow();
     if (this.#round === undefined) {
+      if (this.#options.isIdle?.() === true) {
+        this.#timer = undefined;
+        return;
+      }
       this.#round = clients[Symbol.iterator]();
       this.#nextRoundMs = beganMs + INTERVAL_MS;
     }

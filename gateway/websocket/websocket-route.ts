@@ -91,6 +91,7 @@ export class WebSocketClients {
       clients: this.#clients,
       visit: (client, nowMs) => this.#visit(client, nowMs),
       write: () => this.#clients.turnEnd.comeNow(),
+      isIdle: () => this.count === 0,
       monotonicNow: services.monotonicNow,
     });
   }
@@ -123,6 +124,7 @@ export class WebSocketClients {
         heartbeatDueMs: monotonicNow() + limits.heartbeatIntervalMs,
       };
     });
+    this.#rounds.resume();
     const { session } = client;
     request.raw.socket.on("drain", () => session.flush(monotonicNow()));
     webSocket.on("message", (data, isBinary) => session.onMessage(data as Buffer, isBinary));
