@@ -53,6 +53,7 @@ export class EventRing {
   private goneStep = STEP_MAX;
   private lastPosition = 0;
   private lastStep = STEP_MAX;
+  private readonly waiting = new Set<() => void>();
 
   constructor(bytesMax: number) {
     this.chunksMax = Math.max(2, Math.floor(bytesMax / CHUNK_BYTES));
@@ -69,6 +70,20 @@ export class EventRing {
     this.chunks.length = 0;
     this.gonePosition = this.lastPosition = position;
     this.goneStep = this.lastStep = STEP_MAX;
+    this.notify();
+  }
+
+  /** Calls back once, within the next `append` or `startAfter`. @returns a function that cancels the call */
+  onceChanged(listener: () => void): () => void {
+    this.waiting.add(listener);
+    return () => void this.waiting.delete(listener);
+  }
+
+  private notify(): void {
+    if (this.waiting.size === 0) return;
+    const listeners = [...this.waiting];
+    this.waiting.clear();
+    for (const listener of listeners) listener();
   }
 
   /**
@@ -104,6 +119,7 @@ export class EventRing {
     }
     this.lastPosition = throughPosition;
     this.lastStep = STEP_MAX;
+    this.notify();
   }
 
   /** @returns a cursor to the first event after `eventCursor`; `undefined` when events between are gone */

@@ -28,6 +28,11 @@ export class HistoryFeed {
     return this.ring.end.position;
   }
 
+  /** Calls back once, within the node's turn, when there may be more events. @returns a function that cancels the call */
+  onceChanged(listener: () => void): () => void {
+    return this.ring.onceChanged(listener);
+  }
+
   /** Continues behind a cursor. @returns false when events behind it are gone */
   beginAfter(eventCursor: EventCursor): boolean {
     this.cursor = this.ring.cursorAfter(eventCursor);

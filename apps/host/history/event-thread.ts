@@ -7,7 +7,7 @@ import type { Logger } from "@lockstep/cluster/node/ports";
 import { startGuarded } from "./exit-guard.ts";
 import type { FromTaker, StartData, TakerThreadData, ToTaker } from "./thread-messages.ts";
 
-/** Interval at which new events are looked for. */
+/** Interval at which new events are looked for, until the thread has them all. */
 const LOOK_INTERVAL_MS = 10;
 const RESTART_MS = 5_000;
 
@@ -31,7 +31,8 @@ export interface EventThreadOptions {
  * its saved progress.
  */
 export class EventThread<To, From extends { readonly kind: string }> {
-  private readonly lookTimer: NodeJS.Timeout;
+  /** Ends the polling, or the wait for the next batch. */
+  private stopLooking: () => void = () => {};
   /** Undefined until `start` or the first message. */
   private thread: Worker | undefined;
   /** Settled when the thread has ended. */
@@ -54,7 +55,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
     private readonly options: EventThreadOptions,
     private readonly onWord: (word: Exclude<From, FromTaker>) => void,
   ) {
-    this.lookTimer = setInterval(() => this.look(), LOOK_INTERVAL_MS).unref();
+    this.startLooking();
   }
 
   /**
@@ -77,7 +78,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
 
   async stop(): Promise<void> {
     this.isStopping = true;
-    clearInterval(this.lookTimer);
+    this.stopLooking();
     this.hurry(Infinity); // After a restart, the node does not have these events in memory.
     this.tell({ kind: "stop" });
     await this.threadEnded;
@@ -116,21 +117,29 @@ export class EventThread<To, From extends { readonly kind: string }> {
         this.memory = word.memory;
       }
       this.isHungry = true;
-      return this.feed();
+      this.feed();
+      return;
     }
     this.onWord(word as Exclude<From, FromTaker>);
   }
 
-  private look(): void {
-    this.end[0] = this.options.feed.position;
-    this.feed();
+  private startLooking(): void {
+    const timer = setInterval(() => this.look(), LOOK_INTERVAL_MS).unref();
+    this.stopLooking = () => clearInterval(timer);
   }
 
-  private feed(): void {
-    if (!this.isHungry || !this.isDue()) return;
+  private look(): void {
+    this.end[0] = this.options.feed.position;
+    if (this.feed() !== "nothing") return;
+    this.stopLooking();
+    this.stopLooking = this.options.feed.onceChanged(() => this.startLooking());
+  }
+
+  private feed(): "fed" | "later" | "nothing" {
+    if (!this.isHungry || !this.isDue()) return "later";
     const { feed } = this.options;
     const stretch = feed.next(this.memory);
-    if (stretch === "nothing") return;
+    if (stretch === "nothing") return "nothing";
     const end = stretch === "gone" ? undefined : stretch.through;
     this.hasMore = end === undefined;
     if (end !== undefined) this.reachedPosition = end.position;
@@ -139,6 +148,7 @@ export class EventThread<To, From extends { readonly kind: string }> {
     this.givenMs = performance.now();
     if (stretch === "gone") this.tell({ kind: "missed", throughPosition: feed.position });
     else this.tell({ kind: "events", stretch }, [stretch.records.buffer as ArrayBuffer]);
+    return "fed";
   }
 
   private get isAwaited(): boolean {

@@ -23,9 +23,12 @@ export function watchFilledFields(
   const path = join(directory, FILLED_FILE);
   let note = readFilled(path) ?? { position: 0, services: {} };
   let scanned: StateMachine | undefined;
+  let scannedPosition = 0;
 
   const update = (isLast: boolean): void => {
     const machine = machineNow();
+    if (!isLast && machine === scanned && machine.appliedPosition === scannedPosition) return;
+    scannedPosition = machine.appliedPosition;
     const filled = filledOf(machine.services.inOrder, isLast || machine !== scanned);
     scanned = machine;
     const isComplete = isLast && machine.appliedPosition >= note.position && machine.halt === undefined;
