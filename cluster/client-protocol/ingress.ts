@@ -151,6 +151,11 @@ export class Ingress implements Acceptor {
     for (const client of this.clients) this.updateReading(client);
   }
 
+  /** True while runs wait for `releaseHeld`. */
+  get isHolding(): boolean {
+    return this.held.size > 0;
+  }
+
   /** Handles the runs that had to wait, in their order. Called once per turn. */
   releaseHeld(): void {
     if (this.held.size === 0) return;

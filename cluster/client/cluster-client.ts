@@ -18,6 +18,7 @@ import { COMMAND_HEADER_BYTES, IDEMPOTENCY_BYTES, MESSAGE_HEADER_BYTES } from ".
 import { frames } from "../client-protocol/frame-codec.ts";
 import { FrameType } from "../client-protocol/frame.ts";
 import { limits } from "../limits.ts";
+import { RestingTimer } from "../resting-timer.ts";
 import type { AdminReply, AdminRequest } from "./admin-messages.ts";
 import { ChunkPool } from "../transport/outbox.ts";
 import type { Dialer } from "../transport/connection.ts";
@@ -27,6 +28,8 @@ import type { OutboundRun, RunListener } from "./outbound-run.ts";
 import { ReadChannel } from "./read-channel.ts";
 
 const TICK_MS = 20;
+/** Enough for keep-alives, and well below what a link takes for a stall of this process. */
+const RESTING_TICK_MS = 100;
 const STATUS_MS = 500;
 const STOPPED = "the client was stopped";
 
@@ -106,7 +109,7 @@ interface SentRequest extends PendingRequest {
 export class ClusterClient implements ClusterPort {
   private readonly commands: CommandChannel;
   private readonly reads: ReadChannel;
-  private readonly stopTicking: () => void;
+  private readonly timer: RestingTimer;
   private readonly requests = new Map<number, SentRequest>();
   /** Refused requests. Their listeners are called at the end of the turn, never from within the call. */
   private readonly refused: Refusal[] = [];
@@ -150,7 +153,13 @@ export class ClusterClient implements ClusterPort {
         this.askStatus();
       },
     });
-    this.stopTicking = world.every(TICK_MS, () => this.tick());
+    this.timer = new RestingTimer({
+      scheduler: world,
+      intervalMs: TICK_MS,
+      restingIntervalMs: RESTING_TICK_MS,
+      run: () => this.tick(),
+    });
+    this.timer.start();
     this.tick();
   }
 
@@ -244,6 +253,7 @@ export class ClusterClient implements ClusterPort {
       });
     }
     if (this.isStopped) throw new NoAnswerError(STOPPED);
+    this.timer.keepAwake();
     return new Promise((resolve, reject) => {
       this.sendRequest(link, request, { resolve, reject, deadlineMs });
     });
@@ -252,7 +262,7 @@ export class ClusterClient implements ClusterPort {
   /** Closes the connections; every waiting request ends with an outcome. */
   stop(): void {
     this.isStopped = true;
-    this.stopTicking();
+    this.timer.stop();
     this.commands.stop();
     this.reads.stop();
     for (const request of this.requests.values()) request.reject(new NoAnswerError(STOPPED));
@@ -265,6 +275,7 @@ export class ClusterClient implements ClusterPort {
     for (const { link, holdsUpNode } of this.requests.values()) if (holdsUpNode) link.excuseSilence();
     this.commands.tick();
     this.reads.tick();
+    if (!this.isIdle) this.timer.keepAwake();
     const nowMs = world.nowMs();
     if (statusSource === undefined && nowMs - this.statusAskedMs > STATUS_MS) this.askStatus();
     for (const [requestId, request] of this.requests) {
@@ -274,9 +285,17 @@ export class ClusterClient implements ClusterPort {
     }
   }
 
+  /** True if there is no deadline to watch, and no connection to make. */
+  private get isIdle(): boolean {
+    const { commands, reads, requests } = this;
+    const isWaiting = commands.unanswered > 0 || reads.isWaiting || requests.size > 0;
+    return !isWaiting && commands.link.isReady && reads.link.isReady;
+  }
+
   private requestFlush(): void {
     if (this.isFlushDue) return;
     this.isFlushDue = true;
+    this.timer.keepAwake();
     this.options.world.atEndOfTurn(() => {
       this.isFlushDue = false;
       if (!this.isStopped) {

@@ -74,6 +74,10 @@ export class ReadChannel {
     });
   }
 
+  get isWaiting(): boolean {
+    return this.queries.size > 0;
+  }
+
   query(
     caller: Caller,
     message: Uint8Array,

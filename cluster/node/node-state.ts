@@ -73,8 +73,11 @@ export class NodeState {
 
   /** Cluster time as far as this node knows it; it advances while no command comes. */
   get clusterTimeUs(): number {
-    const { time } = this.parts;
-    return this.isLeader ? time.lastUs : time.followedUs;
+    const { time, clock } = this.parts;
+    const monotonicUs = clock.monotonicUs(); // The last turn of a resting node is several ticks old.
+    if (this.isLeader) return time.peek(monotonicUs);
+    time.follow(monotonicUs);
+    return time.followedUs;
   }
 
   /** Clock of this machine minus the median of the voters' clocks; `undefined` until those of a majority are known. */

@@ -5,16 +5,22 @@ import { memberOf } from "../members/member-id.ts";
 import { EntryKind } from "../raft/storage.ts";
 import { type Message, MessageType } from "../raft/message.ts";
 import type { ApplyTask } from "../raft/raft.ts";
+import { RestingTimer } from "../resting-timer.ts";
 import { describeSnapshot } from "../snapshots/transfer/snapshot-offer.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 import { Skips } from "../state-machine/tables/skips.ts";
 import type { StateMachine } from "../state-machine/state-machine.ts";
 import type { ApplyMark } from "./watches/apply-mark.ts";
+import { IdleWatch, RESTING_TICK_MS } from "./watches/idle-watch.ts";
 import { mayReturnToBuildWithoutTail } from "./tail-activation.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { joinParts, type NodeParts } from "./node-parts.ts";
 
 export const TICK_MS = 10;
+/** A heartbeat interval, and the part of a tick that the last turn did not count. */
+const HEARTBEAT_OVERDUE_MS = RESTING_TICK_MS + TICK_MS;
+/** Longest time between two turns of a resting node that does not stall. */
+const RESTED_TICKS_MAX = (HEARTBEAT_OVERDUE_MS + RESTING_TICK_MS) / TICK_MS;
 /** Batches kept in memory for a follower that is a little behind; further back, the log is read. */
 const KEPT_FOR_FOLLOWERS = 256;
 
@@ -41,7 +47,8 @@ export class Node {
   /** Set by the process that keeps one. */
   applyMark: ApplyMark | undefined;
   private readonly applyTasks: ApplyTask[] = [];
-  private stopTicking: (() => void) | undefined;
+  private readonly timer: RestingTimer;
+  private readonly idle: IdleWatch;
   /** Snapshot that the core is about to install, and the state from it. */
   private incoming: IncomingState | undefined;
   private isClockOff = false;
@@ -60,15 +67,22 @@ export class Node {
       until: (isDone, waitMsMax, goOn) => this.until(isDone, waitMsMax, goOn),
     });
     Object.assign(this, parts);
+    this.idle = new IdleWatch(parts);
+    this.timer = new RestingTimer({
+      scheduler: options.scheduler,
+      intervalMs: TICK_MS,
+      restingIntervalMs: RESTING_TICK_MS,
+      run: () => {
+        if (this.needsTimedTurn) this.wake();
+      },
+    });
   }
 
   /** Starts the loop: ticks, elects itself when it is alone, and serves the clients that `ingress` accepts. */
   start(): void {
     this.lookAtClock();
     this.applier.start();
-    this.stopTicking = this.options.scheduler.every(TICK_MS, () => {
-      if (!this.steady.isSteady || this.isTickDue) this.wake(); // Under a steady load, a batch has brought the tick.
-    });
+    this.timer.start();
     this.members.follow();
     if (this.isAlone) this.raft.campaign();
     this.wake();
@@ -133,6 +147,8 @@ export class Node {
 
   /** Moves commands through all stages, from top to bottom. `ingress` checked the clients' bytes when they arrived. */
   private turn(): void {
+    if (this.timer.isResting) this.catchUpTicks();
+
     // 0. Handle events since the last turn: completed writes, messages of peers, then the clock, at most one tick.
     this.writer.deliver(this.deliver);
     this.inbox.receive();
@@ -168,6 +184,7 @@ export class Node {
 
     const isBehind = this.applier.isBehind || this.queries.isBehind;
     if (this.raft.hasReady || isBehind || this.consistency.isBusy) this.wake();
+    if (!this.idle.look()) this.timer.keepAwake();
   }
 
   /** Transfers leadership, refuses new requests, answers sequenced ones, and closes the connections. */
@@ -196,7 +213,7 @@ export class Node {
   /** Stops at once, as a killed process would. */
   halt(): void {
     this.isStopped = true;
-    this.stopTicking?.();
+    this.timer.stop();
     this.links?.stop();
     this.effects.stop();
   }
@@ -205,6 +222,7 @@ export class Node {
   private until(isDone: () => boolean, waitMsMax: number, goOn: () => void): void {
     const giveUpMs = this.nodeState.nowMs + waitMsMax;
     const stopWaiting = this.options.scheduler.every(TICK_MS, () => {
+      this.timer.keepAwake();
       if (!isDone() && this.nodeState.nowMs <= giveUpMs) return;
       stopWaiting();
       goOn();
@@ -218,23 +236,45 @@ export class Node {
     return this.builder.isEmpty && this.writer.isIdle && isApplied;
   }
 
+  /** False if other events bring the ticks: batches under a steady load, and heartbeats on a resting follower. */
+  private get needsTimedTurn(): boolean {
+    if (!this.timer.isResting || this.raft.isLeader) return !this.steady.isSteady || this.isTickDue;
+    return this.options.clock.monotonicUs() / 1_000 - this.lastTickMs >= HEARTBEAT_OVERDUE_MS;
+  }
+
   private get isTickDue(): boolean {
     return this.options.clock.monotonicUs() / 1_000 - this.lastTickMs >= TICK_MS;
   }
 
   /** Reads the clock, and ticks at most once per poll: a stall of this process must not count as a leader's silence. */
   private lookAtClock(): void {
-    const { clock } = this.options;
-    const monotonicUs = clock.monotonicUs();
+    const monotonicUs = this.options.clock.monotonicUs();
     this.nodeState.nowMs = monotonicUs / 1_000;
     if (this.nodeState.nowMs - this.lastTickMs < TICK_MS) return;
     this.lastTickMs = this.nodeState.nowMs;
-    this.time.observeWall(this.nodeId, clock.wallUs(), monotonicUs);
+    this.tick(monotonicUs, 1);
+  }
+
+  /**
+   * Gives Raft the ticks that passed during a rest, so that its time-outs keep their length. That time lies before the
+   * waiting messages, so it must be counted first. A stall counts as the longest rest, too little to start an election.
+   */
+  private catchUpTicks(): void {
+    const monotonicUs = this.options.clock.monotonicUs();
+    this.nodeState.nowMs = monotonicUs / 1_000;
+    const ticks = Math.floor((this.nodeState.nowMs - this.lastTickMs) / TICK_MS);
+    if (ticks <= 0) return;
+    this.lastTickMs += ticks * TICK_MS;
+    this.tick(monotonicUs, Math.min(ticks, RESTED_TICKS_MAX));
+  }
+
+  private tick(monotonicUs: number, raftTicks: number): void {
+    this.time.observeWall(this.nodeId, this.options.clock.wallUs(), monotonicUs);
     this.time.follow(monotonicUs);
     this.nodeState.compareSettings();
     this.raft.isBarredFromLead = this.nodeState.isUnfitToLead || this.nodeState.shortage !== undefined;
     this.steady.tick();
-    this.raft.tick();
+    for (let count = 0; count < raftTicks; count++) this.raft.tick();
     this.majority.look(this.raft.leader !== 0, this.nodeState.nowMs);
     this.watchWallClock();
     if (!mayReturnToBuildWithoutTail(this.applier.machine.services)) void this.log.useTail?.();

@@ -12,8 +12,10 @@ export interface Clock {
 export interface Scheduler {
   /** Runs a function once, after everything that this turn of the event loop brought. */
   atEndOfTurn(run: () => void): void;
-  /** @returns a function that stops the calls */
+  /** The first call may come early, to share a wake-up with other timers. @returns a function that stops the calls */
   every(intervalMs: number, run: () => void): () => void;
+  /** Idle time after which a `RestingTimer` slows down; simulations vary it. */
+  readonly restAfterMs?: number | undefined;
 }
 
 /** Sends messages to the other members; they may be lost, doubled and reordered, but not changed. */

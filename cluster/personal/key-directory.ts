@@ -35,6 +35,10 @@ export class KeyDirectory {
     }
   }
 
+  get hasUnread(): boolean {
+    return this.readCount < this.table.count;
+  }
+
   forgetErased(): void {
     for (const [text, number] of this.numbers) if (this.table.isDestroyed(number)) this.numbers.delete(text);
   }

@@ -80,6 +80,11 @@ export class KeyringKeeper {
     return this.parts.table().keyringId !== 0 && this.keys === undefined;
   }
 
+  /** True while `work` has keys to fetch or to read. */
+  get isBusy(): boolean {
+    return this.parts.table().keyringId !== 0 && (this.keys?.hasUnread ?? true);
+  }
+
   /** Reason to refuse a request that needs the keyring; undefined while it may wait. */
   get failure(): string | undefined {
     const { nodeId, nowMs, table } = this.parts;

@@ -24,6 +24,8 @@ const SETUP_US = 600 * SECOND;
 const LOOK_US = 10 * MS;
 const COMPARE_STATES_US = 10 * SECOND;
 const ASK_RATE = 0.3;
+/** Simulated clients seldom pause for long: with every other seed, nodes rest between commands, so that faults meet them at rest. */
+const EARLY_REST_MS = 30;
 
 export interface ClusterSimulationOptions {
   readonly workload: Workload;
@@ -32,6 +34,8 @@ export interface ClusterSimulationOptions {
   /** Drawn from the seed unless given. */
   readonly nodes?: number;
   readonly mutant?: NodeMutant;
+  /** Idle time after which timers slow down. Chosen by the seed unless given. */
+  readonly restAfterMs?: number;
   /** Conditions that replace those drawn from the seed. */
   readonly conditions?: Partial<ClusterFaults>;
   /** Actions that replace the drawn trouble. */
@@ -76,7 +80,10 @@ class ClusterSimulation {
     private readonly seed: number,
     private readonly options: ClusterSimulationOptions,
   ) {
-    this.cluster = new SimulatedCluster(seed, options);
+    this.cluster = new SimulatedCluster(seed, {
+      ...(seed % 2 === 0 && { restAfterMs: EARLY_REST_MS }),
+      ...options,
+    });
   }
 
   run(): ClusterSimulationResult {

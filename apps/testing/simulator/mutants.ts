@@ -7,7 +7,8 @@ import { WORKLOADS } from "./workloads/workloads.ts";
 import { brokenWorkload, SERVICE_MUTANTS } from "./faults/service-mutants.ts";
 
 const SEEDS_MAX = 200;
-const SECONDS = 20;
+/** No timer rests: some bugs show in very few seeds, and each change to the rules of resting would lose those. */
+const RUN = { seconds: 20, restAfterMs: Infinity } as const;
 
 type Variety = Required<Pick<NodeMutant, "conditions" | "snapshots">>;
 const USUAL: Variety = { conditions: {}, snapshots: {} };
@@ -29,7 +30,7 @@ export async function runMutants(service: string, say: (line: string) => void): 
   const unbroken = (seed: number, name: string, variety: Variety = USUAL): InvariantViolation | undefined => {
     const key = JSON.stringify([seed, name, variety]);
     if (!unbrokenRuns.has(key)) {
-      const options = { ...variety, workload: WORKLOADS[name]!(), seconds: SECONDS };
+      const options = { ...variety, workload: WORKLOADS[name]!(), ...RUN };
       unbrokenRuns.set(key, simulateCluster(seed, options).violation);
     }
     return unbrokenRuns.get(key);
@@ -44,7 +45,7 @@ export async function runMutants(service: string, say: (line: string) => void): 
     const { conditions = {}, snapshots = {} } = mutant;
     const trial: Trial = (seed, isBroken) => {
       if (!isBroken) return unbroken(seed, name, { conditions, snapshots });
-      const options = { workload: WORKLOADS[name]!(), seconds: SECONDS, conditions, snapshots, mutant };
+      const options = { workload: WORKLOADS[name]!(), ...RUN, conditions, snapshots, mutant };
       return simulateCluster(seed, options).violation;
     };
     trials.set(`a node that ${mutant.name}`, { trial, foundBy: mutant.foundBy });
@@ -52,7 +53,7 @@ export async function runMutants(service: string, say: (line: string) => void): 
   for (const mutant of SERVICE_MUTANTS) {
     const trial: Trial = (seed, isBroken) => {
       if (!isBroken) return unbroken(seed, mutant.service);
-      return simulateCluster(seed, { workload: brokenWorkload(mutant), seconds: SECONDS }).violation;
+      return simulateCluster(seed, { workload: brokenWorkload(mutant), ...RUN }).violation;
     };
     trials.set(`a ${mutant.service} service that ${mutant.name}`, { trial, foundBy: mutant.foundBy });
   }

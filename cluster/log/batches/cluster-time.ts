@@ -111,6 +111,12 @@ export class ClusterTime {
     if (median !== undefined) this.observeStamp(Math.floor(monotonicUs + median));
   }
 
+  /** Returns the least that `advance` can return now, without giving it out. Leader only. */
+  peek(monotonicUs: number): number {
+    const elapsed = Math.max(0, monotonicUs - this.monotonicUs);
+    return this.stampUs + Math.floor(elapsed - elapsed / SLEW_DIVISOR);
+  }
+
   /** Returns the present time in whole microseconds, never less than any before. Leader only. */
   advance(monotonicUs: number): number {
     const elapsed = monotonicUs - this.monotonicUs;

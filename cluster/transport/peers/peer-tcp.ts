@@ -9,6 +9,8 @@ import {
   type Scheduler,
   SILENT_LOGGER,
 } from "../../node/ports.ts";
+import { processScheduler } from "../../node/process-ports.ts";
+import { RestingTimer } from "../../resting-timer.ts";
 import type { Message } from "../../raft/message.ts";
 import type { TransferMessage } from "../../snapshots/transfer/transfer-messages.ts";
 import { differingContracts } from "../../members/contract-editions.ts";
@@ -39,6 +41,9 @@ import { PeerOutlet, type PeerOutletHost } from "./peer-outlet.ts";
 import { PEER_TICK_MS } from "./peer-stream.ts";
 import { type PeerPort, type PeerSocket, type PeerWire, type ReadInto, TcpPeerWire } from "./peer-wire.ts";
 import { parseAddress } from "../tcp.ts";
+
+/** Ticks that are counted at once while all peers are connected: only time-outs of half a second or more run then. */
+const TICKS_PER_REST = 4;
 
 /** Most connections without a greeting; further ones are cut at once. */
 const STRANGERS_MAX = 64;
@@ -135,7 +140,7 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
   /** Accepted connections that are not gone. */
   private readonly outlets = new Set<PeerOutlet>();
   private readonly waiting: PeerOutlet[] = [];
-  private stopTicking: (() => void) | undefined;
+  private timer: RestingTimer | undefined;
   private lastStranger = "";
   private isFlushDue = false;
   private isClosed = false;
@@ -177,7 +182,16 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
   /** Dials the others, for a node whose port is open. */
   begin(): void {
     const { scheduler = processScheduler } = this.options;
-    this.stopTicking = scheduler.every(PEER_TICK_MS, () => this.tick());
+    const timer: RestingTimer = new RestingTimer({
+      scheduler,
+      intervalMs: PEER_TICK_MS,
+      restingIntervalMs: TICKS_PER_REST * PEER_TICK_MS,
+      run: () => {
+        for (let left = timer.isResting ? TICKS_PER_REST : 1; left > 0; left--) this.tick();
+      },
+    });
+    this.timer = timer;
+    timer.start();
     for (const { inlet } of this.peers.values()) inlet.tick();
   }
 
@@ -304,7 +318,7 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
   async close(): Promise<void> {
     this.flush();
     this.isClosed = true;
-    this.stopTicking?.();
+    this.timer?.stop();
     this.certificates?.close();
     for (const peer of this.peers.values()) peer.inlet.stop();
     await this.port.close();
@@ -342,6 +356,7 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
   onInletClosed(inlet: PeerInlet, wasOpen: boolean, reason: string, refusal: string | undefined): void {
     const { nodeId, address } = inlet;
     const trouble = refusal ?? reason;
+    this.timer?.keepAwake();
     const peer = this.peers.get(nodeId);
     if (peer !== undefined && trouble !== peer.lastTrouble) {
       peer.lastTrouble = trouble;
@@ -417,6 +432,7 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
 
   private newPeer(nodeId: number, addresses: readonly string[]): Peer {
     for (const address of addresses) parseAddress(address);
+    this.timer?.keepAwake();
     const { clusterId, nodeId: ownId } = this.options;
     const messages = new PeerMessageReader({ clusterId, nodeId: ownId, memory: this.memory });
     return {
@@ -453,7 +469,10 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
   }
 
   private tick(): void {
-    for (const { inlet } of this.peers.values()) inlet.tick();
+    for (const { inlet } of this.peers.values()) {
+      inlet.tick();
+      if (!inlet.isOpen) this.timer?.keepAwake();
+    }
     for (const outlet of this.outlets) {
       outlet.tick();
       if (outlet.isDestroyed) this.outlets.delete(outlet);
@@ -479,10 +498,3 @@ export class TcpPeers implements PeerTransport, PeerInletHost, PeerOutletHost, P
 function isEqualList(some: readonly ContractFingerprint[], others: readonly ContractFingerprint[]): boolean {
   return some.length === others.length && differingContracts(some, others).length === 0;
 }
-
-const processScheduler: Pick<Scheduler, "every"> = {
-  every: (intervalMs, run) => {
-    const timer = setInterval(run, intervalMs);
-    return () => clearInterval(timer);
-  },
-};

@@ -450,6 +450,7 @@ export class SimulatedCluster implements TroubledCluster {
     return new SimulatedProcess({
       events: this.events,
       random,
+      restAfterMs: this.options.restAfterMs,
       turnUs,
       driftPpm: random.between(-driftPpmMax, driftPpmMax),
       wallOffsetUs: random.between(-50, 50) * MS,

@@ -24,6 +24,7 @@ interface ProcessOptions {
   /** Drift of its clocks, in millionths. */
   readonly driftPpm: number;
   readonly wallOffsetUs: number;
+  readonly restAfterMs?: number | undefined;
   /** Called after every turn. */
   readonly onTurn: () => void;
   readonly onDeath: () => void;
@@ -50,6 +51,10 @@ export class SimulatedProcess implements Clock, Scheduler, ClientWorld {
     this.rate = 1 + options.driftPpm / 1_000_000;
     this.bornUs = options.events.now;
     this.wallOffsetUs = options.wallOffsetUs;
+  }
+
+  get restAfterMs(): number | undefined {
+    return this.options.restAfterMs;
   }
 
   monotonicUs(): number {
