@@ -44,7 +44,7 @@ export const FRAMEWORK_MUTANTS: readonly SystemMutant[] = [
   {
     name: "a gateway that sends events while the subscriber's key is in doubt",
     scenario: "secrets",
-    foundBy: 9,
+    foundBy: 46,
     invariant: "a principal receives only what it may ask for",
     edits: [{ module: "/access/key-watches.js", from: "this.#confirmedCount < this.newsCount", to: "false" }],
   },
