@@ -8,6 +8,7 @@ import { findById } from "@lockstep/gateway/client/units/names";
 import { andThen } from "@lockstep/gateway/requests/awaitable";
 import type { RejectedRequest } from "@lockstep/gateway/requests/rejection-texts";
 import { Market, type MarketTerms } from "../client/market.ts";
+import { marketsOf } from "../client/market-lists.ts";
 import type { Markets } from "../client/markets.ts";
 import type { exchange, exchangeHistory } from "../client/trading-api.ts";
 import { ReferenceData } from "./reference-data.ts";
@@ -86,20 +87,15 @@ class MarketList implements UnitList<Market> {
 
 /** Writes a term of a rejection in the units of the market that the request, or its order, is about. */
 function wording(term: string, rejected: RejectedRequest): string | undefined {
-  const { entry, fields, value, lookUp, lookUpOwn } = rejected;
+  const { entry, value } = rejected;
   if (entry.service !== "exchange") return undefined;
   if (term === "ruleName") return Object.keys(ruleFields)[value];
   if (term === "phaseName") return phaseName(value);
   if (!TERMS.includes(term)) return undefined;
-  const { accountId, orderId, clientOrderId } = fields;
-  const order = (
-    entry.name === "amend-order" ? lookUpOwn("exchange.order", { accountId, orderId, clientOrderId }) : fields
-  ) as Partial<exchange.PlaceOrder> | undefined;
-  if (order?.marketId === undefined) return undefined;
-  const terms = lookUp<MarketTerms>("exchange.market", { marketId: Number(order.marketId) });
-  const [base, quote] = [assetOf(rejected, terms?.baseAssetId), assetOf(rejected, terms?.quoteAssetId)];
-  if (terms === undefined || base === undefined || quote === undefined) return undefined;
-  const market = new Market(terms, base, quote);
+  if (last?.rejected !== rejected) last = subjectOf(rejected);
+  if (last === undefined) return undefined;
+  const { order, market } = last;
+  const { base, quote } = market;
   switch (term) {
     case "market":
       return market.symbol;
@@ -114,6 +110,29 @@ function wording(term: string, rejected: RejectedRequest): string | undefined {
     default:
       return entry.name === "place-order" ? costOf(order, market) : undefined;
   }
+}
+
+/** Order and market that a rejection is about. */
+interface Subject {
+  readonly rejected: RejectedRequest;
+  readonly order: Partial<exchange.PlaceOrder>;
+  readonly market: Market;
+}
+
+/** The terms of one sentence are written in a row, and share their look-ups. */
+let last: Subject | undefined;
+
+function subjectOf(rejected: RejectedRequest): Subject | undefined {
+  const { entry, fields, lookUp, lookUpOwn } = rejected;
+  const { accountId, orderId, clientOrderId } = fields;
+  const order = (
+    entry.name === "amend-order" ? lookUpOwn("exchange.order", { accountId, orderId, clientOrderId }) : fields
+  ) as Partial<exchange.PlaceOrder> | undefined;
+  if (order?.marketId === undefined) return undefined;
+  const terms = lookUp<MarketTerms>("exchange.market", { marketId: Number(order.marketId) });
+  const [base, quote] = [assetOf(rejected, terms?.baseAssetId), assetOf(rejected, terms?.quoteAssetId)];
+  if (terms === undefined || base === undefined || quote === undefined) return undefined;
+  return { rejected, order, market: marketsOf([terms], [base, quote])[0] };
 }
 
 const TERMS: readonly string[] = ["market", "price", "quantity", "notional", "amount", "cost"];

@@ -42,25 +42,49 @@ const CHOICE = /\[([^[\]{]*\{\w[^[\]]*)\]/g;
 
 /** Fills in a rejection's sentence. Of `[one|other]` it takes the first whose placeholders are all known, or none. */
 export function rejectionSentence(doc: string, value?: number, terms: Terms = () => undefined): string {
-  if (isDescription(doc)) return describe(doc, value);
-  const fill = (text: string): string | undefined => {
+  if (!writers.has(doc)) writers.set(doc, sentenceWriter(doc));
+  return writers.get(doc)!(value, terms);
+}
+
+/** Parsed sentences. They come from contracts, so their number is bounded. */
+const writers = new Map<string, SentenceWriter>();
+
+type SentenceWriter = (value: number | undefined, terms: Terms) => string;
+
+/** Writes a part of a sentence; undefined if one of its placeholders is unknown. */
+type PartWriter = (value: number | undefined, terms: Terms) => string | undefined;
+
+function sentenceWriter(doc: string): SentenceWriter {
+  if (isDescription(doc)) return (value) => describe(doc, value);
+  const parts = doc
+    .split(CHOICE)
+    .map((text, at) =>
+      at % 2 === 0 ? [partWriter(text, "(not given)")] : text.split("|").map((each) => partWriter(each)),
+    );
+  return (value, terms) => {
+    let sentence = "";
+    for (const choices of parts) {
+      sentence +=
+        choices.reduce<string | undefined>((found, write) => found ?? write(value, terms), undefined) ?? "";
+    }
+    return finished(sentence);
+  };
+}
+
+function partWriter(text: string, whenUnknown?: string): PartWriter {
+  const pieces = text.split(PLACEHOLDER); // Text, then name, format and the following text of each placeholder.
+  return (value, terms) => {
+    let filled = pieces[0];
     let isKnown = true;
-    const filled = text.replace(PLACEHOLDER, (_, name: string, format?: string) => {
-      const word = name === "value" ? valueText(value, format, terms) : terms(name);
+    // It asks for every term, so that their reference data is loaded side by side.
+    for (let at = 1; at < pieces.length; at += 3) {
+      const word =
+        (pieces[at] === "value" ? valueText(value, pieces[at + 1], terms) : terms(pieces[at])) ?? whenUnknown;
       isKnown &&= word !== undefined;
-      return word ?? "";
-    });
+      filled += `${word}${pieces[at + 2]}`;
+    }
     return isKnown ? filled : undefined;
   };
-  // One pass, because a name that was filled in may have braces of its own.
-  const parts = new RegExp(`${CHOICE.source}|${PLACEHOLDER.source}`, "g");
-  const choose = (choice: string): string =>
-    choice.split("|").reduce<string | undefined>((found, each) => found ?? fill(each), undefined) ?? "";
-  return finished(
-    doc.replace(parts, (part, choice?: string) =>
-      choice === undefined ? (fill(part) ?? "(not given)") : choose(choice),
-    ),
-  );
 }
 
 /** @throws ContractError for a placeholder that no gateway can fill in */

@@ -8,8 +8,7 @@ import { encoders as exchangeEncoders } from "../exchange-messages.ts";
  * with those of the ordinary encoders.
  *
  * With those encoders and the core off, an order through the client library takes 17 % more CPU time (three rounds: 14 to
- * 20 %). To measure it, make "none" the default of `chosenCore` in both builds, since load tests pass no `LOCKSTEP_CORE`
- * to their nodes, and run `npm run loadtest -- against HEAD --loads client`.
+ * 20 %). To measure it, run `LOCKSTEP_CORE=none npm run loadtest -- against HEAD --loads client`.
  *
  * Block lengths and versions are those of the bytes that are written, whatever the contract has added since.
  */
