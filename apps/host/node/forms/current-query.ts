@@ -9,8 +9,9 @@ import { SharedLoads } from "./shared-loads.ts";
  * A public query about one id, whose reply reflects every command that was answered before the call.
  *
  * The leader has applied whatever it has answered, so its gateway reads the state directly, once per id and position. A
- * follower may lag by any amount: it sends a linearizable query, once per id and turn. Without a leader, the node's own
- * state has to do, and the request itself then waits or fails.
+ * follower may lag by any amount: it sends a linearizable query, once per id and turn.
+ *
+ * A leader that was replaced and does not know it yet may still read a removed id. The service then rejects that id.
  */
 export class CurrentQuery {
   readonly #cluster: GatewayCluster;
@@ -37,10 +38,10 @@ export class CurrentQuery {
   reply(id: number, wanted: Consistency): Awaitable<Fields | undefined> {
     const state = this.#cluster.leaderState?.();
     if (state !== undefined) return this.#read(state, id);
-    const { role, leaderId } = this.#cluster.port.status();
+    const { role } = this.#cluster.port.status();
     // A gateway process has no direct access, but its local queries reach its leading node.
     const isAtLeader = role === "leader" && this.#cluster.leaderState === undefined;
-    const consistency = isAtLeader || leaderId === 0 ? "local" : wanted;
+    const consistency = isAtLeader ? "local" : wanted;
     return this.#loads[consistency].get(id, () => this.#load(id, consistency));
   }
 
@@ -66,10 +67,9 @@ export class CurrentQuery {
       return (await this.#cluster.query(ANONYMOUS, this.#path, this.#fieldsOf(id), { consistency })).body;
     } catch (error) {
       if (error instanceof RejectedError) return undefined;
-      if (!(error instanceof Problem)) throw error;
-      if (error.code === "INVALID_MESSAGE") return undefined; // The active version lacks one of the fields.
-      if (consistency === "local") throw error;
-      return this.#load(id, "local");
+      // The active version lacks one of the fields.
+      if (error instanceof Problem && error.code === "INVALID_MESSAGE") return undefined;
+      throw error;
     }
   }
 }

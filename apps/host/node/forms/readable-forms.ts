@@ -10,6 +10,7 @@ import type {
   NamedKey,
   Translation,
 } from "@lockstep/gateway/http/field-forms";
+import { Problem } from "@lockstep/gateway/problem";
 import { andThen, type Awaitable } from "@lockstep/gateway/requests/awaitable";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import type { Wording } from "@lockstep/gateway/requests/rejection-texts";
@@ -99,7 +100,7 @@ class ReadableForms implements FieldForms {
     const { reader } = this.#codecOf(entry);
     reader.checkMembers(given);
     const lookup = new UnitLookup(this.#openUnits, this.#things, entry.service, caller, consistency);
-    return andThen(lookup.ofRequest(given, reader.references), (known) =>
+    const translation = andThen(lookup.ofRequest(given, reader.references), (known) =>
       andThen(reader.read(given, known, lookup), (fields): Translation => {
         // Another command may create the missing order, or give its client id to one in a market with other ticks.
         const isUnsure = lookup.hasMissed || (lookup.isByClientId && reader.hasOtherForms(given));
@@ -107,13 +108,16 @@ class ReadableForms implements FieldForms {
           fields,
           answer: (reply, isTable = false) => {
             const name = reply["reply"];
-            const written = this.#writerOf(entry, name)(reply, known.scopes, isTable);
+            const written = this.#writerOf(entry, name)(reply, lookup.scopesOfReply(reply, known), isTable);
             return name === undefined ? written : { reply: name, ...written };
           },
           dependsOn: isUnsure ? (command) => command !== entry : this.#changesNames,
         };
       }),
     );
+    return translation instanceof Promise && entry.kind === "command"
+      ? translation.catch(refuseCommand)
+      : translation;
   }
 
   async translate(entry: RequestEntry, given: Fields, caller: Caller): Promise<Translation> {
@@ -159,6 +163,12 @@ class ReadableForms implements FieldForms {
     }
     return writer;
   }
+}
+
+/** Words the failure of a look-up as that of the command, which was not sent. */
+function refuseCommand(error: unknown): never {
+  const isTransient = error instanceof Problem && (error.code === "NO_LEADER" || error.code === "OVERLOADED");
+  throw isTransient ? new Problem(error.code, `Nothing was applied. ${error.message}`) : error;
 }
 
 const OPTION_SCHEMA = {

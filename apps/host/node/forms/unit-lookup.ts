@@ -22,6 +22,8 @@ export interface KnownUnits {
   readonly refusal: RejectedError | undefined;
 }
 
+const NOTHING: Fields = {};
+
 export const isName = (value: unknown): value is string | number =>
   typeof value === "string" || typeof value === "number";
 
@@ -31,6 +33,7 @@ export class UnitLookup {
   hasMissed = false;
   /** True if one was named by the client's own id, which a later thing can take over. */
   isByClientId = false;
+  #thing: Fields = NOTHING;
 
   constructor(
     private readonly units: readonly OpenUnit[],
@@ -58,18 +61,28 @@ export class UnitLookup {
     return this.#find({ ...inherited, ...row });
   }
 
+  /** If the client's id has passed to another thing meanwhile, the reply gets no decimals rather than wrong ones. */
+  scopesOfReply(reply: Fields, { scopes }: KnownUnits): readonly Scope[] {
+    if (!this.isByClientId) return scopes;
+    const differs = (name: string): boolean =>
+      name.endsWith("Id") && name in this.#thing && reply[name] !== this.#thing[name];
+    return Object.keys(reply).some(differs)
+      ? scopes.map(({ list }) => ({ list, thing: list.usual }))
+      : scopes;
+  }
+
   #find(given: Fields): Awaitable<KnownUnits> {
     if (this.#namesUnits(given)) return this.#named(given, undefined);
     const firstRows = Object.values(given).flatMap((value) => (Array.isArray(value) ? [value[0]] : []));
     const fields = firstRows.length === 0 ? given : (Object.assign({}, ...firstRows, given) as Fields);
-    if (!this.things.haveUnits(this.service, fields)) return this.#named({}, undefined);
+    if (!this.things.haveUnits(this.service, fields)) return this.#named(NOTHING, undefined);
     this.isByClientId ||= this.things.haveClientId(this.service, fields);
     return this.things.unitIdsOf(this.service, fields, this.caller).then(
-      (ids = {}) => this.#named(ids, undefined),
+      (thing = NOTHING) => this.#named((this.#thing = thing), undefined),
       (error: unknown) => {
         if (!(error instanceof RejectedError)) throw error;
         this.hasMissed = true;
-        return this.#named({}, error);
+        return this.#named(NOTHING, error);
       },
     );
   }

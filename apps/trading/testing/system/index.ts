@@ -77,6 +77,12 @@ export const system: SystemSimulation = {
       ],
     },
     {
+      name: "a follower that trusts its own state for a symbol",
+      scenario: "listings",
+      invariant: "every node knows what was created",
+      edits: [{ module: "/forms/current-query.js", from: 'isAtLeader ? "local" : wanted', to: '"local"' }],
+    },
+    {
       name: "a follower that calls a new key unknown",
       scenario: "views",
       foundBy: 2,
