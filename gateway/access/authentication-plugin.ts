@@ -122,7 +122,9 @@ export const authenticationPlugin: FastifyPluginAsync<AuthenticationOptions> = s
         throw new Problem("SIGNATURE_MISMATCH", UNSIGNED_BODY);
       }
       const parts = { method, path, idempotencyKey: String(headers["idempotency-key"] ?? ""), body };
-      return authenticator.authenticate(headers, parts, request.routeOptions.config.isWrite === true);
+      const isSignedWrite =
+        headers[SIGNATURE_HEADER] !== undefined && request.routeOptions.config.isWrite === true;
+      return authenticator.authenticate(headers, parts, isSignedWrite);
     };
     app.decorate("authenticate", app.authenticateWith(checkHeaders));
     app.decorate("principalOf", async (request: FastifyRequest) => identify(request, checkHeaders));

@@ -239,7 +239,7 @@ export class Authenticator {
 
   #findDevelopment(given: string): Principal | undefined {
     for (const [key, principal] of this.#developmentPrincipals) {
-      if (equalInConstantTime(given, key)) return principal;
+      if (key === WELL_KNOWN_KEY ? given === key : equalInConstantTime(given, key)) return principal;
     }
     return undefined;
   }

@@ -1,4 +1,5 @@
 import type { FastifyPluginAsync, FastifyReply } from "fastify";
+import type { ClusterStatus } from "../cluster-port.ts";
 import { LOG_HEADER, logIdOf } from "../requests/log-id.ts";
 import { sharedPlugin } from "../shared-plugin.ts";
 
@@ -20,18 +21,33 @@ const STRICT_POLICY = "default-src 'none'; frame-ancestors 'none'";
  */
 export const answerHeaders: FastifyPluginAsync = sharedPlugin(async (app) => {
   const { port } = app.cluster;
+  // The replies of a batch leave in one call, during which the status cannot change.
+  let known: NodeHeaders | undefined;
+  const forget = (): void => (known = undefined);
   app.addHook("onSend", (_request, reply, _payload, done) => {
-    const status = port.status();
-    if (!reply.hasHeader(POSITION_HEADER)) reply.header(POSITION_HEADER, status.appliedPosition);
-    const logId = logIdOf(status);
-    if (logId !== undefined) reply.header(LOG_HEADER, logId);
-    reply.header(NODE_HEADER, status.nodeId);
-    reply.header(LEADER_HEADER, status.leaderId);
+    if (known === undefined) {
+      known = headersOf(port.status());
+      queueMicrotask(forget);
+    }
+    if (!reply.hasHeader(POSITION_HEADER)) reply.header(POSITION_HEADER, port.status().appliedPosition);
+    if (known.logId !== undefined) reply.header(LOG_HEADER, known.logId);
+    reply.header(NODE_HEADER, known.nodeId);
+    reply.header(LEADER_HEADER, known.leaderId);
     reply.header("x-content-type-options", "nosniff");
     if (!isJson(reply) && !reply.hasHeader(POLICY_HEADER)) reply.header(POLICY_HEADER, STRICT_POLICY);
     done();
   });
 });
+
+interface NodeHeaders {
+  readonly logId: string | undefined;
+  readonly nodeId: string;
+  readonly leaderId: string;
+}
+
+function headersOf(status: ClusterStatus): NodeHeaders {
+  return { logId: logIdOf(status), nodeId: String(status.nodeId), leaderId: String(status.leaderId) };
+}
 
 function isJson(reply: FastifyReply): boolean {
   const type = reply.getHeader("content-type");

@@ -207,8 +207,9 @@ function principalOf(request: FastifyRequest): NonNullable<FastifyRequest["princ
 /** @throws Problem when there are other parameters than `forward`, or it is neither true nor false */
 function isForwarded(request: FastifyRequest): boolean {
   if (!request.url.includes("?")) return false;
-  const { forward = "false", ...others } = request.query as Readonly<Record<string, unknown>>;
-  const [unknown] = Object.keys(others);
+  const query = request.query as Readonly<Record<string, unknown>>;
+  const { forward = "false" } = query;
+  const unknown = Object.keys(query).find((name) => name !== "forward");
   if (unknown !== undefined) {
     const field = unknown.slice(0, 60);
     const detail = `A command takes no parameter ${field} in its URL; its fields go into the body.`;

@@ -46,7 +46,7 @@ export function readJson(
 const utf8 = new TextDecoder("utf-8", { fatal: true });
 
 /** Returns the decoder for text that Windows saves as "Unicode": UTF-16 with a byte-order mark. */
-function markedDecoder([first, second]: Uint8Array): TextDecoder | undefined {
+function markedDecoder({ 0: first, 1: second }: Uint8Array): TextDecoder | undefined {
   if (first === 0xff && second === 0xfe) return new TextDecoder("utf-16le", { fatal: true });
   return first === 0xfe && second === 0xff ? new TextDecoder("utf-16be", { fatal: true }) : undefined;
 }

@@ -1,9 +1,20 @@
+import { viewOf } from "@lockstep/domain/contract/wire/codec/layout";
 import type { LeaderState } from "@lockstep/gateway/cluster-port";
 import type { Consistency, Fields } from "@lockstep/gateway/http/field-forms";
 import { Problem, RejectedError } from "@lockstep/gateway/problem";
 import type { Awaitable } from "@lockstep/gateway/requests/awaitable";
 import { ANONYMOUS, type GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 import { SharedLoads } from "./shared-loads.ts";
+
+interface KnownReply {
+  readonly query: DataView;
+  readonly bytes: Buffer;
+  /** The same object while the bytes are the same, so that callers can keep what they derive from it. */
+  readonly body: Fields | undefined;
+  position: number;
+}
+
+const REPLIES_MAX = 2_000;
 
 /**
  * A public query about one id, whose reply reflects every command that was answered before the call.
@@ -17,9 +28,8 @@ export class CurrentQuery {
   readonly #cluster: GatewayCluster;
   readonly #path: string;
   readonly #fieldsOf: (id: number) => Fields;
-  /** Replies of the leader's state at `#position`. */
-  readonly #replies = new Map<number, Fields | undefined>();
-  #position = 0;
+  /** Last replies of the leader's state. */
+  readonly #replies = new Map<number, KnownReply>();
   readonly #loads: Readonly<Record<Consistency, SharedLoads<number, Fields | undefined>>> = {
     local: new SharedLoads(),
     linearizable: new SharedLoads(),
@@ -46,20 +56,25 @@ export class CurrentQuery {
   }
 
   #read(state: LeaderState, id: number): Fields | undefined {
-    if (state.appliedPosition !== this.#position) {
-      this.#position = state.appliedPosition;
-      this.#replies.clear();
+    let known = this.#replies.get(id);
+    if (known?.position === state.appliedPosition) return known.body;
+    const { catalog } = this.#cluster;
+    const query =
+      known?.query ?? viewOf(new Uint8Array(catalog.request("query", this.#path).encode(this.#fieldsOf(id))));
+    const bytes = state.query(query, 0, query.byteLength, ANONYMOUS.principalId, ANONYMOUS.roles);
+    if (known?.bytes.equals(bytes) !== true) {
+      const answer = catalog.answer(bytes);
+      known = {
+        query,
+        bytes: Buffer.from(bytes),
+        body: answer.kind === "reply" ? answer.body : undefined,
+        position: 0,
+      };
+      if (this.#replies.size >= REPLIES_MAX) this.#replies.clear();
+      this.#replies.set(id, known);
     }
-    if (!this.#replies.has(id)) {
-      const { catalog } = this.#cluster;
-      const query = catalog.request("query", this.#path).encode(this.#fieldsOf(id));
-      const view = new DataView(query.buffer, query.byteOffset, query.length);
-      const answer = catalog.answer(
-        state.query(view, 0, query.length, ANONYMOUS.principalId, ANONYMOUS.roles),
-      );
-      this.#replies.set(id, answer.kind === "reply" ? answer.body : undefined);
-    }
-    return this.#replies.get(id);
+    known.position = state.appliedPosition;
+    return known.body;
   }
 
   async #load(id: number, consistency: Consistency): Promise<Fields | undefined> {
