@@ -123,13 +123,21 @@ export class Exchange {
     return Symbols.of(await this.markets());
   }
 
-  /** @throws BinanceError */
+  /** Returns the last market with a symbol, which may be delisted. @throws BinanceError */
   async marketOf(symbol: string): Promise<Market> {
     const hasSymbol = (markets: Markets): boolean => {
       const market = Symbols.of(markets).find(symbol);
       return market !== undefined && isListed(market);
     };
-    return Symbols.of(await this.#source.markets(hasSymbol)).market(symbol);
+    const market = Symbols.of(await this.#source.markets(hasSymbol)).market(symbol);
+    return isListed(market) ? this.#current(market) : market;
+  }
+
+  /** The list may be a second old, and the symbol may have passed to another market since. */
+  async #current({ symbol }: Market): Promise<Market> {
+    const market = await this.#source.market(symbol);
+    if (market.symbol !== symbol) throw new BinanceError(-1121, "Invalid symbol.");
+    return market;
   }
 
   /**
@@ -142,7 +150,7 @@ export class Exchange {
 
   /** Returns the market that has a symbol now, with its present rules. @throws BinanceError */
   async marketNow(symbol: string): Promise<Market> {
-    const market = await this.#source.market((await this.marketOf(symbol)).symbol);
+    const market = await this.marketOf(symbol);
     if (!isListed(market)) throw new BinanceError(-1121, "Invalid symbol.");
     return market;
   }
