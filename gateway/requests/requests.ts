@@ -6,6 +6,7 @@ import type { PendingAnswers, AnswerHandler } from "./pending-answers.ts";
 import {
   type ClusterPort,
   type HistoryDelay,
+  type LeaderState,
   Outcome,
   type QueryOptions,
   type RunCommand,
@@ -137,6 +138,15 @@ export class Requests {
     const tag = this.#open(principalId, handler);
     if (tag === undefined) return;
     this.#port.query(caller, message, { ...read, ...this.#plainOptions }, this.#pendingAnswers, tag);
+  }
+
+  /** Runs a query on the leader's state. @returns undefined if the limits of the caller's key need `query` */
+  read(state: LeaderState, caller: LimitedCaller, message: Uint8Array): Uint8Array | undefined {
+    const { limits, principalId } = caller;
+    const rights = this.#rights;
+    if (limits && (rights.refusal(limits, message) || rights.isCheckedByReply(limits, message)))
+      return undefined;
+    return state.query(viewOf(message), 0, message.length, principalId, (limits ?? caller).roles);
   }
 
   /** @returns false, with nothing done, unless the port takes runs and nothing stands in the way of any command */

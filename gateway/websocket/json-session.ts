@@ -119,8 +119,9 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   #take(data: Buffer): void {
     let id: RequestId | undefined;
     try {
-      const usual = this.#queue.isEmpty ? readUsualCommand(data, this.services.catalog) : undefined;
-      if (usual !== undefined) {
+      const usual = readUsualCommand(data, this.services.catalog, this.services.forms);
+      // Encoded bytes cannot wait.
+      if (usual !== undefined && (usual.body !== undefined || this.#queue.isEmpty)) {
         id = usual.id;
         return this.#sendUsual(usual, data);
       }
@@ -225,13 +226,16 @@ export class JsonSession extends ClientSession implements WebSocketSession {
   #dispatch(message: ClientMessage): void {
     if (message.session !== undefined) this.sequences.leave();
     switch (verbOf(message)) {
-      case "command":
+      case "command": {
         void this.login.principal;
         // The session may change while the command waits for its turn.
-        this.#requestInTurn(message, "command", this.#identityOf(message.idempotencyKey, message.sequence));
+        const identity = this.#identityOf(message.idempotencyKey, message.sequence);
+        this.#requestInTurn(message, this.services.catalog.request("command", message.command), identity);
         break;
+      }
       case "query":
-        this.#requestInTurn(message, "query");
+        void this.login.principal;
+        this.#requestInTurn(message, this.services.catalog.request("query", message.query));
         break;
       case "subscribe":
         this.#subscribeInTurn(message.id, message.subscribe);
@@ -264,9 +268,13 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     }
   }
 
-  #sendUsual({ id, entry, bytes, idempotencyKey, sequence, forward }: UsualCommand, data: Buffer): void {
+  #sendUsual(
+    { id, entry, bytes, body, idempotencyKey, sequence, forward }: UsualCommand,
+    data: Buffer,
+  ): void {
     const { principal } = this.login;
     const identity = this.#identityOf(idempotencyKey, sequence);
+    if (body !== undefined) return this.#requestInTurn({ id, body, forward }, entry, identity);
     if (this.#redirects(id, forward, identity)) return;
     this.admit(1, identity);
     this.#noteSent(entry);
@@ -280,11 +288,11 @@ export class JsonSession extends ClientSession implements WebSocketSession {
     this.services.requests.submit(principal, bytes, identity, handler);
   }
 
-  #requestInTurn(message: ClientMessage, kind: "command" | "query", identity?: CommandIdentity): void {
-    const { catalog, forms } = this.services;
+  #requestInTurn(message: ClientMessage, entry: RequestEntry, identity?: CommandIdentity): void {
+    const { forms } = this.services;
     const { principal } = this.login;
     const { id, forward = false, consistency } = message;
-    const entry = catalog.request(kind, message[kind]);
+    const { kind } = entry;
     if (typeof forward !== "boolean") throw invalidParameter("forward", forward, "true or false");
     // A redirect is the last message, so it waits for the requests before it.
     const isFirst = this.#queue.isEmpty;

@@ -99,6 +99,17 @@ test("a cancel by a client id that has just passed to another order gets no deci
     .toEqual({ orderId: expect.any(String), cancelledLots: 1, executedLots: 0 });
 });
 
+test.each([
+  ['"price":"60000","price":"6"', "MALFORMED_JSON"],
+  ['"price":60000.5', "OUT_OF_RANGE"],
+  ['"price":"60000","postOnly":"true"', "WRONG_TYPE"],
+  ['"price":"60000","__proto__":1', "UNKNOWN_FIELD"],
+])("an order by symbol with %s is refused as %s", async (members, code) => {
+  const body = `{"accountId":2,"market":"BTC-USD","side":"buy","quantity":"0.01",${members}}`;
+  client.send(`{"id":1,"command":"exchange.place-order","body":${body}}`);
+  expect(await client.next()).toMatchObject({ error: { code } });
+});
+
 test("a follower confirms a symbol with the leader, once for all orders of a turn", async () => {
   const { cluster } = exchange;
   cluster.statusChanges = { role: "follower", leaderId: 2 };

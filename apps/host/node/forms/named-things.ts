@@ -3,6 +3,7 @@ import type { RequestEntry } from "@lockstep/gateway/catalog";
 import type { Fields } from "@lockstep/gateway/http/field-forms";
 import { parametersToJson } from "@lockstep/gateway/http/parameters";
 import { camel, kebab, pascal } from "@lockstep/domain/contract/wire/schema/names";
+import { hasPersonalFields } from "@lockstep/domain/contract/wire/schema/personal-rules";
 import type { GatewayCluster } from "@lockstep/gateway/requests/gateway-cluster";
 
 /**
@@ -15,6 +16,8 @@ export class NamedThings {
   readonly #queries: ReadonlyMap<string, RequestEntry>;
   /** Queries that lead to a unit, by service and by each field that names their thing. */
   readonly #leads = new Map<string, Map<string, RequestEntry>>();
+  /** Those that the state answers without the history or the keyring. */
+  readonly #readable = new Set<RequestEntry>();
   readonly #idFields: readonly string[];
 
   constructor(cluster: GatewayCluster, unitNames: readonly string[]) {
@@ -26,6 +29,12 @@ export class NamedThings {
     this.#queries = new Map(queries.map((query) => [`${query.service}.${query.name}`, query]));
     for (const query of queries.filter((each) => this.#leadsToUnit(each, []))) {
       const leads = this.#leads.get(query.service) ?? new Map<string, RequestEntry>();
+      if (
+        !query.isOfHistory &&
+        !hasPersonalFields(query.fields) &&
+        !hasPersonalFields(query.replies[0].definition.fields)
+      )
+        this.#readable.add(query);
       const thing = query.name.split("-").map(pascal).join("");
       this.#leads.set(query.service, leads.set(`${camel(thing)}Id`, query).set(`client${thing}Id`, query));
     }
@@ -50,11 +59,22 @@ export class NamedThings {
   async unitIdsOf(service: string, fields: Fields, caller: Caller): Promise<Fields | undefined> {
     const query = this.#firstOf(service, fields);
     if (query === undefined) return undefined;
-    const known: Record<string, unknown> = {};
-    for (const name in fields) if (Object.hasOwn(query.fields, name)) known[name] = fields[name];
-    const reference = parametersToJson(query.schema, known);
-    const { body } = await this.#cluster.query(caller, `${service}.${query.name}`, reference);
+    const { body } = await this.#cluster.query(
+      caller,
+      `${service}.${query.name}`,
+      referenceOf(query, fields),
+    );
     return this.#hasUnits(body) ? body : this.unitIdsOf(service, withoutThing(body, query.name), caller);
+  }
+
+  /** Like `unitIdsOf`, from the state of the leader in this process. @returns undefined if that is not enough */
+  unitIdsAtHand(service: string, fields: Fields, caller: Caller): Fields | undefined {
+    const { catalog, requests, leaderState } = this.#cluster;
+    const query = this.#firstOf(service, fields)!;
+    const state = this.#readable.has(query) ? leaderState?.() : undefined;
+    const bytes = state && requests.read(state, caller, query.encode(referenceOf(query, fields)));
+    const answer = bytes && catalog.answer(bytes);
+    return answer?.kind === "reply" && this.#hasUnits(answer.body) ? answer.body : undefined;
   }
 
   /** Finds the query for the first thing that leads to a unit. */
@@ -76,6 +96,13 @@ export class NamedThings {
   #hasUnits(fields: Fields): boolean {
     return this.#idFields.some((name) => fields[name] !== undefined);
   }
+}
+
+/** Picks the fields of the query. Those from a URL are texts. */
+function referenceOf(query: RequestEntry, fields: Fields): Fields {
+  const known: Record<string, unknown> = {};
+  for (const name in fields) if (Object.hasOwn(query.fields, name)) known[name] = fields[name];
+  return parametersToJson(query.schema, known);
 }
 
 /** The thing that a field names: `order` for `orderId` and for `clientOrderId`. */

@@ -73,10 +73,16 @@ export class UnitLookup {
 
   #find(given: Fields): Awaitable<KnownUnits> {
     if (this.#namesUnits(given)) return this.#named(given, undefined);
-    const firstRows = Object.values(given).flatMap((value) => (Array.isArray(value) ? [value[0]] : []));
-    const fields = firstRows.length === 0 ? given : (Object.assign({}, ...firstRows, given) as Fields);
+    const lists = Object.values(given).filter(Array.isArray);
+    const fields =
+      lists.length === 0 ? given : (Object.assign({}, ...lists.map(([row]) => row), given) as Fields);
     if (!this.things.haveUnits(this.service, fields)) return this.#named(NOTHING, undefined);
     this.isByClientId ||= this.things.haveClientId(this.service, fields);
+    // An id keeps its unit for good, so even a replaced leader's state is right about it.
+    const atHand = this.isByClientId
+      ? undefined
+      : this.things.unitIdsAtHand(this.service, fields, this.caller);
+    if (atHand !== undefined) return this.#named(atHand, undefined);
     return this.things.unitIdsOf(this.service, fields, this.caller).then(
       (thing = NOTHING) => this.#named((this.#thing = thing), undefined),
       (error: unknown) => {

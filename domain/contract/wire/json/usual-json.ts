@@ -8,7 +8,8 @@
  */
 export class UsualJson {
   private bytes: Uint8Array = new Uint8Array(0);
-  private at = 0;
+  /** Offset of the next byte. A caller sets it back to read a value in another way. */
+  at = 0;
 
   wrap(bytes: Uint8Array): this {
     this.bytes = bytes;
