@@ -7,8 +7,8 @@ const order = {
   quantity: "0.01",
   timeInForce: "immediateOrCancel",
 };
-/** Requests a second: below the default limit of a key. */
-const RATE = 4_000;
+/** Requests a second that three new nodes and autocannon reach on two cores, also through a follower. */
+const RATE = 2_000;
 
 /** Writes a command that places orders in the demo. autocannon follows no redirect, so the node passes them to the leader. */
 export function autocannonLine(url: string, key: string): string {
