@@ -27,8 +27,9 @@ export const pageAccess: FastifyPluginAsync<PageAccessOptions> = sharedPlugin(
 const corsForPages: FastifyPluginAsync<FastifyCorsOptions> = sharedPlugin(async (app, options) => {
   const addHook = (name: "onRequest", hook: onRequestHookHandler): unknown =>
     app.addHook(name, (request, reply, done) => {
-      if (request.headers.origin !== undefined || request.method !== "POST")
+      if (request.headers.origin !== undefined || request.method !== "POST") {
         return hook.call(app, request, reply, done);
+      }
       done(); // No cache stores the answer to a POST, so it needs no `Vary`.
     });
   await new Promise((resolve) =>

@@ -144,8 +144,9 @@ export class Requests {
   read(state: LeaderState, caller: LimitedCaller, message: Uint8Array): Uint8Array | undefined {
     const { limits, principalId } = caller;
     const rights = this.#rights;
-    if (limits && (rights.refusal(limits, message) || rights.isCheckedByReply(limits, message)))
+    if (limits && (rights.refusal(limits, message) || rights.isCheckedByReply(limits, message))) {
       return undefined;
+    }
     return state.query(viewOf(message), 0, message.length, principalId, (limits ?? caller).roles);
   }
 

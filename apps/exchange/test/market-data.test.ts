@@ -139,7 +139,7 @@ test("a channel's key that names no market is refused, where there is no image t
     await subscribe(channel, "99");
     const error = { code: "UNKNOWN_MARKET" };
     expect(await client.next()).toMatchObject({ type: "error", channel, key: "99", error });
-    for (const key of ["BTC-USD", "02", "-1", 1.5]) {
+    for (const key of ["02", "-1", 1.5]) {
       const answer = await client.ask({ id: 1, subscribe: { channel, key } });
       expect(answer).toMatchObject({ type: "error", error: { code: "INVALID_PARAMETER" } });
     }

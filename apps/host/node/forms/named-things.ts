@@ -33,8 +33,9 @@ export class NamedThings {
         !query.isOfHistory &&
         !hasPersonalFields(query.fields) &&
         !hasPersonalFields(query.replies[0].definition.fields)
-      )
+      ) {
         this.#readable.add(query);
+      }
       const thing = query.name.split("-").map(pascal).join("");
       this.#leads.set(query.service, leads.set(`${camel(thing)}Id`, query).set(`client${thing}Id`, query));
     }

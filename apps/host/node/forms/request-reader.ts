@@ -79,9 +79,9 @@ export class RequestReader {
       const form = tree.forms.get(name);
       if (form !== undefined) fields[form.field] = this.#readForm(form, given, known);
       // An assignment would hide this member from the contract, which refuses it.
-      else if (name === "__proto__")
+      else if (name === "__proto__") {
         Object.defineProperty(fields, name, { value: given[name], enumerable: true });
-      else if (name !== this.#option || tree !== this.#tree) fields[name] = given[name];
+      } else if (name !== this.#option || tree !== this.#tree) fields[name] = given[name];
     }
     keepDecimals(given, fields);
     if (tree.lists.size === 0) return fields;
