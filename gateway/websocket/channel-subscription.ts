@@ -113,8 +113,8 @@ export class ChannelSubscription implements ChannelListener {
     this.#events = hub.listen(channel, key, this);
     // While the id of this log is unknown, the client's may be another: a snapshot is then safe.
     const isOtherLog = logId !== undefined && logId !== this.#logId;
-    // The client's state may be that of an earlier market with this symbol.
-    const mayBeOtherKey = this.shownKey !== key && channel.image !== undefined;
+    // The client's cursor may be that of an earlier market with this symbol.
+    const mayBeOtherKey = this.shownKey !== key;
     const from = isOtherLog || mayBeOtherKey ? undefined : this.#options.from;
     if (from !== this.#options.from) this.#sendResync(isOtherLog ? OTHER_LOG : BY_NAME, isOtherLog);
     // The query for the snapshot authorises the subscriber, so no option may skip it.
@@ -327,7 +327,7 @@ export class ChannelSubscription implements ChannelListener {
   }
 }
 
-const BY_NAME = "a subscription by name begins with a snapshot; subscribe by id to resume after `from`";
+const BY_NAME = "a subscription by name begins anew; subscribe by id to resume after `from`";
 const OTHER_LOG = "`from` is of another log: the cluster was restored from a backup, or is another one";
 
 /** Returns a number that spreads the keys, the same for the same key. */

@@ -74,6 +74,11 @@ test("a book that resumes by symbol begins anew, because the symbol may have pas
   ]);
 });
 
+test("trades that resume by symbol report the gap, though they have no snapshot", async () => {
+  await client.ask({ id: 1, subscribe: { channel: "exchange.trades", key: "BTC-USD", from: "1" } });
+  expect(await client.next()).toMatchObject({ type: "resync", key: "BTC-USD", place: expect.any(String) });
+});
+
 test("a new market takes the code of an asset that was just created, or retired and created again", async () => {
   const { assetId: retiredId } = await operate("accounts.create-asset", { code: "OIL", decimals: 0 });
   await client.ask(place(1)); // The gateway now has its lists.

@@ -79,6 +79,7 @@ export const system: SystemSimulation = {
     {
       name: "a follower that trusts its own state for a symbol",
       scenario: "listings",
+      foundBy: 2,
       invariant: "every node knows what was created",
       edits: [{ module: "/forms/current-query.js", from: 'isAtLeader ? "local" : wanted', to: '"local"' }],
     },
