@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { defineConfig } from "vitest/config";
 import { SHORT_RUN_OPTIONS, WORKER_OPTIONS } from "./apps/testing/v8-options.ts";
 import { compiledModules } from "./apps/testing/test/compiled-modules.ts";
+import { CostReporter } from "./apps/testing/test/cost-reporter.ts";
 import { LongestFirst } from "./apps/testing/test/longest-first.ts";
 import { quickStartEnvironment } from "./apps/testing/test/quick-starts.ts";
 import { SkipReporter } from "./apps/testing/test/skip-reporter.ts";
@@ -30,9 +31,14 @@ export default defineConfig({
       TEST_NODE_FLAGS: SHORT_RUN_OPTIONS.join(" "),
       ...(isSlowRun && quickStartEnvironment()),
     },
-    ...(process.env["FAIL_ON_SKIP"] === "1" && { reporters: ["default", new SkipReporter()] }),
+    reporters: [
+      "default",
+      ...(process.env["FAIL_ON_SKIP"] === "1" ? [new SkipReporter()] : []),
+      ...(isSlowRun || process.env["TEST_COSTS"] === "1" ? [new CostReporter()] : []),
+    ],
     setupFiles: [
       "apps/testing/test/property-seed.ts",
+      "apps/testing/test/worker-pid.ts",
       ...(isSlowRun ? ["apps/testing/test/failure-output.ts"] : []),
     ],
     ...(isSlowRun && {
