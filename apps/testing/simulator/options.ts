@@ -22,7 +22,7 @@ export interface SimulateOptions extends SystemOptions {
   readonly record?: string;
   /** File with recorded trouble to run in place of seeds. */
   readonly script?: string;
-  /** Runs all scripts that once found a defect, in place of seeds. */
+  /** Runs all scripts and seeds that have failed before. */
   readonly regressions: boolean;
   /** File with a recorded history to judge, in place of a simulation. */
   readonly check?: string;
@@ -56,7 +56,7 @@ export function parseOptions(argv: readonly string[]): SimulateOptions {
       "with --seed: write the faults to a file, reduced to those that the failure needs",
     )
     .option("--script <file>", "run the faults of such a file")
-    .option("--regressions", "run every script that once found a defect", false)
+    .option("--regressions", "run every script and seed that has failed before", false)
     .option("--mutants", "run all deliberate bugs; the simulation must find each of them", false)
     .option("--system", "simulate the whole system: clients, gateways, effects and providers")
     .option("--scenario <name>", "scenario of the whole system; default: all in turn")

@@ -2,6 +2,7 @@ import { HistoryFileError } from "../checkers/history-file.ts";
 import { TextFileError } from "@lockstep/host/node/files/text-file";
 import { simulateSystem } from "../system/simulate-system.ts";
 import { checkHistoryFile, describeReport } from "./check-file.ts";
+import { failedSeeds } from "./failed-seeds.ts";
 import { minimise } from "./minimise.ts";
 import { runMutants } from "./mutants.ts";
 import type { SimulateOptions } from "./options.ts";
@@ -20,13 +21,12 @@ const REPLAY_EVERY = 20;
 /** Carries out the command; seeds run until one fails. @param say receives the report, line by line */
 export async function simulate(options: SimulateOptions, say: (line: string) => void): Promise<Verdict> {
   if (options.check !== undefined) return checkFile(options.check, say);
+  if (options.regressions && options.script === undefined) return runRegressions(say);
   if (options.system === true || options.scenario !== undefined) return simulateSystem(options, say);
   if (options.mutants) {
     return (await runMutants(options.service ?? "register", say)) === 0 ? Verdict.Clean : Verdict.Correctness;
   }
-  if (options.script !== undefined || options.regressions) {
-    return runScripts(options.script === undefined ? regressionPaths() : [options.script], say);
-  }
+  if (options.script !== undefined) return runScripts([options.script], say);
   return runAll(options, say);
 }
 
@@ -81,6 +81,23 @@ async function writeRecord(path: string, outcome: SeedOutcome, say: (line: strin
   const count = (shorter ?? script).actions.length;
   const what = shorter === undefined ? "" : `, which break: ${shorter.found}`;
   say(`${path}: ${count} actions of ${script.actions.length}${what}`);
+}
+
+/** Runs every script and every seed that has failed before, until one fails again. */
+async function runRegressions(say: (line: string) => void): Promise<Verdict> {
+  const ofScripts = await runScripts(regressionPaths(), say);
+  if (ofScripts !== Verdict.Clean) return ofScripts;
+  for (const { line, options } of await failedSeeds()) {
+    if (options === undefined) {
+      say(`skipped, because no product has it: ${line}`);
+      continue;
+    }
+    const report: string[] = [];
+    const verdict = await simulate(options, (text) => report.push(text));
+    say(verdict === Verdict.Clean ? `clean: ${line}` : report.join("\n"));
+    if (verdict !== Verdict.Clean) return verdict;
+  }
+  return Verdict.Clean;
 }
 
 async function runScripts(paths: readonly string[], say: (line: string) => void): Promise<Verdict> {
