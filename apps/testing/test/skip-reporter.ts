@@ -1,12 +1,13 @@
+import { existsSync } from "node:fs";
+import { relative } from "node:path";
 import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
 
 /** Words in the reason or the name of a test that is skipped because data beside the checkout is absent. */
-const NO_DATA = "no test data in ";
+const NO_DATA = /no test data in \S*?\bshared\/([\w-]+)/;
 /** Tests that need the right to mount, to trace or to make namespaces, or a second disk. */
-const NEEDS_RIGHTS =
-  /(\/log-process|\/history-full-disk|\/crash-images)\.slow\.test\.ts$|\/log-archive(\.thorough)?\.test\.ts$/;
+const NEEDS_RIGHTS = /\/(log-process|history-full-disk|crash-images|log-archive)\.[\w.]+$/;
 
-/** Fails a run in which a test was skipped: a missing tool must not pass for a green test. */
+/** Lists the skipped tests, and fails the run unless each has an excuse: a missing tool must not pass for a green test. */
 export class SkipReporter implements Reporter {
   /** A run that picks tests by name skips the others on purpose. */
   private picksByName = false;
@@ -17,18 +18,19 @@ export class SkipReporter implements Reporter {
 
   onTestRunEnd(modules: readonly TestModule[]): void {
     if (this.picksByName) return;
-    const skipped = modules
-      .filter(({ moduleId }) => !NEEDS_RIGHTS.test(moduleId))
-      .flatMap((module) => [...module.children.allTests("skipped")])
-      .filter((test) => !lacksData(test));
-    for (const { module, fullName } of skipped) {
-      console.error(`must not skip: ${module.moduleId}: ${fullName}`);
+    for (const test of modules.flatMap((module) => [...module.children.allTests("skipped")])) {
+      const excuse = excuseOf(test);
+      const verdict = excuse === undefined ? "must not skip" : `skipped, ${excuse}`;
+      console.log(`${verdict}: ${relative(".", test.module.moduleId)}: ${test.fullName}`);
+      if (excuse === undefined) process.exitCode = 1;
     }
-    if (skipped.length > 0) process.exitCode = 1;
   }
 }
 
-function lacksData(test: TestCase): boolean {
+function excuseOf(test: TestCase): string | undefined {
+  if (NEEDS_RIGHTS.test(test.module.moduleId)) return "for lack of rights";
   const result = test.result();
-  return `${test.fullName} ${result.state === "skipped" ? result.note : ""}`.includes(NO_DATA);
+  const [, name] = NO_DATA.exec(`${test.fullName} ${result.state === "skipped" ? result.note : ""}`) ?? [];
+  // If the folder is there, the test has looked in the wrong place.
+  return name === undefined || existsSync(`../shared/${name}`) ? undefined : `without ../shared/${name}`;
 }
