@@ -20,7 +20,7 @@ import { measureRequests, requestsText } from "../requests/requests.ts";
 
 // Each load once, small, against real nodes that are built by `tsc -b`. What they measure here means
 // nothing; that everything is answered and nothing refused does.
-const short = { seconds: 1, warmupSeconds: 0.5, nodeFlags: [] };
+const short = { seconds: 0.4, warmupSeconds: 0.1, nodeFlags: [] };
 const quiet = (): void => {};
 const venue = { markets: 5, accounts: 20 };
 const form = "decimals" as const;
