@@ -4,6 +4,7 @@ import { type Application, type CoreChoice, coreChoices, withCore } from "./appl
 import { keepTicksFast } from "./node/fast-ticks.ts";
 import { featuresOf, withImpliedFeatures } from "./node-features.ts";
 import { takeSecrets } from "./node/files/key-file.ts";
+import { saveCompileCache, useCompileCache } from "./node/loading/compile-cache.ts";
 import { startLocalCluster } from "./node/local-cluster/local-cluster.ts";
 import type { NetworkCommand } from "./node/local-cluster/node-control.ts";
 import { type Ready, readyText } from "./node/local-cluster/ready.ts";
@@ -19,6 +20,7 @@ import { keepNumbers } from "./node/versions/numbers-file.ts";
  * the command line says; prints the first steps, and ends at a signal.
  */
 export async function runApplication(defined: Application): Promise<void> {
+  useCompileCache();
   keepTicksFast();
   let running: Running | undefined;
   reopenLogOnSignals(() => running);
@@ -31,6 +33,7 @@ export async function runApplication(defined: Application): Promise<void> {
     keepNumbers(application, parsed.options.production);
     // Also for a local cluster, which would otherwise check or create secrets before its nodes take theirs.
     if (parsed.options.secrets !== undefined) takeSecrets(parsed.options.secrets, parsed.options.data);
+    saveCompileCache(); // For the nodes and threads that follow.
     running = await (parsed.kind === "node"
       ? runNode(application, parsed.options)
       : startLocalCluster(application, parsed.options));
@@ -65,6 +68,7 @@ async function runNode(application: Application, options: NodeOptions): Promise<
   const { startApplicationNode } = await import("./application-node.ts");
   const running = await startApplicationNode(application, options);
   stopOnSignals(running); // Before the node reports that it is ready: a signal may follow at once.
+  saveCompileCache();
   const { url, nativeAddress, node, developmentKey } = running;
   process.on("message", ({ isCutOff }: NetworkCommand) => (node.node.peers.isCutOff = isCutOff));
   const { appliedPosition, halted } = node.status();

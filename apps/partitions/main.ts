@@ -1,7 +1,7 @@
-import { importBundled } from "@lockstep/host/node/bundle/bundle";
+import { prepareImports } from "@lockstep/host/launch";
 import { PARTITIONED_MODULE } from "@lockstep/host/node/partitioned-start";
 
-// The divided application comes first: a process may use the bundle only if that is in it.
-const divided = process.env[PARTITIONED_MODULE];
-if (divided !== undefined) await importBundled(divided);
-await importBundled(new URL("program.js", import.meta.url));
+// A process may use the bundle only if the divided application is in it.
+const divided = new URL(process.env[PARTITIONED_MODULE] ?? "application.js", import.meta.url);
+const [program] = prepareImports(new URL("program.js", import.meta.url), divided);
+await import(program);

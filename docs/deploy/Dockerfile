@@ -8,7 +8,7 @@ RUN node apps/host/dist/tools/packaging/write-image.js /image
 
 FROM node:24-bookworm-slim
 ARG BUILD=unknown
-ENV LOCKSTEP_BUILD=$BUILD LOCKSTEP_DATA=/data PATH=/lockstep/node_modules/.bin:$PATH
+ENV LOCKSTEP_BUILD=$BUILD LOCKSTEP_DATA=/data NODE_COMPILE_CACHE=/tmp/compile-cache PATH=/lockstep/node_modules/.bin:$PATH
 WORKDIR /lockstep
 COPY --from=build /image .
 RUN mkdir -m 0700 /data /secrets && chown node:node /data /secrets

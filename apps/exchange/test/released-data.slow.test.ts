@@ -11,11 +11,8 @@ test.for(["cd98dec", "0731baa", "dccc272", "067cce7", "ec17525"])(
     // The data lie beside the checkout, with a script that tests a build on them.
     const script = resolve(repositoryRoot, `../shared/released/${release}/data/check.sh`);
     if (!existsSync(script)) context.skip(`no test data in ${relative(repositoryRoot, script)}`);
-    // Not `BUNDLE_FOLDER`, which is right only in the compiled module.
-    const env = { ...process.env, LOCKSTEP: resolve(repositoryRoot, ".bundle") };
     const { status, stdout, stderr } = spawnSync("bash", [script], {
       cwd: repositoryRoot,
-      env,
       encoding: "utf8",
     });
     expect(stdout.split("\n").filter((line) => line.startsWith("BAD"))).toEqual([]);

@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
@@ -10,61 +10,63 @@ import { repositoryRoot } from "../node/application-folder.ts";
 afterEach(stopProcesses);
 
 const urlOf = (path: string): string => JSON.stringify(pathToFileURL(join(repositoryRoot, path)));
-const RUNNER = urlOf("apps/host/dist/run-application.js");
-const IS_FROM_FILE = `(await importBundled(${RUNNER})).runApplication === (await import(${RUNNER})).runApplication`;
+const APPLICATION = urlOf("apps/testing/dist/application.js");
+const PRINT_SOURCE = `console.log(prepareImports(${APPLICATION})[0].includes("/.bundle/") ? "bundle" : "files");`;
 
 /** Runs statements in a new process, and returns what they print. */
 async function outputOf(statements: string, ...nodeFlags: string[]): Promise<string> {
   const script = join(makeDirectory(), "script.mjs");
-  const loader = urlOf("apps/host/dist/node/bundle/bundle.js");
-  const names = "bytecodePath, compileChunk, importBundled, openBundle";
-  writeFileSync(script, `import { ${names} } from ${loader};\n${statements}`);
+  writeFileSync(
+    script,
+    `import { prepareImports } from ${urlOf("apps/host/dist/launch.js")};\n${statements}`,
+  );
   const { stdout, stderr } = await new Program(script, [], { nodeFlags }).ended;
   return (stdout + stderr).trim();
 }
 
-test("a program loads the bundle, and V8 accepts all of its bytecode", async () => {
-  const output = await outputOf(`
-    const { Archive } = await import(${urlOf("apps/host/dist/node/bundle/archive.js")});
-    const [{ chunks, index }, bytecode] = [openBundle(), new Archive(bytecodePath())];
-    const scripts = index.chunks.map((name) => compileChunk(name, chunks.part(name), bytecode.part(name)));
-    console.log(${IS_FROM_FILE}, new Set(scripts.map((script) => script.cachedDataRejected)));`);
-  expect(output).toBe("false Set(1) { false }");
-});
-
 test.for(["apps/host/dist/application.js", "node_modules/fastify/fastify.js"])(
-  "a program loads the files once %s has changed",
+  "a program loads the bundle until %s has changed",
   async (path) => {
     const output = await outputOf(`
       import fs from "node:fs";
       import { syncBuiltinESMExports } from "node:module";
-      const { statSync } = fs; // Other tests use the real files.
-      fs.statSync = (path, options) =>
-        Object.assign(statSync(path, options), String(path).endsWith("${path}") && { mtimeMs: 1 });
+      ${PRINT_SOURCE}
+      const { readFileSync } = fs; // Other tests use the real files.
+      fs.readFileSync = (path, options) => (String(path).endsWith("${path}") ? "changed" : readFileSync(path, options));
       syncBuiltinESMExports();
-      console.log(${IS_FROM_FILE});`);
-    expect(output).toBe("true");
+      ${PRINT_SOURCE}`);
+    expect(output).toBe("bundle\nfiles");
   },
 );
 
 test("a program with a preloaded module loads the files, which its hooks expect", async () => {
-  expect(await outputOf(`console.log(${IS_FROM_FILE});`, "--import=node:os")).toBe("true");
+  expect(await outputOf(PRINT_SOURCE, "--import=node:os")).toBe("files");
 });
 
-test("a thread whose first module is not in the bundle loads all from files", async () => {
-  const first = `await importBundled(${urlOf("apps/host/dist/node/start-error.js")});`;
-  expect(await outputOf(`${first} console.log(${IS_FROM_FILE});`)).toBe("true");
+test("a program loads all modules from their files if the bundle lacks one of them", async () => {
+  const modules = `[${APPLICATION},${urlOf("apps/host/dist/node/start-error.js")}]`;
+  expect(await outputOf(`console.log(JSON.stringify(prepareImports(...${modules})));`)).toBe(modules);
 });
 
-test("a stack trace names the same source line as source maps do", async () => {
+test("import.meta and a stack trace name the same file and source line as without the bundle", async () => {
   const statements = `
-    const { application } = await importBundled(${urlOf("apps/testing/dist/application.js")});
+    const { application } = await import(prepareImports(${APPLICATION})[0]);
     try {
       application.services()[0].loadSnapshot(undefined);
     } catch (error) {
-      console.log(error.stack.match(/\\/[^ ]+\\.ts:\\d+/)[0]);
+      console.log(application.module, error.stack.match(/\\/[^ ]+\\.ts:\\d+/)[0]);
     }`;
-  const mapped = await outputOf(statements, "--enable-source-maps", "--import=node:os");
-  expect(mapped).toMatch(/^\/\S+\.ts:\d+$/);
-  expect(await outputOf(statements)).toBe(mapped);
+  const fromFiles = await outputOf(statements, "--enable-source-maps", "--import=node:os");
+  expect(fromFiles).toMatch(/^file:\S+ \/\S+\.ts:\d+$/);
+  expect(await outputOf(statements, "--enable-source-maps")).toBe(fromFiles);
+});
+
+test("a node has written its compile cache by the time it is ready, so that a restart after kill -9 has it", async (context) => {
+  context.skip(process.versions.node.startsWith("20."), "Node 20 has no compile cache");
+  const cache = makeDirectory();
+  const args = ["--node", "1", "--data", makeDirectory(), "--port", "0", "--client-port", "0"];
+  const node = new Program("apps/testing/dist/main.js", args, { environment: { NODE_COMPILE_CACHE: cache } });
+  await node.prints(/Ctrl-C/);
+  await node.kill();
+  expect(readdirSync(cache, { recursive: true }).length).toBeGreaterThan(20);
 });

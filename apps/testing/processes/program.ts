@@ -2,10 +2,8 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
 import { threadOptions } from "@lockstep/cluster/thread-options";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { openBundle, launcherOf } from "@lockstep/host/node/bundle/bundle";
 import { until } from "../until.ts";
 import type { CommandLine } from "./node-network.ts";
 import { descendantsOf, killDescendant } from "./process-tree.ts";
@@ -50,7 +48,6 @@ export interface ProgramOptions {
 }
 
 const running = new Set<Program>();
-let bundledUrls: ReadonlySet<string> | undefined;
 let stoppedLast: readonly Program[] = [];
 const directories: string[] = [];
 process.once("exit", () => {
@@ -104,9 +101,7 @@ export class Program {
     let line: CommandLine = { command: program, args };
     if (/\.m?js$/.test(program)) {
       const { nodeFlags = [] } = options;
-      const path = resolve(repositoryRoot, program);
-      // Flags such as --import and --inspect refer to the compiled modules.
-      const script = nodeFlags.length === 0 ? bundled(path) : path;
+      const script = resolve(repositoryRoot, program);
       line = { command: process.execPath, args: [...NODE_FLAGS, ...nodeFlags, script, ...args] };
     }
     if (openFilesMax !== undefined) {
@@ -188,17 +183,6 @@ export class Program {
     await this.terminate();
     clearTimeout(timer);
   }
-}
-
-/**
- * Finds a program in the bundle (test/bundled-programs.ts). Its launcher may be left from an earlier bundle, and would then keep
- * `launch` from using the current one.
- *
- * @returns the path itself if it is not there
- */
-function bundled(path: string): string {
-  bundledUrls ??= new Set(Object.keys(openBundle()?.index.entries ?? {}));
-  return bundledUrls.has(pathToFileURL(path).href) ? launcherOf(path) : path;
 }
 
 /** Runs `npm run lockstep -- …`, without npm. */

@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { compiledBeside } from "@lockstep/cluster/compiled-beside";
-import { WORKER_OPTIONS } from "../v8-options.ts";
+import { SHORT_RUN_OPTIONS } from "../v8-options.ts";
 import type { Invariant } from "../simulator/history/violation.ts";
 import type { SourceEdit } from "./scenario.ts";
 
@@ -42,9 +42,8 @@ export class SeedRunner {
   async run(request: SystemRequest): Promise<SystemOutcome> {
     if (++this.#seeds % SEEDS_PER_PROCESS === 0) this.close();
     if (this.#child === undefined) {
-      const execArgv = [...WORKER_OPTIONS, "--min-semi-space-size=64", "--max-semi-space-size=64"];
       const program = compiledBeside(import.meta.url, "seed-process.js");
-      this.#child = fork(program, [JSON.stringify(this.setup)], { execArgv });
+      this.#child = fork(program, [JSON.stringify(this.setup)], { execArgv: [...SHORT_RUN_OPTIONS] });
       await answerOf(this.#child, request);
     }
     this.#child.send(request);

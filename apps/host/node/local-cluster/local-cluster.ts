@@ -12,7 +12,6 @@ import { givenWithout, startCommandOf } from "../options/command-lines.ts";
 import { checkFounders } from "../options/founders.ts";
 import { checkPorts } from "./local-ports.ts";
 import { membersText } from "../options/members.ts";
-import { compileCacheIn } from "./compile-cache.ts";
 import type { NetworkCommand, NodeAction, NodeCommand } from "./node-control.ts";
 import type { LocalClusterOptions } from "../options/options.ts";
 import { type Ready, readyText } from "./ready.ts";
@@ -163,7 +162,7 @@ function startProcess(
     ],
     {
       stdio: ["ignore", logFile, logFile, "ipc"],
-      env: { ...compileCacheIn(data), ...process.env, LOCKSTEP_BUILD: commit },
+      env: { ...process.env, LOCKSTEP_BUILD: commit },
     },
   );
   closeSync(logFile);

@@ -1,10 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
-import { inlineMore } from "@lockstep/cluster/inlining";
 import { applicationFolder, DEFAULT_APPLICATION, repositoryRoot } from "../../node/application-folder.ts";
-import { openBundle } from "../../node/bundle/bundle.ts";
-import { writeBytecode } from "./write-bytecode.ts";
+import { bundledPath, currentBundle } from "../../node/loading/bundle.ts";
 
 /**
  * Last step of a build: brings the bundle up to date, for the application of `npm start` and for any compiled modules
@@ -29,17 +26,11 @@ const modules = new Set(
 );
 
 try {
-  const entries = openBundle()?.index.entries ?? {};
-  if (![...modules].every((path) => pathToFileURL(path).href in entries)) {
+  const bundle = currentBundle();
+  if (bundle === undefined || [...modules].some((path) => bundledPath(bundle, path) === path)) {
     const { writeBundle } = await import("./write-bundle.ts");
     await writeBundle([...modules]);
   }
-  const bundle = openBundle();
-  if (bundle === undefined) throw new Error("a file has changed meanwhile");
-  const codeOf = (name: string): Buffer => bundle.chunks.part(name)!;
-  writeBytecode(bundle.index.chunks, codeOf);
-  inlineMore(); // As a node without a compiled core does, before it loads its gateway and its threads.
-  writeBytecode(bundle.index.chunks, codeOf);
 } catch (error) {
   console.error(`Nodes will start more slowly, because bundling failed: ${(error as Error).message}`);
 }

@@ -4,7 +4,6 @@ import { existsSync, type FSWatcher, mkdirSync, rmSync, watch } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { acceptAnswers } from "@lockstep/cluster/maintenance/answer-acceptance";
-import { compileCacheIn } from "../../node/local-cluster/compile-cache.ts";
 import type { Ready } from "../../node/local-cluster/ready.ts";
 import type { DevReport, DevRequest } from "./dev-process.ts";
 import type { Source } from "./source.ts";
@@ -197,7 +196,7 @@ export class DevLoop {
     const program = fileURLToPath(new URL("./dev-process.js", import.meta.url));
     return fork(program, [this.options.data], {
       execArgv: ["--enable-source-maps"],
-      env: { ...compileCacheIn(this.options.data), ...process.env, LOCKSTEP_DEV: "1" },
+      env: { ...process.env, LOCKSTEP_DEV: "1" },
     });
   }
 }

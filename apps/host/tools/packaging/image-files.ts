@@ -15,8 +15,13 @@ const TYPES_AND_MAPS = /\.(d\.[cm]?ts|[cm]?[jt]s\.map)$/;
  * they depend on. A file that is none of these stays behind, whatever lies in the clone.
  *
  * @param root of a built clone
+ * @param bundle files of its bundle, relative to the root
  */
-export function writeImage(root: string, to: string): { files: number; bytes: number } {
+export function writeImage(
+  root: string,
+  to: string,
+  bundle: readonly string[] = [],
+): { files: number; bytes: number } {
   const application = `apps/examples/${manifestOf(root).config?.application}`;
   const workspaces = workspacesOf(root)
     .map((folder) => relative(root, folder))
@@ -28,6 +33,7 @@ export function writeImage(root: string, to: string): { files: number; bytes: nu
   const files = [
     "LICENSE",
     "package.json",
+    ...bundle,
     "node_modules/lockstep/package.json",
     ...[...workspaces, "apps/partitions"]
       .filter((folder) => existsSync(join(root, folder)))

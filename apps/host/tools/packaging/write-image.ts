@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { repositoryRoot } from "../../node/application-folder.ts";
+import { currentBundleFiles } from "../../node/loading/bundle.ts";
 import { writeImage } from "./image-files.ts";
 
 /** Build step of the Dockerfile: copies what a node and the CLI need from a built clone into a new folder. */
@@ -8,5 +9,5 @@ if (folder === undefined || existsSync(folder)) {
   console.error("name a folder for the image's files that does not exist yet");
   process.exit(1);
 }
-const { files, bytes } = writeImage(repositoryRoot, folder);
+const { files, bytes } = writeImage(repositoryRoot, folder, currentBundleFiles());
 console.log(`${folder}: ${files} files, ${Math.round(bytes / 1e6)} MB`);
