@@ -7,6 +7,7 @@ import {
   mkdtempSync,
   readdirSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -32,7 +33,28 @@ export class WorkFolder {
   };
   /** URL of node 1's gateway. */
   url = "";
+  /** The executable that starts nodes. */
+  node: string = process.execPath;
   private launcher: ChildProcess | undefined;
+
+  /**
+   * Runs all further commands and nodes on the oldest Node that the README allows, if OLDEST_NODE has its path.
+   * @returns a function that undoes it
+   */
+  useOldestNode(): () => void {
+    const oldest = process.env["OLDEST_NODE"];
+    if (!oldest) return () => {};
+    const bin = mkdtempSync(join(tmpdir(), "lockstep-node-"));
+    symlinkSync(oldest, join(bin, "node"));
+    const { PATH, NODE_OPTIONS } = this.env;
+    Object.assign(this.env, { PATH: `${bin}:${PATH}`, NODE_OPTIONS: "" });
+    this.node = oldest;
+    return () => {
+      rmSync(bin, { recursive: true, force: true }); // PATH may have grown meanwhile, so it keeps the entry.
+      this.env["NODE_OPTIONS"] = NODE_OPTIONS;
+      this.node = process.execPath;
+    };
+  }
 
   /**
    * Runs a command in the folder.
@@ -107,7 +129,8 @@ export class WorkFolder {
     this.url = `http://127.0.0.1:${port}`;
     this.env["LOCKSTEP_URL"] = each(port!, "http://");
     this.env["LOCKSTEP_CLIENT"] = each(clientPort!, "");
-    this.launcher = spawn(process.execPath, [...NODE_FLAGS, ...program, ...ports], {
+    const flags = this.node === process.execPath ? NODE_FLAGS : []; // They depend on V8's version.
+    this.launcher = spawn(this.node, [...flags, ...program, ...ports], {
       cwd: join(this.directory, folder),
       env: this.env,
       stdio: ["ignore", "pipe", "inherit"],
