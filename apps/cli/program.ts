@@ -7,11 +7,12 @@ import { addNameOptions, namesGiven } from "./input/name-options.ts";
 import { NamedCluster } from "./connection/named-cluster.ts";
 import { clusterDirectoryIn } from "./node-data/node-directory.ts";
 import { refusePastedWords } from "./input/pasted-words.ts";
+import { EarlyExit, terminal } from "./output/terminal.ts";
 
 /** Makes the program for this command line. It loads the application, and the modules of the called command or of all. */
-export async function makeProgram(): Promise<Command> {
-  refusePastedWords(process.argv.slice(2));
-  const called = readAhead();
+export async function makeProgram(args: readonly string[]): Promise<Command> {
+  refusePastedWords(args);
+  const called = readAhead(args);
   const isForProject = PROJECT_COMMANDS.includes(called.command ?? "");
   const application = isForProject ? undefined : await loadApplication(applicationOf(called));
   const program = addNameOptions(new Command("lockstep"), application)
@@ -25,9 +26,21 @@ export async function makeProgram(): Promise<Command> {
     await addCommands(program, cluster, called.command);
   }
   refuseMissingValues(program);
+  useTerminal(program);
   pointToHelp(program.commands, "lockstep");
   program.showHelpAfterError("lockstep --help lists all commands");
   return program;
+}
+
+/** Makes commander write to the call's terminal, and throw where it would end the process. */
+function useTerminal(command: Command): void {
+  const { stdout, stderr } = terminal();
+  command
+    .exitOverride(({ exitCode }) => {
+      throw new EarlyExit(exitCode);
+    })
+    .configureOutput({ writeOut: (text) => stdout.write(text), writeErr: (text) => stderr.write(text) });
+  command.commands.forEach(useTerminal);
 }
 
 /** Points to the help after an error; printing all of it would push the error off the screen. */
@@ -46,7 +59,7 @@ interface Called {
 }
 
 /** Parses the name of the application and the command first, because the other options depend on them. */
-function readAhead(): Called {
+function readAhead(args: readonly string[]): Called {
   const program = addNameOptions(new Command())
     .helpOption(false)
     .allowUnknownOption()
@@ -54,7 +67,7 @@ function readAhead(): Called {
     .exitOverride()
     .configureOutput({ writeErr: () => {} });
   try {
-    program.parse();
+    program.parse(args, { from: "user" });
   } catch {
     return { command: undefined }; // The complete program reports the mistake.
   }

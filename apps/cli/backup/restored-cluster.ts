@@ -8,6 +8,7 @@ import { CarriedRows } from "@lockstep/host/history/rows/carried-rows";
 import { shellWord, startCommandOf, toolCommandOf } from "@lockstep/host/node/options/command-lines";
 import { checkCopyTarget, copySharedFiles, machinesOf } from "../node-data/application-machine.ts";
 import { pausedText } from "../output/effects-text.ts";
+import { printError } from "../output/terminal.ts";
 
 /** The result of `restore` or `recover`. */
 export interface RestoredCluster {
@@ -20,7 +21,7 @@ export interface RestoredCluster {
   readonly rows: CarriedRows;
 }
 
-export const notice = (message: string): void => console.error(message);
+export const notice = (message: string): void => printError(message);
 
 /** @param source the node's directory that the recovery has opened */
 export async function makeCluster(

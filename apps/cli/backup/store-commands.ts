@@ -7,6 +7,7 @@ import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 import { shellWord, usualStartCommand } from "@lockstep/host/node/options/command-lines";
 import { isInstalled } from "@lockstep/host/node/application-folder";
 import { pausedText } from "../output/effects-text.ts";
+import { print } from "../output/terminal.ts";
 import { historyLines, nextSteps, notice, reachLines, startText, stateLines } from "./restored-cluster.ts";
 import { restoreFromStores, type StoreRestore, type StoreRestoreOptions } from "./store-restore.ts";
 import type { StoredBackup } from "./stored-backup.ts";
@@ -41,7 +42,7 @@ export async function restoreBackups(
         ]
       : partitionLines(restores, into);
   const warnings = faultsOf(restores).map((fault) => `WARNING: ${fault}`);
-  console.log(
+  print(
     [
       ...lines,
       NEW_PREFIX,
@@ -64,16 +65,14 @@ export async function verifyBackups(backups: readonly StoredBackup[]): Promise<v
     const { store, partition, clusterId, application } = backup;
     // A node rebuilds its history from a complete log.
     const isRebuilt = plan.beginsBehind === undefined && application.projections !== undefined;
-    console.log(
-      `backup         of ${partition === undefined ? `cluster ${clusterId}` : `partition ${partition}`}`,
-    );
-    console.log(
+    print(`backup         of ${partition === undefined ? `cluster ${clusterId}` : `partition ${partition}`}`);
+    print(
       stateLines(report, isRebuilt ? { position: report.position, completeSince: 0 } : rows.reach).join("\n"),
     );
     if (report.personalKeys !== undefined) {
-      console.log(`keyring        ${report.personalKeys} ${report.personalKeys === 1 ? "key" : "keys"}`);
+      print(`keyring        ${report.personalKeys} ${report.personalKeys === 1 ? "key" : "keys"}`);
     }
-    console.log(`verified: the backup was restored, with ${report.batches} batches of log`);
+    print(`verified: the backup was restored, with ${report.batches} batches of log`);
     await store
       .put(VERIFIED, encodeRecord(verification))
       .catch(({ message }: Error) =>

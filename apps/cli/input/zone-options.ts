@@ -1,9 +1,10 @@
 import { Option } from "commander";
 import { DISAMBIGUATIONS } from "./calendar.ts";
+import { print } from "../output/terminal.ts";
 
 /** Prints the remarks on times that a zone skips or repeats. */
 export function printNotes(notes: readonly string[]): void {
-  for (const note of notes) console.log(`note: ${note}`);
+  for (const note of notes) print(`note: ${note}`);
 }
 
 export function disambiguation(): Option {

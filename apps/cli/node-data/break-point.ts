@@ -3,6 +3,7 @@ import { withHandlers } from "@lockstep/cluster/time-travel/handlers";
 import type { Protocol } from "@lockstep/domain/contract/protocol";
 import type { Service, Context } from "@lockstep/domain/contract/context";
 import { decodedMessageAt } from "@lockstep/host/node/decoded-message";
+import { printError } from "../output/terminal.ts";
 
 /** Position at which a replay stops for a debugger. */
 export interface BreakPoint {
@@ -52,6 +53,6 @@ export function waitForDebugger(address: string = INSPECTOR_ADDRESS): void {
   }
   inspector.open(Number(port), host.replace(/^\[(.*)\]$/, "$1"), false); // Node.js prints the address on stderr.
   if (inspector.url() === undefined) throw new RangeError(`cannot listen for a debugger at ${address}`);
-  console.error("waiting for a debugger: attach VS Code to it, or open chrome://inspect");
+  printError("waiting for a debugger: attach VS Code to it, or open chrome://inspect");
   inspector.waitForDebugger();
 }

@@ -11,6 +11,7 @@ import { StoredPast } from "@lockstep/cluster/time-travel/stored-past";
 import type { Application } from "@lockstep/host/application";
 import { buildOf } from "@lockstep/host/node/build";
 import type { NamedCluster } from "../connection/named-cluster.ts";
+import { printError } from "../output/terminal.ts";
 import { checkDirectory } from "./node-directory.ts";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
@@ -38,7 +39,7 @@ export async function withPast<Result>(
   const path = capture ?? (isFile(cluster.path) ? cluster.path : await cluster.nodeDirectory());
   const opened = await open(path, application);
   try {
-    for (const line of buildNotices(application, opened)) console.error(line);
+    for (const line of buildNotices(application, opened)) printError(line);
     return await use(opened);
   } finally {
     await opened.past.close();
@@ -64,7 +65,7 @@ async function open(path: string, application: Application): Promise<OpenedPast>
     );
   }
   checkDirectory(path);
-  const past = await StoredPast.open(path, (message) => console.error(message));
+  const past = await StoredPast.open(path, printError);
   return { past, builds: readBuildNotes(path), capture: undefined };
 }
 

@@ -1,4 +1,5 @@
 import { Presets, SingleBar } from "cli-progress";
+import { printError, terminal } from "./terminal.ts";
 
 export interface Progress {
   update(value: number): void;
@@ -7,10 +8,10 @@ export interface Progress {
 
 /** Shows a bar on a terminal, and nothing if the output goes to a file. */
 export function progressBar(what: string, total: number): Progress {
-  if (!process.stderr.isTTY) return { update: () => {}, stop: () => {} };
+  if (!terminal().stderr.isTTY) return { update: () => {}, stop: () => {} };
   const format = `${what} {bar} {percentage}% {value}/{total} {eta_formatted}`;
   const bar = new SingleBar(
-    { format, stream: process.stderr, clearOnComplete: true },
+    { format, stream: terminal().stderr, clearOnComplete: true },
     Presets.shades_classic,
   );
   bar.start(total, 0);
@@ -25,7 +26,7 @@ export function progressLines(prefix: string): (step: string, share?: number) =>
   return (step, share = 0) => {
     const atMs = performance.now();
     if (step === last.step && atMs - last.atMs < LINE_INTERVAL_MS) return;
-    console.error(prefix + (step === last.step ? `${step}: ${Math.floor(share * 100)}%` : step));
+    printError(prefix + (step === last.step ? `${step}: ${Math.floor(share * 100)}%` : step));
     last = { step, atMs };
   };
 }

@@ -1,5 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
+import { PassThrough } from "node:stream";
+import { text as readText } from "node:stream/consumers";
+import { runCli } from "@lockstep/cli/run-cli";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { threadOptions } from "@lockstep/cluster/thread-options";
@@ -186,6 +189,22 @@ export class Program {
 }
 
 /** Runs `npm run lockstep -- …`, without npm. */
-export function lockstep(...args: string[]): Promise<Ended> {
+export async function lockstep(...args: string[]): Promise<Ended> {
+  dropShellSettings();
+  const [stdout, stderr] = [new PassThrough(), new PassThrough()];
+  const [printed, errors] = [readText(stdout), readText(stderr)];
+  const code = await runCli(args, { stdout, stderr });
+  stdout.end();
+  stderr.end();
+  return { code, stdout: await printed, stderr: await errors };
+}
+
+/** Runs the CLI in its own process, where `lockstep` runs it in this one. */
+export function lockstepProcess(...args: string[]): Promise<Ended> {
   return new Program("apps/cli/dist/main.js", args).ended;
+}
+
+/** Keeps the developer's settings from programs that run in this process: LOCKSTEP_URL may name a real cluster. */
+export function dropShellSettings(): void {
+  for (const name of Object.keys(NO_SETTINGS)) if (name !== "NODE_EXTRA_CA_CERTS") delete process.env[name];
 }

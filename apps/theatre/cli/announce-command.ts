@@ -2,6 +2,7 @@ import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { type Disambiguation, notesOfZone, resolveInstant } from "@lockstep/cli/input/calendar";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
 import { disambiguation, printNotes } from "@lockstep/cli/input/zone-options";
+import { print } from "@lockstep/cli/output/terminal";
 import type { Command } from "commander";
 
 interface AnnounceOptions {
@@ -64,7 +65,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         startsAt: begins?.atUs,
       });
       const at = new Date(onSaleAt / 1_000).toISOString();
-      console.log(
+      print(
         `show ${showId} is on sale from ${at} (position ${client.lastPosition}); an ambiguous time is resolved as "${options.disambiguation}"`,
       );
       printNotes([

@@ -7,6 +7,7 @@ import { commandsIn } from "@lockstep/cli/node-data/decoded-commands";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { withPast } from "@lockstep/cli/node-data/open-past";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
+import { print, setExitCode } from "@lockstep/cli/output/terminal";
 
 /** Kinds of entities that determine the order. */
 const looked: readonly string[] = ["account", "show", "queue", "queued"];
@@ -75,17 +76,17 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         }
         const wrong = joins.filter(({ customerId }, nth) => queued[nth] !== customerId);
         const isRight = wrong.length === 0 && count === drawnCount;
-        console.log(`seed ${seed}, drawn at ${new Date(drawAt / 1_000).toISOString()}`);
+        print(`seed ${seed}, drawn at ${new Date(drawAt / 1_000).toISOString()}`);
         for (const [at, { accountId, position }] of order.slice(0, 10).entries()) {
-          console.log(`place ${at + 1}: account ${accountId}, joined at position ${position}`);
+          print(`place ${at + 1}: account ${accountId}, joined at position ${position}`);
         }
-        if (order.length > 10) console.log(`and ${order.length - 10} more`);
-        console.log(
+        if (order.length > 10) print(`and ${order.length - 10} more`);
+        print(
           isRight
             ? `all ${order.length} places match the lottery`
             : `the places differ: the cluster drew ${drawnCount}, the log has ${count}, and ${wrong.length} customers joined at another time`,
         );
-        if (!isRight) process.exitCode = 1;
+        if (!isRight) setExitCode(1);
       }),
     );
 }

@@ -12,6 +12,7 @@ import type { Command } from "commander";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { momentOf } from "@lockstep/cli/input/moment-option";
 import { textTable } from "@lockstep/cli/output/text-table";
+import { print } from "@lockstep/cli/output/terminal";
 import { write } from "@lockstep/cli/output/written-table";
 import { listShows } from "./ticket-commands.ts";
 
@@ -45,7 +46,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       for (const show of shows) rows.push(...(await rowOf(client, show, assets)));
       if (csv === true) return write(csvTable([...COLUMNS, OFFSET], rows));
       const shown = COLUMNS.toSpliced(COLUMNS.indexOf("begins") + 1, 0, OFFSET);
-      console.log(
+      print(
         rows.length === 0
           ? "none of your shows starts in that period"
           : textTable(

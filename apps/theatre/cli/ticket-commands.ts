@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError } from "commander";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { firstAccount } from "@lockstep/cli/connection/first-account";
 import { textTable } from "@lockstep/cli/output/text-table";
+import { print } from "@lockstep/cli/output/terminal";
 import { SeatNames } from "./seat-names.ts";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
 
@@ -30,7 +31,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         const begins = show.startsAt === undefined ? "" : instant(show.startsAt);
         return [show.showId, show.name, begins, show.phase, from, show.freeCount];
       });
-      console.log(
+      print(
         shows.length === 0
           ? "no shows yet; npm start fills a new log with some, unless --no-demo is given"
           : textTable(["id", "show", "begins", "sale", "on sale from", "free"], rows),
@@ -62,10 +63,10 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       const { money, seatNames } = await termsOf(client, show);
       const placed = await hold(client, show, accountId, options, seatNames);
       const seats = await seatNames.namesOf(placed.seats.map(({ seat }) => seat));
-      console.log(
+      print(
         `hold ${placed.holdId}${seats ? `: seats ${seats}` : ""} for ${money(placed.amount)}, until ${instant(placed.deadline)}`,
       );
-      console.log(`buy it with: ${toolCommandOf(cluster.application)} buy ${placed.holdId}`);
+      print(`buy it with: ${toolCommandOf(cluster.application)} buy ${placed.holdId}`);
     });
 
   program
@@ -79,7 +80,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       const first = BigInt(firstTicketId);
       const tickets = count === 1 ? `ticket ${first}` : `tickets ${first} to ${first + BigInt(count - 1)}`;
       const seats = await seatsOf(client, first, count);
-      console.log(`${tickets}${seats ? `: seats ${seats}` : ""} (position ${position})`);
+      print(`${tickets}${seats ? `: seats ${seats}` : ""} (position ${position})`);
     });
 
   program
@@ -88,7 +89,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .argument("<hold>", "id of the hold")
     .action(async (holdId: string) => {
       await (await cluster.gatewayClient()).command("ticketing.release-hold", { holdId });
-      console.log(`hold ${holdId} released`);
+      print(`hold ${holdId} released`);
     });
 }
 

@@ -12,6 +12,7 @@ import {
 } from "@lockstep/cli/input/calendar";
 import { refusalText } from "@lockstep/cli/output/rejection-text";
 import { textTable } from "@lockstep/cli/output/text-table";
+import { print } from "@lockstep/cli/output/terminal";
 import { TimeZone } from "@lockstep/host/node/time-zone";
 import { disambiguation, printNotes } from "@lockstep/cli/input/zone-options";
 
@@ -55,7 +56,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       const outcomes = isSent
         ? await schedule(await cluster.gatewayClient(), symbol, sessions)
         : sessions.map(() => "");
-      console.log(
+      print(
         `times of ${options.zone} by the time-zone data ${TimeZone.dataVersion}; a time that the zone skips or has twice is taken as "${options.disambiguation}"`,
       );
       const head = ["date", "opens", "closes", "hours", ...(isSent ? ["in the log"] : [])];
@@ -66,13 +67,13 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         lengthOf(session),
         ...(isSent ? [outcomes[at]!] : []),
       ]);
-      console.log(sessions.length === 0 ? "no session on these days" : textTable(head, rows));
+      print(sessions.length === 0 ? "no session on these days" : textTable(head, rows));
       const [first] = sessions;
       printNotes([
         ...(first === undefined ? [] : notesOfZone(options.zone, first.opensAtUs)),
         ...sessions.flatMap(({ notes }) => notes),
       ]);
-      if (!isSent) console.log(`${sessions.length} sessions; nothing was sent (--dry-run)`);
+      if (!isSent) print(`${sessions.length} sessions; nothing was sent (--dry-run)`);
     });
 }
 

@@ -20,6 +20,7 @@ import { ImportAccount, lobsterTickOf, marketOn } from "./import-account.ts";
 import { LobsterImport } from "./lobster/lobster-import.ts";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { progressBar } from "@lockstep/cli/output/progress";
+import { print } from "@lockstep/cli/output/terminal";
 
 interface ImportOptions {
   readonly market: string;
@@ -100,12 +101,12 @@ async function importLobster(
   } finally {
     bar.stop();
   }
-  print(run, steps, market.price(1));
+  printSummary(run, steps, market.price(1));
   const agreement = tops && run.agreement(tops);
   await close();
   if (agreement === undefined) return;
   const share = `${(agreement.share * 100).toFixed(2)} %`;
-  console.log(`agreement  ${agreement.agreeing} of ${agreement.rowsCount} top-of-book rows, ${share}`);
+  print(`agreement  ${agreement.agreeing} of ${agreement.rowsCount} top-of-book rows, ${share}`);
   if (agreement.share < SHARE_MIN) {
     throw new Error(`${share} is below ${SHARE_MIN * 100} %: is it the file of the same hour?`);
   }
@@ -149,19 +150,19 @@ async function runToItsLastEvent(
   }
 }
 
-function print(run: LobsterImport, steps: readonly LobsterStep[], tick: string): void {
+function printSummary(run: LobsterImport, steps: readonly LobsterStep[], tick: string): void {
   const result = run.result();
   const perSecond = Math.round(result.commands / result.seconds).toLocaleString("en");
   const rejected = [...result.rejected];
   const rejectedCount = rejected.reduce((sum, [, count]) => sum + count, 0);
   const leftOut = steps.filter(({ isBetweenTicks }) => isBetweenTicks).length;
-  console.log(`messages   ${result.messages}`);
-  if (leftOut > 0) console.log(`           ${leftOut} skipped: their prices are not multiples of ${tick}`);
-  console.log(`commands   ${result.commands}, ${rejectedCount} of them rejected`);
-  for (const [label, count] of rejected) console.log(`           ${count} ${label}`);
-  console.log(`trades     ${result.trades}`);
-  console.log(`time       ${result.seconds.toFixed(2)} s, ${perSecond} commands a second`);
-  console.log(`digest     ${result.digest}`);
+  print(`messages   ${result.messages}`);
+  if (leftOut > 0) print(`           ${leftOut} skipped: their prices are not multiples of ${tick}`);
+  print(`commands   ${result.commands}, ${rejectedCount} of them rejected`);
+  for (const [label, count] of rejected) print(`           ${count} ${label}`);
+  print(`trades     ${result.trades}`);
+  print(`time       ${result.seconds.toFixed(2)} s, ${perSecond} commands a second`);
+  print(`digest     ${result.digest}`);
 }
 
 /** @throws TextFileError, Error that names the file */

@@ -4,6 +4,7 @@ import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { firstAccount } from "@lockstep/cli/connection/first-account";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
 import { textTable } from "@lockstep/cli/output/text-table";
+import { print } from "@lockstep/cli/output/terminal";
 import { addOrderCommands } from "./order-commands.ts";
 import { allBalances } from "@lockstep/gateway/client/units/all-rows";
 
@@ -24,7 +25,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         `${market.price(1)} ${market.quote.code}`,
         `${market.quantity(1)} ${market.base.code}`,
       ]);
-      console.log(
+      print(
         markets.length === 0
           ? "no markets yet: create one with 'send create-market', as docs/exchange/markets.md shows"
           : textTable(head, rows),
@@ -53,8 +54,8 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         ...(bids[row] ?? none),
         ...(offers[row] ?? none),
       ]);
-      console.log(`${market.symbol} at position ${client.lastPosition}`);
-      console.log(bids.length + offers.length === 0 ? "the book is empty" : textTable(head, rows));
+      print(`${market.symbol} at position ${client.lastPosition}`);
+      print(bids.length + offers.length === 0 ? "the book is empty" : textTable(head, rows));
     });
 
   addOrderCommands(program, cluster);
@@ -76,6 +77,6 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         return [asset?.code ?? assetId, text(free), text(held)];
       });
       const text = rows.length === 0 ? "nothing yet" : textTable(["asset", "free", "held"], rows);
-      console.log(`account ${accountId}\n${text}`);
+      print(`account ${accountId}\n${text}`);
     });
 }

@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import type { NamedCluster } from "@lockstep/cli/connection/named-cluster";
 import { firstAccount } from "@lockstep/cli/connection/first-account";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
+import { print } from "@lockstep/cli/output/terminal";
 
 interface CancelOptions {
   readonly all?: true;
@@ -79,7 +80,7 @@ export function addOrderCommands(program: Command, cluster: NamedCluster): void 
       const open = market.quantity(order.remainingLots);
       const amount = `${writeAmount(market.quote, order.quoteAmount)} ${market.quote.code}`;
       const status = order.reason === undefined ? order.status : `${order.status} (${spaced(order.reason)})`;
-      console.log(
+      print(
         `order ${order.orderId}: ${status}, ${executed} executed for ${amount}, ${open} open (position ${client.lastPosition})`,
       );
     });
@@ -104,11 +105,11 @@ export function addOrderCommands(program: Command, cluster: NamedCluster): void 
       const trader = inDecimals(client);
       if (orderId === undefined) {
         const { orderCount } = await trader.command("exchange.cancel-all-orders", { accountId, market });
-        console.log(`${orderCount} ${orderCount === 1 ? "order" : "orders"} cancelled`);
+        print(`${orderCount} ${orderCount === 1 ? "order" : "orders"} cancelled`);
         return;
       }
       const { cancelled, executed } = await trader.command("exchange.cancel-order", { accountId, orderId });
-      console.log(`order ${orderId}: ${cancelled} cancelled, ${executed} executed before`);
+      print(`order ${orderId}: ${cancelled} cancelled, ${executed} executed before`);
     });
 
   program
@@ -141,7 +142,7 @@ export function addOrderCommands(program: Command, cluster: NamedCluster): void 
       const { keptPriority, status, remaining, triggerPrice } = amended;
       const place = keptPriority ? "kept its place" : "has a new place in the queue";
       const isWaiting = triggerPrice !== undefined;
-      console.log(
+      print(
         `order ${orderId}: ${status}, ${amended.quantity} at ${amended.price}, ${remaining} open; it ${isWaiting ? `waits for ${triggerPrice}` : place}`,
       );
     });

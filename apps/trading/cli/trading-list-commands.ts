@@ -5,6 +5,7 @@ import { firstAccount } from "@lockstep/cli/connection/first-account";
 import { momentOf } from "@lockstep/cli/input/moment-option";
 import { positiveInteger } from "@lockstep/cli/input/positive-integer";
 import { type Cell, textTable } from "@lockstep/cli/output/text-table";
+import { print } from "@lockstep/cli/output/terminal";
 import { writeTable } from "@lockstep/cli/output/written-table";
 
 type Row = Readonly<Record<string, Cell | undefined>>;
@@ -186,7 +187,7 @@ async function show(
   );
   const cells = rows.map((row) => columns.map(([, field]) => shown(row[field])));
   const head = columns.map(([name]) => name);
-  console.log(rows.length === 0 ? `no ${list.name.replace("-", " ")}` : textTable(head, cells));
+  print(rows.length === 0 ? `no ${list.name.replace("-", " ")}` : textTable(head, cells));
 }
 
 function intervalNamed(text: string): string {

@@ -3,6 +3,7 @@ import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { type CheckResult, runChecks } from "../../doctor/checks.ts";
 import { examine } from "../../doctor/examination.ts";
 import { shownText } from "../../output/terminal-text.ts";
+import { print, setExitCode } from "../../output/terminal.ts";
 
 /** Adds `lockstep doctor`, which checks a running cluster against the manual's advice. */
 export function addCommands(program: Command, cluster: NamedCluster): void {
@@ -15,10 +16,8 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .action(async (options: { json?: true }) => {
       const checks = await examine(cluster).then(runChecks, unanswered);
       const ok = checks.every(({ status }) => status !== "error");
-      console.log(
-        options.json ? JSON.stringify({ ok, checks }, null, 2) : checks.flatMap(linesOf).join("\n"),
-      );
-      if (!ok) process.exitCode = 1;
+      print(options.json ? JSON.stringify({ ok, checks }, null, 2) : checks.flatMap(linesOf).join("\n"));
+      if (!ok) setExitCode(1);
     });
 }
 

@@ -5,6 +5,7 @@ import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { effectKindsText, pausedText } from "../../output/effects-text.ts";
 import { textTable } from "../../output/text-table.ts";
+import { print } from "../../output/terminal.ts";
 
 interface Selection {
   readonly kind?: string;
@@ -35,25 +36,23 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         { ask: "effects", filter: filterOf(id, options) },
         "effects",
       );
-      if (options.json) return console.log(JSON.stringify(list, null, 2));
+      if (options.json) return print(JSON.stringify(list, null, 2));
       if (id !== undefined && list.effects.length === 0) {
         throw new CodedError("NO_EFFECT", `no effect ${id} is waiting: it may have ended`);
       }
-      console.log(listText(list, id !== undefined, cluster));
+      print(listText(list, id !== undefined, cluster));
     });
 
   selecting("retry", "retry effects now, with the same idempotency key and a fresh set of attempts").action(
     async (id: number | undefined, options: Selection) => {
-      console.log(`retried: ${await change(cluster, { ask: "retryEffects" }, filterOf(id, options))}`);
+      print(`retried: ${await change(cluster, { ask: "retryEffects" }, filterOf(id, options))}`);
     },
   );
 
   selecting("abandon", "end effects without another attempt, and tell their service; this cannot be undone")
     .option("--reason <text>", "reason, passed to the service and stored in the log")
     .action(async (id: number | undefined, { reason = "", ...options }: Selection & { reason?: string }) => {
-      console.log(
-        `abandoned: ${await change(cluster, { ask: "abandonEffects", reason }, filterOf(id, options))}`,
-      );
+      print(`abandoned: ${await change(cluster, { ask: "abandonEffects", reason }, filterOf(id, options))}`);
     });
 
   effects
@@ -63,7 +62,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     )
     .action(async () => {
       await cluster.askLeader({ ask: "resumeEffects" }, "done");
-      console.log("this cluster is the successor: its effects run");
+      print("this cluster is the successor: its effects run");
     });
 }
 

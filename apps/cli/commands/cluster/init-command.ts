@@ -7,6 +7,7 @@ import { openSecretBox } from "@lockstep/host/node/files/key-file";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { clusterDirectoryIn } from "../../node-data/node-directory.ts";
+import { print } from "../../output/terminal.ts";
 
 /** Files that all nodes of a cluster share. A node without them creates its own, which the others do not accept. */
 export const SHARED_SECRETS = "client-secret and api-keys.secret";
@@ -24,7 +25,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       if (hasKeys(application)) openSecretBox(directory);
       const token = randomInt(1, 2 ** 48 - 1);
       const options = `--node 1 --members 1=HOST,2=HOST,3=HOST --init ${token}`;
-      console.log(
+      print(
         `Copy ${SHARED_SECRETS} from ${directory} into the data directory of each machine.\n` +
           `Then start every member, each with its own number and all with the same --members:\n` +
           `  ${startCommandOf(application, options)}\n` +

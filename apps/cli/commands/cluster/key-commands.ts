@@ -17,6 +17,7 @@ import { momentOf } from "../../input/moment-option.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { secretBoxOf } from "../../node-data/node-directory.ts";
 import { textTable } from "../../output/text-table.ts";
+import { print } from "../../output/terminal.ts";
 
 const TIMEOUT_MS = 10_000;
 const SECRET_BYTES = 32;
@@ -65,11 +66,11 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       );
       const text = keyFileText(credentials);
       if (out === undefined) {
-        console.log(`${text}To sign requests with it, save these lines in a file: lockstep --key-file FILE`);
+        print(`${text}To sign requests with it, save these lines in a file: lockstep --key-file FILE`);
         return;
       }
       writeFileSync(out, text, { mode: 0o600, flag: "wx" });
-      console.log(`the key is in ${out}; to sign requests with it: lockstep --key-file ${shellWord(out)}`);
+      print(`the key is in ${out}; to sign requests with it: lockstep --key-file ${shellWord(out)}`);
     });
 
   program
@@ -78,7 +79,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .action(async () => {
       const rows = await askAccess(cluster, (access) => keyRows(access, naming));
       const head = ["principal", "name", "roles", "key", "state", "limits"];
-      console.log(rows.length === 0 ? "no keys yet: lockstep create-key 1" : textTable(head, rows));
+      print(rows.length === 0 ? "no keys yet: lockstep create-key 1" : textTable(head, rows));
     });
 
   program
@@ -94,7 +95,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         throw new Error(`${keyId} is already revoked`);
       }
       const { principalId } = accepted(reply);
-      console.log(`${keyId} of principal ${principalId} is revoked: no gateway accepts it from now on`);
+      print(`${keyId} of principal ${principalId} is revoked: no gateway accepts it from now on`);
     });
 }
 

@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
+import { print, printError, setExitCode } from "../../output/terminal.ts";
 
 const ACCEPT_LOSS = "proceed; without this option, the command only prints how many keys it would destroy";
 
@@ -17,7 +18,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .action(async ({ acceptLoss }: { acceptLoss?: true }) => {
       const isAccepted = acceptLoss === true;
       const { count } = (await cluster.askLeader({ ask: "giveUpKeys", isAccepted }, "changed")).changed;
-      if (isAccepted) return console.log(`given up: ${count} keys. Their personal data reads as erased`);
+      if (isAccepted) return print(`given up: ${count} keys. Their personal data reads as erased`);
       dryRun(
         `${count} keys are on no running node. A member that is down, or any backup since the first personal command, may have them.\n` +
           "Once they are given up, their personal data reads as erased for good.",
@@ -33,7 +34,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       const isAccepted = acceptLoss === true;
       const { count } = (await cluster.askLeader({ ask: "expireKeys", unusedDays, isAccepted }, "changed"))
         .changed;
-      if (isAccepted) return console.log(`destroyed: ${count} keys. Their personal data reads as erased`);
+      if (isAccepted) return print(`destroyed: ${count} keys. Their personal data reads as erased`);
       dryRun(
         `${count} keys have not been used for ${unusedDays} days. Their personal data would read as erased, on invoices too.`,
       );
@@ -41,6 +42,6 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
 }
 
 function dryRun(finding: string): void {
-  console.error(`${finding}\nNothing was done. To continue, repeat the command with --accept-loss.`);
-  process.exitCode = 2;
+  printError(`${finding}\nNothing was done. To continue, repeat the command with --accept-loss.`);
+  setExitCode(2);
 }

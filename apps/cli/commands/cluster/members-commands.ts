@@ -10,6 +10,7 @@ import {
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { textTable } from "../../output/text-table.ts";
+import { print } from "../../output/terminal.ts";
 import { SHARED_SECRETS } from "./init-command.ts";
 
 /** A change waits for a majority, and for an earlier change to end. */
@@ -30,7 +31,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .action(async (options: { json?: true }) => {
       const answer = await cluster.askLeader({ ask: "members" }, "members");
       if (options.json) {
-        console.log(JSON.stringify(answer, null, 2));
+        print(JSON.stringify(answer, null, 2));
         return;
       }
       const head = ["node", "incarnation", "state", "log", "behind", "peer", "native", "gateway"];
@@ -47,7 +48,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
           member.gatewayUrl ?? "",
         ];
       });
-      console.log(textTable(head, rows));
+      print(textTable(head, rows));
     });
 
   withAddressOptions(members.command("add"))
@@ -64,14 +65,14 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       const member = { nodeId, ...addresses };
       const { start, present } = await startOf(cluster, member); // First: once the member is added, nothing may fail.
       await change({ ask: "addMember", member });
-      console.log(
+      print(
         `node ${nodeId} is a learner. Copy ${SHARED_SECRETS} into its data directory, which is empty otherwise, and start it\n` +
           "with the options that the others have, such as --production and --peer-tls:\n" +
           `  ${start}\n` +
           `When it has caught up: lockstep members promote ${nodeId}`,
       );
       if (present.length === 1) {
-        console.log(
+        print(
           `Remove --init from the options of node ${present[0]}, if present: with it, an empty disk bootstraps a second cluster`,
         );
       }
@@ -87,7 +88,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         throw new Error(`its new address is missing: ${nodeId}=HOST, or --peer, --native or --gateway`);
       }
       await change({ ask: "moveMember", member });
-      console.log(
+      print(
         `node ${nodeId} has the new address on all nodes. Start it with its directory and the new --members;
 ` + "the other nodes keep the new address, even when they start with their old --members",
       );
@@ -99,7 +100,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .argument("<node>", "node id", positiveInteger)
     .action(async (nodeId: number) => {
       await change({ ask: "promoteMember", nodeId });
-      console.log(`node ${nodeId} votes`);
+      print(`node ${nodeId} votes`);
     });
 
   members
@@ -108,6 +109,6 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .argument("<node>", "node id", positiveInteger)
     .action(async (nodeId: number) => {
       await change({ ask: "removeMember", nodeId });
-      console.log(`node ${nodeId} is no longer a member; you can stop its process`);
+      print(`node ${nodeId} is no longer a member; you can stop its process`);
     });
 }

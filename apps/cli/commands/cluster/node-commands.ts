@@ -8,6 +8,7 @@ import { restartNode } from "../../connection/node-restart.ts";
 import { checkDirectory, NoNodeDirectoryError } from "../../node-data/node-directory.ts";
 import { runningNode } from "../../connection/running-node.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
+import { print } from "../../output/terminal.ts";
 
 interface NodeCommand {
   readonly name: string;
@@ -48,9 +49,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         const { pid, startArguments } = runningNode(await cluster.directoryOfNode(nodeId));
         const startAgain = startCommandOf(application, startArguments);
         process.kill(pid, signal);
-        console.log(
-          `node ${nodeId} (process ${pid}) ${done(nodeId, startAgain, toolCommandOf(application))}`,
-        );
+        print(`node ${nodeId} (process ${pid}) ${done(nodeId, startAgain, toolCommandOf(application))}`);
       });
   }
   node
@@ -59,7 +58,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .argument("<node>", "node id", positiveInteger)
     .action(async (nodeId: number) => {
       await restartNode(await cluster.directoryOfNode(nodeId), nodeId);
-      console.log(`node ${nodeId} runs the current build`);
+      print(`node ${nodeId} runs the current build`);
     });
   node
     .command("rebuild")
@@ -69,7 +68,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       const directory = await cluster.directoryOfNode(nodeId);
       if (!existsSync(directory)) throw new NoNodeDirectoryError(directory);
       const aside = await renewNode(directory);
-      console.log(
+      print(
         `node ${nodeId} is empty; its old data is in ${aside}, which you can delete.\n` +
           "Start it as before: it copies log and state from the others, and votes after it has caught up.",
       );
@@ -90,7 +89,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       checkDirectory(directory);
       const aside = await acceptAnswers(directory, from);
       const tool = toolCommandOf(cluster.application);
-      console.log(
+      print(
         `node ${nodeId} reapplies all commands from position ${from} at its next start: replies that its clients already got may ` +
           "no longer be true.\n" +
           aside.map((path) => `moved aside: ${path}\n`).join("") +

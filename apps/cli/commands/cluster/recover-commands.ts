@@ -29,6 +29,7 @@ import {
 } from "../../backup/restored-cluster.ts";
 import { restoreBackups, verifyBackups } from "../../backup/store-commands.ts";
 import { isContinuousBackup, openBackups } from "../../backup/stored-backup.ts";
+import { print, printError, setExitCode } from "../../output/terminal.ts";
 
 interface RestoreOptions {
   readonly into: string;
@@ -82,10 +83,10 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         carried: rows,
       });
       copySharedFiles(dirname(resolve(data)), into);
-      console.log(backupText(directory, report, rows?.reach, application));
+      print(backupText(directory, report, rows?.reach, application));
       const { position, logPosition = 0 } = report;
       if (logPosition > position && !isNodeRunning(data)) {
-        console.log(
+        print(
           `unconfirmed    positions ${position + 1} to ${logPosition} are left out: the node stopped before it recorded them as committed.\n` +
             `               Clients may have received replies to them. To keep them, restore with --archive ${shellWord(data)}`,
         );
@@ -180,10 +181,10 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       const recovery = await ForcedRecovery.open(data);
       try {
         const { plan } = recovery;
-        console.error(warning(plan, data));
+        printError(warning(plan, data));
         if (acceptLoss !== true) {
-          console.error("Nothing was done. To continue, repeat the command with --accept-loss.");
-          process.exitCode = 2;
+          printError("Nothing was done. To continue, repeat the command with --accept-loss.");
+          setExitCode(2);
           return;
         }
         await recoverInto(application, into, recovery, data);
@@ -215,9 +216,9 @@ async function recoverInto(
   heading: readonly string[] = [],
 ): Promise<void> {
   const restored = await makeCluster(application, recovery, data, into);
-  console.log([...heading, startText(restored)].join("\n"));
+  print([...heading, startText(restored)].join("\n"));
   if (hasPersonalData(application)) await checkKeyring(application, restored.directory, data);
-  console.log([...nextSteps(restored), ...historyLines(restored, data)].join("\n"));
+  print([...nextSteps(restored), ...historyLines(restored, data)].join("\n"));
 }
 
 function hasPersonalData({ protocols }: Application): boolean {
@@ -232,7 +233,7 @@ async function checkKeyring(application: Application, directory: string, source:
     "The node serves no personal data until you copy the file from any node or backup that has it, or run lockstep keyring give-up";
   await readBack(directory, machinesOf(application, source), notice, ({ keys }) => {
     const fault = keyringFault(directory, keys);
-    if (fault !== undefined) console.log(`WARNING: ${fault.message}.\n${advice}`);
+    if (fault !== undefined) print(`WARNING: ${fault.message}.\n${advice}`);
   }).catch((error: Error) =>
     notice(`the restored state could not be built to check the keyring: ${error.message}`),
   );

@@ -11,6 +11,7 @@ import { positiveInteger } from "../../input/positive-integer.ts";
 import { replyWith } from "../../output/refusal.ts";
 import { isNodeRunning } from "../../connection/running-node.ts";
 import { shownText } from "../../output/terminal-text.ts";
+import { print } from "../../output/terminal.ts";
 
 /** Time for rebuilding the state from the log. */
 const SKIP_TIMEOUT_MS = 600_000;
@@ -33,7 +34,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       if (client === undefined) return;
       try {
         replyWith("done", await askLeader(client, { ask: "skip", position }, SKIP_TIMEOUT_MS));
-        console.log(`position ${position} is skipped; the state was rebuilt without it`);
+        print(`position ${position} is skipped; the state was rebuilt without it`);
       } finally {
         client.stop();
       }
@@ -57,11 +58,9 @@ async function skipOnStopped(
   const describe = (message: DataView): string => commandText(message, protocols);
   for (const directory of directories) {
     const command = await skipAtNextStart(directory, position, describe);
-    console.log(
-      `${directory}: position ${position} will be skipped at the next start: ${shownText(command)}`,
-    );
+    print(`${directory}: position ${position} will be skipped at the next start: ${shownText(command)}`);
   }
-  console.log(
+  print(
     "Run the same command for the other nodes' directories, then start the nodes: a majority has to agree",
   );
 }

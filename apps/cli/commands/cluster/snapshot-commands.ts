@@ -12,6 +12,7 @@ import { askLeader, connectNatively } from "../../connection/native-client.ts";
 import { replyWith } from "../../output/refusal.ts";
 import { entitiesIn, headOf, snapshotsOf, verifySnapshot } from "../../node-data/snapshot-files.ts";
 import { textTable } from "../../output/text-table.ts";
+import { print, setExitCode } from "../../output/terminal.ts";
 import { printDifferences } from "../log/state-commands.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 
@@ -27,17 +28,17 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .description("take a snapshot on all nodes now, or list, verify and compare existing ones")
     .action(async () => {
       const reports = await takeSnapshots(cluster);
-      console.log(takenText(reports));
+      print(takenText(reports));
       const hashes = new Set(reports.flatMap(({ facts }) => facts?.stateHash ?? []));
-      if (hashes.size > 1) console.log("THE NODES DIFFER: they have different states at this position");
-      if (hashes.size !== 1 || reports.some(({ facts }) => facts === undefined)) process.exitCode = 1;
+      if (hashes.size > 1) print("THE NODES DIFFER: they have different states at this position");
+      if (hashes.size !== 1 || reports.some(({ facts }) => facts === undefined)) setExitCode(1);
     });
 
   snapshot
     .command("list")
     .description("list a node's snapshots, newest first")
     .action(async () => {
-      console.log(listText(snapshotsOf(await cluster.nodeDirectory())));
+      print(listText(snapshotsOf(await cluster.nodeDirectory())));
     });
 
   snapshot
@@ -45,11 +46,11 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .description("rebuild the state from each snapshot and compare its hash; exits with 1 if one is bad")
     .action(async () => {
       const paths = snapshotsOf(await cluster.nodeDirectory());
-      if (paths.length === 0) console.log(NO_SNAPSHOT);
+      if (paths.length === 0) print(NO_SNAPSHOT);
       for (const path of paths) {
         const { text, isGood } = verdictOn(application, path);
-        console.log(text);
-        if (!isGood) process.exitCode = 1;
+        print(text);
+        if (!isGood) setExitCode(1);
       }
     });
 
@@ -62,7 +63,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .action((before: string, after: string, { limit }: { limit: number }) => {
       const found = differences(entitiesIn(before), entitiesIn(after));
       printDifferences(application, found, limit);
-      if (found.length > 0) process.exitCode = 1;
+      if (found.length > 0) setExitCode(1);
     });
 }
 

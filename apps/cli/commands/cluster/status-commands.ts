@@ -7,6 +7,7 @@ import { connectNatively } from "../../connection/native-client.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { replyWith } from "../../output/refusal.ts";
 import { textTable } from "../../output/text-table.ts";
+import { print } from "../../output/terminal.ts";
 
 /** Adds the commands that show the nodes' health and transfer leadership. */
 export function addCommands(program: Command, cluster: NamedCluster): void {
@@ -23,11 +24,11 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .action(async (options: { json?: true; stages?: true; seconds?: number }) => {
       if (options.stages === true) {
         const stages = await stagesOfLeader(cluster, options.seconds);
-        console.log(options.json ? JSON.stringify(stages, null, 2) : stagesText(stages));
+        print(options.json ? JSON.stringify(stages, null, 2) : stagesText(stages));
         return;
       }
       const nodes = await statusOfAll(cluster);
-      console.log(
+      print(
         options.json
           ? JSON.stringify(nodes, null, 2)
           : statusText(cluster.application, nodes, cluster.options),
@@ -50,7 +51,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         // Asked at the nearest node: a client of the leader would follow the new leader and miss the answer.
         replyWith("done", await client.ask(request, "near"));
         const after = await client.ask({ ask: "status" }, "near");
-        if ("status" in after) console.log(`node ${after.status.leaderId} leads`);
+        if ("status" in after) print(`node ${after.status.leaderId} leads`);
       } finally {
         client.stop();
       }

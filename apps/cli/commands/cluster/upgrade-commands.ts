@@ -6,6 +6,7 @@ import { noteJointVersion } from "@lockstep/host/node/versions/service-versions"
 import { type Command, InvalidArgumentError } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { textTable } from "../../output/text-table.ts";
+import { print } from "../../output/terminal.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 
 /** Time for the activation, which is committed and applied within a round trip. */
@@ -23,7 +24,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .option("--json", "print JSON")
     .action(async (options: { json?: true }) => {
       const { versions } = await cluster.askLeader({ ask: "versions" }, "versions");
-      console.log(
+      print(
         options.json
           ? JSON.stringify(versions, null, 2)
           : upgradeText(versions, toolCommandOf(cluster.application)),
@@ -41,7 +42,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
       const version = versionFrom(second ?? first);
       const named = service === undefined ? {} : { service };
       await cluster.askLeader({ ask: "activateVersion", version, ...named }, "done", ACTIVATE_TIMEOUT_MS);
-      console.log(`version ${version}${service === undefined ? "" : ` of ${service}`} is active`);
+      print(`version ${version}${service === undefined ? "" : ` of ${service}`} is active`);
     });
 
   upgrade
@@ -50,7 +51,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .argument("<extension>", "name of the extension")
     .action(async (service: string) => {
       await cluster.askLeader({ ask: "removeService", service }, "done", ACTIVATE_TIMEOUT_MS);
-      console.log(`${service} is removed. Keep it in the application while you keep the log in which it ran`);
+      print(`${service} is removed. Keep it in the application while you keep the log in which it ran`);
     });
 
   upgrade
@@ -63,7 +64,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .action(async (service: string, version: number) => {
       const data = dirname(resolve(await cluster.nodeDirectory()));
       noteJointVersion(data, cluster.application, service, version);
-      console.log(`noted in ${data}: version ${version} of ${service} ran then. Restart the nodes`);
+      print(`noted in ${data}: version ${version} of ${service} ran then. Restart the nodes`);
     });
 }
 

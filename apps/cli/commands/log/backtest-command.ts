@@ -15,6 +15,7 @@ import { OutputComparison } from "../../node-data/replay-comparison.ts";
 import { machineToBeginWith, type ReplayRange } from "../../node-data/replay-start.ts";
 import { progressBar } from "../../output/progress.ts";
 import { shownText } from "../../output/terminal-text.ts";
+import { print, printError, setExitCode } from "../../output/terminal.ts";
 
 interface BacktestOptions extends ReplayRange {
   readonly json?: true;
@@ -47,7 +48,7 @@ function run(
   { past, capture }: OpenedPast,
   options: BacktestOptions,
 ): void {
-  const machine = machineToBeginWith(past, replayableOf(application, past), options, console.error);
+  const machine = machineToBeginWith(past, replayableOf(application, past), options, printError);
   const comparison =
     capture === undefined
       ? new NotedAnswersComparison(past, application)
@@ -63,15 +64,13 @@ function run(
     },
   });
   bar.stop();
-  console.log(
-    options.json ? JSON.stringify(report, null, 2) : backtestLines(report).map(shownText).join("\n"),
-  );
+  print(options.json ? JSON.stringify(report, null, 2) : backtestLines(report).map(shownText).join("\n"));
   if (comparison.isSame) return;
-  console.error(
+  printError(
     "The figures are unreliable, because this build does not replay the past as it was. Put the change under a new version.",
   );
-  for (const line of comparison.lines) console.error(line);
-  process.exitCode = 1;
+  for (const line of comparison.lines) printError(line);
+  setExitCode(1);
 }
 
 /** Warns if the extension's source is newer than the code that is tried. */
@@ -82,7 +81,5 @@ function checkCompiled({ features = [] }: Application, name: string): void {
   const source = join(dirname(numbers.path), basename(compiled).replace(/\.js$/, ".ts"));
   const changedMs = statSync(source, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   if (changedMs <= statSync(compiled).mtimeMs) return;
-  console.error(
-    `${source} is newer than its compiled code, which the backtest runs: run npm run build first`,
-  );
+  printError(`${source} is newer than its compiled code, which the backtest runs: run npm run build first`);
 }

@@ -10,6 +10,7 @@ import { decodedCommandAt, messageText, senderText } from "../../node-data/decod
 import type { NamedCluster } from "../../connection/named-cluster.ts";
 import { type OpenedPast, withPast } from "../../node-data/open-past.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
+import { print } from "../../output/terminal.ts";
 
 interface CaptureOptions {
   readonly around: number;
@@ -64,18 +65,18 @@ function captureInto(
   const { manifest, outputs, batches } = parts;
   const command = decodedCommandAt(past, around, application.protocols);
   const { commit, version } = manifest.build;
-  console.log(
+  print(
     `${around} ${command.time} ${senderText(command)} ${messageText(command.service, command.command, command.fields)}`,
   );
-  console.log(
+  print(
     `${out}: ${statSync(out).size.toLocaleString("en")} bytes, ${batches.length} batches, ` +
       (outputs.length === 0
         ? "no command answered"
         : `positions ${outputs[0]!.position} to ${outputs.at(-1)!.position}`) +
       `, build ${commit}, version ${version}`,
   );
-  if (manifest.halt !== undefined) console.log(`the answers end there: ${manifest.halt}`);
-  console.log(
+  if (manifest.halt !== undefined) print(`the answers end there: ${manifest.halt}`);
+  print(
     "the file contains accounts, orders and all other service data. API key secrets are encrypted, and the encryption key is not included",
   );
 }

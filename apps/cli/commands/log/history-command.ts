@@ -19,6 +19,7 @@ import { withPast } from "../../node-data/open-past.ts";
 import { progressBar } from "../../output/progress.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { shownJson } from "../../output/terminal-text.ts";
+import { print, printError } from "../../output/terminal.ts";
 
 type HistoryOptions = Readonly<Record<string, string | undefined>> & {
   readonly from?: number;
@@ -60,12 +61,12 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
         onTouch: (touch) => {
           isTouched = true;
           const row = rowOf(application, past, touch);
-          console.log(options.json ? shownJson(row) : textOf(application, row, touch));
+          print(options.json ? shownJson(row) : textOf(application, row, touch));
         },
         onProgress: (position) => bar.update(position),
       });
       bar.stop();
-      if (!isTouched) console.error(`nothing changed it from position ${fromPosition} to ${toPosition}`);
+      if (!isTouched) printError(`nothing changed it from position ${fromPosition} to ${toPosition}`);
     });
   });
   addHistoryRowsCommands(program, command, cluster);

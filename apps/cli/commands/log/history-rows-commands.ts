@@ -24,6 +24,7 @@ import { parametersOf, parseFields } from "../../input/request-fields.ts";
 import { checkDirectory } from "../../node-data/node-directory.ts";
 import { progressBar } from "../../output/progress.ts";
 import { write, writeTable } from "../../output/written-table.ts";
+import { print, printError } from "../../output/terminal.ts";
 
 interface ExportOptions {
   readonly from?: number;
@@ -68,7 +69,7 @@ export function addHistoryRowsCommands(program: Command, history: Command, clust
       const { position, completeSince, rows, events, digest } = digestOf(store);
       await store.close();
       const since = completeSince === 0 ? "" : `, complete since ${completeSince}`;
-      console.log(`position ${position}${since}  rows ${rows}  events ${events}  digest ${digest}`);
+      print(`position ${position}${since}  rows ${rows}  events ${events}  digest ${digest}`);
     });
   history
     .command("rebuild")
@@ -129,7 +130,7 @@ async function rebuild(application: Application, directory: string): Promise<voi
       position: () => throughPosition,
       leaveOutThrough: present?.completeSince ?? Infinity,
       copy: () => Promise.resolve(false),
-      notice: (message) => console.error(message),
+      notice: printError,
       onProgress: (position) => {
         bar.update(position);
         return Promise.resolve();
@@ -143,5 +144,5 @@ async function rebuild(application: Application, directory: string): Promise<voi
   }
   if (remade === "halted") throw new Error("the rows were not changed");
   takeOver(directory, making);
-  console.log(`rebuilt the rows up to position ${throughPosition}`);
+  print(`rebuilt the rows up to position ${throughPosition}`);
 }

@@ -23,6 +23,7 @@ import {
 import { type SegmentRow, segmentRows } from "../../node-data/log-segments.ts";
 import { checkDirectory, inspectDirectory, openLog } from "../../node-data/node-directory.ts";
 import { shownJson } from "../../output/terminal-text.ts";
+import { print, printError, setExitCode, terminal } from "../../output/terminal.ts";
 import { textTable } from "../../output/text-table.ts";
 
 /**
@@ -39,7 +40,7 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .description("list the log's segments with their contents and sizes")
     .action(async () => {
       const directory = await cluster.nodeDirectory();
-      console.log(listText(segmentRows(directory, await inspectDirectory(directory))));
+      print(listText(segmentRows(directory, await inspectDirectory(directory))));
     });
 
   log
@@ -48,8 +49,8 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .action(async () => {
       const directory = await cluster.nodeDirectory();
       const { text, isGood } = verdictOf(directory, await inspectDirectory(directory));
-      console.log(text);
-      if (!isGood) process.exitCode = 1;
+      print(text);
+      if (!isGood) setExitCode(1);
     });
 
   log
@@ -94,8 +95,8 @@ async function withCommands(
   try {
     const [from, to] = rangeOf(positionsOf(log));
     for (const commands of commandsIn(log, from, to, cluster.application.protocols)) {
-      const isTaken = process.stdout.write(commands.map((one) => `${lineOf(one)}\n`).join(""));
-      if (!isTaken) await once(process.stdout, "drain");
+      const isTaken = terminal().stdout.write(commands.map((one) => `${lineOf(one)}\n`).join(""));
+      if (!isTaken) await once(terminal().stdout, "drain");
     }
   } finally {
     await log.close();
@@ -152,7 +153,7 @@ const rangeText = (first: number | undefined, last: number | undefined): string 
 function addLogCopyCommands(log: Command, cluster: NamedCluster): void {
   const { application } = cluster;
   const stateOf = (directory: string): Promise<BackupReport> =>
-    readBack(directory, machinesOf(application, directory), (message) => console.error(message));
+    readBack(directory, machinesOf(application, directory), printError);
 
   log
     .command("export")
@@ -166,8 +167,8 @@ function addLogCopyCommands(log: Command, cluster: NamedCluster): void {
       const state = await stateOf(directory);
       const address = parseLogAddress(to, logNameOf(application, state.clusterId));
       const { copied, lastIndex } = await exportLog(directory, address);
-      console.log(`copied         ${copied} batches, up to index ${lastIndex}\n${stateText(state)}`);
-      console.log(`Continue there with\n  ${startCommandOf(application, `--log ${shellWord(to)}`)}`);
+      print(`copied         ${copied} batches, up to index ${lastIndex}\n${stateText(state)}`);
+      print(`Continue there with\n  ${startCommandOf(application, `--log ${shellWord(to)}`)}`);
     });
 
   log
@@ -180,15 +181,15 @@ function addLogCopyCommands(log: Command, cluster: NamedCluster): void {
       const before = await cluster.nodeDirectory();
       const keptOf = (nodeId: number): KeptBesideLog => {
         const own = join(dirname(resolve(before)), `node-${nodeId}`);
-        const carried = new CarriedRows(application, (message) => console.error(message));
+        const carried = new CarriedRows(application, printError);
         return { from: existsSync(own) ? own : before, carried }; // All members have the same rows.
       };
       checkCopyTarget(dirname(resolve(before)), into);
       const directories = await importLog(parseLogAddress(from, logNameOf(application, id)), into, keptOf);
       copySharedFiles(dirname(resolve(before)), into);
       const state = await stateOf(directories[0]!);
-      console.log(`made           ${directories.join(", ")}\n${stateText(state)}`);
-      console.log(`Continue with\n  ${startCommandOf(application, `--data ${shellWord(into)}`)}`);
+      print(`made           ${directories.join(", ")}\n${stateText(state)}`);
+      print(`Continue with\n  ${startCommandOf(application, `--data ${shellWord(into)}`)}`);
     });
 }
 

@@ -26,6 +26,7 @@ import { progressBar } from "../../output/progress.ts";
 import { OutputComparison, SnapshotComparison } from "../../node-data/replay-comparison.ts";
 import { machineToBeginWith, type ReplayRange } from "../../node-data/replay-start.ts";
 import { shownText } from "../../output/terminal-text.ts";
+import { print, setExitCode } from "../../output/terminal.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 
 interface ReplayOptions extends ReplayRange {
@@ -87,7 +88,7 @@ async function replayPast(
   const replayable = replayableOf(await withCore(application, core), past);
   const replayed = breakPoint === undefined ? replayable : stoppingAt(breakPoint, replayable);
   const target = breakAt === undefined ? undefined : decodedCommandAt(past, breakAt, protocols);
-  const machine = machineToBeginWith(past, replayed, options, console.log);
+  const machine = machineToBeginWith(past, replayed, options, print);
   if (
     core === "webassembly" &&
     machine.services.served.every(({ service }) => service.compiled === undefined)
@@ -102,9 +103,7 @@ async function replayPast(
       : [new OutputComparison(past, application, capture.outputs)];
   if (target !== undefined) {
     const { service, command, fields } = target;
-    console.log(
-      `stops at position ${breakAt}: ${senderText(target)} ${messageText(service, command, fields)}`,
-    );
+    print(`stops at position ${breakAt}: ${senderText(target)} ${messageText(service, command, fields)}`);
   }
   if (breakAt !== undefined || options.inspect !== undefined) {
     waitForDebugger(typeof options.inspect === "string" ? options.inspect : INSPECTOR_ADDRESS);
@@ -127,25 +126,25 @@ async function replayPast(
 
   const { to = machine.appliedPosition } = options;
   if (machine.halt === undefined && machine.appliedPosition !== to) throw new PositionError(past, to);
-  for (const line of comparisons.flatMap(({ lines }) => lines)) console.log(line);
-  if (comparisons.some(({ isSame }) => !isSame)) process.exitCode = 1;
+  for (const line of comparisons.flatMap(({ lines }) => lines)) print(line);
+  if (comparisons.some(({ isSame }) => !isSame)) setExitCode(1);
   if (breakPoint?.stops.length === 0) {
-    console.log(
+    print(
       `the replay did not stop at position ${breakAt}: no handler runs there, for example because the command repeats an earlier one`,
     );
   }
   if (machine.halt !== undefined) {
-    console.log(`halted: ${machine.halt.text}\n${machine.halt.error.stack}`);
-    process.exitCode = 2;
+    print(`halted: ${machine.halt.text}\n${machine.halt.error.stack}`);
+    setExitCode(2);
     return;
   }
-  for (const line of application.report?.(queryOf(application, machine)) ?? []) console.log(shownText(line));
+  for (const line of application.report?.(queryOf(application, machine)) ?? []) print(shownText(line));
   const rate = Math.round((machine.appliedPosition - before) / seconds).toLocaleString("en");
-  console.log(`position       ${machine.appliedPosition}`);
-  console.log(`cluster time   ${new Date(machine.clusterTimeUs / 1000).toISOString()}`);
-  console.log(`state hash     ${machine.stateHash()}`);
-  console.log(`output digest  ${machine.outputs.digest}`);
-  console.log(`replayed in ${seconds.toFixed(2)} s, ${rate} commands a second`);
+  print(`position       ${machine.appliedPosition}`);
+  print(`cluster time   ${new Date(machine.clusterTimeUs / 1000).toISOString()}`);
+  print(`state hash     ${machine.stateHash()}`);
+  print(`output digest  ${machine.outputs.digest}`);
+  print(`replayed in ${seconds.toFixed(2)} s, ${rate} commands a second`);
 }
 
 function stoppingAt(breakPoint: BreakPoint, replayable: Replayable): Replayable {

@@ -17,6 +17,7 @@ import {
 import { withPast } from "../../node-data/open-past.ts";
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { shownJson } from "../../output/terminal-text.ts";
+import { print, printError, setExitCode } from "../../output/terminal.ts";
 
 interface StateOptions {
   readonly kind?: string;
@@ -46,10 +47,10 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
     .action((position: number, options: StateOptions) =>
       withPast(cluster, ({ past }) => {
         const machine = machineAt(past, replayableOf(application, past), position);
-        if (options.json !== true) console.log(`position ${position}, ${timeOf(machine)}`);
+        if (options.json !== true) print(`position ${position}, ${timeOf(machine)}`);
         const lineOf = (entity: Entity): string =>
           options.json ? shownJson(entityJson(entity)) : entityText(application, entity);
-        visitWanted(machine, options, (entity) => console.log(lineOf(entity)));
+        visitWanted(machine, options, (entity) => print(lineOf(entity)));
       }),
     );
 
@@ -67,9 +68,9 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
           return entities;
         };
         const found = differences(entitiesAt(before), entitiesAt(after));
-        if (options.json) for (const one of found) console.log(shownJson(differenceJson(one)));
+        if (options.json) for (const one of found) print(shownJson(differenceJson(one)));
         else printDifferences(application, found, options.limit);
-        if (found.length > 0) process.exitCode = 1;
+        if (found.length > 0) setExitCode(1);
       }),
     );
 }
@@ -80,10 +81,10 @@ export function printDifferences(
   found: ReturnType<typeof differences>,
   limit: number,
 ): void {
-  if (found.length === 0) console.log("the states are the same");
-  for (const one of found.slice(0, limit)) console.log(differenceText(application, one));
-  if (found.length > limit) console.log(`and ${found.length - limit} more`);
-  for (const line of found.length > 0 ? ["", ...countLines(found)] : []) console.log(line);
+  if (found.length === 0) print("the states are the same");
+  for (const one of found.slice(0, limit)) print(differenceText(application, one));
+  if (found.length > limit) print(`and ${found.length - limit} more`);
+  for (const line of found.length > 0 ? ["", ...countLines(found)] : []) print(line);
 }
 
 /** Lists the existing kinds if the wanted one has no entity: its name may be mistyped. */
@@ -100,7 +101,7 @@ function visitWanted(machine: StateMachine, options: StateOptions, visit: (entit
   });
   if (kind === undefined || kinds.has(kind)) return;
   const there = [...kinds].filter((each) => each.includes(" ")).join(", ");
-  console.error(`there is no ${kind} at position ${machine.appliedPosition}; there are: ${there}`);
+  printError(`there is no ${kind} at position ${machine.appliedPosition}; there are: ${there}`);
 }
 
 const timeOf = ({ clusterTimeUs }: StateMachine): string => new Date(clusterTimeUs / 1000).toISOString();

@@ -9,6 +9,7 @@ import { camel, kebab, upperSnake } from "@lockstep/domain/contract/wire/schema/
 import { allProtocolsOf, type Application, versionOf } from "@lockstep/host/application";
 import type { Command } from "commander";
 import type { NamedCluster } from "../../connection/named-cluster.ts";
+import { print } from "../../output/terminal.ts";
 import { nearestNames } from "@lockstep/host/node/forms/nearest-names";
 import { CodedError } from "@lockstep/domain/contract/errors/coded-error";
 
@@ -22,8 +23,8 @@ export function addCommands(program: Command, { application }: NamedCluster): vo
     .option("--sbe", "print the SBE schema of a service, for programs in other languages")
     .action(
       (name: string | undefined, { types, sbe }: { readonly types?: boolean; readonly sbe?: boolean }) => {
-        if (sbe === true) return console.log(schemaOf(application, name));
-        console.log(types === true ? typesOf(application) : contractText(application, name));
+        if (sbe === true) return print(schemaOf(application, name));
+        print(types === true ? typesOf(application) : contractText(application, name));
       },
     );
 }

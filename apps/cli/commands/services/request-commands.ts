@@ -12,6 +12,7 @@ import { encoded, fieldError, type Fields, parametersOf, parseFields } from "../
 import { positiveInteger } from "../../input/positive-integer.ts";
 import { roleChoices, roleParser } from "../../connection/role-names.ts";
 import { shownJson } from "../../output/terminal-text.ts";
+import { print, printError } from "../../output/terminal.ts";
 
 interface RequestOptions {
   readonly principal?: number;
@@ -56,8 +57,8 @@ export function addCommands(program: Command, cluster: NamedCluster): void {
           options.principal === undefined
             ? await overGateway(cluster, entry, fields)
             : await overNativePort(cluster, catalog, entry, encoded(entry, fields), options);
-        console.error(`position ${answer.position}`);
-        console.log(shownJson(answer.body));
+        printError(`position ${answer.position}`);
+        print(shownJson(answer.body));
       });
   };
   add("command", "send", "send a command to the cluster, and print its reply");

@@ -1,6 +1,7 @@
 import { generateProjectMessages } from "@lockstep/host/tools/create/generate-messages";
 import type { Command } from "commander";
 import { generateFromSbe } from "../../sbe/generate-from-sbe.ts";
+import { print } from "../../output/terminal.ts";
 
 interface SchemaOptions {
   readonly out?: string;
@@ -19,11 +20,11 @@ export function addCommands(program: Command): void {
     .option("--types <file>", "TypeScript file to write with the types of all messages, for clients")
     .action(async (schema: string | undefined, { out, runtime, types }: SchemaOptions, command: Command) => {
       if (schema === undefined) {
-        for (const file of await generateProjectMessages(".", types)) console.log(`${file} written`);
+        for (const file of await generateProjectMessages(".", types)) print(`${file} written`);
         return;
       }
       if (out === undefined) return command.error("error: required option '--out <file>' not specified");
       generateFromSbe(schema, out, runtime);
-      console.log(`${out} written from ${schema}`);
+      print(`${out} written from ${schema}`);
     });
 }

@@ -6,6 +6,7 @@ import {
   usualApplication,
 } from "@lockstep/host/node/application-folder";
 import { type Command, InvalidArgumentError } from "commander";
+import { print, setExitCode } from "../../output/terminal.ts";
 
 /** The test kit imports the CLI, so the CLI knows it only by this. */
 interface Simulator {
@@ -30,7 +31,7 @@ export function addCommands(program: Command): void {
       const applicationUrl = compiledModule(app, "application");
       const module = moduleOfPart(isInstalled ? "test-kit" : "testing", "system/simulate-system");
       const simulator = (await import(module)) as Simulator;
-      process.exitCode = await simulator.simulateSystem({ ...options, applicationUrl }, console.log);
+      setExitCode(await simulator.simulateSystem({ ...options, applicationUrl }, print));
     });
 }
 

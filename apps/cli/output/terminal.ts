@@ -1,0 +1,48 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import type { Writable } from "node:stream";
+
+/** Output of one call of the CLI, and its exit code so far. `process` is one. */
+export interface Terminal {
+  readonly stdout: Writable;
+  readonly stderr: Writable & { readonly isTTY?: boolean };
+  exitCode?: number | string | null | undefined;
+}
+
+/** Not a parameter of commands, because applications add commands through released signatures that have none. */
+const redirected = new AsyncLocalStorage<Terminal>();
+
+/** Returns the terminal of the running command. */
+export function terminal(): Terminal {
+  return redirected.getStore() ?? process;
+}
+
+/** Gives a terminal to `run` and to all that it awaits. */
+export function withTerminal(own: Terminal, run: () => Promise<void>): Promise<void> {
+  // Tracking the context slows every promise on Node 20, and `lockstep start` runs a node.
+  return own === process ? run() : redirected.run(own, run);
+}
+
+export function print(line: string): void {
+  const own = redirected.getStore();
+  if (own === undefined) console.log(line);
+  else own.stdout.write(`${line}\n`);
+}
+
+export function printError(line: string): void {
+  const own = redirected.getStore();
+  if (own === undefined) console.error(line);
+  else own.stderr.write(`${line}\n`);
+}
+
+export function setExitCode(code: number): void {
+  terminal().exitCode = code;
+}
+
+/** Ends a call that has printed all it has to say, such as its help. */
+export class EarlyExit extends Error {
+  override readonly name = "EarlyExit";
+
+  constructor(readonly exitCode: number) {
+    super(`the command ended with code ${exitCode}`);
+  }
+}
