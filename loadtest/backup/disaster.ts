@@ -3,7 +3,7 @@ import type { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-proc
 import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
 import { nodeProgram } from "@lockstep/test-kit/processes/node-program";
-import { lockstep, makeDirectory } from "@lockstep/test-kit/processes/program";
+import { lockstepProcess, makeDirectory } from "@lockstep/test-kit/processes/program";
 import { pause } from "@lockstep/test-kit/until";
 import type { Bench, FiguresOf, Report } from "../bench/bench.ts";
 import { startCluster } from "../bench/cluster-processes.ts";
@@ -138,7 +138,7 @@ async function startLoad(cluster: ClusterProcesses): Promise<{ acknowledgedMs: n
 /** Restores and starts a node. The nth deposit has n cents, so the balance tells how many there are, and that none is left out. */
 async function restore(url: string): Promise<{ deposits: number; restoreMs: number }> {
   const [data, beganMs] = [makeDirectory(), performance.now()];
-  const { code, stdout, stderr } = await lockstep("restore", url, "--into", data);
+  const { code, stdout, stderr } = await lockstepProcess("restore", url, "--into", data);
   const restoreMs = performance.now() - beganMs;
   if (code !== 0 || /WARNING|no history/.test(stdout)) {
     throw new Error(`the restore has failed: ${stdout}${stderr}`);
