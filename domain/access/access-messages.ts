@@ -30,5 +30,6 @@ export interface BoundAccess extends codec.Bound<AccessMessages> {}
 export interface AccessOutcomes extends codec.Outcomes<AccessMessages> {}
 export const AccessBinding: new (caller: codec.Caller) => BoundAccess = codec.serviceBinding(messages);
 export const AccessOutcomeDecoders: new () => codec.OutcomeDecoders = codec.outcomeDecoders(messages);
-export const dispatchAccessOutcome: codec.OutcomeDispatcher<AccessOutcomes> = codec.outcomeDispatcher(messages);
+export const dispatchAccessOutcome: codec.OutcomeDispatcher<AccessOutcomes> =
+  codec.outcomeDispatcher(messages);
 export const validateAccessOutcome: codec.OutcomeValidator = codec.outcomeValidator(messages);

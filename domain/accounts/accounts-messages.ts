@@ -27,7 +27,8 @@ export const accountsService: codec.ServiceMaker<AccountsHandlers> = codec.servi
 
 /** Speaks to the service through a session: a method for each command and query. */
 export interface AccountsClient extends codec.Client<AccountsMessages> {}
-export const AccountsClient: new (channel: codec.ClientChannel) => AccountsClient = codec.typedClient(messages);
+export const AccountsClient: new (channel: codec.ClientChannel) => AccountsClient =
+  codec.typedClient(messages);
 export type AccountsReply = codec.Reply<AccountsMessages>;
 export const decodeAccountsReply: (message: Uint8Array) => AccountsReply = codec.replyDecoder(messages);
 
@@ -36,5 +37,6 @@ export interface BoundAccounts extends codec.Bound<AccountsMessages> {}
 export interface AccountsOutcomes extends codec.Outcomes<AccountsMessages> {}
 export const AccountsBinding: new (caller: codec.Caller) => BoundAccounts = codec.serviceBinding(messages);
 export const AccountsOutcomeDecoders: new () => codec.OutcomeDecoders = codec.outcomeDecoders(messages);
-export const dispatchAccountsOutcome: codec.OutcomeDispatcher<AccountsOutcomes> = codec.outcomeDispatcher(messages);
+export const dispatchAccountsOutcome: codec.OutcomeDispatcher<AccountsOutcomes> =
+  codec.outcomeDispatcher(messages);
 export const validateAccountsOutcome: codec.OutcomeValidator = codec.outcomeValidator(messages);

@@ -12,7 +12,21 @@ export const decoders: codec.DecodersOf<ExchangeHistory> = messages.decoders();
 export const encoders: codec.EncodersOf<ExchangeHistory> = messages.encoders();
 export const RejectionCode: codec.RejectionCodesOf<ExchangeHistory> = messages.rejectionCodes();
 
-export const { Side, OrderType, TimeInForce, Trigger, Validity, SelfTradePrevention, OrderStatus, CancelReason, IfCancelFails, CancelCondition, MarketPhase, Liquidity, CandleInterval }: codec.NumbersOf<ExchangeHistory> = messages.numbers();
+export const {
+  Side,
+  OrderType,
+  TimeInForce,
+  Trigger,
+  Validity,
+  SelfTradePrevention,
+  OrderStatus,
+  CancelReason,
+  IfCancelFails,
+  CancelCondition,
+  MarketPhase,
+  Liquidity,
+  CandleInterval,
+}: codec.NumbersOf<ExchangeHistory> = messages.numbers();
 export type Side = codec.EnumOf<ExchangeHistory, "Side">;
 export type OrderType = codec.EnumOf<ExchangeHistory, "OrderType">;
 export type TimeInForce = codec.EnumOf<ExchangeHistory, "TimeInForce">;
@@ -31,4 +45,5 @@ export interface ExchangeHistoryMessages extends codec.MessagesOf<ExchangeHistor
 export const exchangeHistoryCodecs: codec.Codecs<ExchangeHistoryMessages> = messages.codecs();
 
 export interface ExchangeHistoryHandlers extends codec.HandlersOf<ExchangeHistory> {}
-export const exchangeHistoryService: codec.ServiceMaker<ExchangeHistoryHandlers> = codec.serviceMaker(messages);
+export const exchangeHistoryService: codec.ServiceMaker<ExchangeHistoryHandlers> =
+  codec.serviceMaker(messages);

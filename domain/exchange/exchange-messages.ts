@@ -12,7 +12,20 @@ export const decoders: codec.DecodersOf<Exchange> = messages.decoders();
 export const encoders: codec.EncodersOf<Exchange> = messages.encoders();
 export const RejectionCode: codec.RejectionCodesOf<Exchange> = messages.rejectionCodes();
 
-export const { Side, OrderType, TimeInForce, Trigger, Validity, SelfTradePrevention, OrderStatus, CancelReason, IfCancelFails, CancelCondition, MarketPhase, Liquidity }: codec.NumbersOf<Exchange> = messages.numbers();
+export const {
+  Side,
+  OrderType,
+  TimeInForce,
+  Trigger,
+  Validity,
+  SelfTradePrevention,
+  OrderStatus,
+  CancelReason,
+  IfCancelFails,
+  CancelCondition,
+  MarketPhase,
+  Liquidity,
+}: codec.NumbersOf<Exchange> = messages.numbers();
 export type Side = codec.EnumOf<Exchange, "Side">;
 export type OrderType = codec.EnumOf<Exchange, "OrderType">;
 export type TimeInForce = codec.EnumOf<Exchange, "TimeInForce">;
@@ -34,7 +47,8 @@ export const exchangeService: codec.ServiceMaker<ExchangeHandlers> = codec.servi
 
 /** Sends requests to the service through a session: a method for each command and query. */
 export interface ExchangeClient extends codec.Client<ExchangeMessages> {}
-export const ExchangeClient: new (channel: codec.ClientChannel) => ExchangeClient = codec.typedClient(messages);
+export const ExchangeClient: new (channel: codec.ClientChannel) => ExchangeClient =
+  codec.typedClient(messages);
 export type ExchangeReply = codec.Reply<ExchangeMessages>;
 export const decodeExchangeReply: (message: Uint8Array) => ExchangeReply = codec.replyDecoder(messages);
 
@@ -43,5 +57,6 @@ export interface BoundExchange extends codec.Bound<ExchangeMessages> {}
 export interface ExchangeOutcomes extends codec.Outcomes<ExchangeMessages> {}
 export const ExchangeBinding: new (caller: codec.Caller) => BoundExchange = codec.serviceBinding(messages);
 export const ExchangeOutcomeDecoders: new () => codec.OutcomeDecoders = codec.outcomeDecoders(messages);
-export const dispatchExchangeOutcome: codec.OutcomeDispatcher<ExchangeOutcomes> = codec.outcomeDispatcher(messages);
+export const dispatchExchangeOutcome: codec.OutcomeDispatcher<ExchangeOutcomes> =
+  codec.outcomeDispatcher(messages);
 export const validateExchangeOutcome: codec.OutcomeValidator = codec.outcomeValidator(messages);

@@ -23,12 +23,15 @@ export const partitionsService: codec.ServiceMaker<PartitionsHandlers> = codec.s
 
 /** Speaks to the service through a session: a method for each command and query. */
 export interface PartitionsClient extends codec.Client<PartitionsMessages> {}
-export const PartitionsClient: new (channel: codec.ClientChannel) => PartitionsClient = codec.typedClient(messages);
+export const PartitionsClient: new (channel: codec.ClientChannel) => PartitionsClient =
+  codec.typedClient(messages);
 
 /** For services that call this one: requests, and handlers of their outcomes. */
 export interface BoundPartitions extends codec.Bound<PartitionsMessages> {}
 export interface PartitionsOutcomes extends codec.Outcomes<PartitionsMessages> {}
-export const PartitionsBinding: new (caller: codec.Caller) => BoundPartitions = codec.serviceBinding(messages);
+export const PartitionsBinding: new (caller: codec.Caller) => BoundPartitions =
+  codec.serviceBinding(messages);
 export const PartitionsOutcomeDecoders: new () => codec.OutcomeDecoders = codec.outcomeDecoders(messages);
-export const dispatchPartitionsOutcome: codec.OutcomeDispatcher<PartitionsOutcomes> = codec.outcomeDispatcher(messages);
+export const dispatchPartitionsOutcome: codec.OutcomeDispatcher<PartitionsOutcomes> =
+  codec.outcomeDispatcher(messages);
 export const validatePartitionsOutcome: codec.OutcomeValidator = codec.outcomeValidator(messages);

@@ -2,7 +2,9 @@ import * as codec from "../contract/runtime.ts";
 import { ticketingHistoryContract } from "./ticketing-history-contract.ts";
 
 interface TicketingHistory extends codec.ContractOf<typeof ticketingHistoryContract> {}
-const messages: codec.ContractMessages<TicketingHistory> = new codec.ContractMessages(ticketingHistoryContract);
+const messages: codec.ContractMessages<TicketingHistory> = new codec.ContractMessages(
+  ticketingHistoryContract,
+);
 
 /** A message as a plain object: `Message<"SoldTickets">`. */
 export type Message<Name extends codec.NameOf<TicketingHistory>> = codec.MessageOf<TicketingHistory, Name>;
@@ -21,5 +23,5 @@ export interface TicketingHistoryMessages extends codec.MessagesOf<TicketingHist
 export const ticketingHistoryCodecs: codec.Codecs<TicketingHistoryMessages> = messages.codecs();
 
 export interface TicketingHistoryHandlers extends codec.HandlersOf<TicketingHistory> {}
-export const ticketingHistoryService: codec.ServiceMaker<TicketingHistoryHandlers> = codec.serviceMaker(messages);
-
+export const ticketingHistoryService: codec.ServiceMaker<TicketingHistoryHandlers> =
+  codec.serviceMaker(messages);

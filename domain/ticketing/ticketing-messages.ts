@@ -14,7 +14,26 @@ export const effects: codec.EffectsOf<Ticketing> = messages.effects();
 export type Outcome<Name extends codec.EffectNameOf<Ticketing>> = codec.OutcomeOf<Ticketing, Name>;
 export const RejectionCode: codec.RejectionCodesOf<Ticketing> = messages.rejectionCodes();
 
-export const { SectionKind, SeatState, SalePhase, SaleSwitch, SeatUse, PaymentOutcome, PaymentStatus, RefundCause, ReversalStatus, PaymentWay, AssignedAs, Together, HoldStatus, RefundWay, TicketStatus, OrderStep, SiteTopic, SeatAttributes }: codec.NumbersOf<Ticketing> = messages.numbers();
+export const {
+  SectionKind,
+  SeatState,
+  SalePhase,
+  SaleSwitch,
+  SeatUse,
+  PaymentOutcome,
+  PaymentStatus,
+  RefundCause,
+  ReversalStatus,
+  PaymentWay,
+  AssignedAs,
+  Together,
+  HoldStatus,
+  RefundWay,
+  TicketStatus,
+  OrderStep,
+  SiteTopic,
+  SeatAttributes,
+}: codec.NumbersOf<Ticketing> = messages.numbers();
 export type SectionKind = codec.EnumOf<Ticketing, "SectionKind">;
 export type SeatState = codec.EnumOf<Ticketing, "SeatState">;
 export type SalePhase = codec.EnumOf<Ticketing, "SalePhase">;
@@ -40,7 +59,8 @@ export const ticketingService: codec.ServiceMaker<TicketingHandlers> = codec.ser
 
 /** Speaks to the service through a session: a method for each command and query. */
 export interface TicketingClient extends codec.Client<TicketingMessages> {}
-export const TicketingClient: new (channel: codec.ClientChannel) => TicketingClient = codec.typedClient(messages);
+export const TicketingClient: new (channel: codec.ClientChannel) => TicketingClient =
+  codec.typedClient(messages);
 export type TicketingReply = codec.Reply<TicketingMessages>;
 export const decodeTicketingReply: (message: Uint8Array) => TicketingReply = codec.replyDecoder(messages);
 
@@ -49,6 +69,6 @@ export interface BoundTicketing extends codec.Bound<TicketingMessages> {}
 export interface TicketingOutcomes extends codec.Outcomes<TicketingMessages> {}
 export const TicketingBinding: new (caller: codec.Caller) => BoundTicketing = codec.serviceBinding(messages);
 export const TicketingOutcomeDecoders: new () => codec.OutcomeDecoders = codec.outcomeDecoders(messages);
-export const dispatchTicketingOutcome: codec.OutcomeDispatcher<TicketingOutcomes> = codec.outcomeDispatcher(messages);
+export const dispatchTicketingOutcome: codec.OutcomeDispatcher<TicketingOutcomes> =
+  codec.outcomeDispatcher(messages);
 export const validateTicketingOutcome: codec.OutcomeValidator = codec.outcomeValidator(messages);
-

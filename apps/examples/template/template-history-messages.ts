@@ -16,5 +16,5 @@ export interface TemplateHistoryMessages extends codec.MessagesOf<TemplateHistor
 export const templateHistoryCodecs: codec.Codecs<TemplateHistoryMessages> = messages.codecs();
 
 export interface TemplateHistoryHandlers extends codec.HandlersOf<TemplateHistory> {}
-export const templateHistoryService: codec.ServiceMaker<TemplateHistoryHandlers> = codec.serviceMaker(messages);
-
+export const templateHistoryService: codec.ServiceMaker<TemplateHistoryHandlers> =
+  codec.serviceMaker(messages);

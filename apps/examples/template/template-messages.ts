@@ -17,4 +17,3 @@ export const templateCodecs: codec.Codecs<TemplateMessages> = messages.codecs();
 
 export interface TemplateHandlers extends codec.HandlersOf<Template> {}
 export const templateService: codec.ServiceMaker<TemplateHandlers> = codec.serviceMaker(messages);
-

@@ -53,14 +53,27 @@ export class WaitingMessages {
     nextTargetSeqNum: number,
   ): void {
     const isJoined = this.#joinedCount !== undefined && this.#joinedCount++ % JOINED_MAX > 0;
-    this.#all.push({ type, body, report, onSent, accountId: 0, place: undefined, nextTargetSeqNum, isJoined });
+    this.#all.push({
+      type,
+      body,
+      report,
+      onSent,
+      accountId: 0,
+      place: undefined,
+      nextTargetSeqNum,
+      isJoined,
+    });
     if (type !== undefined && report === undefined) this.#plainCount++;
   }
 
   addPlace(accountId: number, place: string, nextTargetSeqNum: number): void {
     // Most places follow the report of their event, and need no entry of their own.
     const last = this.#joinedCount ? this.#all.at(-1)! : undefined;
-    if (last?.report === undefined || last.place !== undefined || last.nextTargetSeqNum !== nextTargetSeqNum) {
+    if (
+      last?.report === undefined ||
+      last.place !== undefined ||
+      last.nextTargetSeqNum !== nextTargetSeqNum
+    ) {
       this.add(undefined, undefined, undefined, undefined, nextTargetSeqNum);
     }
     const waiting = this.#all.at(-1)!;

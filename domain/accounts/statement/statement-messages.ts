@@ -20,4 +20,3 @@ export const statementCodecs: codec.Codecs<StatementMessages> = messages.codecs(
 
 export interface StatementHandlers extends codec.HandlersOf<Statement> {}
 export const statementService: codec.ServiceMaker<StatementHandlers> = codec.serviceMaker(messages);
-

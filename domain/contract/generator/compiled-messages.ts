@@ -66,7 +66,11 @@ function inVersion<Whole extends Block>(block: Whole, version: number): Whole {
   };
 }
 
-function commandClass({ blockLength, doc, fields, id, name }: Message, schemaId: number, roles: number): string {
+function commandClass(
+  { blockLength, doc, fields, id, name }: Message,
+  schemaId: number,
+  roles: number,
+): string {
   const getters = fields.map(getterOf);
   return `
 /** ${doc} */

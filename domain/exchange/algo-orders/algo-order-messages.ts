@@ -161,15 +161,21 @@ export const algoOrderTimers = {
 } as const;
 
 export const algoOrderRejections = {
-  BadParts: {    code: 140,
+  BadParts: {
+    code: 140,
     doc: "An algo order needs at least 2 child orders[, here at most {value}], each of at least one lot.",
   },
-  BadDuration: {    code: 141,
+  BadDuration: {
+    code: 141,
     doc: "An algo order lasts at least a second per child order, and at most 30 days[; the limit here is {value:duration}].",
   },
-  UnknownWorkedOrder: { code: 142, doc: "[Account {account}|The account] has no [algo order {value}|such algo order]." },
+  UnknownWorkedOrder: {
+    code: 142,
+    doc: "[Account {account}|The account] has no [algo order {value}|such algo order].",
+  },
   WorkedOrderOver: { code: 143, doc: "[Algo order {value}|The algo order] has already ended." },
-  TooManyWorkedOrders: {    code: 144,
+  TooManyWorkedOrders: {
+    code: 144,
     doc: "The account or the exchange has reached its limit of[ {value}] algo orders.",
   },
 } as const satisfies Readonly<Record<string, RejectionDefinition>>;

@@ -17,4 +17,3 @@ export const pointsCodecs: codec.Codecs<PointsMessages> = messages.codecs();
 
 export interface PointsHandlers extends codec.HandlersOf<Points> {}
 export const pointsService: codec.ServiceMaker<PointsHandlers> = codec.serviceMaker(messages);
-

@@ -19,9 +19,43 @@ const CHANNEL = fuzzings.find(({ channel }) => channel !== undefined)?.channel ?
 
 /** Pieces of JSON and of what the gateway reads in it. */
 export const JSON_WORDS: readonly string[] = [
-  "{", "}", "[", "]", ",", ":", '"', "\\", "\\u0000", "\\ud800", "\u0000", "\u{1f3ab}", "null", "true", "false", "{}", "[]",
-  "0", "-0", "-1", "1.5", "1e999", "1e-9", "9007199254740991", "9007199254740992", "18446744073709551616",
-  '"__proto__":', '"constructor":', '"toString":', '"id":1,', '"body":{}', '"', '{"a":', "[[", "]]", " ", "\n",
+  "{",
+  "}",
+  "[",
+  "]",
+  ",",
+  ":",
+  '"',
+  "\\",
+  "\\u0000",
+  "\\ud800",
+  "\u0000",
+  "\u{1f3ab}",
+  "null",
+  "true",
+  "false",
+  "{}",
+  "[]",
+  "0",
+  "-0",
+  "-1",
+  "1.5",
+  "1e999",
+  "1e-9",
+  "9007199254740991",
+  "9007199254740992",
+  "18446744073709551616",
+  '"__proto__":',
+  '"constructor":',
+  '"toString":',
+  '"id":1,',
+  '"body":{}',
+  '"',
+  '{"a":',
+  "[[",
+  "]]",
+  " ",
+  "\n",
 ];
 
 /** JSON that WebSocket clients send. */
@@ -48,10 +82,14 @@ export async function webSocketJson(): Promise<Target> {
     decode: (input) => {
       const socket = new FakeSocket();
       const principal = principalOf(services, socket);
-      const session = new JsonSession(services, socket as unknown as ClientSocket, principal, { add: () => {} } as unknown as TurnEnd);
+      const session = new JsonSession(services, socket as unknown as ClientSocket, principal, {
+        add: () => {},
+      } as unknown as TurnEnd);
       session.onMessage(Buffer.from(input), false);
       session.onClose();
-      const codes = socket.texts.map((text) => (JSON.parse(text) as { error?: { code: string } }).error?.code);
+      const codes = socket.texts.map(
+        (text) => (JSON.parse(text) as { error?: { code: string } }).error?.code,
+      );
       return verdictOf(made, codes);
     },
   };
@@ -72,7 +110,13 @@ export async function webSocketBinary(): Promise<Target> {
   return {
     name: "websocket-binary",
     close: () => made.gateway.close(),
-    corpus: [...items, login, ping, Buffer.concat(items.slice(0, 8)), Buffer.concat([ping, ...items.slice(-8)])],
+    corpus: [
+      ...items,
+      login,
+      ping,
+      Buffer.concat(items.slice(0, 8)),
+      Buffer.concat([ping, ...items.slice(-8)]),
+    ],
     decode: (input) => {
       const socket = new FakeSocket();
       const principal = principalOf(services, socket);
@@ -94,20 +138,40 @@ export async function httpRequests(): Promise<Target> {
     const json = message.toJson(view, 0);
     const url = `/${pathOf(protocol, message.name).replace(".", "/")}`;
     if (message.kind === "command") return `POST ${url}\n${JSON.stringify(json)}`;
-    const parameters = Object.entries(json).map(([name, value]) => `${name}=${encodeURIComponent(Array.isArray(value) ? JSON.stringify(value) : String(value))}`);
+    const parameters = Object.entries(json).map(
+      ([name, value]) =>
+        `${name}=${encodeURIComponent(typeof value === "string" ? value : JSON.stringify(value))}`,
+    );
     return `GET ${url}?${[...parameters, "consistency=local"].join("&")}\n`;
   });
   return {
     name: "http",
     close: () => made.gateway.close(),
     corpus: requests.map((request) => Buffer.from(request)),
-    words: [...JSON_WORDS, "&", "=", "?", "%00", "%", "%ff", "forward=true&", "minPosition=1&", "consistency=x&", "/", "..", "POST ", "GET "],
+    words: [
+      ...JSON_WORDS,
+      "&",
+      "=",
+      "?",
+      "%00",
+      "%",
+      "%ff",
+      "forward=true&",
+      "minPosition=1&",
+      "consistency=x&",
+      "/",
+      "..",
+      "POST ",
+      "GET ",
+    ],
     decode: async (input) => {
       const text = Buffer.from(input).toString("latin1");
       const [line = "", ...rest] = text.split("\n");
       const [method = "", ...target] = line.split(" ");
       // What no HTTP parser lets through is written as one would have to write it.
-      const url = `/v1${`/${target.join("%20")}`.replace(/^\/+/, "/")}`.replaceAll(/[^!-~]/g, (char) => encodeURIComponent(char));
+      const url = `/v1${`/${target.join("%20")}`.replace(/^\/+/, "/")}`.replaceAll(/[^!-~]/g, (char) =>
+        encodeURIComponent(char),
+      );
       const response = await app.inject({
         method: method === "POST" ? "POST" : "GET",
         url,
@@ -125,7 +189,8 @@ function servicesOf({ parts, unexpected }: FuzzGateway): WebSocketServices {
     throw new Problem("UNAUTHENTICATED", "Nobody is let in here.");
   };
   return {
-    ...parts,
+    catalog: parts.catalog,
+    requests: parts.requests,
     cluster: parts,
     authenticator: { check: refuse, watch: () => undefined } as unknown as WebSocketServices["authenticator"],
     limits: defaultLimits,

@@ -1,12 +1,6 @@
 import type { Contract } from "../../contract.ts";
 import { contractSchema, timerSchema } from "../../wire/schema/contract-schema.ts";
-import type {
-  DecodersOf,
-  EffectsOf,
-  EncodersOf,
-  NumbersOf,
-  RejectionCodesOf,
-} from "../../contract-types.ts";
+import type { DecodersOf, EffectsOf, EncodersOf, NumbersOf, RejectionCodesOf } from "../../contract-types.ts";
 import { type EffectKind, effectKindsOf } from "../effects/effect-kind.ts";
 import type { MessageCodec } from "../../protocol.ts";
 import type { Direction } from "../../wire/codec/encoder.ts";
@@ -69,7 +63,9 @@ export class ContractMessages<C extends Contract = Contract> extends MessageSet 
   /** Makes the function that checks commands and queries from outside. */
   requestValidator(): Validator {
     const { name, version, schemaId, commands, queries } = this.contract;
-    const names = new Map(Object.entries({ ...commands, ...queries }).map(([request, { id }]) => [id, request]));
+    const names = new Map(
+      Object.entries({ ...commands, ...queries }).map(([request, { id }]) => [id, request]),
+    );
     const validators: BodyValidator[] = []; // By template id; made at first use.
     return (view, offset, length) => {
       if (length < 8) return `a message has ${length} bytes, fewer than a message header's 8`;

@@ -35,7 +35,11 @@ export function formerMessages(declaration: AnyDeclaration, numbers: Numbers): F
 type Values = Readonly<Record<string, unknown>>;
 
 /** Makes the function that converts the fields of an old message, or of an entry of its lists. */
-function converter(fields: Fields, places: PartNumbers, enums: Enums): (old: Values, version: number) => Values {
+function converter(
+  fields: Fields,
+  places: PartNumbers,
+  enums: Enums,
+): (old: Values, version: number) => Values {
   const parts = Object.entries(fields).map(([name, field]) => ({
     name,
     fits: valueCheck(field, enums),
@@ -47,7 +51,8 @@ function converter(fields: Fields, places: PartNumbers, enums: Enums): (old: Val
     Object.fromEntries(
       parts.map(({ name, fits, initial, since, ofEntry }) => {
         const given = old[name];
-        const value = ofEntry && Array.isArray(given) ? given.map((one: Values) => ofEntry(one, version)) : given;
+        const value =
+          ofEntry && Array.isArray(given) ? given.map((one: Values) => ofEntry(one, version)) : given;
         return [name, name in old && since <= version && fits(value) ? value : initial];
       }),
     );
@@ -58,10 +63,17 @@ function converter(fields: Fields, places: PartNumbers, enums: Enums): (old: Val
  * numbers: `Add1`.
  */
 export function formerContract(declaration: AnyDeclaration, numbers: Numbers): Contract {
-  const replies = formerOf(declaration, numbers).map(({ name, id, since, fields }): [string, MessageDefinition] => [
-    formerName(name, id),
-    { id, doc: `${name} as it was.`, fields: formerFields(fields), ...(since === undefined ? {} : { since }) },
-  ]);
+  const replies = formerOf(declaration, numbers).map(
+    ({ name, id, since, fields }): [string, MessageDefinition] => [
+      formerName(name, id),
+      {
+        id,
+        doc: `${name} as it was.`,
+        fields: formerFields(fields),
+        ...(since === undefined ? {} : { since }),
+      },
+    ],
+  );
   const { name, doc } = declaration;
   const { schemaId, version } = numbers;
   return completeContract({ name, doc, schemaId, version, replies: Object.fromEntries(replies) }, []);
@@ -70,7 +82,9 @@ export function formerContract(declaration: AnyDeclaration, numbers: Numbers): C
 /** Lists the messages that the declaration no longer has, or has in another form. */
 function formerOf(declaration: AnyDeclaration, { messages, former }: Numbers): readonly FormerMessage[] {
   const present = new Map(messageFieldsOf(declaration));
-  const gone = Object.entries(messages).flatMap(([name, each]) => (present.has(name) ? [] : [{ name, ...each }]));
+  const gone = Object.entries(messages).flatMap(([name, each]) =>
+    present.has(name) ? [] : [{ name, ...each }],
+  );
   return [...former, ...gone];
 }
 
@@ -80,12 +94,14 @@ const BYTES_MAX = 2 ** 30;
 const ENTRIES_MAX = 65_534;
 
 function formerFields(places: PartNumbers): Fields {
-  const entries = Object.entries(places).map(([name, { form, since, fields = {} }]): [string, FieldDefinition] => {
-    const [kind, length] = form.replace("?", "").split(" ") as [string, string | undefined];
-    const field = formerField(kind, Number(length), fields);
-    const whole = form.endsWith("?") ? optional(field) : field;
-    return [name, since === undefined ? whole : added(since, whole, {})];
-  });
+  const entries = Object.entries(places).map(
+    ([name, { form, since, fields = {} }]): [string, FieldDefinition] => {
+      const [kind, length] = form.replace("?", "").split(" ") as [string, string | undefined];
+      const field = formerField(kind, Number(length), fields);
+      const whole = form.endsWith("?") ? optional(field) : field;
+      return [name, since === undefined ? whole : added(since, whole, {})];
+    },
+  );
   return Object.fromEntries(entries);
 }
 

@@ -21,7 +21,15 @@ const min = i53("smallest integer");
 const max = i53("largest integer, or the length of a text in bytes");
 const choices = group(CUSTOM_FIELD_CHOICES_MAX, "values of a choice", { value: utf8(200, "value in JSON") });
 const label = utf8(CUSTOM_FIELD_LABEL_BYTES_MAX, "label in forms");
-const fields = group(1_000, "fields in the order of their declaration", { name, type, isRequired, min, max, choices, label });
+const fields = group(1_000, "fields in the order of their declaration", {
+  name,
+  type,
+  isRequired,
+  min,
+  max,
+  choices,
+  label,
+});
 
 /** Reply that lists the active custom fields, for forms: `{ id, since, ...customFieldList }`. `CustomFields.list` fills it. */
 export const customFieldList = {

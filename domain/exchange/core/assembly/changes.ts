@@ -109,7 +109,8 @@ function findPlain<Reference>(message: Reference, command: Command): i32 {
   const slot = isById ? slotIn(message.orderId) : slotOfId(account, message.clientOrderId);
   if (slot >= pool().slots) return 0;
   const order = orderAt(slot);
-  if (marketOf(order) == 0 || order.account != account || (isById && idOf(order) != message.orderId))
+  if (marketOf(order) == 0 || order.account != account || (isById && idOf(order) != message.orderId)) {
     return 0;
+  }
   return isPlainMarket(marketAt(marketOf(order)), marketOf(order)) && isPlainOrder(order) ? slot : 0;
 }

@@ -78,8 +78,9 @@ export function remember(order: Order): bool {
 /** True if the account's oldest order is remembered too. */
 function mayRememberMore(ring: ClosedRing): bool {
   if (ring.count < turn().closedOrdersMax) return true;
-  if (closedCounters().count >= turn().rememberedMax || ring.count >= turn().rememberedOfAccountMax)
+  if (closedCounters().count >= turn().rememberedMax || ring.count >= turn().rememberedOfAccountMax) {
     return false;
+  }
   return turn().now - recordAt(ring.first + ring.oldest).closedAt < turn().rememberedUs;
 }
 

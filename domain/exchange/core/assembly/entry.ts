@@ -46,8 +46,9 @@ function placeLimitOrder(message: PlaceOrder, market: Market): bool {
   if (trades && !mayTake(message, market, price)) return false;
   if (message.postOnly != 0 && (trades || isImmediate)) return false;
   if (!isImmediate) {
-    if (accountAt(message.accountId).count >= market.openOrdersMax || !isNearOthers(market, price))
+    if (accountAt(message.accountId).count >= market.openOrdersMax || !isNearOthers(market, price)) {
       return false;
+    }
     fetchLevel(market, price);
   }
   return enter(message, market, price, price, notionalOf(market, price, quantity));
@@ -114,8 +115,9 @@ function enter(message: PlaceOrder, market: Market, price: i32, limit: i32, noti
   order.held = need;
   setPlacedAt(order, turn().now);
   if (clientOrderId != 0) noteId(order);
-  if (!PlaceOrder.isAt(changetype<usize>(message), ANY_ROLE))
+  if (!PlaceOrder.isAt(changetype<usize>(message), ANY_ROLE)) {
     nameOrder(slotOf(order), changetype<usize>(message));
+  }
   publishAccepted(order);
   trade(order, market, marketId, limit);
   return true;

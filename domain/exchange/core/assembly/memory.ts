@@ -6,7 +6,6 @@ import {
   Command,
   Details,
   IdCounters,
-  Level,
   Market,
   Order,
   Places,
