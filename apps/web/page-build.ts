@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import type { Manifest } from "vite";
@@ -57,7 +57,8 @@ function sources(): string[] {
 
 function hashOfSources(): string {
   const hash = createHash("sha256");
-  for (const path of sources().flatMap(filesIn)) hash.update(path).update(readFileSync(path));
+  for (const path of sources().flatMap(filesIn))
+    hash.update(relative(packageFolder, path)).update(readFileSync(path));
   return hash.digest("hex");
 }
 
