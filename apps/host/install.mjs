@@ -1,4 +1,4 @@
-// First step of `npm start` and `npm test`: installs the packages of the lock file if one of them is missing. It is plain
+// First step of every build: installs the packages of the lock file if one of them is missing. It is plain
 // JavaScript, because the compiler is among them.
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";

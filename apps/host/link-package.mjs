@@ -1,6 +1,7 @@
 // Lets a clone import `lockstep` as a project does: writes `node_modules/lockstep`, which links to the workspaces
 // `@lockstep/NAME`, and exports the entry points and whatever the workspaces do. npm deletes the folder as extraneous, so the
-// scripts `prepare` and `dependencies` and install.mjs write it again.
+// scripts `prepare` and `dependencies` and install.mjs write it again. A workspace cannot do this: its `exports` may not leave
+// its folder, so it would need forwarding files for every released path.
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 
 const SCOPE = "node_modules/@lockstep";

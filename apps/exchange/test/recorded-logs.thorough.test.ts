@@ -76,6 +76,7 @@ function record(): void {
     for (const put of records) counts.set(nameOf(put), (counts.get(nameOf(put)) ?? 0) + 1);
     outputDigests.push(machine.outputs.digest);
   }
+  expect(highestIn(machine), "the log of an earlier version must not be replaced").toBe(current);
   writeRecorded(folder, batches, {
     version: highestIn(machine),
     clusterId: CLUSTER_ID,
@@ -90,7 +91,7 @@ function record(): void {
 if (process.env["RECORD"] === "1") record();
 
 test("the version of this build has a recorded log", () => {
-  expect(recordedVersions(folder), `version ${current} has none: npm run record`).toContain(current);
+  expect(recordedVersions(folder), `version ${current} has none: npm run generate`).toContain(current);
 });
 
 /** Gives the exchange its core even if the classes were edited: this test is one of those that decide whether it may run. */

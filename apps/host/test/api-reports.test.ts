@@ -8,6 +8,6 @@ const sources = sourcesOf(repositoryRoot);
 const reporter = new ApiReporter(repositoryRoot);
 const kept = Object.entries(entryPointTable).filter(([, [module]]) => sources.has(module));
 
-test.each(kept)("%s exports what its report says; npm run record:api writes that", async (_, [module]) => {
+test.each(kept)("%s exports what its report says; npm run generate writes that", async (_, [module]) => {
   await expect(reporter.report(module)).toMatchFileSnapshot(sources.get(module)!.replace(/ts$/, "api.txt"));
 });

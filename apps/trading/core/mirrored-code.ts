@@ -56,7 +56,7 @@ export function editedText(files: readonly string[]): string {
     `The exchange runs without its compiled core, which would skip the changes in ${files.join(", ")}. ` +
     "The TypeScript classes execute every command, so your changes apply, but plain orders take longer. " +
     "To get the core back, move the changes into an extension. Or, if they do not concern plain orders or " +
-    "domain/exchange/core/assembly has them too, run `npm run record:core`."
+    "domain/exchange/core/assembly has them too, run `npm run generate`."
   );
 }
 

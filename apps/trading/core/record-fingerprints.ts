@@ -1,4 +1,4 @@
-// Last step of `npm run record:core`, after the tests that compare the core with the classes have passed.
+// Last step of `npm run generate`, after the tests that compare the core with the classes have passed.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
@@ -8,7 +8,7 @@ const path = "apps/trading/core/fingerprints.ts";
 const lines = Object.entries(takeFingerprints()).map(([source, print]) => `  "${source}": "${print}",\n`);
 writeFileSync(
   join(repositoryRoot, path),
-  `// Written by \`npm run record:core\`. Do not edit; after a merge conflict, take either side and run it again.
+  `// Written by \`npm run generate\`. Do not edit; after a merge conflict, take either side and run it again.
 export const fingerprints: Readonly<Record<string, string>> = {
 ${lines.join("")}};
 `,

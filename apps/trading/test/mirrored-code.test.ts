@@ -20,7 +20,7 @@ function withEdit(file: string, edit: (code: string) => string | undefined): Com
 test("the core was compared with the present classes, and so nodes run with it", () => {
   const edited = editedFiles(fingerprints);
   expect(edited, editedText(edited)).toEqual([]);
-  expect(Object.keys(fingerprints), "Run `npm run record:core`.").toEqual(Object.keys(present));
+  expect(Object.keys(fingerprints), "Run `npm run generate`.").toEqual(Object.keys(present));
   expect(application.services(true).filter(({ compiled }) => compiled !== undefined)).toHaveLength(1);
 });
 

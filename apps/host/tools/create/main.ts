@@ -19,8 +19,8 @@ try {
 
 function create(name: string): void {
   const { folder, schemaId, files } = writeService(repositoryRoot, name);
-  run("npx", "vitest", "run", "domain/contract/test/messages.test.ts", "--update", "-t", "fresh");
-  run("npx", "oxfmt", folder);
+  run("node_modules/.bin/vitest", "run", "domain/contract/test/messages.test.ts", "--update", "-t", "fresh");
+  run("node_modules/.bin/oxfmt", folder);
   run("npm", "install", "--no-audit", "--no-fund", "--prefer-offline"); // Links the workspace; nothing is fetched.
   const next = [
     [`npm test -w ${folder}`, "its test"],

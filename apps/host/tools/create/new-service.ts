@@ -39,11 +39,7 @@ export function writeService(root: string, name: string): NewService {
     return file;
   });
   addReference(join(root, "tsconfig.json"), folder);
-  addScript(
-    join(root, "package.json"),
-    name,
-    `tsc -b ${folder} && node apps/web/dist/build-page.js && exec node --enable-source-maps ${folder}/dist/main.js`,
-  );
+  addScript(join(root, "package.json"), name, `exec apps/host/run.sh ${folder}/dist/main.js`);
   return { folder, schemaId, files };
 }
 

@@ -23,15 +23,15 @@ try {
 
 function run(name: string): void {
   const deleted = keep(repositoryRoot, name);
-  for (const step of [
-    ["install", "--no-audit", "--no-fund", "--prefer-offline", "--loglevel=error"], // Removes packages, also from the lock file.
-    ["exec", "--", "oxfmt", "package.json", "**/package.json", "**/tsconfig*.json"],
+  for (const [command, ...args] of [
+    ["npm", "install", "--no-audit", "--no-fund", "--prefer-offline", "--loglevel=error"], // Removes packages, also from the lock file.
+    ["node_modules/.bin/oxfmt", "package.json", "**/package.json", "**/tsconfig*.json"],
   ]) {
-    const { status } = spawnSync("npm", step, {
+    const { status } = spawnSync(command, args, {
       cwd: repositoryRoot,
       stdio: ["ignore", "ignore", "inherit"],
     });
-    if (status !== 0) throw new CodedError("NPM_FAILED", `npm ${step.join(" ")} failed: run it again`);
+    if (status !== 0) throw new CodedError("NPM_FAILED", `${command} ${args.join(" ")} failed: run it again`);
   }
   console.log(`
 Kept ${name}. Deleted: ${deleted.join(", ") || "nothing"}

@@ -45,10 +45,8 @@ export function pruneManifests(root: string, { application }: Product): string {
     manifest.config.application = basename(application);
     manifest.workspaces = manifest.workspaces.filter((pattern) => exists(pattern.replace(/\/\*$/, "")));
     manifest.files = manifest.files.filter((path) => !path.endsWith("/README.md") || exists(path));
-    // `apps/partitions` is compiled with the demo application, which may start it.
-    const started = new RegExp(`(${former}|apps/partitions)(?= |/dist)`, "g");
     const scripts = Object.entries(manifest.scripts).map(([name, line]) => {
-      return [name, line.replaceAll(started, application)] as const;
+      return [name, line.replaceAll(`${former}/dist/`, `${application}/dist/`)] as const;
     });
     const isRunnable = (line: string): boolean =>
       [...line.matchAll(/(?<= )(?:apps\/[\w-]+|loadtest)\b/g)].every(([folder]) => exists(folder));
@@ -74,6 +72,8 @@ const read = (folder: string): Manifest =>
 
 function change(folder: string, edit: (manifest: Manifest) => unknown): void {
   const manifest = read(folder);
+  const before = JSON.stringify(manifest);
   edit(manifest);
+  if (JSON.stringify(manifest) === before) return; // A newer file would make the compiler check its workspace again.
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest, undefined, 2)}\n`);
 }
