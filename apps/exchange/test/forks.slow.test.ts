@@ -1,9 +1,11 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
+import { keep } from "@lockstep/host/tools/fork/keep";
+import { until } from "@lockstep/test-kit/until";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
-import { CleanClone } from "../../host/test/clean-clone.ts";
+import { CleanClone, copyCompiled, linkInstalled } from "../../host/test/clean-clone.ts";
 import { WorkFolder } from "../../host/test/work-folder.ts";
 
 // Each fork is made from the last commit: one by following the README, one by the page on forks, and one directly.
@@ -12,19 +14,7 @@ import { WorkFolder } from "../../host/test/work-folder.ts";
 const TESTED = process.env["KEEP_TESTED"];
 /** Tests that may discover products or read what `keep` rewrites. The layers below run the same code as in this clone. */
 const AFFECTED_TESTS = "apps/ docs/ loadtest/ domain/contract/";
-const FEW_TESTS = "docs/ apps/host/test/pack apps/testing/test/fuzz";
-/**
- * Gives this clone's output to the workspaces that are not compiled yet, and to the type check of the tests. The fork's
- * sources are newer, so the compiler compares their contents, and checks again whatever differs.
- */
-const COPY_COMPILED = `mkdir -p node_modules/.cache
-  for at in node_modules/.cache/tests $(git ls-files '*/package.json' | sed 's,package.json$,dist,'); do
-    test ! -d "${repositoryRoot}/$at" || ls "$at" 2>/dev/null | grep -qvx package.json || cp -aT "${repositoryRoot}/$at" "$at"
-  done`;
-/** A copy takes a fraction of an installation's time. */
-const COPY_INSTALLED = `for at in . * apps/*; do
-    test ! -d "${repositoryRoot}/$at/node_modules" || cp -a "${repositoryRoot}/$at/node_modules" "$at"
-  done; rm -rf node_modules/.*cache`;
+const FEW_TESTS = "docs/ apps/host/test/packaging";
 const COMMITTER = {
   GIT_AUTHOR_NAME: "Fork",
   GIT_AUTHOR_EMAIL: "fork@example.org",
@@ -41,13 +31,19 @@ const shell = (line: string): Promise<string> => folder.runIn(clone, "sh", "-c",
 
 describe("the trading fork", () => {
   test("is made by the README's commands, which work as printed in a fresh clone", async () => {
-    const [reader, trying, changing] = await readerOf("README.md", "Fork or extend it", "lockstep");
+    const [reader, page] = await readerOf("README.md", "lockstep");
+    const [cloning, rest] = splitBefore(page, "npm start");
+    const [trying, changing] = splitBefore(rest, "npm run keep -- trading");
+    await reader.follow(cloning);
     // `npm start` has to install what is missing, and to compile from scratch.
-    await folder.seedInstallations(
-      `test ! -f package-lock.json || { ${COPY_INSTALLED}; rm -r node_modules/commander; }`,
-    );
+    await linkInstalled(path(""));
+    for (const name of ["commander", "lockstep"]) rmSync(path(`node_modules/${name}`), { recursive: true });
+    const useUsualNode = folder.useOldestNode();
     await reader.follow(trying);
+    await expectWebUi();
     await reader.stop();
+    useUsualNode();
+    copyCompiled(path("")); // The start has compiled only the application.
     await reader.follow(changing);
     for (const text of ['"status":"filled"', '"bids":[{"priceTicks"', "requests in", "Kept trading"]) {
       expect(reader.transcript).toContain(text);
@@ -67,16 +63,22 @@ describe("the trading fork", () => {
 
 describe("the theatre fork", () => {
   test("is made, starts, and merges a later release, as its page says", async () => {
-    const page = "docs/getting-started/fork.md";
-    const [reader, forking, merging] = await readerOf(page, "Merge a later release", "my-venue");
+    const [reader, page] = await readerOf("docs/getting-started/fork.md", "my-venue");
+    const [cloning, rest] = splitBefore(page, "npm run keep -- theatre");
+    const [forking, updating] = splitBefore(rest, "git fetch upstream");
+    const [fetching, merging] = splitBefore(updating, "npm run keep -- theatre");
     // The trading fork has shown that a fresh clone installs and compiles. This page would do so twice more.
-    await folder.seedInstallations(
-      `test ! -f package-lock.json || { ${COPY_INSTALLED}; ${COPY_COMPILED}; rm -r apps/theatre/dist; }`,
-    );
+    await reader.follow(cloning);
+    await linkInstalled(path(""));
+    copyCompiled(path(""));
+    rmSync(path("apps/theatre/dist"), { recursive: true });
     await reader.follow(forking);
     await expectToServe("shows", "on sale");
     await reader.stop();
     await folder.runIn("upstream", "sh", "-c", "echo later > LATER && git add LATER && git commit -qm Later");
+    await reader.follow(fetching);
+    await linkInstalled(path("../release"));
+    copyCompiled(path("../release"));
     await reader.follow(merging);
     expect(readFileSync(path("LATER"), "utf8")).toBe("later\n");
     // `keep` gives the same files each time, so only a release's own changes can conflict.
@@ -91,16 +93,20 @@ describe("the framework fork", () => {
     [folder, clone] = [await CleanClone.make(), ""];
     Object.assign(folder.env, COMMITTER);
     writeFileSync(path("apps/exchange/mine.ts"), "");
-    await expect(shell("npm run keep -- framework")).rejects.toMatchObject({
+    await expect(shell("node apps/host/dist/tools/fork/main.js framework")).rejects.toMatchObject({
       stderr: expect.stringContaining("apps/exchange/mine.ts"),
     });
     expect(await shell("rm apps/exchange/mine.ts && git status --porcelain")).toBe("");
     expect(await shell("npm run keep -- framework && git commit -qam Keep")).toContain("apps/exchange");
+    expect(await shell("npm run keep -- framework")).toContain("Deleted: nothing");
+    expect(await shell("git status --porcelain")).toBe("");
   });
 
-  test("starts, and the CLI talks to it", async () => {
+  test("starts, the CLI talks to it, and SIGTERM stops it", async () => {
     await startAfresh("apps/examples/counter");
     await expectToServe("ask total", '"total":0');
+    await folder.stopNodes(); // Sends SIGTERM to npm alone.
+    await expect(fetch(folder.url)).rejects.toThrow("fetch failed");
   });
 
   checkFork("framework", /stripe|assemblyscript/);
@@ -114,13 +120,12 @@ function checkFork(product: string, lacks: RegExp): void {
     expect(existsSync(path("apps/exchange"))).toBe(false);
     const locked = readFileSync(path("package-lock.json"), "utf8");
     expect(locked).not.toMatch(new RegExp(`node_modules/(${lacks.source})"`));
-    await shell(`npm run keep -- ${product}`);
+    expect(keep(path(""), product)).toEqual([]);
     expect(await shell("git status --porcelain")).toBe("");
   });
 
   test("compiles and passes its tests", async () => {
     const filters = TESTED === undefined ? "" : TESTED === product ? AFFECTED_TESTS : FEW_TESTS;
-    await shell(COPY_COMPILED);
     expect(await shell(`npm test -- ${filters}`)).toMatch(/Test Files .*\d+ passed/);
     if (TESTED === undefined) await shell("npm run test:thorough"); // It throws if a test fails.
   });
@@ -129,29 +134,40 @@ function checkFork(product: string, lacks: RegExp): void {
 /**
  * Prepares to follow a page that begins with `git clone`, in a folder that has nothing but the last commit as `upstream`.
  *
- * @returns the reader, and the page before and after the heading
+ * @returns the reader, and the page's text
  */
-async function readerOf(page: string, heading: string, into: string): Promise<[PageRunner, string, string]> {
+async function readerOf(page: string, into: string): Promise<[PageRunner, string]> {
   [folder, clone] = [new WorkFolder(), into];
   Object.assign(folder.env, COMMITTER);
-  await folder.run("git", "clone", "--quiet", repositoryRoot, "upstream");
+  await folder.run("git", "clone", "--quiet", "--shared", repositoryRoot, "upstream");
   await folder.runIn("upstream", "git", "checkout", "--quiet", "-B", "main");
   const reader = await PageRunner.in(folder);
   onTestFinished(() => reader.stop());
   const text = readFileSync(page, "utf8").replace("<this repository>", join(folder.directory, "upstream"));
-  const [before, after] = text.split(`\n## ${heading}\n`);
-  return [reader, before!, after!];
+  return [reader, text];
 }
 
-/** Compiles and starts an application without the output and the data that it had before the fork. */
+/** Splits a page before a command, so that a test can act between two lines of a block. */
+function splitBefore(page: string, command: string): [string, string] {
+  const at = page.indexOf(`\n${command}\n`);
+  expect(at, `the page has ${command}`).toBeGreaterThan(0);
+  return [`${page.slice(0, at)}\ntrue\n\`\`\`\n`, `\n\`\`\`sh${page.slice(at)}`]; // A block must not be empty.
+}
+
+/** Runs `npm start` without the output and the data that the application had before the fork. */
 async function startAfresh(application: string): Promise<void> {
-  await shell(`rm -rf data ${application}/dist && npx tsc -b ${application}`);
+  await shell(`rm -rf data ${application}/dist`);
   onTestFinished(() => folder.stopNodes());
-  await folder.startNode(clone, `${application}/dist/main.js`);
+  await folder.startNode(clone, "npm", "start", "--");
 }
 
 async function expectToServe(command: string, answer: string): Promise<void> {
-  await shell("node apps/web/dist/build-page.js");
-  expect(await shell(`npm run lockstep -- ${command}`)).toContain(answer);
+  expect(await shell(`npm run -s lockstep -- ${command}`)).toContain(answer);
+  await expectWebUi();
+}
+
+async function expectWebUi(): Promise<void> {
+  // `npm start` builds it in the background.
+  await until(() => existsSync(path("apps/web/dist/page/entries.json")), "the web UI");
   expect(await (await fetch(folder.url)).text()).toContain("/assets/");
 }

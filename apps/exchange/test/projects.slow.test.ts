@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { hasChromium, launchChromium } from "@lockstep/test-kit/processes/chromium";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
@@ -8,11 +8,27 @@ import { WorkFolder } from "../../host/test/work-folder.ts";
 // Projects that `create` makes from the packed package.
 
 const KEY = { "x-lockstep-key": "dev" };
+const CLI = "node_modules/lockstep/dist/cli/main.js";
+const TSC = "node_modules/.bin/tsc";
+/** Arguments of `create`, by the project's name. These projects share one installation, compilation and test run. */
+const SAMPLES = {
+  "coffee-shop": [],
+  purse: ["--like", "wallet"],
+  clinic: ["--like", "appointments"],
+  exchange: ["--like", "exchange"],
+  odds: ["--like", "prediction-market"],
+};
 
 const folder = new WorkFolder();
 afterAll(() => folder.remove());
 
+const pathOf = (...names: readonly string[]): string => join(folder.directory, ...names);
+const lockstep = (project: string, ...words: readonly string[]): Promise<string> =>
+  folder.runIn(project, process.execPath, CLI, ...words);
+
 let transcript: string;
+/** Output of `create`, by the project's name. */
+const created: Record<string, string> = {};
 beforeAll(async () => {
   const packed = await folder.install();
   const installing = `npm init -y\nnpm install ${packed}\n`; // The folder has just run these lines.
@@ -27,47 +43,82 @@ beforeAll(async () => {
   transcript = reader.transcript;
   // The other projects find the package among the folder's tools.
   await folder.run("sed", "-i", 's/"dependencies"/"devDependencies"/', "package.json");
-  const first = join(folder.directory, "counter");
-  await folder.seedInstallations(`cp -al '${first}/node_modules' . && cp '${first}/package-lock.json' .`);
+  await createSamples();
 });
+
+/** Creates the projects in `samples`, with the packages that `create` has installed for the first service. */
+async function createSamples(): Promise<void> {
+  mkdirSync(pathOf("samples"));
+  for (const [name, like] of Object.entries(SAMPLES)) {
+    created[name] = await createWithNpm("true", "samples", name, ...like);
+  }
+  const names = Object.keys(SAMPLES);
+  for (const name of ["", ...names])
+    symlinkSync(pathOf("counter/node_modules"), pathOf("samples", name, "node_modules"));
+  await folder.run("cp", "counter/tsconfig.json", "samples");
+  await folder.runIn("samples", TSC);
+  for (const name of names) renameSync(pathOf("samples/dist", name), pathOf("samples", name, "dist"));
+}
+
+/** Runs `lockstep create` with a shell script in the place of npm, with which it installs and builds. */
+function createWithNpm(script: string, parent: string, ...args: readonly string[]): Promise<string> {
+  mkdirSync(pathOf("bin"), { recursive: true });
+  writeFileSync(pathOf("bin/npm"), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  const path = `PATH=${pathOf("bin")}:${folder.env["PATH"]}`;
+  return folder.runIn(parent, "env", path, process.execPath, pathOf(CLI), "create", ...args);
+}
+
+/** Runs the tests below a folder, without building again. @returns a line for each that has passed */
+async function passedTests(below: string): Promise<string[]> {
+  const options = ["--no-isolate", "--maxWorkers=1", "--testTimeout=120000", "--reporter=verbose"];
+  const output = await folder.runIn(below, "node_modules/.bin/vitest", "run", ".test.ts", ...options);
+  return output.split("\n").filter((line) => line.includes("✓"));
+}
 
 test("the page on the first service works as printed", () => {
   expect(transcript).toMatch(/Tests .*2 passed/);
 });
 
-test("npx lockstep create makes a project of its own, without the theatre's libraries, which is tested, simulated, started and changed", async () => {
-  const created = await folder.run("npx", "lockstep", "create", "coffee-shop");
-  expect(created).toContain("cd coffee-shop");
-  const project = "coffee-shop";
-  expect(await folder.runIn(project, "npm", "test")).toMatch(/Tests .*5 passed/);
-  const isIn = (at: string) => (name: string) => existsSync(join(folder.directory, at, "node_modules", name));
+test("the samples install none of the theatre's libraries, and pass their tests", async () => {
+  const isIn = (at: string) => (name: string) => existsSync(pathOf(at, "node_modules", name));
   const theatres = ["stripe", "pdfkit", "passkit-generator"];
-  expect([theatres.filter(isIn("")), theatres.filter(isIn(project))]).toEqual([theatres, []]);
+  expect([theatres.filter(isIn("")), theatres.filter(isIn("counter"))]).toEqual([theatres, []]);
+  const settingsOf = (project: string): string[] =>
+    [".npmrc", "tsconfig.json"].map((file) => readFileSync(pathOf(project, file), "utf8"));
+  for (const name of Object.keys(SAMPLES))
+    expect(settingsOf(`samples/${name}`)).toEqual(settingsOf("counter"));
+
+  const passed = await passedTests("samples");
+  const countIn = (name: string): number => passed.filter((line) => line.includes(`${name}/test/`)).length;
+  expect(["coffee-shop", "purse", "clinic", "exchange"].map(countIn)).toEqual([5, 4, 3, 1]);
+  expect(countIn("odds")).toBeGreaterThan(0);
+});
+
+test("npx lockstep create makes a project in classes, which is simulated, started and changed", async () => {
+  expect(created["coffee-shop"]).toContain("cd coffee-shop");
+  const project = "samples/coffee-shop";
+  const readme = readFileSync(pathOf(project, "README.md"), "utf8");
+  writeFileSync(pathOf(project, "client.ts"), /```ts\n(.*?)```/s.exec(readme)![1]!);
+  mkdirSync(pathOf(project, "page"));
+  writeFileSync(pathOf(project, "page/app.tsx"), "export const App = () => <p />;"); // The page has tools of its own.
+  // It builds first.
   const simulated = await folder.runIn(project, "sh", "-c", "npm run simulate -- --seeds 2 --threads 1");
   expect(simulated).toMatch(/^services: 1 seeds.* requests with a reply/m);
   expect(simulated).toMatch(/^clients: 1 seeds.* calls applied/m);
 
   const printed = await folder.startNode(project, "--enable-source-maps", "dist/main.js");
   expect(printed).toContain(`  npx lockstep send add '{"amount":1}'\n  npx lockstep ask total\n`);
-  expect(await folder.runIn(project, "npx", "lockstep", "send", "add", '{"amount":5}')).toContain(
-    '{"total":5}',
-  );
+  expect(await lockstep(project, "send", "add", '{"amount":5}')).toContain('{"total":5}');
   expect(await (await fetch(`${folder.url}/v1/coffee-shop/total`, { headers: KEY })).json()).toEqual({
     total: 5,
   });
   expect(await (await fetch(folder.url)).text()).toContain("<!doctype html>");
-  const readme = readFileSync(join(folder.directory, project, "README.md"), "utf8");
-  const client = /```ts\n(.*?)```/s.exec(readme)![1]!.replace("http://127.0.0.1:8080", folder.url);
-  writeFileSync(join(folder.directory, project, "client.ts"), client);
-  const page = join(folder.directory, project, "page");
-  mkdirSync(page);
-  writeFileSync(join(page, "app.tsx"), "export const App = () => <p />;"); // The page has tools of its own.
-  await folder.runIn(project, "npm", "run", "build");
+  await folder.runIn(project, "sed", "-i", `s,http://127.0.0.1:8080,${folder.url},`, "dist/client.js");
   expect(await folder.runIn(project, process.execPath, "dist/client.js")).toBe("{ total: 10 }\n");
   await folder.stopNodes();
 
   // The build makes codecs for a new command of the contract, and names the missing handler.
-  const path = join(folder.directory, project, "coffee-shop-contract.ts");
+  const path = pathOf(project, "coffee-shop-contract.ts");
   const contract = readFileSync(path, "utf8");
   writeFileSync(
     path,
@@ -76,72 +127,74 @@ test("npx lockstep create makes a project of its own, without the theatre's libr
       '  queries: {\n    Sum: { id: 21, doc: "", reply: "TotalState", fields: {} },',
     ),
   );
-  await expect(folder.runIn(project, "npm", "run", "build")).rejects.toMatchObject({
+  await expect(folder.runIn(project, TSC)).rejects.toMatchObject({
     stdout: expect.stringContaining("Property 'onSum' is missing"),
   });
 });
 
 test("npx lockstep create --like wallet makes a service in one file that holds and pays money", async () => {
-  const created = await folder.run("npx", "lockstep", "create", "purse", "--like", "wallet");
-  expect(created).toContain("  purse.ts\n");
-  expect(await folder.runIn("purse", "npm", "test")).toMatch(/Tests .*4 passed/);
-  await folder.startNode("purse", "--enable-source-maps", "dist/main.js");
-  const readme = readFileSync(join(folder.directory, "purse/README.md"), "utf8");
+  expect(created["purse"]).toContain("  purse.ts\n");
+  await folder.startNode("samples/purse", "--enable-source-maps", "dist/main.js");
+  const readme = readFileSync(pathOf("samples/purse/README.md"), "utf8");
   const answers: string[] = [];
   for (const [, kind, request, fields] of readme.matchAll(/^ {4}npx lockstep (\w+) (\S+) '(.*)'$/gm)) {
-    answers.push(await folder.runIn("purse", "npx", "lockstep", kind!, request!, fields!));
+    answers.push(await lockstep("samples/purse", kind!, request!, fields!));
   }
   expect(answers.at(-1)).toContain('"free":"70.00"');
   await folder.stopNodes();
 });
 
 test("npx lockstep create --like appointments makes a service that runs with --production", async () => {
-  await folder.run("npx", "lockstep", "create", "clinic", "--like", "appointments");
-  expect(await folder.runIn("clinic", "npm", "test")).toMatch(/Tests .*3 passed/);
-  const lockstep = (...words: string[]): Promise<string> =>
-    folder.runIn("clinic", "npx", "lockstep", ...words);
-  await folder.startNode("clinic", "dist/main.js"); // The first start writes the numbers.
+  const project = "samples/clinic";
+  await folder.startNode(project, "dist/main.js"); // The first start writes the numbers.
   await folder.stopNodes();
-  await folder.startNode("clinic", "dist/main.js", "--production");
-  await lockstep("create-key", "1", "--out", "operator.key");
+  await folder.startNode(project, "dist/main.js", "--production");
+  await lockstep(project, "create-key", "1", "--out", "operator.key");
   const booking = '{"doctor": "Okafor", "startsAt": "2099-03-01T14:00Z", "phone": "+15550100"}';
-  await lockstep("--key-file", "operator.key", "send", "book", booking);
-  expect(await lockstep("--key-file", "operator.key", "ask", "upcoming")).toContain("Okafor");
+  await lockstep(project, "--key-file", "operator.key", "send", "book", booking);
+  expect(await lockstep(project, "--key-file", "operator.key", "ask", "upcoming")).toContain("Okafor");
   await folder.stopNodes();
 });
 
-test.each([
-  { like: "exchange", screens: "trading", command: "order buy BTC-USD 0.25", answer: "filled" },
-  {
-    like: "theatre",
-    screens: "theatre",
-    command: "hold 1 --best 2",
-    answer: "buy it with: npx lockstep buy",
-  },
-])(
-  "npx lockstep create --like $like makes the whole product, with its page and CLI",
-  async ({ like, screens, command, answer }) => {
-    await folder.run("npx", "lockstep", "create", like, "--like", like);
-    expect(await folder.runIn(like, "npm", "test")).toMatch(/Tests .*1 passed/);
-    await folder.startNode(like, "dist/main.js");
-    const page = await (await fetch(folder.url)).text();
-    expect(
-      [...page.matchAll(/<script [^>]*src="\/assets\/(trading|theatre)/g)].map(([, name]) => name),
-    ).toEqual([screens]);
-    expect(await folder.runIn(like, "npx", "lockstep", ...command.split(" "))).toContain(answer);
-    await folder.stopNodes();
-  },
-);
+test("npx lockstep create --like exchange makes the whole product, with its page and CLI", async () => {
+  await folder.startNode("samples/exchange", "dist/main.js");
+  expect(await servedScreens()).toEqual(["trading"]);
+  expect(await lockstep("samples/exchange", "order", "buy", "BTC-USD", "0.25")).toContain("filled");
+  await folder.stopNodes();
+});
+
+test("npx lockstep create --like theatre makes the whole product, with its libraries, page and CLI", async () => {
+  // npm begins with the first service's packages, and adds the theatre's.
+  const npm = (await folder.run("sh", "-c", "command -v npm")).trim();
+  const seed =
+    "cp -al ../counter/node_modules . && rm node_modules/.package-lock.json && cp ../counter/package-lock.json .";
+  await createWithNpm(
+    `test -d node_modules || { ${seed}; }\nexec '${npm}' "$@"`,
+    "",
+    "theatre",
+    "--like",
+    "theatre",
+  );
+  expect(existsSync(pathOf("theatre/node_modules/stripe"))).toBe(true);
+  expect(await passedTests("theatre")).toHaveLength(1);
+  await folder.startNode("theatre", "dist/main.js");
+  expect(await servedScreens()).toEqual(["theatre"]);
+  expect(await lockstep("theatre", "hold", "1", "--best", "2")).toContain("buy it with: npx lockstep buy");
+  await folder.stopNodes();
+});
+
+async function servedScreens(): Promise<string[]> {
+  const page = await (await fetch(folder.url)).text();
+  return Array.from(page.matchAll(/<script [^>]*src="\/assets\/(trading|theatre)/g), ([, name]) => name!);
+}
 
 test.skipIf(!hasChromium)(
   "npx lockstep create --like prediction-market makes an extension with a screen, which dev reloads",
   async () => {
-    const created = await folder.run("npx", "lockstep", "create", "odds", "--like", "prediction-market");
-    expect(created).toContain("  prediction-market.numbers.json\n");
-    expect(await folder.runIn("odds", "npm", "test")).toMatch(/Test Files .*1 passed/);
+    expect(created["odds"]).toContain("  prediction-market.numbers.json\n");
     const [reader, browser] = [await PageRunner.in(folder), await launchChromium()];
     onTestFinished(async () => void (await Promise.all([browser.close(), reader.stop()])));
-    await reader.type("cd odds");
+    await reader.type("cd samples/odds");
     await reader.type("npx lockstep dev");
     const page = await browser.newPage();
     page.setDefaultTimeout(90_000);
@@ -151,7 +204,7 @@ test.skipIf(!hasChromium)(
     await page.getByRole("button", { name: "Mint" }).click();
     await page.getByText("10 YES, 10 NO").waitFor();
 
-    const path = join(folder.directory, "odds/prediction-market-ui.tsx");
+    const path = pathOf("samples/odds/prediction-market-ui.tsx");
     writeFileSync(path, readFileSync(path, "utf8").replace("Your shares", "Holdings"));
     await page.getByText("Holdings").waitFor();
     expect(reader.transcript.match(/ runs at /g)).toHaveLength(1);

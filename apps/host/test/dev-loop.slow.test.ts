@@ -105,17 +105,16 @@ test("a changed service answers its whole past anew, and its developer chooses t
   expect(await total()).toMatchObject({ total: 5 });
 
   answer = true;
+  // The loop runs in this process, so it takes edits without an `await` between them for one change.
   edit("amount > 4", "amount > 6");
-  await runs(3);
   edit("state: { total }", 'state: { total, count: u53("how many") }');
-  await runs(4);
+  await runs(3);
   edit("state.total += amount;", "state.total += amount;\n        state.count++;");
-  await runs(5);
   edit(
     "Total: { reply: { total }, handle: (_, { state }) => ({ total: state.total }) }",
     'Total: { reply: { total, count: u53("how many") }, handle: (_, { state }) => ({ total: state.total, count: state.count }) }',
   );
-  await runs(6);
+  await runs(4);
   expect(await total()).toMatchObject({ total: 5, count: 2 });
 
   edit("amount > 6", "amont > 6");
@@ -140,7 +139,10 @@ const cents = u53("sum of the prizes");
 export const application = defineService({
   name: "lottery", module: import.meta.url, doc: "Pays prizes.",
   state: { paid: cents },
-  commands: { Enter: { handle(_, { now, schedule }) { schedule("Draw", now, 1); } } },
+  commands: {
+    Enter: { handle(_, { now, schedule }) { schedule("Draw", now, 1); } },
+    Check: { fields: { ticket: u53("its number") }, handle({ ticket }) { /* check */ } },
+  },
   queries: { Paid: { reply: { cents }, handle: (_, { state }) => ({ cents: Object.values(state)[0]! }) } },
   timers: { Draw: { handle(_, { state, publish }) { publish("Won", { cents: (state.paid += PRIZE) }); } } },
   events: { Won: { fields: { cents } } },
@@ -168,6 +170,7 @@ test("the loop follows imports, and reports timers, forbidden calls and lost dat
   expect(existsSync(join(folder, "service/lottery.numbers.json"))).toBe(true);
   await command(url, "lottery/enter", {});
   await until(async () => (await paid()) === 1, "the draw");
+  for (const ticket of [1, 2, 3]) await command(url, "lottery/check", { ticket });
 
   edit("= 1", "= 10", rules);
   await runs(2);
@@ -176,15 +179,11 @@ test("the loop follows imports, and reports timers, forbidden calls and lost dat
   );
 
   answer = false;
-  for (const [call, advice] of [
-    ["Date.now()", "context.now"],
-    ["Math.random()", "context.random"],
-    ['void fetch("")', "effect"],
-  ]) {
-    const text = LOTTERY.replace("{ schedule(", `{ ${call}; schedule(`);
-    expect(await refused(() => edit(readFileSync(file, "utf8"), text))).toMatch(
-      new RegExp(`COMMAND_FAILED.*${advice}`),
-    );
+  const calls =
+    'if (ticket === 1) Date.now(); if (ticket === 2) Math.random(); if (ticket === 3) void fetch("");';
+  const report = await refused(() => edit("/* check */", calls));
+  for (const [at, advice] of ["context.now", "context.random", "effect"].entries()) {
+    expect(report).toMatch(new RegExp(`"ticket":${at + 1}.*COMMAND_FAILED.*${advice}`));
   }
 
   const renamed = LOTTERY.replace("paid: cents", "total: cents").replace("state.paid", "state.total");

@@ -105,19 +105,9 @@ export class WorkFolder {
     return packed;
   }
 
-  /** From now on, npm first runs this shell line wherever it finds no `node_modules`. A copy is ten times as fast as an installation. */
-  async seedInstallations(copy: string): Promise<void> {
-    const npm = (await this.run("sh", "-c", "command -v npm")).trim();
-    const bin = join(this.directory, "bin");
-    const script = `#!/bin/sh\ntest -d node_modules || { ${copy}; }\nexec '${npm}' "$@"\n`;
-    mkdirSync(bin);
-    writeFileSync(join(bin, "npm"), script, { mode: 0o755 });
-    this.env["PATH"] = `${bin}:${this.env["PATH"]}`;
-  }
-
   /**
    * Starts three nodes on free ports, which the tools find in their environment.
-   * @param program that `node` runs in the folder
+   * @param program that `node` runs in the folder, or `npm` with its arguments
    * @returns its output
    */
   async startNodes(folder: string, ...program: readonly string[]): Promise<string> {
@@ -130,7 +120,8 @@ export class WorkFolder {
     this.env["LOCKSTEP_URL"] = each(port!, "http://");
     this.env["LOCKSTEP_CLIENT"] = each(clientPort!, "");
     const flags = this.node === process.execPath ? NODE_FLAGS : []; // They depend on V8's version.
-    this.launcher = spawn(this.node, [...flags, ...program, ...ports], {
+    const [command, ...args] = program[0] === "npm" ? program : [this.node, ...flags, ...program];
+    this.launcher = spawn(command!, [...args, ...ports], {
       cwd: join(this.directory, folder),
       env: this.env,
       stdio: ["ignore", "pipe", "inherit"],
@@ -160,7 +151,10 @@ export class WorkFolder {
 }
 
 /** Returns a folder that a run fills once. Its tests take turns, because packing writes into the clone. */
-async function sharedFolder(name: string, fill: (folder: string) => Promise<unknown>): Promise<string> {
+export async function sharedFolder(
+  name: string,
+  fill: (folder: string) => Promise<unknown>,
+): Promise<string> {
   const shared = join(tmpdir(), "packages");
   const [turn, folder] = [join(shared, "turn"), join(shared, name)];
   mkdirSync(folder, { recursive: true });
