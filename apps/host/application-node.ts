@@ -90,6 +90,8 @@ export interface NodeParts extends Pick<
   "openLog" | "openSnapshots" | "machineLimits" | "build"
 > {
   readonly logOutput?: { write(line: string): void };
+  /** Longest wait of `stop` for the node's threads. The default is short, because the process's exit ends them. */
+  readonly threadsStopMsMax?: number;
 }
 
 /**
@@ -127,11 +129,11 @@ export async function startApplicationNode(
     reopenLog,
     firstSteps: async () =>
       (await Promise.all(features.map(async (each) => (await each.firstStep?.(url)) ?? []))).flat(),
-    stop: () => stop(started, gateway),
+    stop: () => stop(started, gateway, parts.threadsStopMsMax ?? THREADS_STOP_MS_MAX),
   };
 }
 
-async function stop(started: Started, gateway: Gateway): Promise<void> {
+async function stop(started: Started, gateway: Gateway, threadsMsMax: number): Promise<void> {
   const { options, directory, logger, features, node, gateways, history } = started;
   for (const feature of features) feature.onStopping?.();
   const drainSeconds = drainSecondsOf(options);
@@ -145,7 +147,7 @@ async function stop(started: Started, gateway: Gateway): Promise<void> {
   started.ownPort.stop();
   // The threads continue from their saved progress. They have low priority, so on a busy machine they may end late.
   const threads = Promise.all([history, ...features].map(async (each) => each?.stop?.()));
-  await Promise.race([threads, delay(THREADS_STOP_MS_MAX, undefined, { ref: false })]);
+  await Promise.race([threads, delay(threadsMsMax, undefined, { ref: false })]);
   started.endFilledWatch();
   await node.stop();
   for (const feature of features) await feature.close?.();
@@ -228,7 +230,7 @@ async function startClusterNode(
 function nodeOptionsOf(
   { application, options, directory, logger, settings }: Setup,
   features: readonly NodeHooks[],
-  { logOutput: _logOutput, build, ...storage }: NodeParts,
+  { logOutput: _logOutput, threadsStopMsMax: _threadsStopMsMax, build, ...storage }: NodeParts,
 ): StartNodeOptions {
   const { members } = options;
   const services = application.services();
@@ -269,6 +271,7 @@ function nodeOptionsOf(
     archive: options.archive,
     sharedLog: features.find(({ sharedLog }) => sharedLog !== undefined)?.sharedLog,
     initToken: options.init,
+    electionTimeoutMs: options.electionTimeoutMs,
     ...(options.peerTls === undefined ? {} : { peerTls: peerTlsFiles(options.peerTls) }),
     members,
     listenForPeers: members && listenForPeers(options, members),

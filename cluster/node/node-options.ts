@@ -26,6 +26,8 @@ export interface NodeOptions {
   members: readonly Member[];
   /** Token that lets a node whose disk is empty bootstrap a cluster with `members` (bootstrap.ts). Above 0. */
   initToken?: number | undefined;
+  /** Undefined for Raft's default. */
+  electionTimeoutTicks?: number | undefined;
   log: LogStore;
   /** The listener that the log was opened with. */
   completions: LogCompletions;

@@ -140,6 +140,7 @@ export function joinParts(options: NodeOptions, loop: NodeLoop): NodeParts {
     random,
     appliedIndex: machine.appliedIndex,
     observe: logElections(logger),
+    ...(options.electionTimeoutTicks !== undefined && { electionTimeoutTicks: options.electionTimeoutTicks }),
   });
   const core: NodeCore = {
     nodeId,

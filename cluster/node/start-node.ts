@@ -25,7 +25,7 @@ import { PipeDialer } from "../transport/pipe.ts";
 import { TcpDialer, TcpListener } from "../transport/tcp.ts";
 import { ApplyWatch } from "./watches/apply-watch.ts";
 import { connectionsOf } from "./member-connections.ts";
-import { Node } from "./node.ts";
+import { Node, TICK_MS } from "./node.ts";
 import { type Logger, type PeerTransport, SILENT_LOGGER } from "./ports.ts";
 import { processClock, processScheduler } from "./process-ports.ts";
 import { checkMembers, peerAddressOf, type StartNodeOptions } from "./start-options.ts";
@@ -166,6 +166,7 @@ async function startOn(
     answers,
     running,
     initToken,
+    electionTimeoutTicks: options.electionTimeoutMs && Math.ceil(options.electionTimeoutMs / TICK_MS),
     space,
     snapshots,
     peers: agreement ?? peers ?? NO_PEERS,

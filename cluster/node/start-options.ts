@@ -35,6 +35,8 @@ export interface StartNodeOptions {
    * that is a cluster by itself needs none.
    */
   readonly initToken?: number | undefined;
+  /** Least time without a leader's message before this node campaigns; half a second by default. */
+  readonly electionTimeoutMs?: number | undefined;
   /** Address for the other members, `host:port`. Default: this node's address in `members`. */
   readonly listenForPeers?: string | undefined;
   readonly peerTls?: PeerTlsFiles;

@@ -83,6 +83,12 @@ export function optionTableOf(application: Application): NodeOption[] {
       isOfLauncher: true,
     },
     {
+      flags: "--election-timeout-ms <time>",
+      help: "for tests on a busy machine: time without a leader's message before an election; default 500",
+      parse: integer(500, 60_000),
+      isHidden: true,
+    },
+    {
       flags: "--secrets <directory>",
       help: "directory to copy client-secret and api-keys.secret from at each start, such as a container's mount",
       parse: fromHome,

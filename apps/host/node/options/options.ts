@@ -30,6 +30,8 @@ export interface NodeOptions extends BuiltInOptions, GatewaysOption, DrainOption
   readonly init?: number | undefined;
   /** Time after which a start ignores `--init`, in seconds since 1970. */
   readonly initUntil?: number | undefined;
+  /** For tests on a busy machine; undefined for the default. */
+  readonly electionTimeoutMs?: number | undefined;
   /** Directory with the secrets that all nodes share, copied from there at each start. */
   readonly secrets?: string | undefined;
   /**
