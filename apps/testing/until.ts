@@ -1,6 +1,8 @@
 /** Time limit of a wait, shorter than the test runner's, so that a failure names the condition. */
 const PATIENCE_SECONDS = process.env["SLOW_TESTS"] === "1" ? 240 : 50;
 const LOOK_AGAIN_SECONDS = 0.002;
+/** An asynchronous condition of a slow test asks nodes, often over new connections. */
+const ASK_AGAIN_SECONDS = process.env["SLOW_TESTS"] === "1" ? 0.05 : LOOK_AGAIN_SECONDS;
 /** Share of the past waiting time between two checks: more frequent ones would slow down the processes. */
 const LOOK_AGAIN_SHARE = 0.02;
 
@@ -20,12 +22,13 @@ export async function until(
   seconds: number = PATIENCE_SECONDS,
 ): Promise<void> {
   const beganMs = performance.now();
-  while (!(await holds())) {
+  for (let answer = holds(); !(await answer); answer = holds()) {
     const waited = (performance.now() - beganMs) / 1_000;
     if (waited > seconds) {
       throw new Error(`not within ${seconds} s: ${typeof what === "string" ? what : what()}`);
     }
-    await pause(Math.max(LOOK_AGAIN_SECONDS, waited * LOOK_AGAIN_SHARE));
+    const leastSeconds = answer instanceof Promise ? ASK_AGAIN_SECONDS : LOOK_AGAIN_SECONDS;
+    await pause(Math.max(leastSeconds, waited * LOOK_AGAIN_SHARE));
   }
 }
 

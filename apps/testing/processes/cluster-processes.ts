@@ -17,9 +17,10 @@ import { DEVELOPER } from "@lockstep/host/node/developer";
 import { application as accountsOnly } from "../application.ts";
 import { until } from "../until.ts";
 import { LoopbackPorts, type NodeNetwork } from "./node-network.ts";
-import { mainOf, type NodeProgram, nodeProgram } from "./node-program.ts";
+import { LONG_ELECTION_TIMEOUT, mainOf, type NodeProgram, nodeProgram } from "./node-program.ts";
 import { command, type NodeAnswer, query } from "./node-request.ts";
 import { type Ended, makeDirectory, Program, type ProgramOptions } from "./program.ts";
+import { InProcessNode, processOf } from "./in-process-node.ts";
 
 const ASK_MS_MAX = 1_000;
 const ASK_LONG_MS_MAX = 30_000;
@@ -35,6 +36,13 @@ export interface ClusterOptions {
   readonly demo?: boolean;
   /** Arguments for every node. */
   readonly args?: readonly string[];
+  /** Further arguments for one node. */
+  readonly argsOf?: (nodeId: number) => readonly string[];
+  /**
+   * Nodes that run in the test's process, which is cheaper; they cannot be killed or paused. With this option all nodes
+   * have a long election timeout, because the test's own work delays some.
+   */
+  readonly inProcess?: "all" | readonly number[];
   /** Options for a node's runtime by node number, for example to simulate another build. */
   readonly nodeFlags?: ReadonlyMap<number, readonly string[]>;
   readonly processOptions?: (nodeId: number) => ProgramOptions;
@@ -46,7 +54,7 @@ export class ClusterProcesses {
   readonly application: Application;
   private readonly program: NodeProgram;
   private readonly secret: Uint8Array;
-  private readonly programs = new Map<number, Program>();
+  private readonly programs = new Map<number, Program | InProcessNode>();
   private readonly clients = new Set<ClusterClient>();
 
   /** Creates the cluster without starting a node. */
@@ -111,8 +119,13 @@ export class ClusterProcesses {
     return join(this.data, `node-${nodeId}`);
   }
 
-  /** Returns the node's present or last process. @throws Error if it was never started */
+  /** Returns the node's present or last process. @throws Error if it has had none */
   programOf(nodeId: number): Program {
+    return processOf(this.nodeOf(nodeId));
+  }
+
+  /** Returns the node's present or last run, in whichever process. @throws Error if it was never started */
+  nodeOf(nodeId: number): Program | InProcessNode {
     const program = this.programs.get(nodeId);
     if (program === undefined) throw new Error(`node ${nodeId} was never started`);
     return program;
@@ -123,7 +136,17 @@ export class ClusterProcesses {
     const { runningIds } = this;
     const { ready, readySeconds } = this.program;
     const stopped = nodeIds.filter((nodeId) => !runningIds.includes(nodeId));
-    await Promise.all(stopped.map((nodeId) => this.launch(nodeId).prints(ready, readySeconds)));
+    const { inProcess = [] } = this.options;
+    const nodes = stopped.map((nodeId) =>
+      inProcess === "all" || inProcess.includes(nodeId) ? this.host(nodeId) : this.launch(nodeId),
+    );
+    await Promise.all(nodes.map((node) => node.prints(ready, readySeconds)));
+  }
+
+  /** Starts stopped nodes in the test's process, for a test that will not kill them again. */
+  async startInProcess(...nodeIds: readonly number[]): Promise<void> {
+    const { ready, readySeconds } = this.program;
+    await Promise.all(nodeIds.map((nodeId) => this.host(nodeId).prints(ready, readySeconds)));
   }
 
   /** Starts a node that is expected to fail. */
@@ -138,7 +161,7 @@ export class ClusterProcesses {
 
   /** Returns the complete output of the node's process. */
   outputOf(nodeId: number): string {
-    return this.programOf(nodeId).output;
+    return this.nodeOf(nodeId).output;
   }
 
   signal(nodeId: number, signal: NodeJS.Signals): void {
@@ -146,13 +169,13 @@ export class ClusterProcesses {
   }
 
   terminate(nodeId: number): Promise<Ended> {
-    return this.programOf(nodeId).terminate();
+    return this.nodeOf(nodeId).terminate();
   }
 
   /** Stops clients and nodes in good order. */
   async stop(): Promise<void> {
     this.stopClients();
-    await Promise.all(this.runningIds.map((nodeId) => this.programOf(nodeId).stop()));
+    await Promise.all(this.runningIds.map((nodeId) => this.nodeOf(nodeId).stop()));
   }
 
   /** Creates a client of the whole cluster, unless endpoints are given. */
@@ -222,6 +245,21 @@ export class ClusterProcesses {
       return leaders.size === 1 && runningIds.includes(leaderId);
     }, "a leader that all know");
     return leaderId;
+  }
+
+  /** Makes a node the leader, such as the only one that can be killed. @returns its number */
+  async makeLeader(nodeId: number): Promise<number> {
+    let refusal: unknown = "none";
+    const isLeading = async (): Promise<boolean> => {
+      const leaderId = await this.leader();
+      if (leaderId === nodeId) return true;
+      await this.ask(leaderId, { ask: "transferLeader", nodeId }).catch(
+        (error: unknown) => (refusal = error),
+      );
+      return false;
+    };
+    await until(isLeading, () => `node ${nodeId} leads; last refusal: ${String(refusal)}`);
+    return nodeId;
   }
 
   async followers(): Promise<number[]> {
@@ -311,22 +349,38 @@ export class ClusterProcesses {
   }
 
   protected launch(nodeId: number, args: readonly string[] = []): Program {
-    const { demo = false, nodeFlags, processOptions } = this.options;
-    const { script, args: own } = this.program;
-    const given = [
-      ...own.filter((arg) => !demo || arg !== "--no-demo"),
-      `--node=${nodeId}`,
-      `--members=${this.network.membersFor(nodeId, this.members)}`,
-      `--data=${this.data}`,
-      ...(this.options.args ?? []),
-      ...args,
-    ];
-    const launched = new Program(typeof script === "string" ? script : script(nodeId), given, {
+    const { nodeFlags, processOptions } = this.options;
+    const launched = new Program(this.scriptOf(nodeId), [...this.argumentsOf(nodeId), ...args], {
       nodeFlags: nodeFlags?.get(nodeId) ?? [],
       at: (line) => this.network.at(nodeId, line),
       ...processOptions?.(nodeId),
     });
     this.programs.set(nodeId, launched);
     return launched;
+  }
+
+  private host(nodeId: number): InProcessNode {
+    const application = this.options.program === undefined ? this.application : this.scriptOf(nodeId);
+    const node = new InProcessNode(application, this.argumentsOf(nodeId));
+    this.programs.set(nodeId, node);
+    return node;
+  }
+
+  private scriptOf(nodeId: number): string {
+    const { script } = this.program;
+    return typeof script === "string" ? script : script(nodeId);
+  }
+
+  private argumentsOf(nodeId: number): string[] {
+    const { demo = false, inProcess, args = [], argsOf } = this.options;
+    return [
+      ...this.program.args.filter((arg) => !demo || arg !== "--no-demo"),
+      `--node=${nodeId}`,
+      `--members=${this.network.membersFor(nodeId, this.members)}`,
+      `--data=${this.data}`,
+      ...(inProcess === undefined ? [] : [LONG_ELECTION_TIMEOUT]),
+      ...args,
+      ...(argsOf?.(nodeId) ?? []),
+    ];
   }
 }

@@ -4,6 +4,7 @@ import { application as accountsOnly } from "../application.ts";
 import { mainOf } from "./node-program.ts";
 import { command, type NodeAnswer, query, request } from "./node-request.ts";
 import { type Ended, lockstep, makeDirectory, Program } from "./program.ts";
+import { InProcessNode, processOf } from "./in-process-node.ts";
 
 export interface StartOptions {
   /** Default: the application with accounts and access only. */
@@ -24,7 +25,7 @@ export class NodeProcess {
   readonly address: string;
 
   private constructor(
-    private readonly program: Program,
+    private readonly program: Program | InProcessNode,
     readonly data: string,
     private readonly application: Application | undefined,
   ) {
@@ -40,6 +41,14 @@ export class NodeProcess {
     return new NodeProcess(program, data, options.application);
   }
 
+  /** Starts a node in the test's process, which is cheaper. It cannot be killed. */
+  static async startInProcess(options: Omit<StartOptions, "openFilesMax"> = {}): Promise<NodeProcess> {
+    const { application = accountsOnly, data = makeDirectory() } = options;
+    const node = new InProcessNode(application, argumentsOf(data, options));
+    await node.prints(/Ctrl-C/);
+    return new NodeProcess(node, data, application);
+  }
+
   /** Starts a node that is expected to fail. */
   static async startAndFail(options: StartOptions = {}): Promise<Ended> {
     return run(options.data ?? makeDirectory(), options).ended;
@@ -50,7 +59,7 @@ export class NodeProcess {
   }
 
   get pid(): number {
-    return this.program.pid;
+    return processOf(this.program).pid;
   }
 
   /** The complete output. */
@@ -65,7 +74,7 @@ export class NodeProcess {
 
   /** Kills it with kill -9, and waits for its end. */
   async kill(): Promise<void> {
-    await this.program.kill();
+    await processOf(this.program).kill();
   }
 
   terminate(): Promise<Ended> {
@@ -75,6 +84,11 @@ export class NodeProcess {
   /** Starts a new process with the same data and the same native port. */
   startAgain(args: readonly string[] = []): Promise<NodeProcess> {
     return NodeProcess.start({ application: this.application, data: this.data, address: this.address, args });
+  }
+
+  startAgainInProcess(args: readonly string[] = []): Promise<NodeProcess> {
+    const { application, data, address } = this;
+    return NodeProcess.startInProcess({ application, data, address, args });
   }
 
   /** @param path such as "accounts/deposit" */
@@ -116,23 +130,16 @@ export async function replayed(directory: string, ...args: string[]): Promise<No
   };
 }
 
-function run(
-  data: string,
-  { application = accountsOnly, address, args = [], openFilesMax }: StartOptions,
-): Program {
-  const clientPort = address?.split(":").at(-1) ?? "0";
-  const own = [
-    "--node",
-    "1",
-    "--data",
-    data,
-    "--port",
-    "0",
-    "--client-port",
-    clientPort,
-    "--log-level",
-    "warn",
-  ];
-  const options = openFilesMax === undefined ? {} : { openFilesMax };
-  return new Program(mainOf(application), [...own, ...args], options);
+function run(data: string, options: StartOptions): Program {
+  const { application = accountsOnly, openFilesMax } = options;
+  return new Program(
+    mainOf(application),
+    argumentsOf(data, options),
+    openFilesMax === undefined ? {} : { openFilesMax },
+  );
+}
+
+function argumentsOf(data: string, { address, args = [] }: StartOptions): string[] {
+  const ports = ["--port", "0", "--client-port", address?.split(":").at(-1) ?? "0"];
+  return ["--node", "1", "--data", data, ...ports, "--log-level", "warn", ...args];
 }

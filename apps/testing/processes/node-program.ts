@@ -12,6 +12,12 @@ export interface NodeProgram {
   readonly readySeconds?: number;
 }
 
+/**
+ * Argument that keeps a busy machine from causing elections. A killed leader is replaced at once all the same, because
+ * its connections close; only a silent leader and a restart of all nodes take longer.
+ */
+export const LONG_ELECTION_TIMEOUT = "--election-timeout-ms=3000";
+
 /** Describes a node with its gateway, as `npm start` runs it, but without the demo. */
 export function nodeProgram(script: NodeProgram["script"], ...args: readonly string[]): NodeProgram {
   return {

@@ -57,6 +57,17 @@ process.once("exit", () => {
   for (const program of running) program.signal("SIGKILL");
 });
 
+/** A node that runs in this process (in-process-node.ts). */
+interface HostedNode {
+  readonly args: readonly string[];
+  readonly output: string;
+  stop(): Promise<void>;
+}
+
+/** Nodes that `stopProcesses` stops besides the programs. */
+export const nodesInProcess: Set<HostedNode> = new Set();
+let nodesStoppedLast: readonly HostedNode[] = [];
+
 /** Lets all programs end by themselves, so that they write their final output. */
 export async function endProcesses(): Promise<void> {
   await Promise.all([...running].map((program) => program.stop()));
@@ -65,17 +76,27 @@ export async function endProcesses(): Promise<void> {
 /** Kills all programs of a test and removes their files, also after a failure; for `afterEach`. */
 export async function stopProcesses(): Promise<void> {
   stoppedLast = [...running];
+  nodesStoppedLast = [...nodesInProcess];
   // The nodes of a local cluster outlive their starter for a moment, and write to their directories as they stop.
   const descendants = stoppedLast.flatMap(({ child, pid }) =>
     child.exitCode === null && child.signalCode === null ? descendantsOf(pid) : [],
   );
   await Promise.all([...stoppedLast.map((program) => program.kill()), ...descendants.map(killDescendant)]);
+  await Promise.all(nodesStoppedLast.map((node) => node.stop()));
   for (const directory of directories.splice(0)) rmSync(directory, { recursive: true, force: true });
 }
 
-/** Returns the programs that run, or else those that `stopProcesses` has ended last. */
-export function latestPrograms(): readonly Program[] {
-  return running.size > 0 ? [...running] : stoppedLast;
+/** Returns command line and last output of the programs and nodes that run, or else of those that `stopProcesses` has ended last. */
+export function latestOutputs(): string[] {
+  const isRunning = running.size + nodesInProcess.size > 0;
+  const programs = isRunning ? [...running] : stoppedLast;
+  const nodes = isRunning ? [...nodesInProcess] : nodesStoppedLast;
+  return [
+    ...programs.map(({ child, lastWords }) => `${child.spawnargs.join(" ")}\n${lastWords}`),
+    ...nodes.map(
+      ({ args, output }) => `in this process: ${args.join(" ")}\n${output.slice(-TAIL_CHARACTERS)}`,
+    ),
+  ];
 }
 
 /** Creates a directory that `stopProcesses` removes. */
