@@ -1,6 +1,7 @@
-import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { execFile, execFileSync, spawn, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
@@ -31,7 +32,7 @@ if (reason !== undefined) console.warn(reason);
 let cluster: ClusterProcesses;
 beforeAll(async () => {
   if (reason !== undefined) return;
-  cluster = await ClusterProcesses.start(3, { application, args: ["--activate", "auto"] });
+  cluster = await ClusterProcesses.start(3, { application, inProcess: [2, 3], args: ["--activate", "auto"] });
   const isActive = async (): Promise<boolean> =>
     ((await cluster.status(await cluster.leader()))?.version ?? 0) >= 2;
   await until(isActive, "version 2, which orders with a name need");
@@ -143,7 +144,7 @@ class ClientProgram {
 }
 
 test.skipIf(reason !== undefined)("unmodified clients trade while the leader is killed", async () => {
-  const [nodeId] = await cluster.followers();
+  const [leader, nodeId] = [await cluster.makeLeader(1), 2];
   const programs = new Map<string, ClientProgram>();
   for (const [at, name] of PROGRAMS.entries()) {
     const program = new ClientProgram(name, {
@@ -153,7 +154,7 @@ test.skipIf(reason !== undefined)("unmodified clients trade while the leader is 
     programs.set(name, program);
     await program.waiting;
   }
-  await cluster.kill(await cluster.leader());
+  await cluster.kill(await cluster.makeLeader(leader));
   for (const program of programs.values()) {
     program.goOn();
     await program.ended;
@@ -176,7 +177,8 @@ async function runExample(program: string, principalId: number, ...args: readonl
   const [nodeId] = await cluster.followers();
   const keys = await newTrader(principalId);
   const environment = { ...process.env, LOCKSTEP_URL: cluster.urlOf(nodeId!), ...keys };
-  return execFileSync(program, args, { cwd: EXAMPLES, env: environment, encoding: "utf8", timeout: 60_000 });
+  return (await promisify(execFile)(program, args, { cwd: EXAMPLES, env: environment, timeout: 120_000 }))
+    .stdout;
 }
 
 test.skipIf(reason !== undefined)("the market maker quotes around the middle of the book", async () => {

@@ -36,7 +36,7 @@ afterEach(stopProcesses);
 async function endedCluster(
   nodeFlags: ReadonlyMap<number, readonly string[]>,
 ): Promise<{ cluster: ClusterProcesses; leaderId: number; position: number }> {
-  const cluster = await ClusterProcesses.start(3, { nodeFlags });
+  const cluster = await ClusterProcesses.start(3, { nodeFlags, args: ["--no-history"] });
   const leaderId = await cluster.leader();
   const { position } = await cluster.command(leaderId, "accounts/create-asset", { code: "EUR", decimals: 2 });
   await cluster.command(leaderId, "accounts/create-asset", { code: "GREED", decimals: 2 }).catch(() => {});

@@ -14,11 +14,11 @@ let data: string;
 let lastPosition: number;
 
 beforeAll(async () => {
-  const first = await NodeProcess.start({ args: ["--snapshot-commands", "4"] });
+  const first = await NodeProcess.startInProcess({ args: ["--snapshot-commands", "4", "--no-history"] });
   const snapshots = join(first.directory, "snapshots");
   await until(() => readdirSync(snapshots).some((name) => name.endsWith(".snapshot")), "a snapshot");
   await first.terminate(); // After a kill, batches that only the write-ahead tail has would get a segment of their own.
-  const second = await first.startAgain();
+  const second = await first.startAgainInProcess(["--no-history"]);
   for (let at = 0; at < 5; at++) await second.command("accounts/deposit", deposit(3));
   await second.terminate();
   data = first.directory;

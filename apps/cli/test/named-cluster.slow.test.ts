@@ -10,8 +10,8 @@ let other: NodeProcess;
 
 beforeAll(async () => {
   [inProduction, other] = await Promise.all([
-    NodeProcess.start({ args: ["--production", "--no-demo"] }),
-    NodeProcess.start({ args: ["--host", "0.0.0.0"] }),
+    NodeProcess.start({ args: ["--production", "--no-demo", "--no-history"] }),
+    NodeProcess.start({ args: ["--host", "0.0.0.0", "--no-history"] }),
   ]);
 });
 afterAll(stopProcesses);
@@ -34,6 +34,7 @@ test("in production the tools sign with the key that create-key made", async () 
   const refused = await lockstep("--data", data, "send", "create-asset", '{"code":"USD","decimals":2}');
   expect([refused.code, refused.stderr]).toEqual([1, expect.stringMatching(/^UNKNOWN_KEY: .*create-key/)]);
 
+  process.umask(0o022); // A node of an earlier file may have narrowed it.
   const file = join(makeDirectory(), "operator.key");
   expect(await lockstep("create-key", "7", "--out", file, "--data", data)).toMatchObject({
     code: 0,

@@ -13,7 +13,7 @@ let taken: string[];
 const filesOf = (directory: string) => readdirSync(join(directory, "snapshots")).toSorted();
 
 beforeAll(async () => {
-  node = await NodeProcess.start();
+  node = await NodeProcess.start({ args: ["--no-history"] });
   data = node.directory;
   const snapshot = async () => (await lockstep("snapshot", ...node.native)).stdout;
   await node.command("accounts/open-account", { ownerPrincipalId: 2 });
@@ -81,10 +81,10 @@ test("diff names each entity that is another", async () => {
 });
 
 test("a node that starts from its snapshot comes to what a replay of the whole log comes to", async () => {
-  const again = await node.startAgain(["--log-level", "info"]);
+  const again = await node.startAgainInProcess(["--log-level", "info", "--no-history"]);
   expect(again.output).toMatch(/"snapshotPosition":[1-9]\d*,.*"the state is recovered"/);
   await again.command("accounts/deposit", deposit(3));
   const { position, stateHash, outputDigest } = await again.status();
-  await again.kill();
+  await again.terminate();
   expect(await replayed(data, "--to", `${position}`)).toEqual({ position, stateHash, outputDigest });
 });

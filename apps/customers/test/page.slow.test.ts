@@ -1,16 +1,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { HttpClient } from "@lockstep/gateway/client";
-import { launchChromium } from "@lockstep/test-kit/processes/chromium";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
-import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { InProcessNode } from "@lockstep/test-kit/processes/in-process-node";
 import type { AnyApi } from "@lockstep/test-kit/system/system-cluster";
 import { until } from "@lockstep/test-kit/until";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFailed, test } from "vitest";
-import { buildPage } from "../../web/page-build.ts";
 import { violations } from "../../web/test/accessibility.ts";
-import { hasBrowser } from "../../web/test/browser.ts";
+import { hasBrowser, sharedBrowser } from "../../web/test/browser.ts";
 import { BankAccount, CUSTOMER_IBAN, VENUE_IBAN } from "../testing/bank-account.ts";
 
 /** `npm run pictures` sets it, and writes the pictures of the manual. */
@@ -24,10 +23,10 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
   let home: string;
 
   beforeAll(async () => {
-    await buildPage();
+    browser = await sharedBrowser();
     const [port, client, peer] = await firstOfFreePorts(3, 3);
     const ports = `--port ${port} --client-port ${client} --peer-port ${peer}`.split(" ");
-    await new Program("apps/trading/dist/main.js", [
+    await new InProcessNode("apps/trading/dist/main.js", [
       "--data",
       data,
       ...ports,
@@ -38,8 +37,8 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
     ]).prints(/Ctrl-C/);
     home = `http://localhost:${port}`;
     const keyFile = join(data, "operator.key");
-    await new Program("apps/cli/dist/main.js", ["create-key", "1", "--out", keyFile, "--data", data]).prints(
-      /operator\.key/,
+    expect((await lockstep("create-key", "1", "--out", keyFile, "--data", data)).stdout).toContain(
+      "operator.key",
     );
     const [, key, , secret] = readFileSync(keyFile, "utf8").split(/\s+/);
     const operator = new HttpClient<AnyApi>({
@@ -83,10 +82,9 @@ describe.skipIf(!hasBrowser)("a venue in production mode", () => {
       priceTicks: 100_00,
       quantityLots: 10,
     });
-    browser = await launchChromium();
   });
   afterAll(async () => {
-    await browser?.close();
+    await Promise.all(browser.contexts().map((context) => context.close()));
     await stopProcesses();
     if (errors.length > 0) throw new Error(errors.join("\n"));
   });

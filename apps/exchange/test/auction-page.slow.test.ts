@@ -7,7 +7,7 @@ const AUCTION = "apps/examples/auction/dist/main.js";
 describe.skipIf(!hasBrowser)("the page of an auction", () => {
   let application: PageInBrowser;
   beforeAll(async () => {
-    application = await PageInBrowser.start(AUCTION, ["--nodes", "1"]);
+    application = await PageInBrowser.start(AUCTION);
   });
   afterAll(async () => {
     await application.close();

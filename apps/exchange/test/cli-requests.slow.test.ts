@@ -2,7 +2,8 @@ import { application as auction } from "@lockstep/auction/application";
 import { application as exchange } from "../application.ts";
 import { Catalog } from "@lockstep/gateway/catalog";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { lockstep, makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { InProcessNode } from "@lockstep/test-kit/processes/in-process-node";
 import { until } from "@lockstep/test-kit/until";
 import { contractText } from "@lockstep/cli/commands/services/contract-commands";
 import { requestNamed } from "@lockstep/cli/input/named-request";
@@ -25,7 +26,7 @@ beforeAll(async () => {
     "--log-level",
     "error",
   ];
-  const node = new Program("apps/examples/auction/dist/main.js", options);
+  const node = new InProcessNode("apps/examples/auction/dist/main.js", options);
   await until(() => node.stdout.includes("Ctrl-C"), "the auction is up");
   http = ["--app", "auction", "--url", /HTTP and WebSocket +(\S+)\/v1/.exec(node.stdout)![1]!];
   native = ["--client", /native protocol +(\S+)/.exec(node.stdout)![1]!, "--data", `${data}/node-1`];

@@ -2,7 +2,9 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { freePorts } from "@lockstep/cluster/transport/free-ports";
-import { lockstep, makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
+import { InProcessNode } from "@lockstep/test-kit/processes/in-process-node";
 import { until } from "@lockstep/test-kit/until";
 
 afterEach(stopProcesses);
@@ -21,7 +23,11 @@ async function foundCluster(argumentsFor: (node: number, data: string) => readon
   const data = NODES.map(() => makeDirectory());
   const programs = NODES.map((node, at) => {
     const given = argumentsFor(node, data[at]);
-    return new Program(MAIN, given.with(given.indexOf("--members") + 1, members.join()));
+    return new InProcessNode(MAIN, [
+      ...given.with(given.indexOf("--members") + 1, members.join()),
+      "--no-history",
+      LONG_ELECTION_TIMEOUT,
+    ]);
   });
   await Promise.all(programs.map((program) => program.prints(/Ctrl-C/)));
   const url = `http://127.0.0.1:${ports[0]}`;

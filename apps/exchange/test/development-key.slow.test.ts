@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { InProcessNode } from "@lockstep/test-kit/processes/in-process-node";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { WebSocket } from "ws";
 
@@ -23,7 +24,8 @@ describe.each([0, 1])("with %i gateway processes, the development key", (gateway
     const [gateway, client, peer] = await firstOfFreePorts(3, 1);
     port = gateway;
     const options = `--nodes 1 --no-demo --gateways ${gateways} --port ${port} --client-port ${client} --peer-port ${peer}`;
-    const program = new Program("apps/exchange/dist/main.js", [
+    const Node = gateways === 0 ? InProcessNode : Program;
+    const program = new Node("apps/exchange/dist/main.js", [
       "--data",
       makeDirectory(),
       ...options.split(" "),

@@ -7,7 +7,7 @@ import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
 describe.skipIf(!hasBrowser)("the page of the exchange and the ticket office together", () => {
   let both: PageInBrowser;
   beforeAll(async () => {
-    both = await PageInBrowser.start("apps/exchange/dist/main.js", ["--nodes", "1"]);
+    both = await PageInBrowser.start("apps/exchange/dist/main.js");
   });
   afterAll(async () => {
     await both.close();

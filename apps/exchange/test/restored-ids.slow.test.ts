@@ -166,7 +166,11 @@ async function startFrom(...args: readonly string[]): Promise<NodeProcess> {
   const data = join(makeDirectory(), "made");
   const { stdout, stderr } = await lockstep(...args, "--into", data);
   expect(stdout, stderr).toContain("--cluster");
-  return NodeProcess.start({ application, data, args: ["--cluster", /--cluster (\d+)/.exec(stdout)![1]!] });
+  return NodeProcess.startInProcess({
+    application,
+    data,
+    args: ["--cluster", /--cluster (\d+)/.exec(stdout)![1]!],
+  });
 }
 
 test("two restores of one backup and a forced recovery give out no id of the lost cluster or of each other", async () => {
@@ -190,7 +194,7 @@ test("two restores of one backup and a forced recovery give out no id of the los
       clusterId: number;
     };
     await node.terminate();
-    node = await node.startAgain(["--cluster", String(clusterId)]);
+    node = await node.startAgainInProcess(["--cluster", String(clusterId)]);
     const client = clientOf(node);
     const deposit = { accountId: all[0]!.accountId[0] as number, assetId: 1, amount: 1 };
     await expect(client.command("accounts.deposit", deposit)).rejects.toMatchObject({

@@ -6,12 +6,7 @@ import { hasBrowser, PageInBrowser } from "../../web/test/browser.ts";
 describe.skipIf(!hasBrowser)("the staff's page of a theatre that shares its nodes with an exchange", () => {
   let both: PageInBrowser;
   beforeAll(async () => {
-    both = await PageInBrowser.start("apps/exchange/dist/main.js", [
-      "--nodes",
-      "1",
-      "--site",
-      makeDirectory(),
-    ]);
+    both = await PageInBrowser.start("apps/exchange/dist/main.js", ["--site", makeDirectory()]);
   });
   afterAll(async () => {
     await both.close();

@@ -5,11 +5,23 @@ import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes
 import { DEVELOPMENT_KEY } from "@lockstep/test-kit/processes/node-request";
 import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
-import { afterEach, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { application } from "../application.ts";
 
-afterEach(stopProcesses);
+let cluster: ClusterProcesses;
+beforeAll(async () => {
+  // Node 1 has no gateway process, and node 2 has one.
+  const argsOf = (nodeId: number): string[] => ["--gateways", nodeId === 2 ? "1" : "0"];
+  cluster = await ClusterProcesses.start(3, {
+    application,
+    demo: true,
+    args: ["--rate-limit", "10000"],
+    argsOf,
+  });
+});
+afterEach(() => cluster.nodeIds.forEach((nodeId) => cluster.signal(nodeId, "SIGCONT")));
+afterAll(stopProcesses);
 
 const queries = new Catalog(allProtocolsOf(application)).requests.filter(({ kind }) => kind === "query");
 const headers = { "x-lockstep-key": DEVELOPMENT_KEY };
@@ -74,14 +86,14 @@ async function codesOf(socket: WebSocket): Promise<Record<string, string>> {
 test.each([0, 1])(
   "a node that cannot reach a majority answers no linearizable query, with %i gateway processes",
   async (gateways) => {
-    const args = ["--gateways", `${gateways}`, "--rate-limit", "10000"];
-    const cluster = await ClusterProcesses.start(3, { application, demo: true, args });
-    const [leader, ...followers] = await cluster.leaderAndFollowers();
+    const leader = await cluster.makeLeader(1 + gateways);
+    const followers = cluster.nodeIds.filter((nodeId) => nodeId !== leader);
     const url = cluster.urlOf(leader);
     const paths = [...queries.map(pathOf), ...OTHER_PATHS];
     await historyCaughtUp(url);
-    const before = await statusesOf(url, OTHER_PATHS);
-    expect(OTHER_PATHS.filter((path) => before[path] !== 200)).toEqual([]);
+    const refused = async (): Promise<unknown[]> =>
+      Object.entries(await statusesOf(url, OTHER_PATHS)).filter(([, status]) => status !== 200);
+    await expect.poll(refused, { interval: 500 }).toEqual([]);
     const socket = new WebSocket(`${url.replace("http", "ws")}/v1/ws`, { headers });
     await once(socket, "open");
 

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
+import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -27,7 +28,7 @@ beforeAll(async () => {
   [fixPort] = (await firstOfFreePorts(1, 3)) as [number];
   cluster = await ClusterProcesses.start(3, {
     application,
-    args: ["--activate", "auto", "--fix-port", `${fixPort}`],
+    args: ["--activate", "auto", "--fix-port", `${fixPort}`, LONG_ELECTION_TIMEOUT],
   });
   await fill();
 });

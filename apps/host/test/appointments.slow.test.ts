@@ -55,8 +55,9 @@ test("the appointment service runs in production on three nodes, and reminds a p
   const cluster = await ClusterProcesses.start(3, {
     application,
     args: ["--production"],
+    inProcess: [2, 3],
   });
-  const leader = await cluster.leader();
+  const leader = await cluster.makeLeader(1);
   const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));
   const url = cluster.urlOf(leader);
   expect((await cluster.query(leader, "appointments/upcoming")).status).toBe(401);
@@ -117,6 +118,6 @@ test("the appointment service runs in production on three nodes, and reminds a p
     .poll(() => heard.toSorted(), { timeout: 30_000 })
     .toEqual(["Ann: booked", "Ann: cancelled", "Bob: FORBIDDEN"]);
 
-  await cluster.startNodes(leader);
+  await cluster.startInProcess(leader);
   await cluster.equalDigests();
 });

@@ -5,8 +5,9 @@ import { afterEach, expect, test } from "vitest";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { until } from "@lockstep/test-kit/until";
-import { fillSegment, SHORT_LOG } from "./short-log.ts";
+import { SHORT_LOG, trimLog } from "./short-log.ts";
 
 let cluster: ClusterProcesses | undefined;
 afterEach(async () => {
@@ -26,20 +27,17 @@ async function equalHashes(three: ClusterProcesses): Promise<void> {
 }
 
 test("nodes that were away, or lost their disk, while the log was trimmed get a snapshot from the others", async () => {
-  cluster = await ClusterProcesses.start(3, { args: SHORT_LOG });
+  cluster = await ClusterProcesses.start(3, { args: [...SHORT_LOG, "--no-history"], inProcess: [1, 3] });
   const deposits = await DepositLedger.open(cluster.client());
-  const [leader, away, other] = await cluster.leaderAndFollowers();
-  await cluster.kill(away!);
-  await fillSegment(deposits);
-  deposits.startSending();
-  await until(() => [leader, other!].every((nodeId) => hasTrimmed(cluster!, nodeId)), "the log is trimmed");
-  await deposits.stopSending();
-  await cluster.startNodes(away!);
+  const [leader, away, other] = [await cluster.makeLeader(1), 2, 3];
+  await cluster.kill(away);
+  await trimLog(cluster, deposits, () => [leader, other].every((nodeId) => hasTrimmed(cluster!, nodeId)));
+  await cluster.startInProcess(away);
   await equalHashes(cluster);
 
-  await cluster.kill(other!);
-  rmSync(cluster.directoryOf(other!), { recursive: true });
-  await cluster.startNodes(other!);
+  await cluster.terminate(other);
+  rmSync(cluster.directoryOf(other), { recursive: true });
+  await cluster.startNodes(other);
   const client = cluster.client();
   const isVoter = async (): Promise<boolean> => {
     const answer = await client.ask({ ask: "members" }, "leader").catch(() => undefined); // No node leads now.
@@ -51,7 +49,7 @@ test("nodes that were away, or lost their disk, while the log was trimmed get a 
   await equalHashes(cluster);
   expect(deposits.failures).toEqual([]);
 
-  for (const nodeId of [away!, other!]) {
+  for (const nodeId of [away, other]) {
     await cluster.terminate(nodeId);
     const log = await LogReader.open(cluster.directoryOf(nodeId), { archive: false });
     expect(log.firstIndex).toBeGreaterThan(1); // The log begins behind a snapshot.
@@ -74,24 +72,21 @@ function rotSnapshots(three: ClusterProcesses, nodeId: number): void {
 }
 
 test("a node behind whose trimmed log no snapshot loads gets one from the others, whether anybody leads or not", async () => {
-  cluster = await ClusterProcesses.start(3, { args: SHORT_LOG });
+  cluster = await ClusterProcesses.start(3, { args: [...SHORT_LOG, "--no-history", LONG_ELECTION_TIMEOUT] });
   const deposits = await DepositLedger.open(cluster.client());
-  await fillSegment(deposits);
-  deposits.startSending();
-  await until(() => cluster!.nodeIds.every((nodeId) => hasTrimmed(cluster!, nodeId)), "all have trimmed");
-  const [leader, away, other] = await cluster.leaderAndFollowers();
+  await trimLog(cluster, deposits, () => cluster!.nodeIds.every((nodeId) => hasTrimmed(cluster!, nodeId)));
+  const [leader, away, other] = [await cluster.makeLeader(1), 2, 3];
 
   // The other nodes trim the batches that this node needs, so its log has to begin again.
-  await cluster.kill(away!);
+  await cluster.kill(away);
   const archived = (): number => readdirSync(join(cluster!.directoryOf(leader), "archive")).length;
   const [segments, position] = [archived(), await cluster.commitPosition()];
-  await fillSegment(deposits);
-  const before = deposits.acknowledged;
-  await until(() => archived() > segments && deposits.acknowledged > before + 600, "more is trimmed");
-  rotSnapshots(cluster, away!);
-  await cluster.startNodes(away!);
-  expect(cluster.outputOf(away!)).toContain("a snapshot is fetched from the other members");
-  await until(async () => ((await cluster!.status(away!))?.appliedPosition ?? 0) > position, "it applies");
+  await trimLog(cluster, deposits, () => archived() > segments);
+  deposits.startSending();
+  rotSnapshots(cluster, away);
+  await cluster.startNodes(away);
+  expect(cluster.outputOf(away)).toContain("a snapshot is fetched from the other members");
+  await until(async () => ((await cluster!.status(away))?.appliedPosition ?? 0) > position, "it applies");
   await deposits.stopSending();
   await equalHashes(cluster);
 
@@ -101,11 +96,11 @@ test("a node behind whose trimmed log no snapshot loads gets one from the others
 
   // No node leads, and two of three have to take part in an election.
   await cluster.kill(...cluster.nodeIds);
-  rotSnapshots(cluster, other!);
-  await cluster.startNodes(other!, away!);
-  expect(cluster.outputOf(other!)).toContain("a snapshot is fetched from the other members");
+  rotSnapshots(cluster, other);
+  await cluster.startInProcess(other, away);
+  expect(cluster.outputOf(other)).toContain("a snapshot is fetched from the other members");
   expect([other, away]).toContain(await cluster.leader());
-  await cluster.startNodes(leader);
+  await cluster.startInProcess(leader);
   await equalHashes(cluster);
   expect(deposits.failures).toEqual([]);
   const reader = cluster.client({ endpoints: [cluster.addressOf(leader)] });

@@ -28,8 +28,11 @@ async function start(
 ): Promise<{ cluster: ClusterProcesses; builds: Map<number, string> }> {
   const builds = new Map<number, string>();
   const script = (nodeId: number): string => builds.get(nodeId) ?? build;
-  const args = ["--init", "1", "--log-level", "info", "--no-demo"];
-  const cluster = await ClusterProcesses.start(nodes, { program: { script, args, ready: /Ctrl-C/ } });
+  const args = ["--init", "1", "--log-level", "info", "--no-demo", "--no-history"];
+  const cluster = await ClusterProcesses.start(nodes, {
+    program: { script, args, ready: /Ctrl-C/ },
+    inProcess: "all",
+  });
   return { cluster, builds };
 }
 

@@ -20,14 +20,14 @@ afterEach(async () => {
 const DEPOSIT = "accounts/deposit";
 
 test("the leader of three is killed under load, and nothing is lost, doubled or refused", async () => {
-  cluster = await ClusterProcesses.start(3);
+  cluster = await ClusterProcesses.start(3, { args: ["--no-history"], inProcess: [2, 3] });
   const deposits = await DepositLedger.open(cluster.client());
-  const [first, other] = await cluster.leaderAndFollowers();
+  const [first, other] = [await cluster.makeLeader(1), 2];
 
   // A subscriber whose node was killed resumes at another node, after the last event that it received.
   const places: string[] = [];
   const resyncs: unknown[] = [];
-  cluster.client({ readEndpoints: [cluster.addressOf(first), cluster.addressOf(other!)] }).subscribe(
+  cluster.client({ readEndpoints: [cluster.addressOf(first), cluster.addressOf(other)] }).subscribe(
     { position: 0, step: 65_535 },
     {
       onEvent: (_view, _offset, _length, position, step) => places.push(`${position}.${step}`),
@@ -40,7 +40,7 @@ test("the leader of three is killed under load, and nothing is lost, doubled or 
   await cluster.kill(first);
   const before = deposits.acknowledged;
   await until(() => deposits.acknowledged > before + 100, "a hundred more");
-  await cluster.startNodes(first);
+  await cluster.startInProcess(first);
   await deposits.stopSending();
 
   expect(deposits.failures).toEqual([]);
@@ -116,7 +116,7 @@ async function readsSeeWhatWasAnswered(three: ClusterProcesses, { accountId }: D
 }
 
 test("five nodes go on without two, refuse without three, and have everything after all were killed", async () => {
-  cluster = await ClusterProcesses.start(5);
+  cluster = await ClusterProcesses.start(5, { args: ["--no-history"] });
   const deposits = await DepositLedger.open(cluster.client());
   const [first, second, third] = await cluster.leaderAndFollowers();
 
@@ -144,7 +144,7 @@ test("five nodes go on without two, refuse without three, and have everything af
   expect(deposits.failures).toEqual([]);
 
   await cluster.kill(...cluster.runningIds);
-  await cluster.startNodes(...cluster.nodeIds);
+  await cluster.startInProcess(...cluster.nodeIds);
   for (const nodeId of [first, third!]) {
     const reader = cluster.client({ endpoints: [cluster.addressOf(nodeId)] });
     expect(await deposits.problems(reader)).toEqual([]);
@@ -152,7 +152,7 @@ test("five nodes go on without two, refuse without three, and have everything af
   const digests = await cluster.digests();
   expect(new Set(digests.map(({ stateHash, outputDigest }) => stateHash + outputDigest)).size).toBe(1);
 
-  await cluster.kill(first, second!);
+  await Promise.all([cluster.terminate(first), cluster.terminate(second!)]);
   const ofAnotherCluster = await cluster.startAndFail(first, "--cluster", "2");
   expect(ofAnotherCluster.code).toBe(1);
   expect(ofAnotherCluster.stderr).toMatch(/^WRONG_DIRECTORY: .*belongs to cluster 1, but .* cluster 2.*\n$/);

@@ -38,7 +38,7 @@ describe.skipIf(seaweedMissing)("a backup in SeaweedFS", () => {
     );
     await makeDeposits(node, [3]);
     earlier = { statement: await statementAt(node), time: new Date().toISOString() };
-  }, 120_000);
+  });
   afterAll(async () => {
     vi.unstubAllEnvs();
     await stopProcesses();
@@ -75,7 +75,7 @@ describe.skipIf(seaweedMissing)("a backup in SeaweedFS", () => {
     const args = ["--cluster", /--cluster (\d+)/.exec(stdout)![1]!];
     const refused = await NodeProcess.startAndFail({ data, args: [...args, "--backup", url] });
     expect(refused.stderr).toContain("belongs to another cluster");
-    expect(await statementAt(await NodeProcess.start({ data, args }))).toEqual(earlier.statement);
+    expect(await statementAt(await NodeProcess.startInProcess({ data, args }))).toEqual(earlier.statement);
   });
 
   test("a lost snapshot fails the verification, and a restore that lacks log too leaves nothing", async () => {

@@ -10,21 +10,23 @@ import { until } from "@lockstep/test-kit/until";
 
 afterEach(stopProcesses);
 
+const NO_HISTORY = ["--no-history"];
+
 test("what was answered is there after kill -9, and a retry of it gets the first answer", async () => {
-  const node = await NodeProcess.start();
+  const node = await NodeProcess.start({ args: NO_HISTORY });
   const key = { "idempotency-key": "one-deposit" };
   const first = await node.command("accounts/deposit", deposit(3), key);
   expect(first).toMatchObject({ status: 200, body: { free: DEMO_BALANCE + 3 } });
   expect(await node.command("accounts/deposit", deposit(3), key)).toEqual(first);
 
   await node.kill();
-  const restarted = await node.startAgain();
+  const restarted = await node.startAgainInProcess(NO_HISTORY);
   expect(await restarted.command("accounts/deposit", deposit(3), key)).toEqual(first);
   expect(await balances(restarted)).toEqual([{ assetId: 1, free: DEMO_BALANCE + 3, held: 0 }]);
 });
 
 test("a disk is made a cluster by itself only when that is said twice, and then serves what it had", async () => {
-  const node = await NodeProcess.start();
+  const node = await NodeProcess.start({ args: NO_HISTORY });
   await node.command("accounts/deposit", deposit(3));
   const before = await balances(node);
   const into = join(node.data, "recovered");
@@ -44,13 +46,13 @@ test("a disk is made a cluster by itself only when that is said twice, and then 
   expect(code).toBe(0);
   const args = /npm start -w \S+ -- --node 1 (--cluster \d+) --data/.exec(stdout)![1]!.split(" ");
   expect(await replayed(join(into, "node-1"))).toEqual(await replayed(node.directory));
-  const recovered = await NodeProcess.start({ data: into, args });
+  const recovered = await NodeProcess.startInProcess({ data: into, args });
   expect(await balances(recovered)).toEqual(before);
   expect((await recovered.command("accounts/deposit", deposit(3))).status).toBe(200);
 });
 
-test("status and two replays in other processes agree on state and output, also at a position before", async () => {
-  const node = await NodeProcess.start();
+test("status and two replays outside the node's process agree on state and output, also at a position before", async () => {
+  const node = await NodeProcess.start({ args: NO_HISTORY });
   const { position } = await node.command("accounts/deposit", deposit(3));
   const middle = await node.status();
   expect(middle.position).toBeGreaterThanOrEqual(position);
@@ -72,7 +74,7 @@ test("status and two replays in other processes agree on state and output, also 
 });
 
 test("a node does not start on a damaged segment, and names file and position", async () => {
-  const node = await NodeProcess.start();
+  const node = await NodeProcess.startInProcess({ args: NO_HISTORY });
   await makeDeposits(node, Array<number>(100).fill(1)); // The second half of a smaller file may hold only free pages.
   await node.terminate();
   const damages: ((path: string) => void)[] = [
@@ -95,7 +97,7 @@ test("a node does not start on a damaged segment, and names file and position", 
 });
 
 test("a node does not start on the directory of another cluster", async () => {
-  const node = await NodeProcess.start({ args: ["--no-demo"] });
+  const node = await NodeProcess.startInProcess({ args: ["--no-demo", ...NO_HISTORY] });
   await node.terminate();
   const { code, stderr } = await NodeProcess.startAndFail({ data: node.data, args: ["--cluster", "2"] });
   expect(code).toBe(1);
@@ -103,7 +105,7 @@ test("a node does not start on the directory of another cluster", async () => {
 });
 
 test("a port or a data directory in use is said in one line, and the node that has it goes on", async () => {
-  const node = await NodeProcess.start();
+  const node = await NodeProcess.start({ args: NO_HISTORY });
   const port = new URL(node.url).port;
   const [samePort, sameClientPort, sameData] = await Promise.all([
     NodeProcess.startAndFail({ args: ["--port", port] }),
@@ -139,7 +141,7 @@ test("SIGTERM ends a node in good order: WebSocket clients are told, nothing ans
   expect((await closed)[0]).toBe(1001);
   expect(messages.at(-1)).toMatchObject({ type: "serverShutdown" });
   expect(readdirSync(node.directory)).not.toContain("pid");
-  const restarted = await node.startAgain();
+  const restarted = await node.startAgainInProcess(NO_HISTORY);
   expect(await balances(restarted)).toMatchObject([{ free: DEMO_BALANCE + 3 }]);
 });
 

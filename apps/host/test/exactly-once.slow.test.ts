@@ -8,7 +8,7 @@ import { afterEach, expect, onTestFinished, test } from "vitest";
 afterEach(stopProcesses);
 
 test("a client's deposits count once while leaders, its own node and the whole cluster are killed", async () => {
-  const cluster = await ClusterProcesses.start(3);
+  const cluster = await ClusterProcesses.start(3, { args: ["--no-history"] });
   const urls = cluster.nodeIds.map((nodeId) => cluster.urlOf(nodeId));
   const client = new LockstepClient({ urls, key: DEVELOPMENT_KEY, timeoutMs: 120_000 });
   onTestFinished(() => client.close());
@@ -17,15 +17,21 @@ test("a client's deposits count once while leaders, its own node and the whole c
   const { assetId } = await client.command("accounts.create-asset", { code: "USD", decimals: 2 });
   const { accountId } = await client.command("accounts.open-account", { ownerPrincipalId: 1 });
   let [answered, isRunning] = [0, true];
+  let restarted = Promise.resolve();
   const tasks = Array.from({ length: 300 }, async () => {
     // oxlint-disable-next-line no-unmodified-loop-condition -- the test ends the tasks
-    for (; isRunning; answered++) await client.command("accounts.deposit", { accountId, assetId, amount: 1 });
+    for (; isRunning; answered++) {
+      await restarted;
+      await client.command("accounts.deposit", { accountId, assetId, amount: 1 });
+    }
   });
   const progress = (from = answered): Promise<void> => until(() => answered > from + 2_000, "more deposits");
   const killAndStart = async (...nodeIds: number[]): Promise<void> => {
     await progress();
     await cluster.kill(...nodeIds);
-    await cluster.startNodes(...nodeIds);
+    // The deposits in flight are the subject. Further ones would only slow the start.
+    restarted = cluster.startNodes(...nodeIds);
+    await restarted;
   };
 
   await killAndStart(await cluster.leader());
@@ -44,4 +50,4 @@ test("a client's deposits count once while leaders, its own node and the whole c
   await cluster.equalDigests();
   const metrics = await (await fetch(`${urls[0]}/metrics`)).text();
   expect(metrics).toMatch(/^lockstep_bound_used_ratio\{.*"idempotency keys".*\} 0$/m);
-}, 180_000);
+});

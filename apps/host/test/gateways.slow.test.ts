@@ -3,6 +3,7 @@ import { LockstepClient } from "@lockstep/gateway/client";
 import { signRequest } from "@lockstep/gateway/access/request-signature";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { command, DEVELOPMENT_KEY, query, request } from "@lockstep/test-kit/processes/node-request";
+import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
@@ -18,7 +19,9 @@ const EACH = { connection: "close" };
 const assetId = 1;
 
 function start(nodes: number, ...args: readonly string[]): Promise<ClusterProcesses> {
-  return ClusterProcesses.start(nodes, { args: ["--log-level", "warn", ...args] });
+  return ClusterProcesses.start(nodes, {
+    args: ["--log-level", "warn", "--no-history", LONG_ELECTION_TIMEOUT, ...args],
+  });
 }
 
 /** Returns the processes that answer the node's clients. */

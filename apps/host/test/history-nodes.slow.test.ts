@@ -7,7 +7,7 @@ import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
-import { fillSegment, SHORT_LOG_WITHOUT_ARCHIVE } from "./short-log.ts";
+import { fillSegment, SHORT_LOG_WITHOUT_ARCHIVE, trimLog } from "./short-log.ts";
 
 let cluster: ClusterProcesses | undefined;
 afterEach(async () => {
@@ -23,21 +23,17 @@ async function verify(directory: string): Promise<string> {
 }
 
 test("nodes that were away, or lost their disk, while the log was trimmed have the rows of the others", async () => {
-  cluster = await ClusterProcesses.start(3, { args: SHORT_LOG_WITHOUT_ARCHIVE });
+  cluster = await ClusterProcesses.start(3, { args: SHORT_LOG_WITHOUT_ARCHIVE, inProcess: [1, 3] });
   const deposits = await DepositLedger.open(cluster.client());
-  const [away, other] = (await cluster.followers()) as [number, number];
-  const leader = await cluster.leader();
+  const [leader, away, other] = [await cluster.makeLeader(1), 2, 3];
   const firstSegment = (nodeId: number): string =>
     readdirSync(join(cluster!.directoryOf(nodeId), "log")).sort()[0]!;
   const begun = firstSegment(leader);
   await cluster.kill(away);
-  await fillSegment(deposits);
-  deposits.startSending();
-  await until(() => [leader, other].every((nodeId) => firstSegment(nodeId) !== begun), "the log is trimmed");
-  await deposits.stopSending();
-  await cluster.startNodes(away);
+  await trimLog(cluster, deposits, () => [leader, other].every((nodeId) => firstSegment(nodeId) !== begun));
+  await cluster.startInProcess(away);
   await cluster.digests();
-  await cluster.kill(other);
+  await cluster.terminate(other);
   rmSync(cluster.directoryOf(other), { recursive: true });
   await cluster.startNodes(other);
   await cluster.digests();
@@ -57,7 +53,9 @@ test("nodes that were away, or lost their disk, while the log was trimmed have t
 });
 
 test("a single node that is killed under a steady load has all rows again, although it has trimmed its log", async () => {
-  cluster = await ClusterProcesses.start(1, { args: SHORT_LOG_WITHOUT_ARCHIVE });
+  cluster = await ClusterProcesses.start(1, {
+    args: [...SHORT_LOG_WITHOUT_ARCHIVE, "--snapshot-commands", "280"],
+  });
   const deposits = await DepositLedger.open(cluster.client());
   const firstSegment = (): string => readdirSync(join(cluster!.directoryOf(1), "log")).sort()[0]!;
   const begun = firstSegment();
@@ -65,7 +63,7 @@ test("a single node that is killed under a steady load has all rows again, altho
   deposits.startSending();
   await until(() => firstSegment() !== begun, "the log is trimmed");
   await cluster.kill(1);
-  await cluster.startNodes(1);
+  await cluster.startInProcess(1);
   await deposits.stopSending();
   await until(async () => (await cluster!.status(1))?.history?.lag === 0, "the rows have caught up");
   expect((await cluster.status(1))?.history?.completeSince).toBe(0);
@@ -75,7 +73,7 @@ test("a single node that is killed under a steady load has all rows again, altho
 });
 
 test("old rows answer while a projection's new version makes them anew", async () => {
-  let node = await NodeProcess.start();
+  let node = await NodeProcess.startInProcess();
   await makeDeposits(node, [3, 1]);
   const before = await statementAt(node);
   await node.terminate();
@@ -84,7 +82,7 @@ test("old rows answer while a projection's new version makes them anew", async (
   const current = readFileSync(note, "utf8");
   writeFileSync(note, current.replace(/^statement \d+/, "statement 0"));
 
-  node = await node.startAgain();
+  node = await node.startAgainInProcess();
   expect(await statementAt(node)).toEqual(before);
   await until(() => readFileSync(note, "utf8") === current, "the new rows answer");
   await makeDeposits(node, [2]);

@@ -7,7 +7,7 @@ import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
-import { fillSegment, SHORT_LOG_WITHOUT_ARCHIVE } from "./short-log.ts";
+import { SHORT_LOG_WITHOUT_ARCHIVE, trimLog } from "./short-log.ts";
 
 let cluster: ClusterProcesses;
 afterEach(async () => {
@@ -19,15 +19,17 @@ const WARNINGS = ["--log-level", "warn"];
 
 /** Starts a cluster and deposits, with `SHORT_LOG_WITHOUT_ARCHIVE` until no log has its beginning. */
 async function start(nodes: number, args: readonly string[] = []): Promise<DepositLedger> {
-  cluster = await ClusterProcesses.start(nodes, { args: [...WARNINGS, ...args] });
+  cluster = await ClusterProcesses.start(nodes, { args: [...WARNINGS, ...args], inProcess: "all" });
   const deposits = await DepositLedger.open(cluster.client());
-  if (args === SHORT_LOG_WITHOUT_ARCHIVE) await fillSegment(deposits);
   deposits.startSending();
   await until(() => deposits.acknowledged > 200, "enough deposits");
-  for (const nodeId of args === SHORT_LOG_WITHOUT_ARCHIVE ? cluster.nodeIds : []) {
-    await until(() => isTrimmed(cluster.directoryOf(nodeId)), `the log of node ${nodeId} is trimmed`);
-  }
   await deposits.stopSending();
+  if (args === SHORT_LOG_WITHOUT_ARCHIVE) {
+    const directories = cluster.nodeIds.map((nodeId) => cluster.directoryOf(nodeId));
+    await trimLog(cluster, deposits, async () =>
+      (await Promise.all(directories.map(isTrimmed))).every(Boolean),
+    );
+  }
   for (const nodeId of cluster.nodeIds) await listsAll(nodeId, deposits);
   return deposits;
 }
@@ -77,7 +79,7 @@ test("a single node finds the hole that an earlier build left in its rows, and r
   const deposits = await start(1);
   await makeHole(1, true);
   deposits.startSending();
-  await cluster.programOf(1).prints(/repaired the history/);
+  await cluster.nodeOf(1).prints(/repaired the history/);
   await deposits.stopSending();
   await listsAll(1, deposits);
   expect(cluster.outputOf(1)).toContain("the history has a gap");
@@ -87,7 +89,7 @@ test("a node whose history lacks events that the others have rebuilds it from it
   const deposits = await start(3);
   for (const isOfEarlierBuild of [false, true]) {
     await makeHole(3, isOfEarlierBuild);
-    await cluster.programOf(3).prints(/rebuilt the rows.*repaired the history/s);
+    await cluster.nodeOf(3).prints(/rebuilt the rows.*repaired the history/s);
     await listsAll(3, deposits);
   }
   expect(cluster.outputOf(1) + cluster.outputOf(2)).not.toContain("repair");
@@ -96,7 +98,7 @@ test("a node whose history lacks events that the others have rebuilds it from it
 test("a node whose log is too short to repair its history copies a member's", async () => {
   const deposits = await start(3, SHORT_LOG_WITHOUT_ARCHIVE);
   await makeHole(3, true);
-  await cluster.programOf(3).prints(/repaired the history/);
+  await cluster.nodeOf(3).prints(/repaired the history/);
   await listsAll(3, deposits);
   expect(cluster.outputOf(3)).toContain("copied the rows");
 });
@@ -112,7 +114,7 @@ test("a hole that nothing can repair shows in the node's health and metrics", as
   deposits.send();
   await deposits.settled();
   await makeHole(1, true);
-  await cluster.programOf(1).prints(/the history cannot be repaired/);
+  await cluster.nodeOf(1).prints(/the history cannot be repaired/);
   const { stdout } = await lockstep("status", "--client", cluster.addressOf(1), "--data", cluster.data);
   expect(stdout).toContain("its history is damaged");
   expect(await (await fetch(`${cluster.urlOf(1)}/metrics`)).text()).toContain("lockstep_history_damaged 1");

@@ -39,11 +39,12 @@ async function untilMembers(processes: ClusterProcesses, wanted: readonly string
 }
 
 test("a node whose directory is deleted, or replaced by an old copy, learns before it votes, and ends with an equal state", async () => {
-  cluster = await ClusterProcesses.start(3);
+  cluster = await ClusterProcesses.start(3, { args: ["--no-history"], inProcess: [1, 3] });
   const deposits = await DepositLedger.open(cluster.client());
   for (let at = 0; at < 20; at++) deposits.send();
   await deposits.settled();
-  const [lost, other] = (await cluster.followers()) as [number, number];
+  await cluster.makeLeader(1);
+  const [lost, other] = [2, 3];
   const membersWith = (incarnation: number): string[] =>
     [1, 2, 3].map((nodeId) => `${nodeId}.${nodeId === lost ? incarnation : 1} voter`);
 
@@ -51,17 +52,17 @@ test("a node whose directory is deleted, or replaced by an old copy, learns befo
   await cluster.kill(lost);
   cpSync(directory, `${directory}-copy`, { recursive: true });
   rmSync(directory, { recursive: true });
-  await cluster.startNodes(lost);
+  await cluster.startInProcess(lost);
   await untilMembers(cluster, membersWith(2));
   // The node is a full member: without the third one, its vote and its disk complete the majority.
-  await cluster.kill(other);
+  await cluster.terminate(other);
   deposits.send();
   await deposits.settled();
 
-  await cluster.kill(lost);
+  await cluster.terminate(lost);
   rmSync(directory, { recursive: true });
   cpSync(`${directory}-copy`, directory, { recursive: true });
-  await cluster.startNodes(lost, other);
+  await cluster.startInProcess(lost, other);
   await untilMembers(cluster, membersWith(3));
   deposits.send();
   await deposits.settled();
@@ -71,13 +72,16 @@ test("a node whose directory is deleted, or replaced by an old copy, learns befo
 });
 
 test("two wiped nodes of three do not become a cluster, and the third keeps what it has", async () => {
-  cluster = await ClusterProcesses.start(3);
+  cluster = await ClusterProcesses.start(3, {
+    args: ["--no-history", "--election-timeout-ms=500"],
+    inProcess: "all",
+  });
   const deposits = await DepositLedger.open(cluster.client());
   deposits.send();
   await deposits.settled();
   const kept = await cluster.leader();
   const wiped = cluster.nodeIds.filter((nodeId) => nodeId !== kept);
-  await cluster.kill(...wiped);
+  await Promise.all(wiped.map((nodeId) => cluster!.terminate(nodeId)));
   for (const nodeId of wiped) rmSync(cluster.directoryOf(nodeId), { recursive: true });
   await cluster.startNodes(...wiped);
   await until(async () => (await cluster!.status(kept))?.leaderId === 0, "the third leads no more");
@@ -92,7 +96,7 @@ test("two wiped nodes of three do not become a cluster, and the third keeps what
 });
 
 test("a fourth node is added and promoted, and another removed, from the command line", async () => {
-  cluster = await ClusterProcesses.start(3);
+  cluster = await ClusterProcesses.start(3, { args: ["--no-history"], inProcess: "all" });
   const deposits = await DepositLedger.open(cluster.client());
   for (let at = 0; at < 20; at++) deposits.send();
   await deposits.settled();

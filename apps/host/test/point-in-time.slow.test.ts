@@ -60,7 +60,7 @@ beforeAll(async () => {
   cpSync(join(original.directory, "archive"), archive, { recursive: true });
   inLog = await depositAndNote([10]);
   await depositAndNote([11]);
-}, 120_000);
+});
 afterAll(stopProcesses);
 
 /** Restores, compares the state with a replay of the original, and starts the copy. */
@@ -69,7 +69,10 @@ async function restored(...options: readonly string[]): Promise<{ node: NodeProc
   const printed = await run("--app", "testing", "restore", backup, "--into", data, ...options);
   const position = /^stopped after +position (\d+)/m.exec(printed)![1]!;
   expect(await replayed(join(data, "node-1"))).toEqual(await replayed(original.directory, "--to", position));
-  const node = await NodeProcess.start({ data, args: ["--cluster", /--cluster (\d+)/.exec(printed)![1]!] });
+  const node = await NodeProcess.startInProcess({
+    data,
+    args: ["--cluster", /--cluster (\d+)/.exec(printed)![1]!],
+  });
   expect(await run("status", ...node.native)).toMatch(/effects are paused/i);
   return { node, printed };
 }

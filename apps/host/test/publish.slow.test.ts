@@ -17,7 +17,7 @@ test.skipIf(natsMissing !== undefined)(
     const { address } = await NatsServers.start(1);
     const connection = await connect({ servers: new URL(address).host });
     const { streams } = await jetstreamManager(connection);
-    const args = ["--publish", `${address}/bank`];
+    const args = ["--publish", `${address}/bank`, "--no-history"];
     let node = await NodeProcess.start({ args });
     const placesOfDeposits = async (count: number): Promise<string[]> => {
       const places: string[] = [];
@@ -59,10 +59,12 @@ test.skipIf(natsMissing !== undefined)(
       return info?.state.subjects?.["bank.accounts.balances.1"] ?? 0;
     };
     for (const through of [5, 8]) {
-      const node = await NodeProcess.start({ args: ["--publish", `${address}/bank`] });
+      const node = await NodeProcess.startInProcess({
+        args: ["--publish", `${address}/bank`, "--no-history"],
+      });
       await makeDeposits(node, through === 5 ? [1, 2, 3, 4] : [1, 2]);
       await until(async () => (await countOf()) === through, `${through} deposits in the stream`);
-      await node.kill();
+      await node.terminate();
     }
     expect(await countOf()).toBe(8);
     await connection.close();

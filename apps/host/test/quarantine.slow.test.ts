@@ -44,7 +44,7 @@ test.each(["follower", "leader"])(
   "a %s with a build that looks at the clock names the first command that it got wrong, and is healed by a rebuild",
   async (role) => {
     const nodeFlags = new Map([[WRONG_NODE, ["--import", clockBuild]]]);
-    cluster = await ClusterProcesses.start(3, { nodeFlags });
+    cluster = await ClusterProcesses.start(3, { nodeFlags, args: ["--no-history"], inProcess: [1, 3] });
     const heir = role === "leader" ? WRONG_NODE : 1;
     const native = ["--client", cluster.addressOf(1), "--data", cluster.directoryOf(1)];
     await until(async () => {
@@ -87,10 +87,10 @@ test.each(["follower", "leader"])(
     });
 
     await cluster.terminate(WRONG_NODE);
-    nodeFlags.clear(); // The build is corrected.
+
     const rebuilt = await lockstep("node", "rebuild", `${WRONG_NODE}`, "--data", cluster.data);
     expect([rebuilt.code, rebuilt.stderr]).toEqual([0, ""]);
-    await cluster.startNodes(WRONG_NODE);
+    await cluster.startInProcess(WRONG_NODE); // With the correct build.
     const isVoter = async (): Promise<boolean> =>
       ["follower", "leader"].includes((await cluster!.status(WRONG_NODE))?.role ?? "");
     await until(isVoter, "it votes again");

@@ -22,7 +22,8 @@ async function restored(
   const data = join(makeDirectory(), "restored");
   const printed = await run("--app", "testing", "restore", backup, "--into", data);
   const cluster = /--cluster (\d+)/.exec(printed)![1]!;
-  const start = (): Promise<NodeProcess> => NodeProcess.start({ data, args: ["--cluster", cluster] });
+  const start = (): Promise<NodeProcess> =>
+    NodeProcess.startInProcess({ data, args: ["--cluster", cluster] });
   return { node: await start(), printed, start };
 }
 
@@ -82,7 +83,7 @@ test("a node that is recovered by force keeps its history, also when its archive
   expect(existsSync(join(into, "node-1", "history", "data.mdb"))).toBe(true);
   expect(readdirSync(into).filter((name) => name.includes("unfinished"))).toEqual([]);
   const cluster = /--cluster (\d+)/.exec(stdout)![1]!;
-  const recovered = await NodeProcess.start({ data: into, args: ["--cluster", cluster] });
+  const recovered = await NodeProcess.startInProcess({ data: into, args: ["--cluster", cluster] });
   expect(await statementAt(recovered)).toEqual(before);
   await recovered.terminate();
 });

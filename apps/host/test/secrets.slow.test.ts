@@ -30,7 +30,7 @@ test("however a node's directory was made, it starts only with the secret of its
     join(root, name),
   );
   writeFileSync(keyFile, "5a".repeat(32));
-  const node = await NodeProcess.start({ args: ["--backup", store, "--backup-key-file", keyFile] });
+  const node = await NodeProcess.startInProcess({ args: ["--backup", store, "--backup-key-file", keyFile] });
   const hasBase = async (): Promise<boolean> => (await listBases(new DirectoryStore(store))).length > 0;
   await until(hasBase, "the backup can be restored");
   await node.terminate();
@@ -74,11 +74,11 @@ test("however a node's directory was made, it starts only with the secret of its
   expect((await NodeProcess.startAndFail({ data, args: withRight })).stderr).toContain(
     `start it with ${args.join(" ")}`,
   );
-  await NodeProcess.start({ data, args: [...args, ...withRight] });
+  await NodeProcess.startInProcess({ data, args: [...args, ...withRight] });
 
   expect((await lockstep(...backup, "--into", join(root, "useless"))).stderr).toContain(
     "no node could start",
   );
   rmSync(join(node.directory, NOTE));
-  expect((await (await node.startAgain([])).readiness()).status).toBe(200);
+  expect((await (await node.startAgainInProcess([])).readiness()).status).toBe(200);
 });

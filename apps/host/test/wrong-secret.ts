@@ -2,7 +2,9 @@ import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { request } from "@lockstep/test-kit/processes/node-request";
-import { lockstep, makeDirectory, Program } from "@lockstep/test-kit/processes/program";
+import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
+import { lockstep, makeDirectory } from "@lockstep/test-kit/processes/program";
+import { InProcessNode } from "@lockstep/test-kit/processes/in-process-node";
 import { until } from "@lockstep/test-kit/until";
 
 export const SECRETS: readonly string[] = ["client-secret", "api-keys.secret"];
@@ -37,7 +39,10 @@ export async function startWithWrongSecret(
       data,
       "--no-demo",
     ];
-    return { data, program: new Program(script, [...args, ...more]) };
+    return {
+      data,
+      program: new InProcessNode(script, [...args, "--no-history", LONG_ELECTION_TIMEOUT, ...more]),
+    };
   });
   for (const { program } of machines) await program.prints(/Ctrl-C/);
   const readiness = (node: number): ReturnType<typeof request> =>

@@ -1,12 +1,9 @@
-import { execFile } from "node:child_process";
-import { promisify } from "node:util";
 import { type Api, LockstepClient } from "@lockstep/gateway/client";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { command, query } from "@lockstep/test-kit/processes/node-request";
-import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { lockstep, makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, onTestFinished, test } from "vitest";
 
-const run = promisify(execFile);
 const MARKET = { baseAssetId: 2, quoteAssetId: 1, feeAccountId: 1, lotSize: 1, tickSize: 1, minimumQuantityLots: 1, maximumQuantityLots: 100, maximumNotional: 100_000, referencePriceTicks: 0, priceBandPpm: 0, minimumNotional: 0, openOrdersMax: 10, makerFeePpm: 0, takerFeePpm: 0 }; // prettier-ignore
 
 afterEach(stopProcesses);
@@ -56,16 +53,17 @@ test("an extension is activated in each partition, keeps a state in each, and is
   await new Program("apps/partitions/test/tally-node.mjs", options).prints(/2 partitions are ready/);
   const client = new LockstepClient<Api>({ urls: url, key: "dev" });
   onTestFinished(() => client.close());
-  const activate = (partition: number) =>
-    run(process.execPath, [
-      "apps/cli/dist/main.js",
+  const activate = async (partition: number): Promise<void> => {
+    const { code, stderr } = await lockstep(
       "upgrade",
       "activate",
       "tally",
       "1",
       "--data",
       `${data}/partition-${partition}`,
-    ]);
+    );
+    expect(code, stderr).toBe(0);
+  };
   await activate(2);
   expect((await query(url, "tally/of-partition?partition=2")).status).toBe(200);
   expect((await query(url, "tally/of-partition?partition=1")).body).toMatchObject({ code: "UNKNOWN_SCHEMA" });

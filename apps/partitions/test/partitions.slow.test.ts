@@ -34,7 +34,7 @@ async function tradeAndTransfer(...options: readonly string[]): Promise<unknown>
   const data = makeDirectory();
   const [gateway, client, peer] = await firstOfFreePorts(3, 30);
   const ports = [`--port=${gateway}`, `--client-port=${client}`, `--peer-port=${peer}`];
-  const program = new Program("apps/exchange/dist/main.js", ["--partitions=2", "--nodes=3", `--data=${data}`, "--no-demo", ...ports, ...options]); // prettier-ignore
+  const program = new Program("apps/exchange/dist/main.js", ["--partitions=2", "--nodes=3", `--data=${data}`, "--no-demo", "--no-history", ...ports, ...options]); // prettier-ignore
   await program.prints(/2 partitions are ready/);
   const url = `http://127.0.0.1:${gateway}`;
   const done = async (path: string, body: object): Promise<Record<string, unknown>> => {

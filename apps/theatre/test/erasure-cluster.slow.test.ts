@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { Keyring } from "@lockstep/cluster/personal/keyring";
 import { filesWith } from "@lockstep/test-kit/files-with";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
-import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { lockstepProcess, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { afterAll, expect, test } from "vitest";
 import { application } from "../application.ts";
 
@@ -25,7 +26,7 @@ const nameAt = async (nodeId: number, accountId: number): Promise<unknown> =>
   (await cluster.query(nodeId, `ticketing/contact?accountId=${accountId}`)).body["name"];
 
 test("keys outlive a killed leader and reach an empty node, and a node that missed an erasure does not bring the key back", async () => {
-  cluster = await ClusterProcesses.start(3, { application, demo: true });
+  cluster = await ClusterProcesses.start(3, { application, demo: true, args: [LONG_ELECTION_TIMEOUT] });
   const [first, second, third] = (await cluster.leaderAndFollowers()) as [number, number, number];
   await cluster.kill(third); // It misses the keyring.
   expect((await cluster.command(first, "ticketing/store-contact", her)).status).toBe(200);
@@ -43,19 +44,19 @@ test("keys outlive a killed leader and reach an empty node, and a node that miss
   await cluster.kill(third);
   rmSync(join(cluster.directoryOf(third), "keyring"), { recursive: true });
   await cluster.kill(second);
-  await cluster.startNodes(first, third);
+  await cluster.startInProcess(first, third);
   await cluster.leader();
   for (const nodeId of [first, third]) await expect.poll(() => nameAt(nodeId, 2)).toBe(ben.name);
 
   rmSync(cluster.directoryOf(second), { recursive: true });
-  await cluster.startNodes(second);
+  await cluster.startInProcess(second);
   await expect.poll(() => nameAt(second, 2)).toBe(ben.name);
   await cluster.equalDigests();
   expect([...filesWith(cluster.data, key), ...filesWith(cluster.data, HER)]).toEqual([]);
   expect(cluster.nodeIds.map((nodeId) => cluster.outputOf(nodeId)).join()).not.toMatch(HER);
 
   const backup = makeDirectory();
-  const made = await lockstep("backup", "--data", cluster.directoryOf(first), "--into", backup);
+  const made = await lockstepProcess("backup", "--data", cluster.directoryOf(first), "--into", backup);
   expect(made.stdout).toContain("verified");
   expect([...filesWith(backup, key), ...filesWith(backup, HER)]).toEqual([]);
   const copies = [

@@ -26,7 +26,7 @@ test("orders that were answered are there after kill -9, and a retry of one gets
   expect(before.orders).toHaveLength(20);
 
   await node.kill();
-  const restarted = await node.startAgain();
+  const restarted = await node.startAgainInProcess();
   expect(await facts(restarted)).toEqual(before);
   expect(await restarted.command("exchange/place-order", order({}), key)).toEqual(first);
   for (const [nth, { body }] of resting.entries()) {

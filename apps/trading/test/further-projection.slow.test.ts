@@ -5,7 +5,7 @@ import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes
 import { DepositLedger } from "@lockstep/test-kit/processes/deposit-ledger";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
-import { fillSegment, SHORT_LOG_WITHOUT_ARCHIVE } from "../../host/test/short-log.ts";
+import { SHORT_LOG_WITHOUT_ARCHIVE, trimLog } from "../../host/test/short-log.ts";
 import { application } from "../application.ts";
 
 let cluster: ClusterProcesses | undefined;
@@ -22,15 +22,16 @@ async function verify(directory: string): Promise<string> {
 }
 
 test("a node keeps its rows for a build with a further projection, when the log no longer has their events", async () => {
-  cluster = await ClusterProcesses.start(1, { application, args: SHORT_LOG_WITHOUT_ARCHIVE });
+  cluster = await ClusterProcesses.start(1, {
+    application,
+    args: SHORT_LOG_WITHOUT_ARCHIVE,
+    inProcess: "all",
+  });
   const directory = cluster.directoryOf(1);
   const deposits = await DepositLedger.open(cluster.client());
   const firstSegment = (): string => readdirSync(join(directory, "log")).sort()[0]!;
   const begun = firstSegment();
-  await fillSegment(deposits);
-  deposits.startSending();
-  await until(() => firstSegment() !== begun, "the log is trimmed");
-  await deposits.stopSending();
+  await trimLog(cluster, deposits, () => firstSegment() !== begun);
   await until(async () => (await cluster!.status(1))?.history?.lag === 0, "all rows are there");
   await cluster.terminate(1);
   const rowsNow = async (): Promise<string> => (await verify(directory)).replace(/^position \d+/, "");

@@ -5,6 +5,7 @@ import { afterEach, expect, test } from "vitest";
 import { naiveTrades } from "./cli/order-flow.ts";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { lockstep, stopProcesses } from "@lockstep/test-kit/processes/program";
+import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { until } from "@lockstep/test-kit/until";
 import { application } from "../application.ts";
 
@@ -27,7 +28,7 @@ test("an hour of AAPL: rows are the naive book's, and the same on nodes that wer
   skip,
 }) => {
   skip(!existsSync(hour), `no test data in ${hour}`);
-  cluster = await ClusterProcesses.start(3, { application, demo: true });
+  cluster = await ClusterProcesses.start(3, { application, demo: true, args: [LONG_ELECTION_TIMEOUT] });
   const addresses = cluster.nodeIds.map((nodeId) => cluster!.addressOf(nodeId)).join(",");
   const native = ["--client", addresses, "--data", cluster.data];
   const rate = ["--rate", "2000"]; // The import lasts until all nodes were killed, unless the machine is very busy.
@@ -40,7 +41,7 @@ test("an hour of AAPL: rows are the naive book's, and the same on nodes that wer
     const isFurther = async (): Promise<boolean> => isOver || (await cluster!.commitPosition()) > enough;
     await until(isFurther, "the import goes on");
     await cluster.kill(nodeId);
-    await cluster.startNodes(nodeId);
+    await cluster.startInProcess(nodeId);
   }
   const { code, stderr } = await importing;
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });

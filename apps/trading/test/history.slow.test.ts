@@ -19,7 +19,7 @@ test("the history is the same after a kill, behind a snapshot, and made anew", a
   expect(before.trades).toHaveLength(3);
 
   await node.kill();
-  node = await node.startAgain();
+  node = await node.startAgainInProcess();
   expect(await history(node)).toEqual(before);
 
   // The node drops its events behind a snapshot, and the history is rebuilt from nothing.
@@ -29,12 +29,12 @@ test("the history is the same after a kill, behind a snapshot, and made anew", a
   await takeSnapshot(node);
   await node.terminate();
   rmSync(join(node.directory, "history"), { recursive: true });
-  node = await node.startAgain();
+  node = await node.startAgainInProcess();
   await until(async () => isDeepStrictEqual(await history(node), whole), "all rows are made as they were");
 });
 
 test("a subscriber that comes back when the node has forgotten the events gets them from the history", async () => {
-  let node = await NodeProcess.start({ application });
+  let node = await NodeProcess.startInProcess({ application });
   await buy(node, [1]);
   const first = await subscribe(node, {});
   await buy(node, [2]);
@@ -44,7 +44,7 @@ test("a subscriber that comes back when the node has forgotten the events gets t
   await buy(node, [3, 4]);
   await takeSnapshot(node);
   await node.terminate();
-  node = await node.startAgain();
+  node = await node.startAgainInProcess();
   const missed = await fills(await subscribe(node, { from: seen[0].place }), 2);
   expect(missed.map(({ body }) => body.quantityLots)).toEqual([3, 4]);
   await buy(node, [5]);

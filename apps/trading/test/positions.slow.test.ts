@@ -8,7 +8,12 @@ import { accepted, ClusterChannel } from "@lockstep/host/cluster-channel";
 import { Random } from "@lockstep/test-kit/drawing/random";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
-import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import {
+  lockstep,
+  lockstepProcess,
+  makeDirectory,
+  stopProcesses,
+} from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
 import { afterEach, expect, test } from "vitest";
 import { resultOf } from "./plain-position.ts";
@@ -43,7 +48,7 @@ interface Balance {
 type Query = (path: string) => Promise<{ readonly body: Readonly<Record<string, unknown>> }>;
 
 test("after a killed leader, busted trades and a restore, 1,000 accounts have the profit that their fills come to", async () => {
-  cluster = await ClusterProcesses.start(3, { application });
+  cluster = await ClusterProcesses.start(3, { application, inProcess: [2, 3] });
   const channel = new ClusterChannel({
     port: cluster.client(),
     caller: OPERATOR,
@@ -89,12 +94,12 @@ test("after a killed leader, busted trades and a restore, 1,000 accounts have th
   };
   const tradeAll = (count: number): Promise<void[]> => Promise.all(Array.from({ length: count }, trade));
   for (let sent = 0; sent < ORDERS / 2; sent += 100) await tradeAll(100);
-  const killed = await cluster.leader();
+  const killed = await cluster.makeLeader(1);
   const [, ...others] = await Promise.all([cluster.kill(killed), ...Array.from({ length: 100 }, trade)]);
   expect(others.length).toBe(100);
   for (let sent = ORDERS / 2; sent < ORDERS; sent += 100) await tradeAll(100);
 
-  await cluster.startNodes(killed); // A snapshot compares all members.
+  await cluster.startInProcess(killed); // A snapshot compares all members.
   await cluster.caughtUp(killed);
 
   const nodeId = await cluster.leader();
@@ -118,13 +123,13 @@ test("after a killed leader, busted trades and a restore, 1,000 accounts have th
   const [backup, data] = [makeDirectory(), join(makeDirectory(), "restored")];
   await run("backup", "--data", directory, "--into", backup);
   const printed = await run("--app", "trading", "restore", backup, "--into", data);
-  const restored = await NodeProcess.start({
+  const restored = await NodeProcess.startInProcess({
     application,
     data,
     args: ["--node", `${nodeId}`, "--cluster", /--cluster (\d+)/.exec(printed)![1]!],
   });
   expect(await resultsOf(accountIds, marketId, (path) => restored.query(path))).toEqual(results);
-}, 240_000);
+});
 
 /** Queries the positions, and compares each with the account's fills. */
 function resultsOf(accountIds: readonly number[], marketId: number, query: Query): Promise<Position[]> {
@@ -168,7 +173,8 @@ async function inGroups<Made>(
 
 /** Runs the command line tool. @returns its output */
 async function run(...args: readonly string[]): Promise<string> {
-  const { code, stdout, stderr } = await lockstep(...args);
+  // A backup opens the history, which a node in this process has open.
+  const { code, stdout, stderr } = await (args[0] === "backup" ? lockstepProcess : lockstep)(...args);
   expect({ code, stdout, stderr }).toMatchObject({ code: 0, stderr: "" });
   return stdout;
 }

@@ -8,7 +8,7 @@ import { application } from "../application.ts";
 afterEach(stopProcesses);
 
 test("a node answers how its state was after any command, and what the command changed", async () => {
-  const node = await NodeProcess.start({ application });
+  const node = await NodeProcess.startInProcess({ application });
   const { position, body } = await node.command("exchange/place-order", order({ quantityLots: 3 }));
   expect(body).toMatchObject({ status: "filled", quoteAmount: 195_030 });
   await node.command("exchange/place-order", order({ quantityLots: 7 }));

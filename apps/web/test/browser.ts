@@ -3,7 +3,9 @@ import { onTestFailed } from "vitest";
 import { hasChromium, launchChromium } from "@lockstep/test-kit/processes/chromium";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { historyCaughtUp } from "@lockstep/test-kit/processes/node-request";
+import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { makeDirectory, Program } from "@lockstep/test-kit/processes/program";
+import { InProcessNode } from "@lockstep/test-kit/processes/in-process-node";
 import { buildPage } from "../page-build.ts";
 
 export const hasBrowser: boolean = hasChromium;
@@ -23,7 +25,16 @@ type PageOptions = Parameters<Browser["newPage"]>[0] & {
   readonly address?: string;
 };
 
-/** An application as `npm start` runs it, on free ports, with a browser for its page. */
+let launched: Promise<Browser> | undefined;
+
+/** Builds the web UI and starts a browser, once for all files of a worker. The browser ends with the worker. */
+export function sharedBrowser(): Promise<Browser> {
+  return (launched ??= buildPage().then(() =>
+    launchChromium(`--host-resolver-rules=MAP ${OTHER_HOST} 127.0.0.1`),
+  ));
+}
+
+/** An application on free ports, with a browser for its page. */
 export class PageInBrowser {
   private readonly errors: string[] = [];
   private page: Page | undefined;
@@ -33,16 +44,30 @@ export class PageInBrowser {
     private readonly browser: Browser,
   ) {}
 
-  /** @param script the application's compiled `main.js`, from the repository's root */
-  static async start(script: string, args: readonly string[] = []): Promise<PageInBrowser> {
-    await buildPage();
+  /**
+   * Starts one node in this process, without the demo's bots.
+   *
+   * @param script the application's compiled `main.js`, from the repository's root
+   */
+  static start(script: string, args: readonly string[] = []): Promise<PageInBrowser> {
+    return PageInBrowser.inFrontOf((own) => new InProcessNode(script, [...own, "--nodes=1", ...args]));
+  }
+
+  /** Starts three nodes in processes of their own, and the demo's bots, as `npm start` does. */
+  static startCluster(script: string, args: readonly string[] = []): Promise<PageInBrowser> {
+    return PageInBrowser.inFrontOf((own) => new Program(script, [...own, LONG_ELECTION_TIMEOUT, ...args]));
+  }
+
+  private static async inFrontOf(
+    run: (args: readonly string[]) => Program | InProcessNode,
+  ): Promise<PageInBrowser> {
+    const browser = await sharedBrowser();
     const [gateway, client, peer] = await firstOfFreePorts(3, 3);
     const ports = ["--port", `${gateway}`, "--client-port", `${client}`, "--peer-port", `${peer}`];
-    const program = new Program(script, ["--data", makeDirectory(), ...ports, ...args]);
-    await program.prints(/Ctrl-C/);
+    await run(["--data", makeDirectory(), ...ports]).prints(/Ctrl-C/);
     const url = `http://127.0.0.1:${gateway}`;
     await historyCaughtUp(url);
-    return new PageInBrowser(url, await launchChromium(`--host-resolver-rules=MAP ${OTHER_HOST} 127.0.0.1`));
+    return new PageInBrowser(url, browser);
   }
 
   /** Opens a new page and closes the previous one. */
@@ -68,7 +93,7 @@ export class PageInBrowser {
 
   /** @throws Error with the errors of all pages */
   async close(): Promise<void> {
-    await this.browser.close();
+    await Promise.all(this.browser.contexts().map((context) => context.close()));
     if (this.errors.length > 0) throw new Error(this.errors.join("\n"));
   }
 }

@@ -9,7 +9,7 @@ const TEMPLATE = "apps/examples/template/dist/main.js";
 describe.skipIf(!hasBrowser)("the page that an application has without one of its own", () => {
   let application: PageInBrowser;
   beforeAll(async () => {
-    application = await PageInBrowser.start(TEMPLATE, ["--nodes", "1"]);
+    application = await PageInBrowser.start(TEMPLATE);
   });
   afterAll(async () => {
     await application.close();

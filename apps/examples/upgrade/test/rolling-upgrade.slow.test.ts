@@ -35,6 +35,7 @@ test("nodes are upgraded one by one under load, go back before the activation an
   const script = (nodeId: number): string => `apps/examples/upgrade/dist/v${builds.get(nodeId)}/main.js`;
   const processes = await ClusterProcesses.start(3, {
     program: nodeProgram(script),
+    inProcess: "all",
     args: ["--snapshot-commands", "300"],
   });
   cluster = processes;

@@ -19,6 +19,7 @@ const startCluster = (size: number): Promise<ClusterProcesses> =>
   ClusterProcesses.start(size, {
     application,
     program: nodeProgram("apps/testing/dist/ticker/main.js"),
+    inProcess: [1, 2],
   });
 
 async function send(cluster: ClusterProcesses, path: string, body: object): Promise<Record<string, unknown>> {
@@ -67,13 +68,14 @@ test("a webhook gets its key's events from then on, signed, and none after its r
 
 test("a receiver that was down gets every event in order, after a killed leader and a restart from snapshots", async () => {
   const cluster = await startCluster(3);
+  const killed = await cluster.makeLeader(3);
   const [down, up] = [await receive(cluster), await receive(cluster)];
   down.receiver.status = 307;
   for (let round = 0; round < 3; round++) {
     await send(cluster, "ticker/note", { desk: 1, times: 400, text: "" });
   }
   await up.messages(100);
-  await cluster.kill(await cluster.leader());
+  await cluster.kill(killed);
   await send(cluster, "ticker/note", { desk: 1, times: 100, text: "" });
   expect(numbersOf(await up.messages(1_300))).toEqual(range(1, 1_300));
   expect(down.receiver.calls.length).toBeGreaterThan(0);
@@ -82,7 +84,7 @@ test("a receiver that was down gets every event in order, after a killed leader 
   await cluster.ask(await cluster.leader(), { ask: "snapshot" });
   await cluster.stop();
   down.receiver.status = 200;
-  await cluster.startNodes(...cluster.nodeIds);
+  await cluster.startInProcess(...cluster.nodeIds);
   await cluster.ask(await cluster.leader(), { ask: "retryEffects", filter: { kind: "PostWebhook" } });
   expect(numbersOf(await down.messages(1_300))).toEqual(range(1, 1_300));
   expect(up.receiver.messages.size).toBe(1_300);

@@ -1,7 +1,12 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { filesWith } from "@lockstep/test-kit/files-with";
-import { lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
+import {
+  lockstep,
+  lockstepProcess,
+  makeDirectory,
+  stopProcesses,
+} from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { startNodeInProcess } from "../../../host/test/node-in-process.ts";
 import { application } from "../../application.ts";
@@ -19,7 +24,9 @@ test("after an erasure no command of the CLI prints the guest, and none writes h
   const node = await startNodeInProcess(application, { data });
   onTestFinished(() => node.stop());
   const cli = async (line: string): Promise<string> => {
-    const { code, stdout, stderr } = await lockstep("--data", data, ...line.split(" "));
+    // LMDB does not let two threads of a process open the history's databases independently.
+    const run = line.startsWith("backup") ? lockstepProcess : lockstep;
+    const { code, stdout, stderr } = await run("--data", data, ...line.split(" "));
     expect(code, `${line}: ${stderr}`).toBe(line.includes("diff") ? 1 : 0);
     return stdout + stderr;
   };

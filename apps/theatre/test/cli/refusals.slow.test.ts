@@ -5,7 +5,12 @@ import { application } from "../../application.ts";
 
 let http: string[];
 beforeAll(async () => {
-  http = ["--app", "theatre", "--url", (await NodeProcess.start({ application })).url];
+  http = [
+    "--app",
+    "theatre",
+    "--url",
+    (await NodeProcess.startInProcess({ application, args: ["--no-history"] })).url,
+  ];
 });
 afterAll(stopProcesses);
 

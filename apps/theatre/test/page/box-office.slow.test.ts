@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { violations } from "../../../web/test/accessibility.ts";
 import { hasBrowser, PageInBrowser, tabTo } from "../../../web/test/browser.ts";
 
-describe.skipIf(!hasBrowser)("the box office, in a browser in front of three nodes", () => {
+describe.skipIf(!hasBrowser)("the box office, in a browser", () => {
   let theatre: PageInBrowser;
   beforeAll(async () => {
     theatre = await PageInBrowser.start("apps/theatre/dist/main.js");

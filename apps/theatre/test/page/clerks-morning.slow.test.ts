@@ -30,7 +30,7 @@ describe.skipIf(!hasBrowser)("a clerk's morning", () => {
     const folder = makeDirectory();
     const site = { name: "Old Town Theatre", address: "Market Square 3, Lübeck", timeZone: "Europe/Berlin" };
     writeFileSync(join(folder, "site.json"), JSON.stringify(site));
-    const args = ["--nodes", "1", "--no-demo", "--data", data, "--site", folder];
+    const args = ["--no-demo", "--data", data, "--site", folder];
     theatre = await PageInBrowser.start("apps/theatre/dist/main.js", args);
     client = new LockstepClient({ urls: theatre.url, key: "dev" });
     venue = await sellTickets(client);

@@ -1,17 +1,15 @@
-import { launchChromium } from "@lockstep/test-kit/processes/chromium";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { buildPage } from "../../../web/page-build.ts";
 import { violations } from "../../../web/test/accessibility.ts";
-import { hasBrowser } from "../../../web/test/browser.ts";
+import { hasBrowser, sharedBrowser } from "../../../web/test/browser.ts";
 
 afterAll(stopProcesses);
 
 test.skipIf(!hasBrowser)(
   "in production, the printed link makes one operator, who sets up the venue in the browser",
   async () => {
-    await buildPage();
+    const browser = await sharedBrowser();
     const [gateway, client, peer] = await firstOfFreePorts(3, 1);
     const ports = ["--port", `${gateway}`, "--client-port", `${client}`, "--peer-port", `${peer}`];
     const args = [
@@ -34,9 +32,8 @@ test.skipIf(!hasBrowser)(
     };
     expect(await claim(`x${link}`)).toBe(401);
 
-    const browser = await launchChromium();
-    onTestFinished(() => browser.close());
     const page = await browser.newPage();
+    onTestFinished(() => page.close());
     page.setDefaultTimeout(90_000);
     await page.goto(address);
     await page.getByLabel("Your name").fill("Olga");

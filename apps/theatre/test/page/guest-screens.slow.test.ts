@@ -20,13 +20,7 @@ describe.skipIf(!hasBrowser)("axe finds no violation, and the phone needs no sid
   beforeAll(async () => {
     const folder = makeDirectory();
     writeFileSync(join(folder, "site.json"), '{"name": "Old Town Theatre", "timeZone": "Europe/Berlin"}');
-    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", [
-      "--nodes",
-      "1",
-      "--no-demo",
-      "--site",
-      folder,
-    ]);
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", ["--no-demo", "--site", folder]);
     client = new LockstepClient({ urls: theatre.url, key: "dev" });
     await announceShows(client);
   });

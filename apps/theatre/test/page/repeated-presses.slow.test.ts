@@ -23,7 +23,7 @@ describe.skipIf(!hasBrowser)("a button that is pressed again by mistake", () => 
   let theatre: PageInBrowser;
   let client: LockstepClient;
   beforeAll(async () => {
-    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", ["--nodes", "1"]);
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js");
     client = new LockstepClient({ urls: [theatre.url], key: "dev" });
   });
   afterAll(async () => {

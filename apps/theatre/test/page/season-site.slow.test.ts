@@ -17,7 +17,7 @@ describe.skipIf(!hasBrowser)("a theatre with a season", () => {
   let theatre: PageInBrowser;
   let client: LockstepClient;
   beforeAll(async () => {
-    const options = ["--nodes", "1", "--no-demo", "--site", showcaseFolder()];
+    const options = ["--no-demo", "--site", showcaseFolder()];
     theatre = await PageInBrowser.start("apps/theatre/dist/main.js", options);
     client = new LockstepClient({ urls: theatre.url, key: "dev" });
     await announceShowcase(client);

@@ -13,8 +13,6 @@ describe.skipIf(!hasBrowser)("an organiser with an empty folder", () => {
   let theatre: PageInBrowser;
   beforeAll(async () => {
     theatre = await PageInBrowser.start("apps/theatre/dist/main.js", [
-      "--nodes",
-      "1",
       "--no-demo",
       "--site",
       makeDirectory(),

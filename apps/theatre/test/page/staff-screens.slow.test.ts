@@ -7,12 +7,7 @@ import { expectNoForeignWords, expectScreens, openAs, walkScreens } from "./staf
 describe.skipIf(!hasBrowser)("the staff of a theatre without an exchange", () => {
   let theatre: PageInBrowser;
   beforeAll(async () => {
-    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", [
-      "--nodes",
-      "1",
-      "--site",
-      makeDirectory(),
-    ]);
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", ["--site", makeDirectory()]);
   });
   afterAll(async () => {
     await theatre.close();

@@ -35,7 +35,7 @@ describe.skipIf(!hasBrowser)("a theatre's site on three nodes", () => {
     writeFileSync(join(folder, "site.json"), '{"name": "Old Town Theatre", "timeZone": "Europe/Berlin"}');
     server = await TestMailServer.start();
     const mail = ["--mail", `smtp://127.0.0.1:${server.port}`, "--mail-from", "tickets@theatre.example"];
-    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", ["--site", folder, ...mail]);
+    theatre = await PageInBrowser.startCluster("apps/theatre/dist/main.js", ["--site", folder, ...mail]);
   });
   afterAll(async () => {
     await theatre.close();

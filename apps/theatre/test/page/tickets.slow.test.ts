@@ -15,7 +15,7 @@ describe.skipIf(!hasBrowser)("tickets in a browser", () => {
     return request(`${theatre.url}/v1/ticketing/${path}`, { headers, ...sent });
   };
   beforeAll(async () => {
-    theatre = await PageInBrowser.start("apps/theatre/dist/main.js", ["--nodes", "1"]);
+    theatre = await PageInBrowser.start("apps/theatre/dist/main.js");
     const {
       freeCount: _f,
       heldCount: _h,

@@ -14,7 +14,7 @@ let traded: number;
 let refused: number;
 
 beforeAll(async () => {
-  node = await NodeProcess.start({ application });
+  node = await NodeProcess.startInProcess({ application, args: ["--no-history"] });
   const resting = order({ side: "buy", priceTicks: 65_005, quantityLots: 7 });
   const selling = { ...resting, accountId: 2, side: "sell", quantityLots: 3 };
   await node.command("exchange/place-order", resting);
@@ -82,7 +82,7 @@ test("a node refuses an unknown build, and lists the known ones", async () => {
 });
 
 function startNode(core: string): Program {
-  const args = ["--node", "1", "--data", node.data, "--port", "0", "--client-port", "0"];
+  const args = ["--node", "1", "--data", node.data, "--port", "0", "--client-port", "0", "--no-history"];
   return new Program("apps/trading/dist/main.js", args, { environment: { LOCKSTEP_CORE: core } });
 }
 

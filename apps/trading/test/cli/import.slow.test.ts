@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { ClusterProcesses } from "@lockstep/test-kit/processes/cluster-processes";
 import { NodeProcess } from "@lockstep/test-kit/processes/node-process";
+import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { request } from "@lockstep/test-kit/processes/node-request";
 import { type Ended, lockstep, makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { until } from "@lockstep/test-kit/until";
@@ -29,7 +30,7 @@ describe("an import of made up order flow", () => {
     expect(expected.agreeing).toBeLessThan(expected.rows);
 
     const directory = makeDirectory();
-    const node = await NodeProcess.start({ application });
+    const node = await NodeProcess.startInProcess({ application, args: ["--no-history"] });
     const ended = await importFile(node, writeLines(directory, "messages.csv", messages), [
       "--check",
       writeLines(directory, "tops.csv", tops),
@@ -58,7 +59,7 @@ describe("an import of made up order flow", () => {
 
   test("sends nothing when a line of either file is not understood", async () => {
     const directory = makeDirectory();
-    const node = await NodeProcess.start({ application });
+    const node = await NodeProcess.startInProcess({ application, args: ["--no-history"] });
     const messages = madeUpMessages(60);
     const good = writeLines(directory, "messages.csv", messages);
     const bad = writeLines(directory, "bad.csv", [...messages, "34200.9,1,900,10,1000000,"]);
@@ -76,7 +77,7 @@ describe("an import of made up order flow", () => {
   test("fails when the book agrees with less than 96.5 % of the rows", async () => {
     const messages = madeUpMessages(60);
     const directory = makeDirectory();
-    const node = await NodeProcess.start({ application });
+    const node = await NodeProcess.startInProcess({ application, args: ["--no-history"] });
     const ended = await importFile(node, writeLines(directory, "messages.csv", messages), [
       "--check",
       writeLines(directory, "tops.csv", madeUpTops(messages, 10)),
@@ -88,12 +89,19 @@ describe("an import of made up order flow", () => {
   test("through a follower of three ends with the same digest, though its leaders are killed", async () => {
     const messages = madeUpMessages(4_000);
     const path = writeLines(makeDirectory(), "messages.csv", messages);
-    const quiet = await importFile(await NodeProcess.start({ application }), path);
+    const quiet = await importFile(
+      await NodeProcess.startInProcess({ application, args: ["--no-history"] }),
+      path,
+    );
     expect(quiet.code).toBe(0);
     expect(printed(quiet)).toMatchObject({ trades: expectedOf(messages, []).trades, messages: 4_000 });
 
     const startedMs = performance.now();
-    cluster = await ClusterProcesses.start(3, { application, demo: true });
+    cluster = await ClusterProcesses.start(3, {
+      application,
+      demo: true,
+      args: ["--no-history", LONG_ELECTION_TIMEOUT],
+    });
     // The rate makes the import last four starts of all nodes on this machine, during which up to three leaders are
     // killed and restarted.
     const rate = messages.length / (((performance.now() - startedMs) / 1_000) * 4);
@@ -134,10 +142,9 @@ describe.skipIf(!hasHour)(`an hour of AAPL${hasHour ? "" : ` (no test data in ${
   });
 
   test("has the naive book's trades, and its share of NASDAQ's rows", async () => {
-    const node = await NodeProcess.start({ application });
-    const importing = importFile(node, messagesPath, ["--check", topsPath]);
+    const node = await NodeProcess.startInProcess({ application, args: ["--no-history"] });
+    const ended = await importFile(node, messagesPath, ["--check", topsPath]);
     const expected = expectedOf(messages, tops);
-    const ended = await importing;
     expect(ended.stderr).toBe("");
     expect(ended.code).toBe(0);
     expect(printed(ended)).toMatchObject({ ...expected, messages: messages.length });

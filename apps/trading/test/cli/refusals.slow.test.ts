@@ -16,7 +16,7 @@ let orders: string;
 const NOBODY = "127.0.0.1:2";
 
 beforeAll(async () => {
-  node = await NodeProcess.start({ application });
+  node = await NodeProcess.startInProcess({ application });
   await historyCaughtUp(node.url); // `cancel` asks it.
   http = ["--url", node.url];
   orders = join(makeDirectory(), "orders.csv");
@@ -30,12 +30,14 @@ type Refusal = readonly [args: readonly string[], line: RegExp];
  * Runs commands that must fail with a one-line reason, without a stack, and exit code 1. @returns those that did not
  */
 async function unexpected(refusals: readonly Refusal[]): Promise<string[]> {
-  const wrong = refusals.map(async ([args, line]) => {
+  const wrong: string[] = [];
+  // One by one: a replay would hold up this thread while another command's time limit runs.
+  for (const [args, line] of refusals) {
     const { code, stdout, stderr } = await lockstep(...args);
     const isExpected = code === 1 && stdout === "" && /^[^\n]+\n$/.test(stderr) && line.test(stderr);
-    return isExpected ? "" : `lockstep ${args.join(" ")}: ${code} ${stdout}${stderr} (not ${line})`;
-  });
-  return (await Promise.all(wrong)).filter((text) => text !== "");
+    if (!isExpected) wrong.push(`lockstep ${args.join(" ")}: ${code} ${stdout}${stderr} (not ${line})`);
+  }
+  return wrong;
 }
 
 test("what there is not is said with what there is", async () => {

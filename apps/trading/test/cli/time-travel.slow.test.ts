@@ -20,7 +20,7 @@ let withdrawalId: string;
 let capture: string;
 
 beforeAll(async () => {
-  const node = await NodeProcess.start({ application });
+  const node = await NodeProcess.startInProcess({ application, args: ["--no-history"] });
   const resting = order({
     side: "buy",
     type: "limit",

@@ -14,7 +14,7 @@ afterAll(stopProcesses);
 
 test("an extension is added by a rolling upgrade, outlives its leader, and leaves the build after its removal", async () => {
   const program = { ...nodeProgram(PLAIN) };
-  const cluster = await ClusterProcesses.start(3, { application, program, demo: true });
+  const cluster = await ClusterProcesses.start(3, { application, program, demo: true, inProcess: [1, 2] });
   const restart = async (nodeId: number, script: string): Promise<void> => {
     program.script = script;
     await cluster.terminate(nodeId);
@@ -55,14 +55,14 @@ test("an extension is added by a rolling upgrade, outlives its leader, and leave
   expect(await bid()).toBe("DAILY_LIMIT_EXCEEDED");
 
   await snapshotEverywhere();
-  const leaderId = await cluster.leader();
+  const leaderId = await cluster.makeLeader(3);
   await cluster.kill(leaderId);
   expect(await bid()).toBe("DAILY_LIMIT_EXCEEDED");
   program.script = PLAIN;
   await cluster.startAndFail(leaderId);
   expect(cluster.outputOf(leaderId)).toContain("this build lacks it");
   program.script = EXTENDED;
-  await cluster.startNodes(leaderId);
+  await cluster.startInProcess(leaderId);
   await cluster.equalDigests();
 
   await askLeader({ ask: "removeService", service: "daily-limit" });
@@ -82,7 +82,8 @@ test("histories are not compared between builds with and without an extension's 
 test("the CLI sends custom fields", async () => {
   const cluster = await ClusterProcesses.start(1, {
     application,
-    program: nodeProgram(EXTENDED),
+    program: nodeProgram(EXTENDED, "--no-history"),
+    inProcess: "all",
     demo: true,
   });
   const cli = async (...args: string[]): Promise<string> => {

@@ -15,7 +15,7 @@ describe.skipIf(!hasBrowser)("closing a position on the Trade screen", () => {
   let application: PageInBrowser;
   let client: LockstepClient;
   beforeAll(async () => {
-    application = await PageInBrowser.start("apps/trading/dist/main.js", ["--nodes", "1"]);
+    application = await PageInBrowser.start("apps/trading/dist/main.js");
     client = new LockstepClient({ urls: [application.url], key: "dev" });
     // Without the demo's own coins, the exit orders hold all that the account has.
     const { baseAssetId: assetId } = await client.query("exchange.market", { marketId: own.marketId });

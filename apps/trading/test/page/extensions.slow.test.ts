@@ -5,7 +5,7 @@ import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
 test.skipIf(!hasBrowser)(
   "the order form sends a custom field, and shows a rejection; an added panel and a generated form change the limit",
   async () => {
-    const exchange = await PageInBrowser.start("apps/trading/dist/extensions/main.js", ["--nodes", "1"]);
+    const exchange = await PageInBrowser.start("apps/trading/dist/extensions/main.js");
     onTestFinished(async () => {
       await exchange.close();
       await stopProcesses();

@@ -24,8 +24,9 @@ describe.skipIf(!hasBrowser)("people sign in on three nodes", () => {
     provider = createServer().listen(0, "127.0.0.1");
     await once(provider, "listening");
     issuer = `http://127.0.0.1:${(provider.address() as AddressInfo).port}`;
-    exchange = await PageInBrowser.start("apps/trading/dist/main.js", [
+    exchange = await PageInBrowser.startCluster("apps/trading/dist/main.js", [
       "--no-demo",
+      "--no-history",
       "--openid",
       issuer,
       "--openid-client",

@@ -11,7 +11,7 @@ describe.skipIf(!hasBrowser)("the exchange's page, in a browser in front of thre
   let exchange: PageInBrowser;
   let positionBeforeTrades: number;
   beforeAll(async () => {
-    exchange = await PageInBrowser.start("apps/trading/dist/main.js");
+    exchange = await PageInBrowser.startCluster("apps/trading/dist/main.js");
     const { body } = await request(`${exchange.url}/v1/cluster`, {});
     positionBeforeTrades = Number(body["appliedPosition"]);
   });

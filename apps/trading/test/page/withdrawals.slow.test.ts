@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { hasBrowser, PageInBrowser } from "../../../web/test/browser.ts";
 
 test.skipIf(!hasBrowser)("the Trade page follows withdrawals through the simulated provider", async () => {
-  const exchange = await PageInBrowser.start("apps/trading/dist/main.js", ["--nodes", "1"]);
+  const exchange = await PageInBrowser.start("apps/trading/dist/main.js");
   onTestFinished(async () => {
     await exchange.close();
     await stopProcesses();
