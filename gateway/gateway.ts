@@ -57,6 +57,7 @@ export interface GatewayOptions {
   /** Guard that several gateways behind one port share; by default the gateway has one of its own. */
   readonly guard?: PortGuard;
   readonly logger?: FastifyBaseLogger;
+  /** Version that the OpenAPI document names. */
   readonly version?: string;
   /** Makes other forms of the contracts' fields, easier to read and write; `undefined` if no field has one. */
   readonly forms?: (cluster: GatewayCluster) => FieldForms | undefined;
@@ -128,7 +129,7 @@ const DEFAULTS = {
   forward: false,
   corsOrigins: [],
   trustProxy: [],
-  version: "0.1.0",
+  version: "unknown",
   plugins: [],
   now: Date.now,
   monotonicNow: () => performance.now(),

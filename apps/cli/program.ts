@@ -2,6 +2,7 @@ import { Command } from "commander";
 import { loadApplication, usualApplication } from "@lockstep/host/node/application-folder";
 import { ownerOf } from "@lockstep/host/node/files/data-owner";
 import { refuseMissingValues } from "@lockstep/host/node/options/missing-values";
+import { RELEASE } from "@lockstep/host/node/release";
 import { addCommands, addProjectCommands, PROJECT_COMMANDS } from "./command-modules.ts";
 import { addNameOptions, namesGiven } from "./input/name-options.ts";
 import { NamedCluster } from "./connection/named-cluster.ts";
@@ -13,12 +14,15 @@ import { EarlyExit, terminal } from "./output/terminal.ts";
 export async function makeProgram(args: readonly string[]): Promise<Command> {
   refusePastedWords(args);
   const called = readAhead(args);
-  const isForProject = PROJECT_COMMANDS.includes(called.command ?? "");
+  const isForProject = [...PROJECT_COMMANDS, "--version", "-V"].includes(called.command ?? "");
   const application = isForProject ? undefined : await loadApplication(applicationOf(called));
   const program = addNameOptions(new Command("lockstep"), application)
     .description("Run a Lockstep cluster, send it requests, and read its log.")
     .configureHelp({ showGlobalOptions: true })
     .showHelpAfterError();
+  // After a command, `--version` may name a field of a request.
+  if (/^(-|help$)/.test(called.command ?? "help"))
+    program.version(RELEASE, "-V, --version", "print Lockstep's version");
   if (application === undefined) {
     await addProjectCommands(program);
   } else {

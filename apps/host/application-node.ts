@@ -59,6 +59,7 @@ import { watchFilledFields } from "./node/versions/filled-watch.ts";
 import { checkLostData } from "./node/versions/lost-data.ts";
 import { serviceVersionsOf } from "./node/versions/service-versions.ts";
 import { answerWhileStarting, LONG_BALANCED_START_MS } from "./node/start-page.ts";
+import { RELEASE } from "./node/release.ts";
 
 const HISTORY_START_MS_MAX = 30_000;
 const THREADS_STOP_MS_MAX = 2_000;
@@ -305,6 +306,7 @@ function gatewayOptionsOf(started: Started): GatewayOptions {
   const { application, options, logger, features, node, gateways, history, port } = started;
   const forClients = clientOptionsOf(started);
   return {
+    version: RELEASE,
     ...forClients,
     protocols: history === undefined ? application.protocols : allProtocolsOf(application),
     port,

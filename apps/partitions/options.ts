@@ -5,6 +5,7 @@ import { DEFAULT_PORTS, type FirstPorts } from "@lockstep/host/node/options/memb
 import { refuseMissingValues } from "@lockstep/host/node/options/missing-values";
 import { parseOrigins } from "@lockstep/host/node/options/origins";
 import { Command, InvalidArgumentError, Option } from "commander";
+import { RELEASE } from "@lockstep/host/node/release";
 
 /** Options for all partitions on this machine, or for a gateway to partitions that run elsewhere. */
 export interface PartitionsOptions {
@@ -39,6 +40,7 @@ export function parsePartitionsOptions(argv: readonly string[]): PartitionsOptio
     .description(
       "Starts the exchange and ticket office with several logs and one gateway in front of them. All other options are passed on to the nodes.",
     )
+    .version(RELEASE, "--version", "print Lockstep's version")
     .requiredOption(
       "--partitions <count>",
       `number of partitions, 1 to ${PARTITIONS_MAX}; each has its own log and a share of the markets and shows`,

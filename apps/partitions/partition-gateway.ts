@@ -20,6 +20,7 @@ import type { NodeOptions } from "@lockstep/host/node/options/options";
 import { manualPlugin } from "@lockstep/web/manual-plugin";
 import { UNLISTED_ROUTE } from "@lockstep/web/unlisted-route";
 import type { ClusterPort } from "@lockstep/domain/contract/cluster-port";
+import { RELEASE } from "@lockstep/host/node/release";
 
 export interface PartitionGatewayOptions {
   readonly links: readonly LinkOption[];
@@ -53,6 +54,7 @@ export async function startPartitionGateway(options: PartitionGatewayOptions): P
   const port = new PartitionedPort(clients, protocols, withExtensionRules(exchangeRules(register), whole));
   await register.found();
   const gateway = await createGateway({
+    version: RELEASE,
     protocols,
     port,
     keySource: accessKeySource,

@@ -100,6 +100,8 @@ export interface NodeStatus extends ClusterStatus {
   readonly contracts: readonly ContractFingerprint[];
   /** Settings that should be equal on all members; absent in earlier builds, like `build`. */
   readonly settings?: readonly SharedSetting[];
+  /** Lockstep's version number; absent before 0.6.0. */
+  readonly release?: string | undefined;
   /** Commit of the node's build, and the fingerprint of its compiled services. */
   readonly build?: { readonly commit: string; readonly code: string | undefined } | undefined;
   readonly sessions: number;

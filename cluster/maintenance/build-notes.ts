@@ -5,6 +5,8 @@ import type { ContractFingerprint } from "../node/ports.ts";
 
 /** Identity of a build, to see whether another one would behave alike. */
 export interface Build {
+  /** Lockstep's version number; absent before 0.6.0. */
+  readonly release?: string;
   /** Name given by its makers, such as a commit; "unknown" without one. */
   readonly commit: string;
   /** Identifies its compiled services; `undefined` in notes of earlier builds. */

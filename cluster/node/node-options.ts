@@ -60,7 +60,7 @@ export interface NodeOptions {
   settings?: readonly SharedSetting[] | undefined;
   confirmedSettings?: ConfirmedSettings | undefined;
   /** Name of the build, for operators. */
-  build?: Pick<Build, "commit" | "code"> | undefined;
+  build?: Pick<Build, "release" | "commit" | "code"> | undefined;
   /** Default: personal fields stay plain text. */
   personal?: PersonalOptions | undefined;
   gatekeeper: Gatekeeper;

@@ -120,6 +120,7 @@ export function statusText(application: Application, nodes: readonly NodeReport[
     textTable(head, rows),
     ...lines,
     ...backupLines(up),
+    ...releaseLines(up),
     ...buildLines(up),
     ...optionWarnings(up),
     ...secretWarnings(nodes),
@@ -274,7 +275,14 @@ function versionsText({ version, services = [] }: Pick<NodeStatus, "version" | "
   return services.map(({ name, active }) => `${name} version ${active}`).join(", ");
 }
 
-type Node = Pick<NodeStatus, "nodeId" | "build" | "settings">;
+type Node = Pick<NodeStatus, "nodeId" | "release" | "build" | "settings">;
+
+/** Names the release of the nodes, or during an upgrade that of each. */
+function releaseLines(nodes: readonly Node[]): string[] {
+  const groups = groupsOf(nodes, ({ release }) => release ?? "before 0.6.0");
+  const list = groups.map(([release, names]) => (groups.length > 1 ? `${release} on ${names}` : release));
+  return list.length === 0 ? [] : [`release ${list.join("; ")}`];
+}
 
 /** Names the build of the nodes, or warns that they run several. */
 function buildLines(nodes: readonly Node[]): string[] {

@@ -88,6 +88,18 @@ test("status names quarantined nodes with their position, and repaired nodes", (
   expect(lines).toContain("node 3 was repaired at startup: 7 batches came from other nodes");
 });
 
+test("status names the release, and during an upgrade that of each node", () => {
+  const textOf = (...releases: (string | undefined)[]): string =>
+    statusText(
+      application,
+      releases.map((release, at) => ({ ...report(at + 1, contracts), release })),
+    );
+  expect(textOf("0.6.0", "0.6.0")).toMatch(/^release 0\.6\.0$/m);
+  expect(textOf("0.6.0", undefined, undefined)).toContain(
+    "release 0.6.0 on node 1; before 0.6.0 on node 2, 3",
+  );
+});
+
 test("status names the build, and warns of another commit, other compiled services, or an earlier release", () => {
   const textOf = (...builds: (readonly [commit: string, code: string] | undefined)[]): string =>
     statusText(

@@ -4,12 +4,14 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Build } from "@lockstep/cluster/maintenance/build-notes";
 import { type Application, fingerprintsOf, versionOf } from "../application.ts";
+import { RELEASE } from "./release.ts";
 
 const GIT_MS_MAX = 5_000;
 
 /** Identifies the running build. */
 export function buildOf(application: Application): Build {
   return {
+    release: RELEASE,
     commit: commitOfBuild(),
     version: versionOf(application),
     node: process.version,

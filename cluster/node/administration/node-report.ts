@@ -104,6 +104,7 @@ export class NodeReport {
       services,
       contracts: options.contracts ?? [],
       settings: options.settings ?? [],
+      release: options.build?.release,
       build: options.build && { commit: options.build.commit, code: options.build.code },
       sessions: machine.sessions.count,
       links: links?.figures ?? [],

@@ -13,6 +13,7 @@ import type { FromGateway, GatewaySettings, GuardAnswers, ToGateways } from "./m
 import { NodePort } from "./node-port.ts";
 import { passToNode } from "./passed-requests.ts";
 import { SharedGuard } from "./shared-guard.ts";
+import { RELEASE } from "../release.ts";
 
 /**
  * Program of a gateway process. It answers the requests of the contracts and the WebSockets at `/v1/ws`, and passes all
@@ -38,6 +39,7 @@ async function open(settings: GatewaySettings): Promise<void> {
   const { hasHistory, developmentKeys, production, forward = false, corsOrigins, trustProxy = [] } = settings;
   logFile = settings.logFile === undefined ? undefined : openLogFile(settings.logFile);
   gateway = await createGateway({
+    version: RELEASE,
     protocols: hasHistory ? allProtocolsOf(application) : application.protocols,
     port: port!,
     keySource: hasKeys(application)

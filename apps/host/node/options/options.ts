@@ -13,6 +13,7 @@ import { DEFAULT_PORTS, hostAndPort, localMembers } from "./members.ts";
 import { refuseMissingValues } from "./missing-values.ts";
 import { commanderOption, memberOf, type NodeOption } from "./node-option.ts";
 import { LOCAL_HOST, optionTableOf } from "./option-table.ts";
+import { RELEASE } from "../release.ts";
 
 /** Options of a node's start. A feature adds the members of its own options by declaration merging. */
 export interface NodeOptions extends BuiltInOptions, GatewaysOption, DrainOption {
@@ -113,6 +114,9 @@ export function parseOptions(application: Application, argv: readonly string[]):
     .showHelpAfterError("--help lists all options"); // The whole help would push the error message off the screen.
   const table = optionTableOf(application);
   for (const row of table) program.addOption(commanderOption(row));
+  // An application may have an option of that name.
+  if (!program.options.some(({ long }) => long === "--version"))
+    program.version(RELEASE, "--version", "print Lockstep's version");
   refuseMissingValues(program);
   const nodeArguments = wordsForNodes(program, table);
   program.parse(argv);
