@@ -5,7 +5,7 @@ import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { planAliases } from "@lockstep/host/tools/packaging/aliases";
 import { movedModules } from "@lockstep/host/tools/packaging/moved-modules";
-import { releasedSurface } from "@lockstep/host/tools/packaging/releases";
+import { oldPaths } from "@lockstep/host/tools/packaging/releases";
 import { readSurface } from "@lockstep/host/tools/packaging/surface";
 import { WorkFolder } from "../../host/test/work-folder.ts";
 
@@ -34,7 +34,7 @@ beforeAll(async () => {
 });
 
 test("every export of every release that is not listed as gone can be imported, and has a type", async () => {
-  const released = releasedSurface();
+  const released = oldPaths();
   const { aliases, gone } = planAliases(released, readSurface(repositoryRoot), movedModules);
   const kept = [...released].flatMap(([module, exports]) => {
     const names = [...exports].filter(([name]) => !gone.includes(`${module}#${name}`));

@@ -1,16 +1,17 @@
-import { existsSync, readFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { workspaceAliases } from "@lockstep/host/tools/packaging/alias-sources";
+import { forwardingTable } from "@lockstep/host/tools/packaging/alias-sources";
 import { planAliases, unexportedPlaces } from "@lockstep/host/tools/packaging/aliases";
 import { movedModules } from "@lockstep/host/tools/packaging/moved-modules";
-import { partsOf } from "@lockstep/host/tools/packaging/parts";
-import { releasedSurface } from "@lockstep/host/tools/packaging/releases";
-import { readSurface, sourcesOf } from "@lockstep/host/tools/packaging/surface";
+import { oldPaths, releasedEntryPoints } from "@lockstep/host/tools/packaging/releases";
+import { readSurface, sourcesOf, writeSurface } from "@lockstep/host/tools/packaging/surface";
 
 describe("this build", () => {
-  const { aliases, problems } = planAliases(releasedSurface(), readSurface(repositoryRoot), movedModules);
+  const [released, present] = [oldPaths(), readSurface(repositoryRoot)];
+  const { aliases, problems } = planAliases(released, present, movedModules);
 
   test("has every module and export of every release, or a row for it in packaging/moved-modules.ts", () => {
     expect(problems).toEqual([]);
@@ -27,17 +28,19 @@ describe("this build", () => {
     expect(missing).toEqual([]);
   });
 
-  const workspaces = partsOf(repositoryRoot).filter(({ folder }) => existsSync(join(folder, "package.json")));
-  test.each(workspaces)(
-    "lets a clone import the former modules of $name; npm run generate writes that",
-    async ({ name, folder }) => {
-      const path = join(folder, "package.json");
-      const manifest = JSON.parse(readFileSync(path, "utf8")) as { exports?: Record<string, unknown> };
-      const own = Object.entries(manifest.exports ?? {}).filter(([key]) => /^\.$|\*|^\.\/client$/.test(key));
-      if (own.some(([key]) => key === "./*")) {
-        manifest.exports = { ...Object.fromEntries(own), ...workspaceAliases(name, aliases) };
-      }
-      await expect(`${JSON.stringify(manifest, undefined, 2)}\n`).toMatchFileSnapshot(path);
-    },
-  );
+  test("has every export that a release's entry points had", () => {
+    expect(planAliases(releasedEntryPoints(), present, {}).problems).toEqual([]);
+  });
+
+  test("has not changed the list of old paths and their names: a new name goes into an entry point", () => {
+    expect(createHash("sha256").update(writeSurface(released)).digest("hex")).toBe(
+      "99aad7f9c9b417aec0e8b53561dbf6e6ae70985d94d3b6e9b83148f9e1b7b311",
+    );
+  });
+
+  test("tells a clone where the old paths lead; npm run generate writes that", async () => {
+    await expect(forwardingTable(aliases, released, present)).toMatchFileSnapshot(
+      join(repositoryRoot, "apps/host/tools/packaging/generated/forwarded-paths.txt"),
+    );
+  });
 });

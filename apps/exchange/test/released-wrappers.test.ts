@@ -10,7 +10,7 @@ import { repositoryRoot } from "@lockstep/host/node/application-folder";
 import { planAliases, REFERENCE } from "@lockstep/host/tools/packaging/aliases";
 import type { Definition } from "@lockstep/host/tools/packaging/move-table";
 import { movedModules } from "@lockstep/host/tools/packaging/moved-modules";
-import { releasedSurface } from "@lockstep/host/tools/packaging/releases";
+import { oldPaths } from "@lockstep/host/tools/packaging/releases";
 import { readSurface, sourcesOf } from "@lockstep/host/tools/packaging/surface";
 import { theatre } from "@lockstep/theatre/feature";
 import { expect, test } from "vitest";
@@ -20,7 +20,7 @@ import { readRecorded } from "./recorded/recorded-log.ts";
 
 type Wrappers = Record<string, (...terms: unknown[]) => unknown>;
 
-const { aliases } = planAliases(releasedSurface(), readSurface(repositoryRoot), movedModules);
+const { aliases } = planAliases(oldPaths(), readSurface(repositoryRoot), movedModules);
 const sources = sourcesOf(repositoryRoot);
 
 /** Evaluates the functions that the package defines for released modules. */

@@ -9,10 +9,17 @@ describe("the table of moves", () => {
   /** Returns the code of each alias, and the problems. A line of a surface is a module with its exports. */
   function plan(released: string, present: string, moves: Moves): Record<string, unknown> {
     const surface = parseSurfaces([present]);
-    const { aliases, problems } = planAliases(parseSurfaces([released]), surface, moves);
+    const old = parseSurfaces([released]);
+    const { aliases, problems } = planAliases(old, surface, moves);
     const codes = aliases.map((alias) => {
-      const { code } = aliasSources(alias, [], alias.module, surface);
-      return [alias.module, code.split("\n").slice(0, -2)];
+      const { code } = aliasSources(alias, [...old.get(alias.module)!.keys()], alias.module, surface);
+      return [
+        alias.module,
+        code
+          .split("\n")
+          .slice(0, -2)
+          .filter((line) => !line.startsWith('import "')),
+      ];
     });
     return { ...Object.fromEntries(codes), problems };
   }
@@ -33,17 +40,23 @@ describe("the table of moves", () => {
     const moves = { "a/{one, two}": "a/inner/*", "a/inner/*": "b/*" };
     expect(plan("a/one x\na/two y\na/inner/deep/three z", "b/one x\nb/two y\nb/deep/three z", moves)).toEqual(
       {
-        "a/one": ['export * from "../b/one.js";'],
-        "a/two": ['export * from "../b/two.js";'],
-        "a/inner/deep/three": ['export * from "../../../b/deep/three.js";'],
+        "a/one": ['export { x as x } from "../b/one.js";'],
+        "a/two": ['export { y as y } from "../b/two.js";'],
+        "a/inner/deep/three": ['export { z as z } from "../../../b/deep/three.js";'],
         problems: [],
       },
     );
   });
 
+  test("gives an old path none of the names that its module has gained", () => {
+    expect(plan("a/one x", "a/two x added", { "a/one": "a/two" })["a/one"]).toEqual([
+      'export { x as x } from "./two.js";',
+    ]);
+  });
+
   test("finds each export of a split module in its part", () => {
     expect(plan("a/one x y", "a/left x\na/right y", { "a/one": ["a/left", "a/right"] })).toEqual({
-      "a/one": ['export * from "./left.js";', 'export { y as y } from "./right.js";'],
+      "a/one": ['export { x as x } from "./left.js";', 'export { y as y } from "./right.js";'],
       problems: [],
     });
   });
@@ -53,7 +66,6 @@ describe("the table of moves", () => {
     expect(plan("a/one x y", "b/one renamed", moves)).toEqual({
       "a/one": [
         'import { renamed as $0 } from "../b/one.js";',
-        'export * from "../b/one.js";',
         'export { renamed as x } from "../b/one.js";',
         "export const y = $0 + 1;",
       ],

@@ -1,11 +1,11 @@
 import { type Alias, REFERENCE } from "./aliases.ts";
 import { isPlace } from "./move-table.ts";
-import { relativeImport, type Surface } from "./surface.ts";
+import { relativeImport, type Surface, writeSurface } from "./surface.ts";
 
 const DEPRECATED = "/** @deprecated Import from an entry point: see docs/building/packages.md. */";
 
 /**
- * Writes an alias as a module of the package. Its types mark every released name as deprecated, which editors show.
+ * Writes an alias as a module of the package. It has the released names and no others; its types mark them as deprecated.
  * @param file path of the alias among the modules, without its extension
  */
 export function aliasSources(
@@ -16,7 +16,8 @@ export function aliasSources(
 ): { readonly code: string; readonly types: string } {
   const from = (target: string): string => `from "${relativeImport(file, target)}";`;
   const locals = [...used.keys()];
-  const code = successors.slice(0, 1).map((successor) => `export * ${from(successor)}`);
+  // Some modules are imported for their effects alone: they start a program, or augment a type.
+  const code = successors.slice(0, 1).map((successor) => `import "${relativeImport(file, successor)}";`);
   const types = [...code];
   const [module] = successors;
   const unchanged = releasedNames
@@ -26,9 +27,7 @@ export function aliasSources(
     if (isPlace(found)) {
       const rest = `${found.name} as ${name} } ${from(found.module)}`;
       types.push(`export {\n${DEPRECATED}\n${rest}`);
-      // `export *` covers the unchanged names, but never a default export.
-      const isCovered = !exports.has(name) && name !== "default";
-      if (!isCovered && present.get(found.module)?.get(found.name) === "value") code.push(`export { ${rest}`);
+      if (present.get(found.module)?.get(found.name) === "value") code.push(`export { ${rest}`);
       continue;
     }
     if (found.value !== undefined) {
@@ -52,16 +51,16 @@ export function aliasSources(
 }
 
 /**
- * Returns the entries of a workspace's `exports` with which a clone finds the modules that have moved inside of that
- * workspace. An entry names one file, so only the package has the rest of a split module, and renamed exports.
+ * Writes the table by which a clone finds the modules that have moved inside of their workspace. A line has the old path,
+ * the present one, and the released exports that are still there. Only the package has the rest of a split module.
  */
-export function workspaceAliases(part: string, aliases: readonly Alias[]): Record<string, object> {
-  const entries = aliases.flatMap(({ module, successors: [successor = module] }) => {
-    if (successor === module || ![module, successor].every((each) => each.startsWith(`${part}/`))) return [];
-    const path = successor.slice(part.length + 1);
-    return [
-      [`.${module.slice(part.length)}`, { source: `./${path}.ts`, default: `./dist/${path}.js` }] as const,
-    ];
+export function forwardingTable(aliases: readonly Alias[], released: Surface, present: Surface): string {
+  const rows = aliases.flatMap(({ module, successors: [successor = module] }) => {
+    const [part] = module.split("/");
+    const hasPaths = part !== "client" && part !== "partitions";
+    if (!hasPaths || successor === module || !successor.startsWith(`${part}/`)) return [];
+    const kept = [...present.get(successor)!].filter(([name]) => released.get(module)!.has(name));
+    return [[`${module} ${successor}`, new Map(kept)] as const];
   });
-  return Object.fromEntries(entries.toSorted(([one], [other]) => (one < other ? -1 : 1)));
+  return writeSurface(new Map(rows));
 }

@@ -6,7 +6,7 @@ import { type Alias, planAliases, unexportedPlaces } from "./aliases.ts";
 import { entryPointsOf } from "./entry-points.ts";
 import { movedModules } from "./moved-modules.ts";
 import { modulesOf, numbersFilesOf, type Part, partsOf, SCOPE, sourceOf } from "./parts.ts";
-import { releasedSurface } from "./releases.ts";
+import { oldPaths } from "./releases.ts";
 import { sampleSources } from "./sample-sources.ts";
 import { type Exports, importedModule, readSurface, relativeImport } from "./surface.ts";
 
@@ -22,7 +22,7 @@ const { name } = JSON.parse(readFileSync(join(repositoryRoot, "package.json"), "
 const ownImports = (text: string): string => text.replaceAll(SCOPE, `${name}/`);
 
 const present = readSurface(repositoryRoot);
-const released = releasedSurface();
+const released = oldPaths();
 // A test reports what has vanished without a row; a fork may have deleted it on purpose.
 const { aliases } = planAliases(released, present, movedModules);
 const unexported = unexportedPlaces(aliases);

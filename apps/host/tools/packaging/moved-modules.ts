@@ -39,7 +39,7 @@ const frameEncoder = (frame: string, parameters: string): Moves[string] => {
 
 /**
  * Present places of the modules and exports of releases. `npm pack` generates aliases from it, and `npm run generate`
- * the `exports` of the workspaces. Add a row with every move; a test names what is missing.
+ * `generated/forwarded-paths.txt` for clones. Add a row with every move; a test names what is missing.
  *
  *     "domain/exchange/*": "trading/*"                    a folder, with everything below it
  *     "gateway/{csv, cors}": "gateway/http/*"             some modules of a folder

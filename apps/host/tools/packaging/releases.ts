@@ -9,8 +9,13 @@ import { parseSurfaces, readSurface, type Surface, writeSurface } from "./surfac
 /** Has a file for each release, named after its commit. The files are generated, and never change. */
 const RECORDS = join(repositoryRoot, "apps/host/tools/packaging/releases");
 
-/** Returns every module and export that any release has offered. */
-export function releasedSurface(): Surface {
+/** Returns the module paths that releases offered beside the entry points, with their exports. The list is frozen. */
+export function oldPaths(): Surface {
+  return parseSurfaces([readFileSync(join(RECORDS, "../old-paths.txt"), "utf8")]);
+}
+
+/** Returns the modules behind the entry points, with every export that a release has offered. */
+export function releasedEntryPoints(): Surface {
   return parseSurfaces(readdirSync(RECORDS).map((file) => readFileSync(join(RECORDS, file), "utf8")));
 }
 
@@ -23,7 +28,6 @@ export function recordRelease(commit: string): string {
   try {
     git("archive", "--output", join(folder, "sources.tar"), commit);
     execFileSync("tar", ["-xf", "sources.tar"], { cwd: folder });
-    // Only entry points promise new names. An older path keeps those that the earlier records give it.
     const entryPoints = Object.values(entryPointTable).flat();
     const offered = [...readSurface(folder)].filter(([name]) => entryPoints.includes(name));
     writeFileSync(path, writeSurface(new Map(offered)));
