@@ -7,6 +7,7 @@ import { compiledModules } from "./apps/testing/test/compiled-modules.ts";
 import { CostReporter } from "./apps/testing/test/cost-reporter.ts";
 import { LongestFirst } from "./apps/testing/test/longest-first.ts";
 import { SkipReporter } from "./apps/testing/test/skip-reporter.ts";
+import { oldPathsPlugin } from "./apps/web/old-paths-plugin.ts";
 
 const TIERS = ["fast", "thorough", "slow", "release"] as const;
 type Tier = (typeof TIERS)[number];
@@ -19,7 +20,7 @@ export default defineConfig(({ mode }) => {
   const tiers = tiersOf(mode);
   const isSlowRun = tiers.includes("slow") || tiers.includes("release");
   return {
-    plugins: [compiledModules(import.meta.dirname)],
+    plugins: [oldPathsPlugin(), compiledModules(import.meta.dirname)],
     ssr: { resolve: { conditions: ["source"] } },
     resolve: { conditions: ["source"] },
     test: {
