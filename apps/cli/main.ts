@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+import { useCompileCache } from "@lockstep/host/node/loading/compile-cache";
 import { runCli } from "./run-cli.ts";
 
 process.stdout.on("error", ({ code, message }: NodeJS.ErrnoException) => {
@@ -7,4 +8,5 @@ process.stdout.on("error", ({ code, message }: NodeJS.ErrnoException) => {
   process.exit(1);
 });
 
+useCompileCache();
 await runCli(process.argv.slice(2), process);
