@@ -30,11 +30,15 @@ interface Trial {
 }
 
 /** Starts three nodes with their log on NATS servers, and a continuous stream of deposits. */
-async function begin(servers: NatsServers, args: readonly string[] = []): Promise<Trial> {
+async function begin(
+  servers: NatsServers,
+  { args = [], killsNodes = false }: { args?: string[]; killsNodes?: boolean } = {},
+): Promise<Trial> {
   const cluster = await ClusterProcesses.start(3, {
+    ...(!killsNodes && { inProcess: "all" }),
     args: ["--log", servers.address, "--log-level", "info", ...args],
   });
-  const ledger = await DepositLedger.open(cluster.client());
+  const ledger = await DepositLedger.open(cluster.client(), { sendEveryMs: 20 });
   ledger.startSending();
   return { servers, cluster, ledger };
 }
@@ -69,7 +73,7 @@ test.skipIf(natsMissing !== undefined)(
   "nothing is lost when the writer is killed again and again, and one node is enough",
   { timeout },
   async () => {
-    const trial = await begin(await NatsServers.start(1));
+    const trial = await begin(await NatsServers.start(1), { killsNodes: true });
     const { cluster } = trial;
     for (let kills = 0; kills < KILLS; kills++) {
       const writer = await cluster.leader();
@@ -89,7 +93,7 @@ test.skipIf(natsMissing !== undefined)(
   "a writer that was paused beyond its lease tells nothing old when it wakes, says that it is fenced, and follows",
   { timeout },
   async () => {
-    const trial = await begin(await NatsServers.start(1));
+    const trial = await begin(await NatsServers.start(1), { killsNodes: true });
     const { cluster, ledger } = trial;
     for (let pauses = 0; pauses < KILLS; pauses++) {
       const writer = await cluster.leader();
@@ -182,7 +186,7 @@ test.skipIf(natsMissing !== undefined)(
   "a node that is added when the log's beginning is gone starts from a snapshot, and votes",
   { timeout },
   async () => {
-    const trial = await begin(await NatsServers.start(1), ["--snapshot-commands", "500"]);
+    const trial = await begin(await NatsServers.start(1), { args: ["--snapshot-commands", "100"] });
     const { cluster, ledger } = trial;
     const copies = (): number =>
       cluster.nodeIds
@@ -231,9 +235,9 @@ test.skipIf(natsMissing !== undefined)(
 test.skipIf(natsMissing !== undefined)(
   "a node whose disk is lost starts from the snapshot beside the log",
   async () => {
-    const trial = await begin(await NatsServers.start(1), ["--snapshot-commands", "500"]);
+    const trial = await begin(await NatsServers.start(1), { args: ["--snapshot-commands", "100"] });
     const { cluster, ledger } = trial;
-    await until(() => ledger.acknowledged > 1_500, "some snapshots");
+    await until(() => ledger.acknowledged > 300, "some snapshots");
     const writer = await cluster.leader();
     await until(
       () => /copied the snapshot to the log's servers/.test(cluster.outputOf(writer)),
@@ -253,7 +257,7 @@ test.skipIf(natsMissing !== undefined)(
   "a log goes to NATS servers and back, with the same state",
   async () => {
     const servers = await NatsServers.start(1);
-    const cluster = await ClusterProcesses.start(3);
+    const cluster = await ClusterProcesses.start(3, { inProcess: "all" });
     const ledger = await DepositLedger.open(cluster.client());
     for (let nth = 0; nth < 100; nth++) ledger.send();
     await ledger.settled();
@@ -282,7 +286,7 @@ test.skipIf(natsMissing !== undefined)(
     const rows = await rowsOf(cluster.data);
     expect(rows[0]).toMatch(/rows [1-9]/);
     expect(await rowsOf(into)).toEqual(rows);
-    const again = new ClusterProcesses(cluster.network, cluster.members, { data: into });
+    const again = new ClusterProcesses(cluster.network, cluster.members, { data: into, inProcess: "all" });
     await again.startNodes(...again.members);
     expect((await again.equalDigests()).length).toBe(3);
   },
