@@ -21,8 +21,9 @@ export async function makeProgram(args: readonly string[]): Promise<Command> {
     .configureHelp({ showGlobalOptions: true })
     .showHelpAfterError();
   // After a command, `--version` may name a field of a request.
-  if (/^(-|help$)/.test(called.command ?? "help"))
+  if (/^(-|help$)/.test(called.command ?? "help")) {
     program.version(RELEASE, "-V, --version", "print Lockstep's version");
+  }
   if (application === undefined) {
     await addProjectCommands(program);
   } else {

@@ -115,8 +115,9 @@ export function parseOptions(application: Application, argv: readonly string[]):
   const table = optionTableOf(application);
   for (const row of table) program.addOption(commanderOption(row));
   // An application may have an option of that name.
-  if (!program.options.some(({ long }) => long === "--version"))
+  if (!program.options.some(({ long }) => long === "--version")) {
     program.version(RELEASE, "--version", "print Lockstep's version");
+  }
   refuseMissingValues(program);
   const nodeArguments = wordsForNodes(program, table);
   program.parse(argv);
