@@ -44,13 +44,13 @@ const TIME_UNIT_HEADER = "x-mbx-time-unit";
 /** Hides a route from `/docs`, which lists only the exchange's own API. */
 const UNLISTED: object = { hide: true };
 
-interface RestOptions {
+export interface RestOptions {
   readonly exchange: Exchange;
   readonly endpoints: readonly Endpoint[];
 }
 
 /** Serves endpoints by HTTP, with errors as `{"code": -1121, "msg": "Invalid symbol."}`. It never redirects. */
-const restRoutes: FastifyPluginAsync<RestOptions> = async (app, { exchange, endpoints }) => {
+export const restRoutes: FastifyPluginAsync<RestOptions> = async (app, { exchange, endpoints }) => {
   acceptForms(app);
   app.decorateRequest("signedForm", undefined);
   app.addHook("preValidation", (request, _reply, done) => {

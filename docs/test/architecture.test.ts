@@ -38,13 +38,14 @@ describe("layers", () => {
   });
 
   test.each([
-    ["a node loads no development tool", /^apps\/host\/(?!tools\/|test\/)/, "apps/host/tools/"],
+    ["a node loads no development tool", /^apps\/host\/(?!tools\/|test\/|.*\.mjs$)/, "apps/host/tools/"],
     [
       "the host's core knows no feature",
       /^apps\/host\/(node\/|application-node|run-application)/,
       "apps/host/features/",
     ],
     ["the history knows no feature", /^apps\/host\/history\//, "apps/host/features/"],
+    ["only old import paths lead to deprecated code", /^(?!apps\/deprecated\/)/, "apps/deprecated"],
     ["wire formats know no service", /^domain\/contract\/wire\//, "domain/contract/services/"],
   ])("%s", (_, importers, folder) => {
     const own = dependencies.filter(({ from }) => importers.test(from));

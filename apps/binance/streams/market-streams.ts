@@ -116,7 +116,7 @@ function starterOf(kind: string): Start | undefined {
 const SECOND_MS = 1_000;
 
 /** `btcusd@depth20@100ms`: the present best levels. */
-function partialDepthStream(
+export function partialDepthStream(
   { exchange, market, send }: StreamOptions,
   levels: number,
   intervalMs: number,
@@ -126,7 +126,7 @@ function partialDepthStream(
 }
 
 /** `btcusd@avgPrice` */
-function averagePriceStream({ exchange, symbol, market, send }: StreamOptions): StreamSource {
+export function averagePriceStream({ exchange, symbol, market, send }: StreamOptions): StreamSource {
   const read = async (): Promise<object> => {
     const { mins, price, closeTime } = await readAverage(exchange, market);
     return { e: "avgPrice", s: symbol, i: `${mins}m`, w: price, T: closeTime };
@@ -138,7 +138,10 @@ function averagePriceStream({ exchange, symbol, market, send }: StreamOptions): 
  * `btcusd@depth@100ms`: the changes of the book since the last message. `U` and `u` are the first and last change in
  * it, so that a client that started with `GET depth` detects missing changes.
  */
-function depthStream({ exchange, symbol, market, send }: StreamOptions, intervalMs: number): StreamSource {
+export function depthStream(
+  { exchange, symbol, market, send }: StreamOptions,
+  intervalMs: number,
+): StreamSource {
   /** Changed quantities by price; a later one replaces an earlier one. */
   const changes = { buy: new Map<number, number>(), sell: new Map<number, number>() };
   let [U, u] = [0, 0];

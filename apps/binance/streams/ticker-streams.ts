@@ -12,10 +12,10 @@ const WINDOWS_MS: Readonly<Record<string, number>> = { "1h": HOUR_MS, "4h": 4 * 
 export type ReadTicker = (exchange: Exchange, symbol: string, market: Market) => Promise<object>;
 
 export const readTicker: ReadTicker = async (exchange, symbol, market) =>
-  tickerBody(symbol, await readDayTicker(exchange, market));
+  tickerMessage(symbol, await readDayTicker(exchange, market));
 
 export const readMiniTicker: ReadTicker = async (exchange, symbol, market) =>
-  miniTickerBody("24hrMiniTicker", symbol, await readDayTicker(exchange, market));
+  miniTickerMessage("24hrMiniTicker", symbol, await readDayTicker(exchange, market));
 
 /** @returns undefined for an unknown window */
 export function windowTickerReader(window: string): ReadTicker | undefined {
@@ -83,7 +83,7 @@ export class AllTickersStream implements StreamSource {
   }
 }
 
-function miniTickerBody(e: string, symbol: string, { mini }: TickerFigures): object {
+export function miniTickerMessage(e: string, symbol: string, { mini }: TickerFigures): object {
   return {
     e,
     s: symbol,
@@ -96,7 +96,7 @@ function miniTickerBody(e: string, symbol: string, { mini }: TickerFigures): obj
   };
 }
 
-function tickerBody(symbol: string, day: DayTicker): object {
+export function tickerMessage(symbol: string, day: DayTicker): object {
   const { now } = day;
   return {
     ...changeBody("24hrTicker", symbol, day),
@@ -112,7 +112,7 @@ function tickerBody(symbol: string, day: DayTicker): object {
 function changeBody(e: string, symbol: string, figures: TickerFigures): object {
   const { mini, change } = figures;
   return {
-    ...miniTickerBody(e, symbol, figures),
+    ...miniTickerMessage(e, symbol, figures),
     p: change.priceChange,
     P: change.priceChangePercent,
     w: change.weightedAvgPrice,

@@ -96,7 +96,7 @@ async function probe(origin: string, signal: AbortSignal): Promise<FoundGateway>
  * Extracts the reason from the cause, because `fetch` only says that it failed. The address is omitted: the message has
  * it already.
  */
-function reasonOf(error: unknown): string {
+export function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   if (error instanceof SyntaxError) return "it is not a Lockstep gateway";
   const { message } = error.cause instanceof Error ? error.cause : error;

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { repositoryRoot } from "../node/application-folder.ts";
 import { repositoryFiles } from "../tools/fork/repository-files.ts";
 import { entryPointTable } from "../tools/packaging/entry-points.ts";
-import { librariesOf, numbersFilesOf, partsOf } from "../tools/packaging/parts.ts";
+import { librariesOf, dataFilesOf, partsOf } from "../tools/packaging/parts.ts";
 import { sampleSources } from "../tools/packaging/sample-sources.ts";
 
 const read = (path: string): string => readFileSync(join(repositoryRoot, path), "utf8");
@@ -25,7 +25,7 @@ test("the framework needs no payment, PDF or wallet library", () => {
 
 test("the package has the numbers files of its services, and none of a test", () => {
   const host = partsOf(repositoryRoot).find(({ name }) => name === "host")!;
-  expect(numbersFilesOf(host)).toEqual(["features/webhooks/webhooks.numbers.json"]);
+  expect(dataFilesOf(host)).toEqual(["features/webhooks/webhooks.numbers.json"]);
 });
 
 test("the manual lists the entry points", () => {

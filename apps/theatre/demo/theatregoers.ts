@@ -38,7 +38,7 @@ async function isDemo(client: LockstepClient): Promise<boolean> {
 }
 
 /** Sells a part of a new show's seats. */
-async function openSale(theatregoers: readonly Theatregoer[]): Promise<void> {
+export async function openSale(theatregoers: readonly Theatregoer[]): Promise<void> {
   const buyers = theatregoers.map(async (theatregoer) => {
     for (let party = 0; party < PARTIES / theatregoers.length; party++) {
       await unlessRefused(() => theatregoer.buyAtOnce());

@@ -55,7 +55,11 @@ const TRADES = 400;
 const TRADES_AT_ONCE = 20;
 
 /** Makes the first trades of a new market quickly, so that its chart is not empty. */
-async function openMarket(marketId: number, maker: MarketMaker, traders: readonly Trader[]): Promise<void> {
+export async function openMarket(
+  marketId: number,
+  maker: MarketMaker,
+  traders: readonly Trader[],
+): Promise<void> {
   for (let traded = 0; traded < TRADES; traded += TRADES_AT_ONCE) {
     const trades = Array.from({ length: TRADES_AT_ONCE }, (_, at) => {
       const quote = maker.wander();

@@ -1,4 +1,4 @@
-import { type Definition, isGone, isPlace, MoveTable, type Moves, type Place } from "./move-table.ts";
+import { type Definition, isPlace, MoveTable, type Moves, type Place } from "./move-table.ts";
 import type { Surface } from "./surface.ts";
 
 /** A released module that is no longer there, or that lacks some of its released exports. */
@@ -14,8 +14,6 @@ export interface Alias {
 
 export interface AliasPlan {
   readonly aliases: readonly Alias[];
-  /** Released modules and exports that the table lists as gone. */
-  readonly gone: readonly string[];
   /** Released modules and exports that have vanished without a row, and rows that nothing needs. */
   readonly problems: readonly string[];
 }
@@ -26,19 +24,14 @@ export const REFERENCE: RegExp = /<<([\w/-]+)#(!?)(\w+)>>/g;
 /** Works out the aliases with which the present modules offer everything that releases did. */
 export function planAliases(released: Surface, present: Surface, moves: Moves): AliasPlan {
   const table = new MoveTable(moves, present);
-  const [aliases, gone, problems] = [[] as Alias[], [] as string[], [] as string[]];
+  const [aliases, problems] = [[] as Alias[], [] as string[]];
   for (const [module, siblings] of released) {
     const successors = table.modulesOf(module);
-    if (!Array.isArray(successors)) {
-      gone.push(module);
-      continue;
-    }
     const exports = new Map<string, Place | Definition>();
     const lost: string[] = [];
     for (const [name, kind] of siblings) {
       const found = table.find({ module, name, kind, siblings });
       if (found === undefined) lost.push(name);
-      else if (isGone(found)) gone.push(`${module}#${name}`);
       else if (
         !isPlace(found) ||
         found.module !== successors[0] ||
@@ -59,7 +52,6 @@ export function planAliases(released: Surface, present: Surface, moves: Moves): 
   }
   return {
     aliases,
-    gone,
     problems: [...problems, ...table.unusedRows().map((key) => `nothing needs the row ${key}`)],
   };
 }

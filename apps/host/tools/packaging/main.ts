@@ -5,7 +5,7 @@ import { aliasSources } from "./alias-sources.ts";
 import { type Alias, planAliases, unexportedPlaces } from "./aliases.ts";
 import { entryPointsOf } from "./entry-points.ts";
 import { movedModules } from "./moved-modules.ts";
-import { modulesOf, numbersFilesOf, type Part, partsOf, SCOPE, sourceOf } from "./parts.ts";
+import { modulesOf, dataFilesOf, type Part, partsOf, SCOPE, sourceOf } from "./parts.ts";
 import { oldPaths } from "./releases.ts";
 import { sampleSources } from "./sample-sources.ts";
 import { type Exports, importedModule, readSurface, relativeImport } from "./surface.ts";
@@ -37,9 +37,9 @@ cpSync(join(repositoryRoot, "apps/web/dist/page"), join(output, "web/page"), { r
 copySamples(join(output, "samples"));
 copyExamples(join(repositoryRoot, "apps/examples"), join(output, "examples"));
 
-/** Copies the compiled output of existing sources, and their numbers files; output of deleted sources is left out. */
+/** Copies the compiled output of existing sources, and their data files; output of deleted sources is left out. */
 function copyCompiled(part: Part): void {
-  for (const path of numbersFilesOf(part)) cpSync(join(part.folder, path), join(output, part.name, path));
+  for (const path of dataFilesOf(part)) cpSync(join(part.folder, path), join(output, part.name, path));
   for (const path of modulesOf(part)) {
     const module = `${part.name}/${path}`;
     const [compiled, to] = [join(part.folder, "dist", path), join(output, module)];
@@ -74,7 +74,7 @@ function writeReexport(name: string, module: string): void {
   for (const extension of [".js", ".d.ts"]) write(join(output, file + extension), text);
 }
 
-/** Writes the deprecated alias of a released module, unless it is gone or a fork has deleted it. */
+/** Writes the deprecated alias of a released module, unless a fork has deleted it. */
 function writeReleased(module: string, exports: Exports): void {
   const alias = aliases.find((each) => each.module === module) ?? unmoved(module);
   if (alias === undefined) return;

@@ -1,12 +1,7 @@
 import type { ExportKind, Exports, Surface } from "./surface.ts";
 
 /** Rows of former names; `moved-modules.ts` explains them. */
-export type Moves = Readonly<Record<string, string | readonly string[] | Derivation | Gone>>;
-
-/** Marks what no longer exists in any form. */
-export interface Gone {
-  readonly reason: string;
-}
+export type Moves = Readonly<Record<string, string | readonly string[] | Derivation>>;
 
 /** Defines a former export by present ones. @returns undefined for a name that it does not know */
 export type Derivation = (former: FormerExport) => Definition | undefined;
@@ -33,10 +28,9 @@ export interface Place {
   readonly name: string;
 }
 
-export type Whereabouts = Place | Definition | Gone;
+export type Whereabouts = Place | Definition;
 
 export const isPlace = (found: Whereabouts): found is Place => "module" in found;
-export const isGone = (found: Whereabouts): found is Gone => "reason" in found;
 
 interface Row {
   /** One expansion of the table's key. */
@@ -63,13 +57,13 @@ export class MoveTable {
   }
 
   /** Lists the present modules that a former one has become; itself if it still exists. */
-  modulesOf(module: string, seen: readonly string[] = []): string[] | Gone {
+  modulesOf(module: string, seen: readonly string[] = []): string[] {
     if (this.#present.has(module)) return [module];
     if (seen.includes(module)) return [];
     for (const [row, target] of this.#matches(module, undefined)) {
       if (typeof target === "function") continue;
-      const found = Array.isArray(target) ? this.#modulesOfAll(target, [...seen, module]) : target;
-      if (Array.isArray(found) && found.length === 0) continue;
+      const found = target.flatMap((each) => this.modulesOf(each, [...seen, module]));
+      if (found.length === 0) continue;
       this.#used.add(row);
       return found;
     }
@@ -90,12 +84,7 @@ export class MoveTable {
           `${module}#${name}`,
         ]);
       };
-      const found =
-        typeof target === "function"
-          ? target(former)
-          : Array.isArray(target)
-            ? target.map(follow).find(Boolean)
-            : target;
+      const found = typeof target === "function" ? target(former) : target.map(follow).find(Boolean);
       if (found === undefined) continue;
       this.#used.add(row);
       return found;
@@ -108,25 +97,15 @@ export class MoveTable {
     return this.#rows.filter((row) => !this.#used.has(row)).map(({ key }) => key);
   }
 
-  #modulesOfAll(modules: readonly string[], seen: readonly string[]): string[] | Gone {
-    const found = modules.map((module) => this.modulesOf(module, seen));
-    const present = found.flatMap((each) => (Array.isArray(each) ? each : []));
-    return present.length > 0 ? present : (found.find((each) => !Array.isArray(each)) ?? []);
-  }
-
-  *#matches(
-    module: string,
-    name: string | undefined,
-  ): Iterable<readonly [Row, string[] | Derivation | Gone]> {
+  *#matches(module: string, name: string | undefined): Iterable<readonly [Row, string[] | Derivation]> {
     for (const row of this.#rows) {
       const isOfName =
         row.name === undefined || (name !== undefined && (row.name === name || row.name === "*"));
       const match = isOfName ? row.modules.exec(module) : null;
       if (match === null) continue;
       const { target } = row;
-      if (typeof target === "function" || (typeof target === "object" && "reason" in target)) {
-        yield [row, target];
-      } else yield [row, [target].flat().map((each) => each.replace("*", match[1]))];
+      if (typeof target === "function") yield [row, target];
+      else yield [row, [target].flat().map((each) => each.replace("*", match[1]))];
     }
   }
 }

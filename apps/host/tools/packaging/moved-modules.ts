@@ -1,13 +1,5 @@
 import { codedError, ofMessages, ofStateParts, type, unexported, value } from "./derived-exports.ts";
-import type { Gone, Moves } from "./move-table.ts";
-
-const gone = (reason: string): Gone => ({ reason });
-const RAFT_SIMULATOR = gone("the simulator of whole nodes has replaced that of Raft alone");
-const BOOK_MODEL = gone("orderBookModel keeps its book in another form");
-const TRANSLATOR = gone(
-  "the core has no JavaScript build: a debugger steps through the classes of the exchange",
-);
-const INTERNAL = gone("rewritten or no longer exported; the manual never offered it");
+import type { Moves } from "./move-table.ts";
 
 const INSTANTIATE_CORE = "<<domain/exchange/core/core#instantiateCore>>";
 const CATALOG = "<<gateway/catalog#Catalog>>";
@@ -48,7 +40,7 @@ const frameEncoder = (frame: string, parameters: string): Moves[string] => {
  *     "host/links#{linksOf, Link}": "host/link-table"     exports that have moved
  *     "host/links#linksOf": "#readLinks"                  a renamed export; or "host/link-table#readLinks"
  *     "host/links#NoLinkError": codedError                an export that follows from others: see derived-exports.ts
- *     "host/links#parse": gone("why")                     an export or a module without a successor
+ *     "host/links#parse": "deprecated/host/links"         what nothing else uses any more: see apps/deprecated
  *
  * A target may be a former name itself, so rows stay as they are when their target moves again. Rows count only for
  * what a module no longer has, and the first one that leads somewhere wins.
@@ -177,9 +169,6 @@ export const movedModules: Moves = {
   "theatre/site/house": "theatre/site/venue",
   "theatre/site/repertoire": "theatre/site/programme",
   "theatre/staff/house-clock": "theatre/staff/venue-clock",
-
-  "fix/orders/order-requests#{checkAge, isStale}": INTERNAL,
-  "fix/orders/reported-order#orderFields": INTERNAL,
 
   // The ticket office's servers.
   "exchange/site/*": "theatre/site/*",
@@ -458,8 +447,6 @@ export const movedModules: Moves = {
     `() => ${INSTANTIATE_CORE}`,
     `(stopsAt?: (position: number) => boolean) => typeof ${INSTANTIATE_CORE}`,
   ),
-  "exchange/javascript-core/{core-scripts, numbers, records, runtime}": TRANSLATOR,
-  "cli/node-data/break-point#stoppingCore": TRANSLATOR,
 
   // Modules that were split, so that no two import each other.
   "cluster/raft/core#Role": "cluster/raft/role",
@@ -675,7 +662,6 @@ export const movedModules: Moves = {
     '(report) => <<cli/commands/cluster/upgrade-commands#!upgradeText>>(report, "npx lockstep")',
     "(report: <<cluster/client/admin-messages#VersionReport>>) => string",
   ),
-  "cli/gateway-probe#reasonOf": unexported("cli/connection/gateway-probe", "(error: unknown) => string"),
   "cli/stages#stagesOfLeader": unexported(
     "cli/commands/cluster/status-commands",
     `(cluster: ${NAMED_CLUSTER}, seconds: number | undefined) => Promise<${STAGES}>`,
@@ -771,29 +757,37 @@ export const movedModules: Moves = {
   "cli/credentials#Credentials": "gateway/client/requests/credentials",
   "exchange/traders/unless-refused": "host/features/demo/bots",
 
-  // What is gone. docs/building/packages.md says what replaces it.
-  "test-kit/models/{book-matching, book-orders}": BOOK_MODEL,
-  "test-kit/models/order-book-model#BookState": BOOK_MODEL,
-  "test-kit/simulator/raft/{raft-faults, raft-history, raft-mutants, raft-process, raft-simulation}":
-    RAFT_SIMULATOR,
-  "test-kit/simulator/world/simulated-snapshots#SnapshotCounts": gone("the simulator counts in one place"),
-  "binance/{rest-routes, usage-headers, streams/depth-stream}": INTERNAL,
-  "binance/account-events#readEvent": INTERNAL,
-  "binance/streams/ticker-streams#{allTickersStream, averagePriceStream, miniTickerBody, partialDepthStream}":
-    INTERNAL,
-  "binance/streams/ticker-streams#{tickerBody, windowTickerStream}": INTERNAL,
-  "cli/{gateway-client, gateway-error, markets, refusal}": INTERNAL,
-  "cli/application-machine#machineOf": INTERNAL,
-  "cli/credentials#authenticationHeaders": INTERNAL,
-  "cli/gateway-probe#isAlive": INTERNAL,
-  "cli/request-fields#checked": INTERNAL,
-  "cluster/{log/file-log, node/member-node, node/served-node}": INTERNAL,
-  "cluster/client-protocol/ingress#IngressNode": INTERNAL,
-  "cluster/node/node-parts#NodeParts": INTERNAL,
-  "cluster/raft/options#{ReadMode, RemovalMode}": INTERNAL,
-  "cluster/raft/raft-log#{AppendKind, StableResult}": INTERNAL,
-  "exchange/{decimal-forms, moments, traders/opening}": INTERNAL,
-  "exchange/reference-data#known": INTERNAL,
+  "binance/rest-routes": "binance/binance-plugin",
+  "binance/streams/ticker-streams#{averagePriceStream, partialDepthStream}": "binance/streams/market-streams",
+  "exchange/traders/opening": ["trading/demo/traders", "theatre/demo/theatregoers"],
+
+  // What only programs for earlier releases use.
+  "binance/usage-headers": "deprecated/binance/usage-headers",
+  "binance/streams/depth-stream": "deprecated/binance/depth-stream",
+  "binance/account-events#readEvent": "deprecated/binance/account-events",
+  "binance/streams/ticker-streams#{allTickersStream, miniTickerBody, tickerBody, windowTickerStream}":
+    "deprecated/binance/ticker-streams",
+  "cli/{gateway-client, gateway-error, markets, refusal}": "deprecated/cli/*",
+  "cli/application-machine#machineOf": "deprecated/cli/replay",
+  "cli/node-data/break-point#stoppingCore": "deprecated/cli/replay",
+  "cli/credentials#authenticationHeaders": "deprecated/cli/requests",
+  "cli/gateway-probe#isAlive": "deprecated/cli/requests",
+  "cli/request-fields#checked": "deprecated/cli/requests",
+  "cluster/log/file-log": "deprecated/cluster/file-log",
+  "cluster/node/{member-node, served-node}": "deprecated/cluster/*",
+  "cluster/node/node-parts#NodeParts": "deprecated/cluster/node-parts",
+  "cluster/client-protocol/ingress#IngressNode": "deprecated/cluster/types",
+  "cluster/raft/options#{ReadMode, RemovalMode}": "deprecated/cluster/types",
+  "cluster/raft/raft-log#{AppendKind, StableResult}": "deprecated/cluster/types",
+  "exchange/{decimal-forms, moments}": "deprecated/exchange/*",
+  "exchange/reference-data#known": "deprecated/exchange/reference-data",
+  "exchange/javascript-core/{core-scripts, numbers, records, runtime}": "deprecated/javascript-core/*",
+  "fix/orders/order-requests#{checkAge, isStale}": "deprecated/fix/orders",
+  "fix/orders/reported-order#orderFields": "deprecated/fix/orders",
+  "test-kit/models/{book-matching, book-orders}": "deprecated/book-model/*",
+  "test-kit/models/order-book-model#BookState": "deprecated/book-model/book-orders",
+  "test-kit/simulator/raft/*": "deprecated/raft-simulator/*",
+  "test-kit/simulator/world/simulated-snapshots#SnapshotCounts": "deprecated/cluster/types",
 
   // Declarations and the determinism guard.
   "test-kit/machine/determinism-guard": "host/dev/determinism-guard",

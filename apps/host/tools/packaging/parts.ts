@@ -6,10 +6,8 @@ export const SCOPE = "@lockstep/";
 
 /** Workspaces that only a clone has. */
 const OF_CLONE_ONLY = /^(loadtest|apps\/examples\/.*)$/;
-/**
- * Folder that no package imports, and so no package of the clone: the exchange loads it at a start with `--partitions`.
- */
-const PARTITIONS = "apps/partitions";
+/** Folders in `apps` that no workspace imports, and that are therefore no workspaces themselves. */
+export const PLAIN_FOLDERS: readonly string[] = ["partitions", "deprecated"];
 
 /** Sources that only a clone uses, those of the web UI, which are in its bundle, and the core's AssemblyScript. */
 const OF_CLONE =
@@ -47,8 +45,13 @@ export function partsOf(root: string): Part[] {
       const libraries = Object.entries(dependencies).filter(([each]) => !each.startsWith(SCOPE));
       return { name: name.slice(SCOPE.length), folder, libraries: Object.fromEntries(libraries), peers };
     });
-  const partitions = { name: "partitions", folder: join(root, PARTITIONS), libraries: {}, peers: {} };
-  return existsSync(partitions.folder) ? [...parts, partitions] : parts;
+  const plain = PLAIN_FOLDERS.map((name) => ({
+    name,
+    folder: join(root, "apps", name),
+    libraries: {},
+    peers: {},
+  }));
+  return [...parts, ...plain.filter(({ folder }) => existsSync(folder))];
 }
 
 /** Lists the modules that a part publishes, as paths in its folder without `.ts`. */
@@ -64,9 +67,9 @@ export function sourceOf({ folder }: Part, module: string): string {
   return existsSync(path) ? path : `${path}x`;
 }
 
-/** Lists the numbers files of the services and extensions that a part publishes, as paths in its folder. */
-export function numbersFilesOf(part: Part): string[] {
-  return publishedIn(part, ".numbers.json");
+/** Lists the files that a part's modules read, such as the numbers of its services, as paths in its folder. */
+export function dataFilesOf(part: Part): string[] {
+  return [...publishedIn(part, ".numbers.json"), ...publishedIn(part, "generated/scripts.json")];
 }
 
 function publishedIn({ folder }: Part, ending: string): string[] {

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Sample, samples } from "../create/samples.ts";
 import { type TemplateFile, templateFiles } from "../create/template.ts";
-import { partsOf } from "./parts.ts";
+import { partsOf, PLAIN_FOLDERS } from "./parts.ts";
 
 /** A sample of `npx lockstep create`: an application, with a project's files around it. */
 export interface SampleSource {
@@ -38,7 +38,7 @@ export function sampleSources(root: string): SampleSource[] {
     ...templateFiles(folder).filter(({ path }) => !/^(package|tsconfig)\.json$/.test(path)),
   ];
   const starters = partsOf(root).flatMap(({ name, folder, peers }): SampleSource[] => {
-    if (name === "partitions") return []; // It is no package.
+    if (PLAIN_FOLDERS.includes(name)) return [];
     const { starter } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as StarterManifest;
     if (starter === undefined) return [];
     const needsPeers = Object.keys(peers).length > 0;
