@@ -56,7 +56,7 @@ export const layers: readonly Layer[] = [
   },
   {
     name: "demo",
-    folders: ["apps/exchange", "apps/partitions", "apps/client", "loadtest"],
+    folders: ["apps/exchange", "apps/partitions", "apps/client", "apps/deprecated", "loadtest"],
     uses: ["trading", "theatre", "customers", "binance", "fix"],
     docs: [
       "getting-started/first-steps.md",
