@@ -1,82 +1,102 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { PageRunner } from "../../../docs/test/page-runner.ts";
 import { repositoryRoot } from "@lockstep/host/node/application-folder";
-import { planAliases } from "@lockstep/host/tools/packaging/aliases";
-import { movedModules } from "@lockstep/host/tools/packaging/moved-modules";
+import { RELEASE } from "@lockstep/host/node/release";
+import { entryPointTable } from "@lockstep/host/tools/packaging/entry-points";
 import { oldPaths } from "@lockstep/host/tools/packaging/releases";
-import { readSurface } from "@lockstep/host/tools/packaging/surface";
 import { WorkFolder } from "../../host/test/work-folder.ts";
 
 // What a newcomer does in the first minutes, with the packed packages.
 
 const TSC = join(repositoryRoot, "node_modules/.bin/tsc");
-const TSC_OPTIONS = "--noEmit --strict --ignoreConfig --target es2023 --module nodenext --types node".split(
-  " ",
-);
-/** Parts whose modules can be imported without starting a program. */
-const LIBRARY = /^(domain|gateway|host|test-kit|web)\/(?!ui\/|.*(main|worker|thread|process)$)/;
+const TSC_OPTIONS = [
+  ..."--noEmit --strict --ignoreConfig --checkers 1 --target es2023 --module nodenext --types node".split(
+    " ",
+  ),
+  "--typeRoots",
+  join(repositoryRoot, "node_modules/@types"),
+];
+/** What `npx lockstep` runs. npx itself takes as long as most commands. */
+const CLI = "node_modules/.bin/lockstep";
+/** Modules that start a program when they are imported, or need a browser. */
+const NO_LIBRARY = /^web\/ui\/|(main|worker|thread|process)$/;
+const RELEASED = "../shared/released";
 
 const folder = new WorkFolder();
 afterAll(() => folder.remove());
 
 const write = (path: string, text: string): void => writeFileSync(join(folder.directory, path), text);
+const importsOf = (specifiers: readonly string[]): string =>
+  specifiers.map((specifier, at) => `export * as module${at} from "${specifier}";`).join("\n");
 
 beforeAll(async () => {
   const client = await folder.pack("@lockstep/client");
   await folder.install();
-  await folder.run("npm", "pkg", "set", "type=module");
-  await folder.run("npm", "install", "@types/node@20.19.43", client);
   mkdirSync(join(folder.directory, "alone"));
   write("alone/package.json", '{ "type": "module" }');
   await folder.runIn("alone", "npm", "install", `.${client}`);
 });
 
-test("every export of every release that is not listed as gone can be imported, and has a type", async () => {
-  const released = oldPaths();
-  const { aliases, gone } = planAliases(released, readSurface(repositoryRoot), movedModules);
-  const kept = [...released].flatMap(([module, exports]) => {
-    const names = [...exports].filter(([name]) => !gone.includes(`${module}#${name}`));
-    return gone.includes(module) ? [] : [{ module, names }];
-  });
-  const values = kept
-    .filter(({ module, names }) => LIBRARY.test(module) && names.length > 0)
-    .map(({ module, names }) => [module, names.filter(([, kind]) => kind === "value").map(([name]) => name)]);
-  expect(values.length).toBeGreaterThan(600);
+test("every old path exports its released values, and no others", async () => {
+  const values = [...oldPaths()]
+    .map(
+      ([module, exports]) =>
+        [module, [...exports.keys()].filter((name) => exports.get(name) === "value")] as const,
+    )
+    .filter(([module, names]) => !NO_LIBRARY.test(module) && names.length > 0);
+  expect(values.length).toBeGreaterThan(1_500);
   // Some modules of the test kit run the clone's examples, which no package has had in compiled form.
   const examples = readdirSync(join(repositoryRoot, "apps/examples"));
   write(
-    "values.js",
+    "values.mjs",
     `for (const [module, names] of ${JSON.stringify(values)}) {
       const exports = await import("lockstep/" + module).catch((error) => {
-        if (!${JSON.stringify(examples)}.some((name) => error.url?.includes("/dist/" + name + "/"))) throw error;
+        if (!${JSON.stringify(examples)}.some((name) => error.url?.includes("/dist/" + name + "/"))) console.log(module, error);
       });
       if (exports === undefined) continue;
       for (const name of names) if (exports[name] === undefined) console.log("missing:", module, name);
+      for (const name in exports) if (!names.includes(name)) console.log("gained:", module, name);
     }`,
   );
-  expect(await folder.run(process.execPath, "values.js")).toBe("");
+  expect(await folder.run(process.execPath, "values.mjs")).toBe("");
+});
 
-  const aliased = kept.filter(({ module }) => aliases.some((alias) => alias.module === module));
-  const imports = aliased.map(({ module, names }, at) => {
-    const list = names.map(([name]) => `${name} as ${name}_${at}`).join(", ");
+test("the package passes the check that was recorded from each release's package", async ({ skip }) => {
+  const released = join(repositoryRoot, RELEASED);
+  if (!existsSync(released)) skip(`no test data in ${RELEASED}`);
+  // One list for all releases, so that the modules are loaded once.
+  const wanted: Record<string, string[]> = {};
+  for (const path of readdirSync(released)
+    .map((name) => join(released, name, "modules.json"))
+    .filter(existsSync)) {
+    const modules = JSON.parse(readFileSync(path, "utf8")) as typeof wanted;
+    for (const [module, names] of Object.entries(modules)) (wanted[module] ??= []).push(...names);
+  }
+  write("modules.json", JSON.stringify(wanted));
+  expect(await folder.run(process.execPath, join(released, "check-modules.mjs"), "modules.json")).toMatch(
+    /^\d{3,} modules: 0 gone, 0 lack a name$/m,
+  );
+});
+
+test("every entry point, and every export of an old path, has a type", async () => {
+  const imports = [...oldPaths()].map(([module, exports], at) => {
+    const list = [...exports.keys()].map((name) => `${name} as ${name}_${at}`).join(", ");
     return `import type { ${list} } from "lockstep/${module}";`;
   });
-  write("types.ts", imports.join("\n"));
+  write("types.mts", [...imports, importsOf(Object.keys(entryPointTable))].join("\n"));
   const errors = await folder
-    .run(TSC, ...TSC_OPTIONS, "types.ts")
+    .run(TSC, ...TSC_OPTIONS, "types.mts")
     .catch(({ stdout }: { stdout: string }) => stdout);
   // Declarations of some libraries need types that the package does not install.
-  const isOwn = (line: string): boolean =>
-    /^(types\.ts|error)|lockstep\/dist\/.*Cannot find module '(\.|lockstep)/.test(line) ||
-    aliased.some(({ module }) => line.includes(`lockstep/dist/public/${module}.d.ts(`));
-  expect(errors.split("\n").filter(isOwn)).toEqual([]);
+  const own = /^(types\.mts|error)|lockstep\/dist\/(public\/|.*Cannot find module '(\.|lockstep))/;
+  expect(errors.split("\n").filter((line) => own.test(line))).toEqual([]);
 });
 
 test("a program for an earlier release encodes and decodes an order, and recognises an error by its class", async () => {
   write(
-    "earlier.js",
+    "earlier.mjs",
     `import { CancelOrderDecoder, CancelOrderEncoder, validateExchangeRequest } from "lockstep/domain/exchange/exchange-messages";
     import { MessageBuffer } from "lockstep/domain/contract/message-buffer";
     import { applicationFolder, NotCompiledError, UnknownApplicationError } from "lockstep/host/application-folder";
@@ -85,16 +105,16 @@ test("a program for an earlier release encodes and decodes an order, and recogni
     console.log(new CancelOrderDecoder().wrap(buffer.view, 0).orderId, validateExchangeRequest(buffer.view, 0, buffer.copy().length));
     try { applicationFolder("none"); } catch (error) { console.log(error instanceof UnknownApplicationError, error instanceof NotCompiledError); }`,
   );
-  expect(await folder.run(process.execPath, "earlier.js")).toBe("9 undefined\ntrue false\n");
+  expect(await folder.run(process.execPath, "earlier.mjs")).toBe("9 undefined\ntrue false\n");
 });
 
 test("the quickstart works on three nodes, and so does the first program of the client with nothing but its package", async () => {
   const reader = await PageRunner.in(folder);
   onTestFinished(() => reader.stop());
   const page = readFileSync("docs/getting-started/first-steps.md", "utf8");
-  // The page names these two replacements for the package.
+  // The page names `npx lockstep` for both.
   await reader.follow(
-    page.replace("\nnpm start\n", "\nnpx lockstep start\n").replace("npm run -s lockstep --", "npx lockstep"),
+    page.replace("\nnpm start\n", "\nnpx lockstep start\n").replace("npm run -s lockstep --", CLI),
   );
   await reader.type(/^buy it with: (.+)$/m.exec(reader.transcript)![1]!);
   for (const text of ['"status":"filled"', "filled, 0.10 executed", "state hash"]) {
@@ -102,6 +122,8 @@ test("the quickstart works on three nodes, and so does the first program of the 
   }
   expect(reader.transcript).toContain("  npx lockstep book BTC-USD\n");
   const url = folder.env["LOCKSTEP_URL"]!.split(",")[1]!; // The page has killed node 1.
+  expect(reader.transcript).toContain(`\nrelease ${RELEASE}\n`);
+  expect(await (await fetch(`${url}/v1/cluster`)).json()).toMatchObject({ release: RELEASE });
   const script = /src="(\/assets\/[^"]+\.js)"/.exec(await (await fetch(url)).text())![1]!;
   expect((await fetch(url + script)).status).toBe(200);
 
@@ -112,14 +134,22 @@ test("the quickstart works on three nodes, and so does the first program of the 
   await folder.runIn("alone", TSC, ...TSC_OPTIONS, "first-steps.ts");
 });
 
-test("npx lockstep replay of the quickstart ends in the same state with each choice of --core", async () => {
+test("a replay of the quickstart ends in the same state with each choice of --core", async () => {
   const stateHashWith = async (core: string): Promise<string> =>
-    /^state hash .*/m.exec(await folder.run("npx", "lockstep", "replay", "--core", core))![0];
+    /^state hash .*/m.exec(await folder.run(CLI, "replay", "--core", core))![0];
   const plain = await stateHashWith("none");
   expect([await stateHashWith("javascript"), await stateHashWith("webassembly")]).toEqual([plain, plain]);
 });
 
-test("npx lockstep start --partitions 2 runs two logs, with markets in each and one gateway in front", async () => {
+test("the CLI and a node's program print the version", async () => {
+  expect(await folder.run(CLI, "--version")).toBe(`${RELEASE}\n`);
+  expect(await folder.run(process.execPath, "node_modules/lockstep/dist/exchange/main.js", "--version")).toBe(
+    `${RELEASE}\n`,
+  );
+});
+
+test("on the oldest Node, start --partitions 2 runs two logs, with markets in each and one gateway in front", async () => {
+  onTestFinished(folder.useOldestNode());
   const printed = await folder.startNodes(
     "",
     "node_modules/lockstep/dist/cli/main.js",
@@ -132,39 +162,27 @@ test("npx lockstep start --partitions 2 runs two logs, with markets in each and 
   const { markets } = (await answer.json()) as { markets: readonly { marketId: number }[] };
   const partitions = new Set(markets.map(({ marketId }) => Math.ceil(marketId / 100)));
   expect([...partitions].toSorted((a, b) => a - b)).toEqual([1, 2]);
+  expect(await (await fetch(`${folder.url}/docs/openapi.json`)).json()).toMatchObject({
+    info: { version: RELEASE },
+  });
   await folder.stopNodes();
 });
 
 test("a module that no release had, and that the manual does not list, cannot be imported", async () => {
-  write("inner.js", 'await import("lockstep/host/features"); await import("lockstep/host/forms/units");');
-  await expect(folder.run(process.execPath, "inner.js")).rejects.toMatchObject({
+  write("inner.mjs", 'await import("lockstep/host/features"); await import("lockstep/host/forms/units");');
+  await expect(folder.run(process.execPath, "inner.mjs")).rejects.toMatchObject({
     stderr: expect.stringMatching(/ERR_MODULE_NOT_FOUND[^]*forms\/units/),
   });
 });
 
-test("the package's modules and their types are found in every way that ESM has", async () => {
-  const modules = [
-    ".",
-    "client",
-    "testing",
-    "domain/contract/context",
-    "host/run-application",
-    "test-kit/test-kit",
-  ];
+test("the package's manifest is sound, and a project with a bundler finds the types too", async () => {
   expect(
     await folder.run("npx", "--yes", "publint@0.3.25", "node_modules/lockstep", "--pack", "false"),
   ).toContain("All good!");
-  // The judge searches all files for each import, so it gets only those that these modules can lead to.
-  const entries = modules.map((module) => `dist/public/${module === "." ? "index" : module}.*`).join(" ");
-  const files = `package.json ${entries} $(find dist -name '*.d.ts' ! -path 'dist/public/*')`;
-  await folder.runIn(
-    "node_modules/lockstep",
-    "sh",
-    "-c",
-    `tar czf ../../types.tgz --transform s,^,package/, ${files}`,
-  );
-  const judge = ["@arethetypeswrong/cli@0.18.5", "types.tgz", "--profile", "esm-only"];
-  expect(await folder.run("npx", "--yes", ...judge, "--entrypoints", ...modules)).toContain("🟢 (ESM)");
+  const paths = ["client", "testing", "domain/contract/context", "host/run-application", "test-kit/test-kit"];
+  write("bundled.ts", importsOf(["lockstep", ...paths.map((path) => `lockstep/${path}`)]));
+  const options = ["--module", "preserve", "--moduleResolution", "bundler", "--skipLibCheck"];
+  expect(await folder.run(TSC, ...TSC_OPTIONS, ...options, "bundled.ts")).toBe("");
 });
 
 test("a stack names lines of the sources", async () => {
