@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { makeDirectory, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { afterEach, expect, test } from "vitest";
@@ -54,6 +54,17 @@ test("a library that is not installed fails the build, not the node", () => {
     "node_modules/store/package.json": { name: "store", dependencies: { gone: "1" } },
   });
   expect(() => writeImage(root, makeDirectory())).toThrow("store needs gone, which is not installed");
+});
+
+test("Docker sees all that npm's installation runs", () => {
+  const patterns = readFileSync("docs/deploy/Dockerfile.dockerignore", "utf8").match(/(?<=^!).+/gm)!;
+  const args = ["ls-files", ...patterns.map((pattern) => `:(glob)${pattern}`), ":!*.ts", ":!*.tsx", ":!docs"];
+  const seen = execFileSync("git", args, { encoding: "utf8" }).trim().split("\n");
+  const cwd = makeDirectory();
+  for (const path of seen.filter((each) => existsSync(each))) cpSync(path, join(cwd, path));
+  mkdirSync(join(cwd, "node_modules/@lockstep"), { recursive: true });
+  execFileSync("npm", ["run", "prepare"], { cwd });
+  expect(existsSync(join(cwd, "node_modules/lockstep/package.json"))).toBe(true);
 });
 
 test.each([".gitignore", "apps/host/tools/create/project/gitignore"])(
