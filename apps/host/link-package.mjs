@@ -7,7 +7,6 @@ import "./tools/packaging/forward-old-paths.mjs";
 
 const SCOPE = "node_modules/@lockstep";
 const FOLDER = "node_modules/lockstep";
-const MANY_EXPORTS = 40;
 
 /** @type {(name: string) => [subpath: string, targets: Record<string, string>][]} */
 function exportsOf(name) {
@@ -33,23 +32,9 @@ function entryPoints(exported) {
   });
 }
 
-/**
- * Node 24 parses the `exports` of a module's own package anew for each of its imports. With hundreds of released paths in
- * them, that takes a third of a node's start, so the compiled modules get an empty package scope.
- *
- * @type {(name: string) => void}
- */
-function scopeCompiledModules(name) {
-  const dist = `${SCOPE}/${name}/dist`;
-  if (exportsOf(name).length < MANY_EXPORTS || existsSync(`${dist}/package.json`)) return;
-  mkdirSync(dist, { recursive: true });
-  writeFileSync(`${dist}/package.json`, '{ "type": "module" }\n');
-}
-
 function linkPackage() {
   if (!existsSync(SCOPE)) return;
   const names = readdirSync(SCOPE).filter((name) => existsSync(`${SCOPE}/${name}/package.json`));
-  names.forEach(scopeCompiledModules);
   const exported = Object.fromEntries(names.flatMap(exportsOf));
   const exports = { ...exported, ...Object.fromEntries(entryPoints(exported)) };
   const manifest = JSON.stringify({

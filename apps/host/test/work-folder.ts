@@ -46,12 +46,10 @@ export class WorkFolder {
     if (!oldest) return () => {};
     const bin = mkdtempSync(join(tmpdir(), "lockstep-node-"));
     symlinkSync(oldest, join(bin, "node"));
-    const { PATH, NODE_OPTIONS } = this.env;
-    Object.assign(this.env, { PATH: `${bin}:${PATH}`, NODE_OPTIONS: "" });
+    this.env["PATH"] = `${bin}:${this.env["PATH"]}`;
     this.node = oldest;
     return () => {
       rmSync(bin, { recursive: true, force: true }); // PATH may have grown meanwhile, so it keeps the entry.
-      this.env["NODE_OPTIONS"] = NODE_OPTIONS;
       this.node = process.execPath;
     };
   }

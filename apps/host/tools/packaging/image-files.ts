@@ -7,7 +7,7 @@ const CLI = "apps/cli/dist/main.js";
 const FOR_DEVELOPMENT = /^(loadtest|apps\/(testing|client|examples\/.+))$/;
 /** Files of a workspace. `main.ts` is never run: it marks a folder as an application. */
 const OF_WORKSPACE =
-  /^((dist\/)?package\.json|main\.ts|dist\/page\/.+|dist\/(?!testing\/).+\.js(\.map)?)$|\.numbers\.json$/;
+  /^(package\.json|main\.ts|dist\/page\/.+|dist\/(?!testing\/).+\.js(\.map)?)$|\.numbers\.json$/;
 const TYPES_AND_MAPS = /\.(d\.[cm]?ts|[cm]?[jt]s\.map)$/;
 
 /**

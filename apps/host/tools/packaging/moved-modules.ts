@@ -784,6 +784,7 @@ export const movedModules: Moves = {
   "exchange/javascript-core/{core-scripts, numbers, records, runtime}": "deprecated/javascript-core/*",
   "fix/orders/order-requests#{checkAge, isStale}": "deprecated/fix/orders",
   "fix/orders/reported-order#orderFields": "deprecated/fix/orders",
+  "host/node/local-cluster/compile-cache": "deprecated/host/compile-cache",
   "test-kit/models/{book-matching, book-orders}": "deprecated/book-model/*",
   "test-kit/models/order-book-model#BookState": "deprecated/book-model/book-orders",
   "test-kit/simulator/raft/*": "deprecated/raft-simulator/*",
