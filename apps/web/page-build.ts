@@ -57,8 +57,9 @@ function sources(): string[] {
 
 function hashOfSources(): string {
   const hash = createHash("sha256");
-  for (const path of sources().flatMap(filesIn))
+  for (const path of sources().flatMap(filesIn)) {
     hash.update(relative(packageFolder, path)).update(readFileSync(path));
+  }
   return hash.digest("hex");
 }
 
