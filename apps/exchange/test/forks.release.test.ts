@@ -44,6 +44,7 @@ describe("the trading fork", () => {
     await reader.stop();
     useUsualNode();
     copyCompiled(path("")); // The start has compiled only the application.
+    rmSync(path("apps/trading/dist"), { recursive: true }); // It must compile without the deleted layers.
     await reader.follow(changing);
     for (const text of ['"status":"filled"', '"bids":[{"priceTicks"', "requests in", "Kept trading"]) {
       expect(reader.transcript).toContain(text);
@@ -54,7 +55,7 @@ describe("the trading fork", () => {
   });
 
   test("starts, and the CLI talks to it", async () => {
-    await startAfresh("apps/trading");
+    await startAfresh();
     await expectToServe("book BTC-USD", "65010.00");
   });
 
@@ -103,7 +104,8 @@ describe("the framework fork", () => {
   });
 
   test("starts, the CLI talks to it, and SIGTERM stops it", async () => {
-    await startAfresh("apps/examples/counter");
+    rmSync(path("apps/examples/counter/dist"), { recursive: true });
+    await startAfresh();
     await expectToServe("ask total", '"total":0');
     await folder.stopNodes(); // Sends SIGTERM to npm alone.
     await expect(fetch(folder.url)).rejects.toThrow("fetch failed");
@@ -154,9 +156,9 @@ function splitBefore(page: string, command: string): [string, string] {
   return [`${page.slice(0, at)}\ntrue\n\`\`\`\n`, `\n\`\`\`sh${page.slice(at)}`]; // A block must not be empty.
 }
 
-/** Runs `npm start` without the output and the data that the application had before the fork. */
-async function startAfresh(application: string): Promise<void> {
-  await shell(`rm -rf data ${application}/dist`);
+/** Runs `npm start` without the data from before the fork. */
+async function startAfresh(): Promise<void> {
+  await shell("rm -rf data");
   onTestFinished(() => folder.stopNodes());
   await folder.startNode(clone, "npm", "start", "--");
 }

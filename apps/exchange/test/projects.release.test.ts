@@ -10,6 +10,7 @@ import { WorkFolder } from "../../host/test/work-folder.ts";
 const KEY = { "x-lockstep-key": "dev" };
 const CLI = "node_modules/lockstep/dist/cli/main.js";
 const TSC = "node_modules/.bin/tsc";
+const THEATRE_LIBRARIES = ["stripe", "pdfkit", "passkit-generator"];
 /** Arguments of `create`, by the project's name. These projects share one installation, compilation and test run. */
 const SAMPLES = {
   "coffee-shop": [],
@@ -31,6 +32,9 @@ let transcript: string;
 const created: Record<string, string> = {};
 beforeAll(async () => {
   const packed = await folder.install();
+  mkdirSync(pathOf("bin"));
+  folder.env["PATH"] = `${pathOf("bin")}:${folder.env["PATH"]}`;
+  beforeInstalling(packagesOf(".."));
   const installing = `npm init -y\nnpm install ${packed}\n`; // The folder has just run these lines.
   const reader = await PageRunner.in(folder);
   const page = readFileSync("docs/getting-started/first-service.md", "utf8");
@@ -49,23 +53,30 @@ beforeAll(async () => {
 /** Creates the projects in `samples`, with the packages that `create` has installed for the first service. */
 async function createSamples(): Promise<void> {
   mkdirSync(pathOf("samples"));
+  beforeInstalling("exit 0"); // Skips their own installation and build.
   for (const [name, like] of Object.entries(SAMPLES)) {
-    created[name] = await createWithNpm("true", "samples", name, ...like);
+    created[name] = await folder.runIn("samples", process.execPath, pathOf(CLI), "create", name, ...like);
   }
   const names = Object.keys(SAMPLES);
-  for (const name of ["", ...names])
+  for (const name of ["", ...names]) {
     symlinkSync(pathOf("counter/node_modules"), pathOf("samples", name, "node_modules"));
+  }
   await folder.run("cp", "counter/tsconfig.json", "samples");
   await folder.runIn("samples", TSC);
   for (const name of names) renameSync(pathOf("samples/dist", name), pathOf("samples", name, "dist"));
 }
 
-/** Runs `lockstep create` with a shell script in the place of npm, with which it installs and builds. */
-function createWithNpm(script: string, parent: string, ...args: readonly string[]): Promise<string> {
-  mkdirSync(pathOf("bin"), { recursive: true });
-  writeFileSync(pathOf("bin/npm"), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
-  const path = `PATH=${pathOf("bin")}:${folder.env["PATH"]}`;
-  return folder.runIn(parent, "env", path, process.execPath, pathOf(CLI), "create", ...args);
+/** From now on, npm first runs this shell line in a project that has no packages yet. */
+function beforeInstalling(line: string): void {
+  const script = `#!/bin/sh -e\ntest -d node_modules || { ${line}; }\nPATH='${process.env["PATH"]}' exec npm "$@"\n`;
+  writeFileSync(pathOf("bin/npm"), script, { mode: 0o755 });
+}
+
+/** Returns a shell line that starts a project with another's packages, so that npm only adds what is missing. */
+function packagesOf(other: string): string {
+  return `cp -al ${other}/node_modules .
+    (cd node_modules && rm -rf .package-lock.json ${THEATRE_LIBRARIES.join(" ")})
+    sed 's,file:lockstep,file:../lockstep,' ${other}/package-lock.json >package-lock.json`;
 }
 
 /** Runs the tests below a folder, without building again. @returns a line for each that has passed */
@@ -81,12 +92,15 @@ test("the page on the first service works as printed", () => {
 
 test("the samples install none of the theatre's libraries, and pass their tests", async () => {
   const isIn = (at: string) => (name: string) => existsSync(pathOf(at, "node_modules", name));
-  const theatres = ["stripe", "pdfkit", "passkit-generator"];
-  expect([theatres.filter(isIn("")), theatres.filter(isIn("counter"))]).toEqual([theatres, []]);
+  expect([THEATRE_LIBRARIES.filter(isIn("")), THEATRE_LIBRARIES.filter(isIn("counter"))]).toEqual([
+    THEATRE_LIBRARIES,
+    [],
+  ]);
   const settingsOf = (project: string): string[] =>
     [".npmrc", "tsconfig.json"].map((file) => readFileSync(pathOf(project, file), "utf8"));
-  for (const name of Object.keys(SAMPLES))
+  for (const name of Object.keys(SAMPLES)) {
     expect(settingsOf(`samples/${name}`)).toEqual(settingsOf("counter"));
+  }
 
   const passed = await passedTests("samples");
   const countIn = (name: string): number => passed.filter((line) => line.includes(`${name}/test/`)).length;
@@ -164,17 +178,8 @@ test("npx lockstep create --like exchange makes the whole product, with its page
 });
 
 test("npx lockstep create --like theatre makes the whole product, with its libraries, page and CLI", async () => {
-  // npm begins with the first service's packages, and adds the theatre's.
-  const npm = (await folder.run("sh", "-c", "command -v npm")).trim();
-  const seed =
-    "cp -al ../counter/node_modules . && rm node_modules/.package-lock.json && cp ../counter/package-lock.json .";
-  await createWithNpm(
-    `test -d node_modules || { ${seed}; }\nexec '${npm}' "$@"`,
-    "",
-    "theatre",
-    "--like",
-    "theatre",
-  );
+  beforeInstalling(packagesOf("../counter"));
+  await lockstep("", "create", "theatre", "--like", "theatre");
   expect(existsSync(pathOf("theatre/node_modules/stripe"))).toBe(true);
   expect(await passedTests("theatre")).toHaveLength(1);
   await folder.startNode("theatre", "dist/main.js");
