@@ -2,6 +2,7 @@ import { jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
 import { firstOfFreePorts } from "@lockstep/test-kit/processes/node-network";
 import { command, type NodeAnswer, query } from "@lockstep/test-kit/processes/node-request";
+import { LONG_ELECTION_TIMEOUT } from "@lockstep/test-kit/processes/node-program";
 import { natsMissing, NatsServers } from "@lockstep/test-kit/processes/nats-servers";
 import { makeDirectory, Program, stopProcesses } from "@lockstep/test-kit/processes/program";
 import { Random } from "@lockstep/test-kit/drawing/random";
@@ -34,7 +35,7 @@ async function tradeAndTransfer(...options: readonly string[]): Promise<unknown>
   const data = makeDirectory();
   const [gateway, client, peer] = await firstOfFreePorts(3, 30);
   const ports = [`--port=${gateway}`, `--client-port=${client}`, `--peer-port=${peer}`];
-  const program = new Program("apps/exchange/dist/main.js", ["--partitions=2", "--nodes=3", `--data=${data}`, "--no-demo", "--no-history", ...ports, ...options]); // prettier-ignore
+  const program = new Program("apps/exchange/dist/main.js", ["--partitions=2", "--nodes=3", `--data=${data}`, "--no-demo", "--no-history", LONG_ELECTION_TIMEOUT, ...ports, ...options]); // prettier-ignore
   await program.prints(/2 partitions are ready/);
   const url = `http://127.0.0.1:${gateway}`;
   const done = async (path: string, body: object): Promise<Record<string, unknown>> => {

@@ -33,7 +33,7 @@ async function receive(cluster: ClusterProcesses, key?: string) {
   const added = await send(cluster, "webhooks", { url: receiver.url, channel: "ticker.notes", key });
   receiver.secret = added["secret"] as string;
   const messages = async (count: number): Promise<Message[]> => {
-    await until(() => receiver.messages.size >= count, `${count} messages`, 90);
+    await until(() => receiver.messages.size >= count, `${count} messages`);
     return [...receiver.messages.values()];
   };
   return { receiver, messages, webhookId: added["webhookId"] };
@@ -98,7 +98,7 @@ test("410 disables a webhook until an operator retries, Retry-After delays one, 
   Object.assign(busy.receiver, { status: 429, retryAfterS: 3 });
   await send(cluster, "ticker/note", { desk: 1, times: 2, text: "" });
   await up.messages(2);
-  await until(() => busy.receiver.calls.length >= 2, "a second attempt", 90);
+  await until(() => busy.receiver.calls.length >= 2, "a second attempt");
   const [first, second] = busy.receiver.calls;
   expect(second!.atMs - first!.atMs).toBeGreaterThanOrEqual(2_900);
   expect(gone.receiver.calls).toHaveLength(1);

@@ -24,7 +24,7 @@ test("after an erasure no command of the CLI prints the guest, and none writes h
   const node = await startNodeInProcess(application, { data });
   onTestFinished(() => node.stop());
   const cli = async (line: string): Promise<string> => {
-    // LMDB does not let two threads of a process open the history's databases independently.
+    // A backup opens the history, which the node in this process has open.
     const run = line.startsWith("backup") ? lockstepProcess : lockstep;
     const { code, stdout, stderr } = await run("--data", data, ...line.split(" "));
     expect(code, `${line}: ${stderr}`).toBe(line.includes("diff") ? 1 : 0);
