@@ -64,7 +64,7 @@ export default defineConfig(({ mode }) => {
       // Speed is not tested: on a busy machine nothing but a hang fails.
       testTimeout: isSlowRun ? 900_000 : 120_000,
       hookTimeout: isSlowRun ? 900_000 : 120_000,
-      expect: { poll: { timeout: 50_000, interval: 5 } },
+      expect: { poll: { timeout: 50_000, interval: isSlowRun ? 50 : 5 } },
     },
   };
 });
