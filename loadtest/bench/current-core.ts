@@ -17,6 +17,6 @@ export function refuseOutdatedCore(
   if (edited.length === 0 || WITHOUT_CORE.includes(core)) return;
   throw new RangeError(
     `CORE_OUTDATED: The nodes would run without their compiled core, because of changes in ${edited.join(", ")}. ` +
-      "Run `npm run record:core` first, or set LOCKSTEP_CORE=none to measure the TypeScript classes.",
+      "Run `npm run generate` first, or set LOCKSTEP_CORE=none to measure the TypeScript classes.",
   );
 }

@@ -6,7 +6,7 @@ const edited = ["domain/accounts/ledger.ts"];
 test.for(["", "webassembly"])(
   "an outdated core is refused with its cause and remedy (LOCKSTEP_CORE=%s)",
   (core) => {
-    expect(() => refuseOutdatedCore(core, edited)).toThrow(/ledger\.ts.*npm run record:core/);
+    expect(() => refuseOutdatedCore(core, edited)).toThrow(/ledger\.ts.*npm run generate/);
   },
 );
 
