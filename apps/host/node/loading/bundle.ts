@@ -42,7 +42,9 @@ export function currentBundleFiles(): string[] {
   const bundle = currentBundle();
   if (bundle === undefined) return [];
   const modules = readdirSync(bundle, { withFileTypes: true }).filter((entry) => entry.isFile());
-  return [MANIFEST_PATH, ...modules.map(({ name }) => join(bundle, name))].map((path) => relative(repositoryRoot, path));
+  return [MANIFEST_PATH, ...modules.map(({ name }) => join(bundle, name))].map((path) =>
+    relative(repositoryRoot, path),
+  );
 }
 
 export function checksumOf(contents: readonly string[]): string {
