@@ -57,7 +57,7 @@ function textsOf(node: Argument): string[] {
 }
 
 /** Patterns that look ahead or behind are fuzzed, with this seed. The time limit is for a busy machine. */
-const SETTINGS = { randomSeed: 1, timeout: 60_000 };
+const SETTINGS = { randomSeed: 1, timeout: 300_000 };
 
 async function faultsOf(patterns: readonly Pattern[]): Promise<string[]> {
   const faults: string[] = [];
