@@ -56,8 +56,14 @@ function textsOf(node: Argument): string[] {
   }
 }
 
-/** Patterns that look ahead or behind are fuzzed, with this seed. The time limit is for a busy machine. */
-const SETTINGS = { randomSeed: 1, timeout: 300_000 };
+/** Patterns that look ahead or behind are fuzzed, with this seed. Only steps count: on a busy machine, any match may be slow. */
+const SETTINGS = {
+  randomSeed: 1,
+  timeout: null,
+  seedingTimeout: null,
+  incubationTimeout: null,
+  attackTimeout: null,
+};
 
 async function faultsOf(patterns: readonly Pattern[]): Promise<string[]> {
   const faults: string[] = [];
