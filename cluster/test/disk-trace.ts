@@ -44,6 +44,7 @@ export function trace(path: string, command: readonly string[]): Traced[] {
   const { status, stderr } = spawnSync("strace", [...options, ...command], {
     encoding: "utf8",
     timeout: 30_000,
+    env: { ...process.env, NODE_DISABLE_COMPILE_CACHE: "1" }, // Its writes are not the log's.
   });
   if (status !== 0) throw new Error(`${command.join(" ")} ended with ${status}: ${stderr}`);
   return parseTrace(readFileSync(path, "latin1"));
