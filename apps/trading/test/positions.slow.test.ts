@@ -45,7 +45,9 @@ interface Balance {
   readonly held: number;
 }
 
-type Query = (path: string) => Promise<{ readonly body: Readonly<Record<string, unknown>> }>;
+type Query = (
+  path: string,
+) => Promise<{ readonly status: number; readonly body: Readonly<Record<string, unknown>> }>;
 
 test("after a killed leader, busted trades and a restore, 1,000 accounts have the profit that their fills come to", async () => {
   cluster = await ClusterProcesses.start(3, { application, inProcess: [2, 3] });
@@ -148,11 +150,12 @@ function resultsOf(accountIds: readonly number[], marketId: number, query: Query
   });
 }
 
-/** Queries the history, and again while a node that has just started makes its rows. */
+/** Queries the history, and again while it is behind or, on a busy machine, unavailable. */
 async function rowsOf(path: string, query: Query): Promise<Readonly<Record<string, unknown>>> {
   for (;;) {
-    const { body } = await query(path);
-    if (body["code"] !== "HISTORY_BEHIND") return body;
+    const { status, body } = await query(path);
+    if (status === 200) return body;
+    if (status < 503 && body["code"] !== "HISTORY_BEHIND") throw new Error(JSON.stringify(body));
     await sleep(100);
   }
 }
